@@ -49,9 +49,8 @@ const BY_CHANCE = [...COMPUTING, 'people'];
 delete process.env.NODE_EXTRA_CA_CERTS;
 
 const BEFORE_TESTS = new URL('before-tests.mjs', import.meta.url).href;
-/** Most code of a test runs a few times, so that compiling it well takes longer than it saves. The number
- *  of bytes that run before is four times what Node has. */
-const FLAGS = ['--single-threaded-gc', '--interrupt-budget=500000'];
+/** Several test processes already share the cores, so parallel garbage collection only adds overhead. */
+const FLAGS = ['--single-threaded-gc'];
 const SEVERAL_FILES = fileURLToPath(new URL('test-files.mjs', import.meta.url));
 
 /** What was compiled from a source that is gone stays in build/. */

@@ -14,6 +14,7 @@ import { livenUp, PEOPLE } from '../demo/people.ts';
 import { writeMusic } from '../demo/write-music.ts';
 import { program } from '../program.ts';
 import { plural } from '../text.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 const MEET_MS = 15_000;
 const POLL_MS = 100;
@@ -28,9 +29,7 @@ interface DemoPeer {
 export async function demo(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'spotify-peer-demo-'));
   const children: ChildProcess[] = [];
-  const ended = new Promise<void>((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve());
-  });
+  const ended = new Promise<void>(onStopSignal);
   try {
     process.stdout.write(`three peers with ${plural(DEMO_SONGS.length, 'generated song')}, in ${folder}\n`);
     const network = `demo-${process.pid}`;

@@ -7,6 +7,7 @@ import { eventLine } from '../event-line.ts';
 import { EventNames } from '../event-names.ts';
 import { colorsFor } from '../print.ts';
 import { wholeNumber } from '../whole-number.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 export interface EventsOptions extends DataOptions {
   readonly follow?: boolean;
@@ -21,7 +22,7 @@ export async function events({ follow, json, limit, ...options }: EventsOptions)
   const most = limit === undefined ? (json ? Number.POSITIVE_INFINITY : LIMIT_FOR_PEOPLE) : wholeNumber('--limit', limit, follow ? 0 : 1);
   const client = await Client.any(dataFolder(options));
   const stop = new AbortController();
-  if (follow) for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());
+  if (follow) onStopSignal(() => stop.abort());
   // before the log is read, so that nothing falls between the two
   const coming = follow ? await client.follow('/api/log/follow', stop.signal) : undefined;
   const print = json ? printJson : await linesFor(client);

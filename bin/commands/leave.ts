@@ -8,6 +8,7 @@ import { FAILED } from '../exit.ts';
 import { LeaveWait } from '../leave-wait.ts';
 import { leavingText, stuckText, withdrawnText } from '../print-copies.ts';
 import { program } from '../program.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 export interface LeaveOptions extends DataOptions {
   readonly cancel?: boolean;
@@ -23,7 +24,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   const say = (leaving: LeavingJson, text: string): void => void process.stdout.write(`${json ? JSON.stringify(leaving) : text}\n`);
   if (cancel) return say(await client.post<LeavingJson>('/api/leave', { leaving: false }), 'this machine stays');
   const stop = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());
+  onStopSignal(() => stop.abort());
   const network = async (): Promise<string> => {
     const { name, code } = await client.get<NetworkJson>('/api/network');
     return code ?? name;

@@ -1,5 +1,4 @@
 // Live datagrams, on the whole terminal or as lines, and into a recording if somebody wants one.
-import { once } from 'node:events';
 import type { Address } from '../../discovery/address.ts';
 import { mayWrite } from '../output-file.ts';
 import { plural, printable } from '../text.ts';
@@ -10,6 +9,7 @@ import { LineWriter, type ToLines } from './lines.ts';
 import { listen } from './listen.ts';
 import { Recording } from './recording.ts';
 import type { View } from './view.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 export interface WatchOptions {
   readonly heard: Heard;
@@ -61,7 +61,7 @@ export async function watch({
   };
   const title = (): string => `network ${network} on ${listening.where()}`;
   const screen = lines ? undefined : new FullScreen({ heard, view, title, status, now: Date.now });
-  const ended = screen?.quit ?? Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
+  const ended = screen?.quit ?? new Promise<void>(onStopSignal);
   try {
     await Promise.race([ended, ...(recording ? [recording.failed] : [])]);
   } finally {

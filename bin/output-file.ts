@@ -1,12 +1,13 @@
 // Files that a command writes for a person: whole or not at all, and none is lost without a question.
 import { createWriteStream } from 'node:fs';
-import { realpath, rename, stat, unlink } from 'node:fs/promises';
+import { realpath, stat, unlink } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
+import { rename } from '../storage/rename.ts';
 import { FAILED } from './exit.ts';
 import { printable } from './text.ts';
 

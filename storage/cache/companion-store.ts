@@ -15,6 +15,7 @@ import type { FileDescription } from '../../lib/song.ts';
 import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes, edgesDiskBytes } from './edges.ts';
 import { chunksName, eachOf } from './folder.ts';
+import { rename } from '../rename.ts';
 
 export type CompanionFileSystem = Pick<
   typeof nodeFileSystem,
@@ -55,7 +56,7 @@ export class CompanionStore {
   static async open(
     folder: string,
     cache: SongCache,
-    fs: CompanionFileSystem = nodeFileSystem,
+    fs: CompanionFileSystem = { ...nodeFileSystem, rename },
   ): Promise<CompanionStore> {
     const store = new CompanionStore(folder, cache, fs);
     // A cache that cannot be read has said so, and holds nothing.

@@ -1,8 +1,9 @@
 // Caches of networks that this machine has left: a folder each, kept for whoever comes back. Nobody reads them, so only files are
 // looked at.
-import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Millis } from '../../lib/time.ts';
+import { rename } from '../rename.ts';
 import { TRANSCODED } from './transcoded-songs.ts';
 
 /** Empty; written at each start and stop, so that its time says when the network was left. */

@@ -14,6 +14,7 @@ import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes } from './edges.ts';
 import { eachOf } from './folder.ts';
 import type { Extras } from './songs.ts';
+import { rename } from '../rename.ts';
 
 export const TRANSCODED = '.transcoded';
 /** Room is taken in steps, because nobody knows how long a transcoded song becomes. */
@@ -47,7 +48,7 @@ export class TranscodedSongs implements Extras {
   }
 
   /** @param cache that of the same folder */
-  static async open(folder: string, cache: Room, fs: TranscodedFileSystem = nodeFileSystem): Promise<TranscodedSongs> {
+  static async open(folder: string, cache: Room, fs: TranscodedFileSystem = { ...nodeFileSystem, rename }): Promise<TranscodedSongs> {
     const songs = new TranscodedSongs(folder, cache, fs);
     // A cache that cannot be read has said so, and holds nothing.
     await songs.#load().catch(() => undefined);

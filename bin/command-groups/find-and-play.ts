@@ -1,6 +1,6 @@
 // Commands that find and play music.
 import { type Command, Option } from 'commander';
-import { allOptions, examples, PROFILE } from './shared.ts';
+import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareFindAndPlay(program: Command): void {
   const all = allOptions(program);
@@ -63,7 +63,7 @@ export function declareFindAndPlay(program: Command): void {
     .argument('[words-or-id...]')
     .option('--album <words...>', 'play the album of this name')
     .option('--artist <words...>', 'play all songs of this artist; with --album, only that album')
-    .option('--output <file>', 'save the original file instead of playing it; - is stdout')
+    .option('--output <file>', 'save the original file instead of playing it; - is stdout', filePath)
     .option('--file <id>', 'id of one file, where a song has several')
     .option('--player <name>', 'mpv, ffplay or mpg123')
     .option('--shuffle', 'play all songs that the words find, in random order')

@@ -1,6 +1,6 @@
 // Commands that show what the machines do.
 import { type Command, Option } from 'commander';
-import { allOptions, collect, examples } from './shared.ts';
+import { allOptions, collect, examples, filePath } from './shared.ts';
 
 const GROUP = 'multicast address and port (default: as the peer here, or 239.255.83.80:17783)';
 const INTERFACE = 'use only this network interface (repeatable; default: as the peer here)';
@@ -48,8 +48,8 @@ export function declareLookInside(program: Command): void {
     .option('--in <place>', 'only messages in members, catalog or names (repeatable)', collect)
     .option('--kind <kind>', 'only this kind of message, such as operations (repeatable)', collect)
     .option('--json', 'one JSON object a line')
-    .addOption(new Option('--record <file>', 'write what is heard into a file for Wireshark').conflicts('replay'))
-    .option('--replay <file>', 'show such a file, or a capture of Wireshark or tcpdump, and no live messages')
+    .addOption(new Option('--record <file>', 'write what is heard into a file for Wireshark').argParser(filePath).conflicts('replay'))
+    .option('--replay <file>', 'show such a file, or a capture of Wireshark or tcpdump, and no live messages', filePath)
     .option('--group <addr:port>', GROUP)
     .option('--interface <name>', INTERFACE, collect)
     .addHelpText(

@@ -1,6 +1,6 @@
 // Commands for stars, ratings, hidden songs and corrected tags.
 import type { Command } from 'commander';
-import { allOptions, examples, PROFILE } from './shared.ts';
+import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareMakeItYours(program: Command): void {
   const all = allOptions(program);
@@ -70,7 +70,7 @@ export function declareMakeItYours(program: Command): void {
     .option('--album <words...>', 'album of the songs')
     .option('--track <n>', 'number on the album')
     .option('--year <n>', 'year of the recording')
-    .option('--cover <file>', 'picture file')
+    .option('--cover <file>', 'picture file', filePath)
     .option('--undo', 'take back your corrections')
     .option('--profile <name>', PROFILE)
     .option('--json', 'one JSON document')

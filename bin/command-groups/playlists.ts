@@ -1,6 +1,6 @@
 // The command `playlist` and those below it.
 import type { Command } from 'commander';
-import { allOptions, collect, examples, PROFILE } from './shared.ts';
+import { allOptions, collect, examples, filePath, PROFILE } from './shared.ts';
 
 const commands = () => import('../commands/playlist.ts');
 const fileCommands = () => import('../commands/playlist-files.ts');
@@ -63,7 +63,7 @@ export function declarePlaylists(program: Command): void {
   playlist
     .command('import')
     .description('import M3U, PLS, XSPF and NSP files; without a file, list those in your music folders')
-    .argument('[file...]')
+    .argument('[file...]', '', (file, files?: string[]) => collect(filePath(file), files))
     .option('--name <name...>', 'name of the playlist (default: as in the file)')
     .option('--profile <name>', PROFILE)
     .option('--json', 'one JSON array')
@@ -73,7 +73,7 @@ export function declarePlaylists(program: Command): void {
     .command('export')
     .description('export a playlist as M3U8, which most players read')
     .argument('<name-or-id...>')
-    .option('--output <file>', 'file to write (default: stdout); FILE.nsp gets the rules of a smart playlist')
+    .option('--output <file>', 'file to write (default: stdout); FILE.nsp gets the rules of a smart playlist', filePath)
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist export Road trip --output road.m3u8'))
     .action(async (playlist, options) => (await fileCommands()).exportFile(playlist, all(options)));

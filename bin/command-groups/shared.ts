@@ -1,11 +1,15 @@
 // Pieces that the declarations of commands share.
 import type { Command, OptionValues } from 'commander';
+import { expandHome } from '../../lib/home-path.ts';
 import { program as name } from '../program.ts';
 
 export const PROFILE = 'name of the listener (default: your login name)';
 
 /** Gathers the values of an option that may be given several times. */
 export const collect = (value: string, all: readonly string[] = []): string[] => [...all, value];
+
+/** Parses an option that names a file. */
+export const filePath = (value: string): string => expandHome(value);
 
 /** Text below the help of a command. */
 export const examples = (...lines: readonly string[]): string =>

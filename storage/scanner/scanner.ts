@@ -11,7 +11,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { UNKNOWN_TIME } from './folders/file-index.ts';
 import type { SeenFile } from './folders/folder.ts';
-import { isBelow, type Look, type Problem } from './folders/folder-look.ts';
+import { isBelow, type Look, ONLINE_ONLY, type Problem } from './folders/folder-look.ts';
 import { FolderTree, rootsOf } from './folders/folder-tree.ts';
 import { FolderWatch } from './folders/folder-watch.ts';
 import { LookPace } from './folders/look-pace.ts';
@@ -45,6 +45,10 @@ export interface ScannerOptions extends FileListener {
   readonly clock: Clock;
   /** The code page of old tags, where their folder does not show it. */
   readonly tagEncoding?: CodePage | undefined;
+  /** Read online-only files too, which downloads them. */
+  readonly cloudFiles?: boolean;
+  /** Default: this system. */
+  readonly platform?: NodeJS.Platform;
   onProgress?(progress: ScanProgress): void;
   /** One line for a person: a folder that is missing, watching that failed. */
   onTrouble?(line: string): void;
@@ -77,6 +81,9 @@ const WATCH_ADVICE: Record<string, string> = {
 
 const EMPTY = { filesDone: 0, filesTotal: 0, bytesDone: 0, bytesTotal: 0 };
 
+/** These watch folders recursively, and have cloud drives that show placeholders. */
+const isWindowsOrMac = (platform: NodeJS.Platform = process.platform): boolean => platform === 'win32' || platform === 'darwin';
+
 export class Scanner {
   readonly #options: ScannerOptions;
   readonly #known: KnownFiles;
@@ -106,6 +113,7 @@ export class Scanner {
   #nextLook: NodeJS.Timeout | undefined;
   #progressTimer: NodeJS.Timeout | undefined;
   #watchFailed = false;
+  #reportedPlaceholders = false;
   readonly #unrecorded: Unrecorded;
   /** Whether the store failed since the last look at all folders began. */
   #storeFailed = false;
@@ -133,7 +141,9 @@ export class Scanner {
     });
     this.#unrecorded = new Unrecorded({ clock: options.clock, onTrouble: (line) => this.#trouble(line) });
     this.#watch = new FolderWatch({
+      recursive: isWindowsOrMac(options.platform),
       onEvent: (folder) => this.#lookAgain(folder),
+      onOverflow: () => void this.rescan(),
       onFailure: (code) => {
         this.#watchFailed = true;
         this.#trouble(`not all music folders can be watched: ${code}${WATCH_ADVICE[code] ?? ''}; they are looked at about every minute instead`);
@@ -238,6 +248,7 @@ export class Scanner {
     this.#tree = new FolderTree({
       roots: this.#roots,
       index: this.#known.index,
+      skipsPlaceholders: isWindowsOrMac(this.#options.platform) && !this.#options.cloudFiles,
       onFolder: (folder) => {
         if (!this.#closed) this.#watch.add(folder);
       },
@@ -300,6 +311,7 @@ export class Scanner {
     this.#takeRootProblems(look.rootProblems);
     const wasLookedAt = (path: string): boolean => folders === undefined || folders.has(path) || folders.has(dirname(path));
     this.#lookProblems = [...this.#lookProblems.filter(({ path }) => !wasLookedAt(path)), ...look.problems];
+    this.#reportPlaceholders();
     // Files that could not be read are not in the index: nobody else would notice that they are gone.
     const there = new Set(look.changed.map(({ path }) => path));
     for (const path of this.#known.problems.keys()) {
@@ -347,6 +359,15 @@ export class Scanner {
     }
     if (problems.length > 0 && !this.isFolderMissing) this.#scheduleLook(LOOK_SOON_MS);
     this.#rootProblems = problems;
+  }
+
+  #reportPlaceholders(): void {
+    if (this.#reportedPlaceholders) return;
+    const count = this.#lookProblems.filter(({ reason }) => reason === ONLINE_ONLY).length;
+    if (count === 0) return;
+    this.#reportedPlaceholders = true;
+    const files = count === 1 ? '1 online-only file' : `${count.toLocaleString('en')} online-only files`;
+    this.#trouble(`skipped ${files} (OneDrive, iCloud); to download and share them, start with --cloud-files`);
   }
 
   #trouble(line: string): void {

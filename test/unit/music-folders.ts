@@ -84,7 +84,7 @@ class Music {
     return new FolderTree({
       roots: [this.folder],
       index: this.index,
-      onFolder: (path) => this.watched.push(path.slice(this.folder.length + 1)),
+      onFolder: ({ path }) => this.watched.push(path.slice(this.folder.length + 1)),
       stat: async (path) => {
         const stats = await stat(path);
         return Object.assign(stats, this.disk(stats, path));

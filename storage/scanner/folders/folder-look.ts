@@ -31,8 +31,17 @@ export interface FolderLookOptions {
   readonly stat: StatOf;
   /** Folders to look at, without those below that are known; undefined looks at all. */
   readonly asked: ReadonlySet<string> | undefined;
-  onFolder(path: string): void;
+  readonly skipsPlaceholders?: boolean;
+  onFolder(folder: FoundFolder): void;
 }
+
+export interface FoundFolder {
+  readonly path: string;
+  /** A music folder, a link or a mount point: a recursive watch on a folder above it would not cover it. */
+  readonly isTreeTop: boolean;
+}
+
+export const ONLINE_ONLY = 'is stored only in the cloud';
 
 export const isBelow = (path: string, folder: string): boolean => path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 
@@ -59,6 +68,7 @@ interface Visit {
   /** The folder around it is new or back again, and so is everything in it. */
   readonly isParentNew: boolean;
   readonly isAsked: boolean;
+  readonly isTreeTop: boolean;
 }
 
 export class FolderLook {
@@ -108,7 +118,7 @@ export class FolderLook {
     } catch (error) {
       return this.#fail({ path: root, reason: reasonOf(error) });
     }
-    await this.#visit({ path: root, identity, disk: '' }, { depth: 0, isParentNew: false, isAsked });
+    await this.#visit({ path: root, identity, disk: '' }, { depth: 0, isParentNew: false, isAsked, isTreeTop: true });
   }
 
   /** Visits the folder, or the nearest one around it that is what it was: that one tells what became of the folder. */
@@ -119,25 +129,26 @@ export class FolderLook {
     while (path !== root && !(await this.#folders.isStill(path))) path = dirname(path);
     const known = this.#folders.get(path);
     if (path === root || known === undefined) await this.#visitRoot(root, true);
-    else await this.#visit(known, { depth: path.slice(root.length).split(sep).length - 1, isParentNew: false, isAsked: true });
+    else await this.#visit(known, { depth: path.slice(root.length).split(sep).length - 1, isParentNew: false, isAsked: true, isTreeTop: false });
   }
 
   /** Lists a folder that is new or back again, or asked for, and the same below it. */
-  async #visit(place: Place, { depth, isParentNew, isAsked }: Visit): Promise<void> {
+  async #visit(place: Place, { depth, isParentNew, isAsked, isTreeTop }: Visit): Promise<void> {
     const { path, identity } = place;
     // A disk that is mounted again has lost all its watches. It may have other numbers, or the same.
     const isNew = isParentNew || this.#folders.missing.has(path) || this.#folders.get(path)?.identity !== identity;
     if (!(isNew || isAsked) || this.#listed.has(path) || depth > FOLDER_DEPTH_MAX) return;
     this.#listed.add(path);
-    if (isNew) this.#options.onFolder(path);
+    if (isNew) this.#options.onFolder({ path, isTreeTop });
     const listing = await this.#list(place);
     if (listing === undefined) return;
     this.#folders.add(place);
     this.#takeIn(path, listing);
-    const below: Visit = { depth: depth + 1, isParentNew: isNew, isAsked: this.#isFull };
+    const below = { depth: depth + 1, isParentNew: isNew, isAsked: this.#isFull };
     for (const folder of listing.folders) {
       if (await this.#isElsewhere(folder)) continue;
-      await this.#visit({ path: folder.path, identity: folder.identity, disk: diskOf(folder, place) }, below);
+      const disk = diskOf(folder, place);
+      await this.#visit({ path: folder.path, identity: folder.identity, disk }, { ...below, isTreeTop: folder.link || disk !== place.disk });
     }
   }
 
@@ -179,12 +190,21 @@ export class FolderLook {
   }
 
   #takeIn(path: string, { files, folders, deadLinks, unreadable }: Listing): void {
-    for (const file of files) if (this.#files.size < FILES_MAX) this.#files.set(file.path, file);
+    for (const file of files) {
+      if (file.isPlaceholder && this.#options.skipsPlaceholders) this.#skipPlaceholder(file);
+      else if (this.#files.size < FILES_MAX) this.#files.set(file.path, file);
+    }
     for (const problem of unreadable) this.#fail(problem);
     // A link to a folder may lead to a disk that is away, and keeps its songs. A link to one song is one song less.
     for (const problem of deadLinks) if (this.#populated.has(problem.path)) this.#fail(problem); else this.#problems.push(problem);
     const there = new Set(folders.map((folder) => folder.path));
     for (const known of this.#children.get(path) ?? []) if (!there.has(known)) this.#lost.add(known);
+  }
+
+  /** Opening a placeholder would download it. A song that was shared before stays in the library without being read again. */
+  #skipPlaceholder(file: SeenFile): void {
+    if (isAlike(this.#options.index.get(file.path), file)) this.#unreadable.add(file.path);
+    else this.#problems.push({ path: file.path, reason: ONLINE_ONLY });
   }
 
   /** Whether a folder was found under another path that is still there: a loop, or the same folder linked twice. */

@@ -1,9 +1,9 @@
 // The music folders and everything below them, as last seen.
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { pathFromBytes } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
 import type { FileIndex } from './file-index.ts';
-import { FolderLook, isBelow, type Look } from './folder-look.ts';
+import { FolderLook, type FoundFolder, isBelow, type Look } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, type StatOf, statOf } from './folder.ts';
 import { KnownFolders } from './known-folders.ts';
 
@@ -11,8 +11,10 @@ export interface FolderTreeOptions {
   readonly roots: readonly string[];
   readonly index: FileIndex;
   readonly stat?: StatOf;
+  /** Leave out files that seem to be stored only in the cloud. */
+  readonly skipsPlaceholders?: boolean;
   /** Called for a folder that is new or back again, before it is listed, so that a watch begun then misses nothing. */
-  onFolder(path: string): void;
+  onFolder(folder: FoundFolder): void;
 }
 
 export class FolderTree {
@@ -60,6 +62,6 @@ export class FolderTree {
 /** Absolute real paths; a folder inside another one is named once. */
 export async function rootsOf(folders: readonly string[]): Promise<string[]> {
   const paths = new Set<string>();
-  for (const folder of folders) paths.add(pathFromBytes(await realpath(folder, { encoding: 'buffer' }).catch(() => Buffer.from(resolve(folder)))));
+  for (const folder of folders) paths.add(pathFromBytes(await realpath(pathOnDisk(folder), { encoding: 'buffer' }).catch(() => Buffer.from(pathOnDisk(resolve(folder))))));
   return [...paths].filter((path) => ![...paths].some((other) => isBelow(path, other)));
 }

@@ -1,35 +1,56 @@
 // Tells that something happened in a folder, not what: whoever asks looks again, so lost, doubled or reordered events do no harm.
-// One watch per folder and none per file, because the kernel's watches are few (8,192 on many systems) and cost memory.
+//
+// Linux gets one watch per folder, since inotify is not recursive. Windows and macOS get one recursive watch per tree: Windows
+// refuses to rename a folder that has a watched folder inside it, and macOS fails beyond 4,096 watches.
 import { type FSWatcher, watch } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { type FoundFolder, isBelow } from './folder-look.ts';
+
+export interface FolderWatchOptions {
+  readonly recursive: boolean;
+  onEvent(folder: string): void;
+  /** Something changed, and the system can't say where. Windows does this when its event buffer overflows. */
+  onOverflow(): void;
+  /** Called once: from then on not all folders are watched. */
+  onFailure(code: string): void;
+}
 
 export class FolderWatch {
   readonly #watchers = new Map<string, FSWatcher>();
-  readonly #onEvent: (folder: string) => void;
-  readonly #onFailure: (code: string) => void;
+  readonly #options: FolderWatchOptions;
   #failed = false;
 
-  /** @param options.onFailure called once: from then on not all folders are watched */
-  constructor(options: { onEvent(folder: string): void; onFailure(code: string): void }) {
-    this.#onEvent = options.onEvent;
-    this.#onFailure = options.onFailure;
+  constructor(options: FolderWatchOptions) {
+    this.#options = options;
   }
 
   /** A folder that was watched under this path may have been another one: the watch begins anew. */
-  add(folder: string): void {
+  add({ path: folder, isTreeTop }: FoundFolder): void {
+    const { recursive, onEvent } = this.#options;
     this.delete(folder);
+    if (recursive && !isTreeTop) return;
     try {
-      const watcher = watch(pathOnDisk(folder), { persistent: false }, () => this.#onEvent(folder));
+      const watcher = watch(pathOnDisk(folder), { persistent: false, recursive }, (_type, name) => this.#changed(folder, name));
       watcher.on('error', (error) => {
         this.delete(folder);
         this.#fail(error);
-        this.#onEvent(folder);
+        onEvent(folder);
       });
       this.#watchers.set(folder, watcher);
     } catch (error) {
       this.#fail(error);
     }
+  }
+
+  /** @param name the changed entry, relative to the watched folder */
+  #changed(folder: string, name: string | null): void {
+    const { recursive, onEvent, onOverflow } = this.#options;
+    if (!recursive) return onEvent(folder);
+    if (name === null) return onOverflow();
+    const path = resolve(folder, name);
+    onEvent(isBelow(path, folder) ? dirname(path) : folder);
   }
 
   delete(folder: string): void {
@@ -46,6 +67,6 @@ export class FolderWatch {
     const code = codeOf(error) ?? 'unknown';
     if (this.#failed || code === 'ENOENT' || code === 'EPERM') return;
     this.#failed = true;
-    this.#onFailure(code);
+    this.#options.onFailure(code);
   }
 }

@@ -1,7 +1,7 @@
 // What lies in one folder, by the rules of a music library. Audio files count by their extension, and their content decides later.
 // Hidden files and the folders that systems make for themselves are left out. Links are followed, unless they lead nowhere.
 import type { Dirent, Stats } from 'node:fs';
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, realpath, stat } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { isDoubtful, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
@@ -40,6 +40,8 @@ export interface SeenFile {
   readonly ctimeMs: number;
   readonly inode: number;
   readonly device: number;
+  /** It has a size but takes no disk space, like the files that OneDrive and iCloud download when they are opened. */
+  readonly isPlaceholder: boolean;
   /** See `Place.disk`. */
   readonly disk: string;
 }
@@ -75,12 +77,28 @@ export interface Listing {
   readonly unreadable: readonly Problem[];
 }
 
-/** Tests give files and folders other numbers than their disk does. */
-export type StatOf = (path: string) => Promise<Stats>;
-export const statOf: StatOf = (path) => stat(pathOnDisk(path));
+export interface DiskStats extends Stats {
+  /** Identifies a folder whose `ino` can't. */
+  readonly folderId?: string;
+}
 
-export const identityOf = (stats: Stats): string => `${stats.dev}:${stats.ino}`;
+/** Tests give files and folders other numbers than their disk does. */
+export type StatOf = (path: string) => Promise<DiskStats>;
+
+export const statOf: StatOf = async (path) => {
+  const onDisk = pathOnDisk(path);
+  const stats = await stat(onDisk);
+  if (!stats.isDirectory() || (stats.ino > 0 && Number.isSafeInteger(stats.ino))) return stats;
+  // NTFS ids have 64 bits, so neighbouring folders can round to the same double. Some network drives report no ids at all.
+  const { ino } = await stat(onDisk, { bigint: true });
+  return Object.assign(stats, { folderId: ino === 0n ? await realpath(onDisk).catch(() => path) : String(ino) });
+};
+
+export const identityOf = (stats: DiskStats): string => `${stats.dev}:${stats.folderId ?? stats.ino}`;
 export const deviceOf = (identity: string): string => identity.slice(0, identity.indexOf(':'));
+
+/** File systems keep very small files inside their directory records, where they take no blocks either. */
+const INLINE_BYTES_MAX = 4_096;
 
 /** Stats at once: the thread pool has four threads, and other work waits for them too. */
 const STATS_AT_ONCE = 16;
@@ -137,7 +155,8 @@ export async function listFolder({ path: folder, disk }: Place, statOf: StatOf):
       const stats = await statOf(path);
       if (stats.isDirectory()) folders.push({ path, identity: identityOf(stats), link });
       else if (stats.isFile() && isAudioName(entry.name)) {
-        files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, disk });
+        const isPlaceholder = stats.blocks === 0 && stats.size > INLINE_BYTES_MAX;
+        files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, isPlaceholder, disk });
       }
     } catch (error) {
       const deadLink = LINK_REASONS[codeOf(error) ?? ''];

@@ -1,34 +1,53 @@
-// Which folders `start` shares: those that it is given, else the one that this desktop calls Music, in whatever language.
+// Finds the folder that this system calls Music, wherever it is and in whatever language.
+import { execFile } from 'node:child_process';
 import type { BigIntStats } from 'node:fs';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { PeerError } from '../lib/errors.ts';
+import { dirname, isAbsolute, join } from 'node:path';
+import { promisify } from 'node:util';
 
 export interface Desktop {
   /** The user's home folder. */
   readonly home: string;
   /** Where the desktop keeps `user-dirs.dirs`. */
   readonly config: string | undefined;
+  /** Runs a PowerShell script and returns its output. Only on Windows. */
+  readonly powershell?: ((script: string) => Promise<string>) | undefined;
 }
 
-/** @throws PeerError BAD_USAGE for an empty path, which would mean the current folder. Often that is the home folder. */
-export async function foldersToShare(given: readonly string[], desktop?: Desktop): Promise<string[]> {
-  if (given.includes('')) throw new PeerError('BAD_USAGE', 'the path of a folder is empty; if it comes from a variable, that one is not set');
-  if (given.length > 0) return given.map((folder) => resolve(folder));
-  const folder = await musicFolder(desktop);
-  return folder === undefined ? [] : [folder];
+const POWERSHELL_TIMEOUT_MS = 15_000;
+/** Base64, because the console's code page would garble a name like "Música". */
+const ASK_FOR_MUSIC_FOLDER = "[Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes([Environment]::GetFolderPath('MyMusic')))";
+
+async function runPowershell(script: string): Promise<string> {
+  const options = { timeout: POWERSHELL_TIMEOUT_MS, windowsHide: true };
+  return (await promisify(execFile)('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], options)).stdout;
 }
+
+const thisDesktop = (): Desktop => ({
+  home: homedir(),
+  config: process.env.XDG_CONFIG_HOME,
+  powershell: process.platform === 'win32' ? runPowershell : undefined,
+});
 
 /** @returns undefined when there is none. The home folder is never returned, nor a folder that contains it. */
-export async function musicFolder({ home, config }: Desktop = { home: homedir(), config: process.env.XDG_CONFIG_HOME }): Promise<string | undefined> {
+export async function musicFolder(desktop: Desktop = thisDesktop()): Promise<string | undefined> {
+  const { home } = desktop;
   // an empty HOME would make every path below one of the current folder
   if (!isAbsolute(home)) return undefined;
-  const dirs = await readFile(join(config || join(home, '.config'), 'user-dirs.dirs'), 'utf8').catch(() => '');
-  const folder = namedIn(dirs, home) ?? join(home, 'Music');
+  const folder = (await configuredFolder(desktop)) ?? join(home, 'Music');
   const facts = await factsOf(folder);
   // a desktop that has no music folder names the home folder itself
   return facts?.isDirectory() && !(await containsHome(facts, home)) ? folder : undefined;
+}
+
+/** Windows users can move their Music folder, to another drive or into OneDrive. Linux desktops translate its name. */
+async function configuredFolder({ home, config, powershell }: Desktop): Promise<string | undefined> {
+  if (powershell) {
+    const path = Buffer.from(await powershell(ASK_FOR_MUSIC_FOLDER).catch(() => ''), 'base64').toString();
+    return isAbsolute(path) ? path : undefined;
+  }
+  return namedIn(await readFile(join(config || join(home, '.config'), 'user-dirs.dirs'), 'utf8').catch(() => ''), home);
 }
 
 /** The file knows two forms, "$HOME/folder" and "/folder", with backslashes as a shell has them. The last line counts. */

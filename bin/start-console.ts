@@ -15,6 +15,7 @@ import { colorsFor } from './print.ts';
 import { otherVersionText } from './print-status.ts';
 import { isClone, program, startLine, version } from './program.ts';
 import { formatDuration } from '../lib/duration-text.ts';
+import { planLines } from './start-plan-lines.ts';
 import { plural, printable } from './text.ts';
 
 export interface Console {
@@ -41,13 +42,13 @@ export function jsonConsole(): Console {
   const print = (facts: object): void => void process.stdout.write(`${JSON.stringify(facts)}\n`);
   return {
     log: (event, facts) => print({ event, ...facts }),
-    ready: (peer) => print({ event: 'ready', peer: peer.id, name: peer.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink() }),
+    ready: (peer) => print({ event: 'ready', peer: peer.id, name: peer.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused }),
     apps: (peer, password) => print({ event: 'apps', appPassword: passwordForLogs(peer, password) }),
     stopping: () => print({ event: 'stopping' }),
   };
 }
 
-export async function peopleConsole({ folders }: { readonly folders: readonly string[] }): Promise<Console> {
+export async function peopleConsole(): Promise<Console> {
   const colors = colorsFor(process.stdout);
   // only a terminal needs these two, and they take a tenth of the whole start
   const terminal = process.stdout.isTTY && process.env.TERM !== 'dumb' ? await Promise.all([import('log-update'), import('uqr')]) : undefined;
@@ -98,7 +99,7 @@ export async function peopleConsole({ folders }: { readonly folders: readonly st
           return scan(facts as unknown as ScanProgress);
         case 'scanned':
           live?.clear();
-          if (facts.songs === 0) void ready.then((peer) => musicOfOthers(peer, { folders, tell: (text) => label('music', text) }));
+          if (facts.songs === 0) void ready.then((peer) => musicOfOthers(peer, { folders: peer.plan.folders, tell: (text) => label('music', text) }));
           else label('music', describeScan(facts as { songs: number; problems: number }));
           return;
         case 'member': {
@@ -185,7 +186,7 @@ export async function peopleConsole({ folders }: { readonly folders: readonly st
       early = undefined;
       const url = lanUrl(peer);
       print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.name))}`);
-      label('shares', folders.length > 0 ? folders.map(printable).join(', ') : `no music folder was found here; to share one, press Ctrl-C and type: ${program} start FOLDER`);
+      for (const [heading, text] of planLines(peer.plan)) label(heading, text);
       if (peer.open) label('network', `${peer.networkName}, ${colors.yellow('open')}: everybody on this LAN can take part; to close it: ${program} network close`);
       else label('network', `${peer.networkName}, ${colors.green('closed')}; its code: ${program} network show`);
       const isOnLan = !peer.isLocalOnly && peer.addresses.length > 0;

@@ -126,6 +126,29 @@ function findSlip(name: string, words: readonly string[]): { readonly at: number
 
 // --- passphrases
 
+/** Line breaks, tabs, no-break and zero-width spaces: anything that looks like a plain space or like nothing. */
+const HIDDEN_CHARACTER = /(?! )[\p{White_Space}\p{Cc}\p{Cf}]/u;
+const CHARACTER_NAMES: Readonly<Record<string, string>> = {
+  '\t': 'a tab',
+  '\n': 'a line break',
+  '\r': 'a line break',
+  '\u00a0': 'a no-break space',
+  '\u202f': 'a narrow no-break space',
+  '\u200b': 'a zero-width space',
+  '\u3000': 'a full-width space',
+};
+
+/** Hidden characters can't be dropped from a passphrase, because existing networks have keys derived from them.
+ *  @returns a warning if somebody who types what they see would end up in a different network */
+export function passphraseWarning(text: string): string | undefined {
+  const match = looksLikeCode(text) ? null : HIDDEN_CHARACTER.exec(text.trim());
+  if (match === null) return undefined;
+  const [character] = match;
+  const codePoint = (character.codePointAt(0) as number).toString(16).toUpperCase().padStart(4, '0');
+  const what = `${CHARACTER_NAMES[character] ?? 'an invisible character'} (U+${codePoint})`;
+  return `the passphrase has ${what} at position ${match.index + 1}; computers that type it without that character end up in a different network`;
+}
+
 const scryptAsync = promisify<Buffer, Buffer, number, { N: number; r: number; p: number; maxmem: number }, Buffer>(scrypt);
 
 /** The name is the salt, since all who type the same two must reach the same key.

@@ -1,17 +1,20 @@
 // Opens what a peer needs of its machine before it can meet anybody: the data folder with the settings in it, the
 // network to be in, and a port.
 import type { Unicast } from '../discovery/unicast.ts';
-import { DEFAULT_NETWORK_NAME, type Network, networkFromText, openNetwork } from '../lib/network-key.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../lib/network-key.ts';
 import { eachStep } from '../lib/steps.ts';
 import { systemClock } from '../lib/time.ts';
 import { defaultCacheBytes } from '../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../storage/database.ts';
+import { FileStore } from '../storage/file-store.ts';
 import { hashOf } from './belongings.ts';
 import { FormerNetworks } from './former-networks.ts';
+import { networkFromKeyFile, networkFromTypedKey } from './key-input.ts';
 import { Known } from './known-peers.ts';
 import type { PeerOptions } from './peer.ts';
 import { openPort } from './ports.ts';
 import { Settings } from './settings.ts';
+import { planStart, type StartPlan } from './start-plan.ts';
 
 export interface Machine {
   readonly database: Database;
@@ -20,6 +23,7 @@ export interface Machine {
   readonly former: FormerNetworks;
   readonly network: Network;
   readonly unicast: Unicast;
+  readonly plan: StartPlan;
   readonly cacheBytes: number;
   close(): Promise<void>;
 }
@@ -31,6 +35,7 @@ export async function openMachine(options: PeerOptions): Promise<Machine> {
   let close = (): Promise<void> => database.close();
   try {
     const settings = await Settings.open(data);
+    const plan = await planStart(options, settings.start, new FileStore(database));
     const network = await chooseNetwork(options, settings);
     const former = new FormerNetworks({ database, clock, self: () => settings.identity.peer });
     if (!settings.lookedBack) await lookBack(settings, former);
@@ -39,10 +44,10 @@ export async function openMachine(options: PeerOptions): Promise<Machine> {
     close = () => eachStep([() => unicast.close(), () => database.close()]);
     if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
     if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
-    const cacheBytes = options.cacheBytes ?? (await defaultCacheBytes(data));
+    const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
     const known = await Known.open(database);
     close = () => eachStep([() => unicast.close(), () => settings.close(), () => database.close()]);
-    return { database, settings, known, former, network, unicast, cacheBytes, close };
+    return { database, settings, known, former, network, unicast, plan, cacheBytes, close };
   } catch (error) {
     await close().catch(() => undefined); // the first error is the one to tell
     throw error;
@@ -50,10 +55,14 @@ export async function openMachine(options: PeerOptions): Promise<Machine> {
 }
 
 /** The network that was asked for, else that of last time, else the open network `home`. */
-async function chooseNetwork({ network, networkKey }: PeerOptions, settings: Settings): Promise<Network> {
+async function chooseNetwork({ network, networkKey, log }: PeerOptions, settings: Settings): Promise<Network> {
   const last = settings.network;
   if (networkKey !== undefined) {
-    return networkFromText(networkKey, { name: network ?? last?.name ?? DEFAULT_NETWORK_NAME });
+    const name = network ?? last?.name ?? DEFAULT_NETWORK_NAME;
+    const warn = (what: string): void => log('trouble', { what });
+    return typeof networkKey === 'string'
+      ? networkFromTypedKey(networkKey, { name, warn })
+      : networkFromKeyFile(networkKey, { name, warn, current: last });
   }
   if (network !== undefined && network !== last?.name) return openNetwork(network);
   return last ?? openNetwork(DEFAULT_NETWORK_NAME);

@@ -30,6 +30,8 @@ export interface OwnMusicOptions {
   readonly cacheBytes: number;
   /** Code page of old tags, where their folder does not show it. */
   readonly tagEncoding: CodePage | undefined;
+  /** Whether online-only files are read, which downloads them. */
+  readonly cloudFiles: boolean;
   /** Time before the songs of a machine that went are copied elsewhere. Tests are quicker. */
   readonly graceMs: Millis | undefined;
   readonly clock: Clock;
@@ -59,7 +61,7 @@ export class OwnMusic implements MachineMusic {
 
   constructor(options: OwnMusicOptions) {
     this.#options = options;
-    const { folders, data, database, cacheBytes, tagEncoding, clock, log, latest, onChange } = options;
+    const { folders, data, database, cacheBytes, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
     this.graceMs = options.graceMs;
     this.files = new FileStore(database);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
@@ -69,6 +71,7 @@ export class OwnMusic implements MachineMusic {
       files: this.files,
       clock,
       tagEncoding,
+      cloudFiles,
       onFound: ({ description }) => this.#share(description),
       onChanged: async (before, after) => {
         await this.#share(after.description);

@@ -25,15 +25,14 @@ import { PeerApi } from './peer-api.ts';
 import { type Running, RUNNING_FILE } from './running.ts';
 import type { Programs } from './services/programs.ts';
 import { Session } from './session.ts';
+import type { StartPlan, StartRequest } from './start-plan.ts';
 
-export interface PeerOptions {
+export interface PeerOptions extends StartRequest {
   readonly data: string;
-  readonly folders: readonly string[];
-  readonly name?: string | undefined;
   /** Name of the network to be in. Default: the network of last time. */
   readonly network?: string | undefined;
-  /** Code or passphrase of a closed network. */
-  readonly networkKey?: string | undefined;
+  /** Code or passphrase of a closed network, or the contents of a file that holds it. */
+  readonly networkKey?: string | Uint8Array | undefined;
   readonly port?: number | undefined;
   readonly http?: HttpAddress | undefined;
   readonly group: Address;
@@ -42,8 +41,6 @@ export interface PeerOptions {
   readonly advertise: readonly Address[];
   /** Roles that this machine may hold. Default: all. */
   readonly roles?: readonly Role[] | undefined;
-  /** Bound of the cache. Default: a tenth of the disk space that is free or holds cached music, at most 10 GB. */
-  readonly cacheBytes?: number | undefined;
   /** Code page of old tags, where their folder does not show it. Default: that of last time. */
   readonly tagEncoding?: CodePage | 'auto' | undefined;
   /** Services of the roles. Only tests bring their own. */
@@ -82,14 +79,16 @@ export class Peer extends PeerApi {
   }
 
   private constructor(options: PeerOptions, machine: Machine) {
-    const { folders, data, graceMs, log, clock = systemClock } = options;
-    const { database, settings, former, cacheBytes } = machine;
+    const { data, graceMs, log, clock = systemClock } = options;
+    const { database, settings, former, plan, cacheBytes } = machine;
+    const { folders } = plan;
     const music = new OwnMusic({
       folders,
       data,
       database,
       cacheBytes,
       tagEncoding: settings.tagEncoding,
+      cloudFiles: plan.settings.cloudFiles === true,
       graceMs,
       clock,
       log,
@@ -105,7 +104,7 @@ export class Peer extends PeerApi {
       onChange: () => this.tell('network'),
       log,
     });
-    const name = (options.name ?? hostname()).slice(0, 63) || shortId(settings.identity.peer);
+    const name = (plan.settings.name ?? hostname()).slice(0, 63) || shortId(settings.identity.peer);
     super({ name, folders, clock, machine, music, belongings, current });
     this.#options = options;
     this.#clock = clock;
@@ -123,7 +122,14 @@ export class Peer extends PeerApi {
     await this.#current.start();
     this.house.time.start();
     await this.#writeRunning();
+    // Saved last, so that a start that fails changes nothing for the next one.
+    await this.#machine.settings.saveStart(this.plan.settings);
     this.#music.start();
+  }
+
+  /** The settings of this run, and where they came from. */
+  get plan(): StartPlan {
+    return this.#machine.plan;
   }
 
   /** Leaves a note in the data folder, by which commands find this peer. */

@@ -1,7 +1,7 @@
 // The few things a peer keeps beside its database, as files that a person can read, copy and delete: who it is, the token
 // that manages it, and which network it belongs to. Written aside and renamed, so that a crash leaves the old or the new.
 import { randomBytes } from 'node:crypto';
-import { chmod, open, readFile, rename } from 'node:fs/promises';
+import { chmod, open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { hex } from '../lib/ids.ts';
@@ -11,7 +11,10 @@ import type { Millis } from '../lib/time.ts';
 import { makeFolder } from '../storage/database.ts';
 import { type CodePage, codePageNamed } from '../storage/scanner/tags/code-page.ts';
 import type { Move } from '../storage/cache/network-cache.ts';
+import { rename } from '../storage/rename.ts';
+import { readPlainText } from '../storage/scanner/tags/plain-text.ts';
 import type { NetworkMove } from './moves.ts';
+import { parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
 
 const IDENTITY = 'identity.pem';
 const TOKEN = 'token';
@@ -20,28 +23,6 @@ const SETTINGS = 'settings.json';
 const RETRY_MS: Millis = 10_000;
 /** Of a network's key; it becomes the name of a folder. */
 const HASH_PATTERN = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
-
-interface StoredNetwork {
-  readonly name: string;
-  /** Hex; absent for an open network, whose key follows from its name. */
-  readonly key?: string | undefined;
-}
-
-interface Stored {
-  readonly network?: StoredNetwork;
-  /** Where this machine was before. */
-  readonly networkBefore?: StoredNetwork;
-  /** Hashes of keys, together where this machine knows that they are of one house. */
-  readonly houses?: readonly (readonly string[])[];
-  /** What lies under one network key goes along to another, in this order. */
-  readonly moves?: readonly NetworkMove[];
-  /** What versions before had left under earlier keys was looked for. */
-  readonly lookedBack?: boolean;
-  /** The port of peer traffic that was free at the first start, so that others find this peer again. */
-  readonly port?: number;
-  /** The code page of old tags, where their folder does not show it. */
-  readonly tagEncoding?: string | undefined;
-}
 
 export class Settings {
   #identity: Identity;
@@ -70,7 +51,7 @@ export class Settings {
       await makeFolder(folder);
       const pem = await readOrMake(folder, IDENTITY, () => generateIdentity().toPem());
       const token = await readOrMake(folder, TOKEN, () => randomBytes(32).toString('hex'));
-      const stored = parseStored(folder, await readOrMake(folder, SETTINGS, () => '{}\n'));
+      const stored = parseSettings(join(folder, SETTINGS), await readOrMake(folder, SETTINGS, () => '{}\n'));
       return new Settings(folder, identityFromPem(pem), token.trim(), stored, retryMs);
     } catch (error) {
       if (error instanceof PeerError) throw error;
@@ -105,6 +86,15 @@ export class Settings {
 
   get port(): number | undefined {
     return this.#stored.port;
+  }
+
+  /** What the last start used. */
+  get start(): StartSettings {
+    return this.#stored.start ?? {};
+  }
+
+  saveStart(start: StartSettings): Promise<void> {
+    return this.#save({ start });
   }
 
   get tagEncoding(): CodePage | undefined {
@@ -215,17 +205,10 @@ export class Settings {
   }
 }
 
-function parseStored(folder: string, text: string): Stored {
-  try {
-    return JSON.parse(text) as Stored;
-  } catch (cause) {
-    throw new PeerError('BAD_FILE', `${join(folder, SETTINGS)} is damaged; delete it to start with the default network`, { cause });
-  }
-}
-
 async function readOrMake(folder: string, name: string, make: () => string): Promise<string> {
   try {
-    return await readFile(join(folder, name), 'utf8');
+    // Windows editors may add a byte order mark, or save the file as UTF-16.
+    return readPlainText(await readFile(join(folder, name)));
   } catch (error) {
     if (codeOf(error) !== 'ENOENT') throw error;
     const text = make();

@@ -4,6 +4,7 @@
 //   manifests  payload -> chunk hashes
 // Local and never replicated. Written unsynced: whatever a power cut takes, the next scan finds again. The same goes for a row
 // that cannot be read any more: it is dropped, and its file is read anew.
+import { sep } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
@@ -107,6 +108,13 @@ export class FileStore implements ScannerFiles, LocalIndex {
     } finally {
       await keys.close();
     }
+  }
+
+  /** Whether any known file is in this folder or below it. */
+  async hasFilesIn(folder: string): Promise<boolean> {
+    const prefix = folder.endsWith(sep) ? folder : folder + sep;
+    const [first] = await this.#files.keys({ gte: prefix, limit: 1 }).all();
+    return first?.startsWith(prefix) ?? false;
   }
 
   async get(path: string): Promise<KnownFile | undefined> {

@@ -1,6 +1,6 @@
 // Commands that start a peer.
 import type { Command } from 'commander';
-import { allOptions, collect, examples } from './shared.ts';
+import { allOptions, collect, examples, filePath } from './shared.ts';
 
 export function declareBegin(program: Command): void {
   const all = allOptions(program);
@@ -8,14 +8,15 @@ export function declareBegin(program: Command): void {
 
   program
     .command('start')
-    .description('share music folders (default: your music folder) and join the other machines')
+    .description('share music folders (default: the same as last time, or your music folder) and join the other machines')
     .argument('[folders...]')
-    .option('--name <nick>', 'name of this machine in lists (default: its hostname)')
+    .option('--name <nick>', 'name of this machine in lists (default: the last one, or its hostname)')
     .option('--network <name>', 'network to join (default: the last one, or home)')
     .option(
       '--network-key <file>',
       'file with the code or passphrase of a closed network; - reads stdin. SPOTIFY_PEER_NETWORK_KEY can hold the ' +
         'code itself',
+      filePath,
     )
     .option('--port <n>', 'TCP and UDP port for other machines (default: 17784, or the next free one)')
     .option(
@@ -37,17 +38,25 @@ export function declareBegin(program: Command): void {
     )
     .option(
       '--cache <size>',
-      'disk space for music of other machines, as 10GB or 5%; 0 keeps none (default: 10% of the free disk, at ' +
-        'most 10GB)',
+      'disk space for music of other machines, as 10GB or 5%; 0 keeps none (default: the last size, or 10% of ' +
+        'the free disk, at most 10GB)',
     )
     .option(
       '--tag-encoding <page>',
       'code page of old tags that look garbled, as gbk or windows-1251 (default: the last one, or auto)',
     )
     .option('--speaker', 'be a loudspeaker of the house too: play what people send here, with mpv')
+    .option('--no-speaker', 'stop being a speaker')
     .option('--sound-card <name>', 'sound card for --speaker, as `mpv --audio-device=help` lists it')
+    .option('--cloud-files', 'also share online-only files (OneDrive, iCloud), which downloads them')
+    .option(
+      '--reset <setting>',
+      'go back to the default for folders, name, cache, speaker, sound-card, cloud-files or all (repeatable)',
+      collect,
+    )
     .option('--json', 'log as one JSON object a line')
-    .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen'))
+    .addHelpText('after', '\nFolders, name, cache size, speaker, sound card and --cloud-files are remembered for the next start.')
+    .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen', 'start', 'start --reset name'))
     .action(async (folders, options) => (await import('../commands/start.ts')).start(folders, all(options)));
 
   program

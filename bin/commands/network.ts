@@ -1,6 +1,7 @@
 import { renderUnicodeCompact } from 'uqr';
 import { PeerError } from '../../lib/errors.ts';
 import { COPIES_MAX } from '../../lib/limits.ts';
+import { passphraseWarning } from '../../lib/network-key.ts';
 import type { SettingJson } from '../../peer/http/copy-schemas.ts';
 import type { NetworkJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
@@ -24,6 +25,7 @@ export const show = (options: NetworkOptions): Promise<void> => print(options, (
 
 /** Machines that are here stay in the network as it was until they join the closed one. */
 export async function close({ newKey = false, passphrase, ...options }: NetworkOptions & { readonly newKey?: boolean; readonly passphrase?: readonly string[] }): Promise<void> {
+  if (passphrase) warnAboutPassphrase(passphrase.join(' '));
   let others: readonly string[] = [];
   const ask = async (client: Client): Promise<NetworkJson> => {
     others = await machinesHere(client);
@@ -61,6 +63,7 @@ export async function set(what: string, value: string, { json, ...options }: Net
 export async function join(code: readonly string[], { json, bring = false, ...options }: NetworkOptions & { readonly bring?: boolean }): Promise<void> {
   const asked = code.join(' ').trim();
   if (!asked && !bring) throw new PeerError('BAD_USAGE', `a code is missing: ${program} network join CODE`);
+  warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
   const network = await client.post<NetworkJson>('/api/network/join', { ...(asked && { code: asked }), ...(bring && { bring }) });
   if (json) {
@@ -85,6 +88,11 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   // which network this is tells what of this machine belongs to it
   const after = await client.get<NetworkJson>('/api/network');
   process.stdout.write(after.came ? cameLine(after) : stayedLine(network));
+}
+
+function warnAboutPassphrase(text: string): void {
+  const warning = passphraseWarning(text);
+  if (warning !== undefined) process.stderr.write(`warning: ${warning}\n`);
 }
 
 const cameLine = ({ came }: NetworkJson): string => (came ? `${madeText(came)} came along\n` : '');

@@ -1,24 +1,27 @@
 import { readFile, statfs } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { text as readAll } from 'node:stream/consumers';
+import { buffer as readAll } from 'node:stream/consumers';
 import { hostName } from '../../discovery/instance.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { parseNetworkName } from '../../lib/network-key.ts';
 import type { Log } from '../../lib/log.ts';
 import { parseHttpAddress } from '../../peer/http/listen.ts';
 import { Peer, type PeerOptions } from '../../peer/peer.ts';
+import type { SettingName } from '../../peer/start-plan.ts';
 import { type CodePage, codePageNamed } from '../../storage/scanner/tags/code-page.ts';
 import { onAppPassword } from '../app-login.ts';
 import { parseGroup, parsePeer, parsePort } from '../addresses.ts';
 import { type DataOptions, dataFolder } from '../data-folder.ts';
 import { missingInterfaces } from '../missing-interfaces.ts';
-import { foldersToShare } from '../music-folder.ts';
+import { musicFolder } from '../music-folder.ts';
 import { version } from '../program.ts';
 import { parseRoles } from '../roles.ts';
 import { parseSize } from '../sizes.ts';
 import { preferSize } from '../small-heap.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start-console.ts';
+import { RESET_WORDS } from '../start-plan-lines.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 export interface StartOptions extends DataOptions {
   readonly name?: string;
@@ -35,6 +38,8 @@ export interface StartOptions extends DataOptions {
   readonly tagEncoding?: string;
   readonly speaker?: boolean;
   readonly soundCard?: string;
+  readonly cloudFiles?: boolean;
+  readonly reset?: readonly string[];
   readonly json?: boolean;
 }
 
@@ -42,47 +47,59 @@ export interface StartOptions extends DataOptions {
 const STOP_MS = 6_000;
 
 export async function start(folders: readonly string[], options: StartOptions): Promise<void> {
-  const given = await foldersToShare(folders);
-  const parsed = await parse(options);
-  if (options.soundCard !== undefined && !options.speaker)
-    throw new PeerError('BAD_USAGE', '--sound-card needs --speaker');
-  const speaker = options.speaker ? await import('../speaker/start-speaker.ts') : undefined;
-  const program = await speaker?.findMpv();
-  const console: Console = options.json ? jsonConsole() : await peopleConsole({ folders: given });
+  const parsed = await parse(folders, options);
+  // An explicit --speaker without mpv fails before anything is started or remembered.
+  if (options.speaker) await (await import('../speaker/start-speaker.ts')).findMpv();
+  const console: Console = options.json ? jsonConsole() : await peopleConsole();
   const log: Log = (event, facts) => console.log(event, facts);
   const missing = missingInterfaces(options.interface ?? []);
   if (missing) log('trouble', { what: missing });
-  const peer = await Peer.start({ ...parsed, folders: given, version, log });
+  const peer = await Peer.start({ ...parsed, defaultFolder: musicFolder, version, log });
+  const stopRequested = new Promise<void>(onStopSignal);
   console.ready(peer, hostName(peer.id));
+  for (const what of peer.plan.warnings) log('trouble', { what });
   onAppPassword(peer, (password) => console.apps(peer, password));
-  const onTrouble = (why: string): void => log('trouble', { what: 'the loudspeaker', why });
-  const endSpeaker =
-    program === undefined
-      ? undefined
-      : await speaker?.startSpeaker(peer, { data: parsed.data, program, soundCard: options.soundCard, onTrouble });
+  const endSpeaker = peer.plan.settings.speaker ? await runSpeaker(peer, { data: parsed.data, log }) : undefined;
   preferSize();
-  await new Promise<void>((stopped) => {
-    let stopping = false;
-    const stop = (): void => {
-      if (stopping) process.exit(130);
-      stopping = true;
-      console.stopping();
-      setTimeout(() => process.exit(0), STOP_MS).unref();
-      Promise.resolve(endSpeaker?.()).then(() => peer.stop()).then(stopped, (error: unknown) => {
-        console.log('trouble', { what: 'could not stop cleanly', why: String(error) });
-        stopped();
-      });
-    };
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, stop);
-  });
+
+  await stopRequested;
+  console.stopping();
+  setTimeout(() => process.exit(0), STOP_MS).unref();
+  try {
+    await endSpeaker?.();
+    await peer.stop();
+  } catch (error) {
+    log('trouble', { what: 'could not stop cleanly', why: String(error) });
+  }
   process.exit(0);
 }
 
-async function parse(options: StartOptions): Promise<Omit<PeerOptions, 'folders' | 'version' | 'log'>> {
+/** A remembered speaker that can't start is only a warning: the computer still shares its music.
+ *  @returns a function that stops the speaker */
+async function runSpeaker(peer: Peer, { data, log }: { readonly data: string; readonly log: Log }): Promise<(() => Promise<void>) | undefined> {
+  const { findMpv, startSpeaker } = await import('../speaker/start-speaker.ts');
+  const onTrouble = (why: string): void => log('trouble', { what: 'the loudspeaker', why });
+  try {
+    return await startSpeaker(peer, { data, program: await findMpv(), soundCard: peer.plan.settings.soundCard, onTrouble });
+  } catch (error) {
+    if (!(error instanceof PeerError)) throw error;
+    onTrouble(error.message);
+    return undefined;
+  }
+}
+
+async function parse(folders: readonly string[], options: StartOptions): Promise<Omit<PeerOptions, 'version' | 'log'>> {
+  // An empty path would mean the current folder, which is often the home folder.
+  if (folders.includes('')) throw new PeerError('BAD_USAGE', 'the path of a folder is empty; if it comes from a variable, that one is not set');
   const data = dataFolder(options);
   return {
     data,
+    folders: folders.length > 0 ? folders : undefined,
     name: options.name,
+    speaker: options.speaker,
+    soundCard: options.soundCard,
+    cloudFiles: options.cloudFiles,
+    reset: (options.reset ?? []).flatMap((list) => list.split(',')).flatMap(parseReset),
     network: options.network === undefined ? undefined : parseNetworkName(options.network),
     networkKey: await networkKey(options.networkKey),
     port: options.port === undefined ? undefined : parsePort(options.port),
@@ -97,23 +114,29 @@ async function parse(options: StartOptions): Promise<Omit<PeerOptions, 'folders'
   };
 }
 
+function parseReset(word: string): SettingName[] {
+  const names = (Object.keys(RESET_WORDS) as SettingName[]).filter((name) => word === 'all' || word === RESET_WORDS[name]);
+  if (names.length === 0) throw new PeerError('BAD_USAGE', `can't reset '${word}'; choose from ${Object.values(RESET_WORDS).join(', ')} or all`);
+  return names;
+}
+
 function parseTagEncoding(text: string): CodePage | 'auto' {
   const page = text.toLowerCase() === 'auto' ? 'auto' : codePageNamed(text);
   if (page === undefined) throw new PeerError('BAD_USAGE', `no code page is called ${text}; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`);
   return page;
 }
 
-async function networkKey(file: string | undefined): Promise<string | undefined> {
+async function networkKey(file: string | undefined): Promise<string | Uint8Array | undefined> {
   if (file === undefined) return process.env.SPOTIFY_PEER_NETWORK_KEY || undefined;
   try {
-    return (file === '-' ? await fromStdin() : await readFile(file, 'utf8')).trim();
+    return file === '-' ? await fromStdin() : await readFile(file);
   } catch (cause) {
     throw new PeerError('BAD_USAGE', `cannot read the network's key from ${file}`, { cause });
   }
 }
 
 /** All of it from a pipe, one line from a person. */
-async function fromStdin(): Promise<string> {
+async function fromStdin(): Promise<string | Uint8Array> {
   if (!process.stdin.isTTY) return readAll(process.stdin);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const line = await terminal.question('code of the network: ');

@@ -2,7 +2,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { foldersToShare, musicFolder } from '../../bin/music-folder.ts';
+import { musicFolder } from '../../bin/music-folder.ts';
 
 /** A home folder with the folders Music and Musik, and with what the desktop says of its music folder. */
 function homeOf(t: Test, named?: string): string {
@@ -12,9 +12,12 @@ function homeOf(t: Test, named?: string): string {
   return ann;
 }
 
+/** These need symbolic links, and names that Windows doesn't allow. */
+const XDG = { skip: process.platform === 'win32' && 'Windows has no XDG folders' };
+
 const found = (home: string): Promise<string | undefined> => musicFolder({ home, config: undefined });
 
-t.test('the folder that the desktop names is shared, else the one called Music', async (t) => {
+t.test('the folder that the desktop names is shared, else the one called Music', XDG, async (t) => {
   const home = homeOf(t, '$HOME/Musik');
   t.equal(await found(home), join(home, 'Musik'));
   writeFileSync(join(home, '.config', 'user-dirs.dirs'), `XDG_MUSIC_DIR="${join(home, 'Voice memos')}"`);
@@ -26,7 +29,7 @@ t.test('the folder that the desktop names is shared, else the one called Music',
   t.equal(await found(homeOf(t)), join(home, 'Music'));
 });
 
-t.test('the home folder is never shared by itself, whatever path leads to it', async (t) => {
+t.test('the home folder is never shared by itself, whatever path leads to it', XDG, async (t) => {
   const paths = ['$HOME', '$HOME/', '$HOME//', '$HOME/.', '$HOME/Music/..', '$HOME/../ann/', '$HOME/link', '$HOME/link/', '$HOME/../by-link'];
   for (const path of paths) {
     const home = homeOf(t, path);
@@ -39,7 +42,7 @@ t.test('the home folder is never shared by itself, whatever path leads to it', a
   t.equal(await found(`${home}/`), join(home, 'Music'));
 });
 
-t.test('a folder that contains the home folder is not shared by itself either', async (t) => {
+t.test('a folder that contains the home folder is not shared by itself either', XDG, async (t) => {
   for (const path of ['/', '//', '$HOME/..', '$HOME/../..', dirname(homeOf(t))]) t.equal(await found(homeOf(t, path)), undefined, path);
   t.equal(await musicFolder({ home: '/nowhere/ann', config: join(homeOf(t, '/'), '.config') }), undefined, 'also where there is no home folder');
 });
@@ -49,14 +52,17 @@ t.test('a variable that is not set leads nowhere', async (t) => {
   t.equal(await found(home), join(home, 'Music'), 'what the file may not say counts as not said');
   t.equal(await found(homeOf(t, '$HOMEWORK/')), join(home, 'Music'));
   t.equal(await found(''), undefined, 'an empty HOME is not the current folder');
-  await t.rejects(foldersToShare(['/music', '']), { code: 'BAD_USAGE' }, 'nor is an empty path');
 });
 
-t.test('whoever names the home folder shares it', async (t) => {
+t.test('on Windows it is the folder that the system names, wherever it was moved', async (t) => {
   const home = homeOf(t);
-  t.same(await foldersToShare([home, `${home}/Musik/`]), [home, join(home, 'Musik')]);
-  t.same(await foldersToShare([], { home, config: undefined }), [join(home, 'Music')]);
-  t.same(await foldersToShare([], { home: homeOf(t, '$HOME/'), config: undefined }), []);
+  const moved = join(home, 'OneDrive', 'Música');
+  mkdirSync(moved, { recursive: true });
+  const answering = (path: string) => musicFolder({ home, config: undefined, powershell: async () => `${Buffer.from(path).toString('base64')}\r\n` });
+  t.equal(await answering(moved), moved);
+  t.equal(await answering(home), undefined, 'but never the home folder');
+  t.equal(await answering(''), join(home, 'Music'));
+  t.equal(await musicFolder({ home, config: undefined, powershell: () => Promise.reject(new Error('blocked')) }), join(home, 'Music'));
 });
 
 t.test('what is no folder is not shared', async (t) => {

@@ -5,6 +5,7 @@ import { EventEmitter } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import { INTERFACES_MAX } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';
+import { defaultRouteSource } from './route.ts';
 
 export interface Interface {
   readonly name: string;
@@ -25,7 +26,7 @@ export type ReadInterfaces = typeof networkInterfaces;
 
 const POLL_EVERY_MS: Millis = 1_000;
 
-const isLinkLocal = (address: string): boolean => address.startsWith('169.254.');
+export const isLinkLocal = (address: string): boolean => address.startsWith('169.254.');
 
 /** The interfaces to use now, one IPv4 address each, because a group is joined once per interface. The loopback
  *  interface is among them only when it is named or nothing else is there: then several peers on one machine still meet.
@@ -79,17 +80,26 @@ export const differenceOf = (before: readonly Interface[], after: readonly Inter
   removed: before.filter((one) => !after.some((other) => isSame(one, other))),
 });
 
+export interface InterfaceWatcherOptions {
+  readonly names?: readonly string[];
+  readonly read?: ReadInterfaces;
+  readonly readDefaultRoute?: typeof defaultRouteSource;
+}
+
 /** Emits `change` when the usable interfaces are no longer the same. */
 export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }> {
   readonly #names: readonly string[];
   readonly #read: ReadInterfaces;
+  readonly #readDefaultRoute: typeof defaultRouteSource;
   #interfaces: readonly Interface[];
+  #defaultRoute: string | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor({ names = [], read = networkInterfaces }: { readonly names?: readonly string[]; readonly read?: ReadInterfaces } = {}) {
+  constructor({ names = [], read = networkInterfaces, readDefaultRoute = defaultRouteSource }: InterfaceWatcherOptions = {}) {
     super();
     this.#names = names;
     this.#read = read;
+    this.#readDefaultRoute = readDefaultRoute;
     this.#interfaces = listInterfaces(names, read);
   }
 
@@ -97,8 +107,22 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
     return this.#interfaces;
   }
 
+  /** The address of the interface that has the default route. Only tracked while there are several to choose from.
+   *  The lookup does not wait for I/O, so it finishes before anything that a caller reads or writes after `start()`. */
+  get defaultRoute(): string | undefined {
+    return this.#defaultRoute;
+  }
+
   start(): void {
-    this.#timer ??= setInterval(() => this.poll(), POLL_EVERY_MS).unref();
+    void this.#updateDefaultRoute();
+    this.#timer ??= setInterval(() => {
+      this.poll();
+      void this.#updateDefaultRoute();
+    }, POLL_EVERY_MS).unref();
+  }
+
+  async #updateDefaultRoute(): Promise<void> {
+    this.#defaultRoute = this.#interfaces.length > 1 ? await this.#readDefaultRoute() : undefined;
   }
 
   stop(): void {

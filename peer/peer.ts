@@ -5,6 +5,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { type Address, formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
+import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { messageOf, PeerError } from '../lib/errors.ts';
 import { shortId } from '../lib/ids.ts';
 import { isEvent, isUserData } from '../lib/kinds.ts';
@@ -190,9 +191,11 @@ export class Peer extends PeerApi {
     return (this.#http as HttpServer).port;
   }
 
-  /** Addresses of this machine that others on the LAN can open. */
+  /** Addresses of this machine that others on the LAN can open, the most likely one first. */
   get addresses(): readonly string[] {
-    return this.#interfaces.interfaces.filter(({ loopback }) => !loopback).map(({ address }) => address);
+    const { interfaces, defaultRoute } = this.#interfaces;
+    const peers = this.#latest?.neighbours.members.flatMap(({ address }) => address?.host ?? []);
+    return lanAddresses(interfaces, { bound: this.#options.http?.host, defaultRoute, peers });
   }
 
   loginLink(): string {

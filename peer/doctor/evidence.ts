@@ -1,10 +1,11 @@
 // Evidence that an examination has gathered, and the sentences that a rule makes of it.
+import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
 import type { MachineSeen } from './machine-seen.ts';
-import { kindOfInterface, type PortTaken, type WrongWay } from './this-computer.ts';
+import type { PortTaken, WrongWay } from './this-computer.ts';
 
 export interface Evidence {
   readonly platform: NodeJS.Platform;

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:net';
 import { type Address, isPrivate } from '../../discovery/address.ts';
+import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, numberOf, ownAddresses } from '../../discovery/interfaces.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
@@ -20,7 +21,6 @@ import {
   addressOf,
   datagramsDropped,
   isInside,
-  kindOfInterface,
   multicastsArrived,
   neighboursByArp,
   portsTaken,

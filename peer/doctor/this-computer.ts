@@ -1,20 +1,12 @@
 // The own computer as an examination sees it: interfaces, ports, ways to the neighbours, and what the system counts.
 import { createSocket } from 'node:dgram';
 import { readFile } from 'node:fs/promises';
+import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, isOnLink, numberOf } from '../../discovery/interfaces.ts';
 import { socketDropsIn } from '../../discovery/kernel-drops.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
+import { sourceTowards } from '../../discovery/route.ts';
 import { codeOf } from '../../lib/errors.ts';
-
-/** Interfaces by their names: a home's network, a private network over the internet, or one inside this computer. */
-export type InterfaceKind = 'lan' | 'vpn' | 'inside';
-
-const VPN = /^(tun|tap|wg|utun|ppp|ipsec|gpd|tailscale|zt|nordlynx|proton|mullvad|wireguard|openvpn)/i;
-const INSIDE =
-  /^(docker|br-|veth|virbr|vmnet|vboxnet|bridge\d|lxc|podman|cni|virtualbox|vmware|vethernet \((wsl|default|nat|internal))/i;
-
-export const kindOfInterface = ({ name }: Pick<Interface, 'name'>): InterfaceKind =>
-  VPN.test(name) ? 'vpn' : INSIDE.test(name) ? 'inside' : 'lan';
 
 /** An address of the home's network to which the system sends by another interface. */
 export interface WrongWay {
@@ -53,18 +45,6 @@ function isTaken(host: string, port: number): Promise<boolean> {
     const end = (isTaken: boolean): void => void socket.close(() => resolve(isTaken));
     socket.once('error', (error) => end(codeOf(error) === 'EADDRINUSE'));
     socket.bind({ port, address }, () => end(false));
-  });
-}
-
-/** The own address that the system would send from. Connecting a datagram socket sends nothing. */
-function sourceTowards(host: string): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    const socket = createSocket('udp4');
-    socket.once('error', () => socket.close(() => resolve(undefined)));
-    socket.connect(9, host, () => {
-      const { address } = socket.address();
-      socket.close(() => resolve(address));
-    });
   });
 }
 

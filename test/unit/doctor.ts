@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import pc from 'picocolors';
 import t from 'tap';
+import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import { socketDropsIn } from '../../discovery/kernel-drops.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
@@ -16,7 +17,7 @@ import { findingLines, healthLine, meshTable } from '../../bin/print-doctor.ts';
 import { meshRow } from '../../peer/doctor/mesh.ts';
 import { jitterOf, MachineSeen, median, percentLost } from '../../peer/doctor/machine-seen.ts';
 import { SelfCheck } from '../../peer/doctor/self-check.ts';
-import { kindOfInterface, neighboursIn, sampleHosts } from '../../peer/doctor/this-computer.ts';
+import { neighboursIn, sampleHosts } from '../../peer/doctor/this-computer.ts';
 import { ProbeAnswers } from '../../peer/probe-answers.ts';
 
 const wifi: Interface = { name: 'wlan0', address: '192.168.1.5', netmask: '255.255.255.0', loopback: false };

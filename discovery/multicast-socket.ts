@@ -43,6 +43,8 @@ const SENDS_FROM_GROUP = process.platform === 'linux' || process.platform === 'a
 
 export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, from: RemoteInfo] }> {
   readonly counters: TrafficCounters = { sent: 0, received: 0, errors: 0, lastError: undefined };
+  /** The error code of each interface whose latest multicast the system refused, by the interface's address. */
+  readonly sendErrors = new Map<string, string>();
   /** Settles when the first attempt to listen has succeeded or failed. */
   readonly ready: Promise<void>;
   readonly #options: MulticastOptions;
@@ -81,8 +83,13 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
       if (via !== undefined && via !== address) continue;
       this.#attempt(() =>
         socket.send(bytes, this.#options.port, group, (error) => {
-          if (error === null) this.counters.sent += 1;
-          else this.#repair(address, socket, error);
+          if (error === null) {
+            this.counters.sent += 1;
+            this.sendErrors.delete(address);
+          } else {
+            this.sendErrors.set(address, codeOf(error) ?? messageOf(error));
+            this.#repair(address, socket, error);
+          }
         }),
       );
     }
@@ -102,6 +109,7 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
     for (const { address } of before) {
       if (interfaces.some((kept) => kept.address === address)) continue;
       this.#closeSender(address);
+      this.sendErrors.delete(address);
       // The kernel has dropped the membership together with the interface, or the address is unknown by now.
       this.#quietly(() => this.#receiver?.dropMembership(this.#options.address, address));
     }

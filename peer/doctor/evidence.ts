@@ -20,6 +20,8 @@ export interface Evidence {
   /** Own multicasts, and how many came back by the address of their interface. */
   readonly calls: number;
   readonly echoes: ReadonlyMap<string, number>;
+  /** The error code of each interface on which the system refused to send them, by the interface's address. */
+  readonly sendErrors: ReadonlyMap<string, string>;
   /** Multicasts that reached this computer meanwhile; undefined where the system does not count them. */
   readonly arrived: number | undefined;
   /** Machines of this network, without those on this computer. */

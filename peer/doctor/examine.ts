@@ -113,6 +113,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       firewall,
       calls: wire.calls,
       echoes: wire.echoes,
+      sendErrors: wire.sendErrors,
       arrived,
       machines,
       elsewhere: wire.elsewhere,

@@ -35,8 +35,9 @@ export const portTaken: Rule = ({ portsTaken: [taken], platform }) => {
 
 /** Own multicasts come back by way of the firewall, also where nobody else is. */
 export const hostFirewall: Rule = (evidence) => {
-  const { calls, echoes, arrived, firewall } = evidence;
-  const lan = lanOf(evidence);
+  const { calls, echoes, arrived, firewall, sendErrors } = evidence;
+  // A multicast that was never sent cannot come back.
+  const lan = lanOf(evidence).filter(({ address }) => !sendErrors.has(address));
   const isDeaf = calls >= CALLS_MIN && lan.length > 0 && lan.every(({ address }) => !echoes.get(address));
   if (!isDeaf || (arrived !== undefined && arrived < calls / 2)) return undefined;
   return {
@@ -57,6 +58,30 @@ export const wrongInterface: Rule = ({ wrongWays: [way] }) =>
     evidence: `The system sends to ${way.to} by ${way.by}.`,
     advice: `If ${way.by} is a VPN, allow access to the local network in its settings, or switch it off while you listen.`,
   };
+
+/** The system returns an error for multicasts on every LAN interface, so no other machine is at fault. */
+export const sendBlocked: Rule = (evidence) => {
+  const { sendErrors, echoes, platform } = evidence;
+  const lan = lanOf(evidence);
+  if (lan.length === 0 || lan.some(({ address }) => !sendErrors.has(address) || echoes.get(address))) return undefined;
+  const failures = lan.map(({ name, address }) => `${name} (${sendErrors.get(address)})`);
+  const seen = `Sending failed on ${failures.join(', ')}.`;
+  // This is the error that macOS returns to a program without the Local Network permission.
+  if (platform === 'darwin' && lan.some(({ address }) => sendErrors.get(address) === 'EHOSTUNREACH')) {
+    return {
+      cause: 'macOS is not letting spotify-peer use the local network.',
+      evidence: seen,
+      advice:
+        'Open System Settings > Privacy & Security > Local Network, turn on node or the app that starts it (such as iTerm or VS Code), and restart spotify-peer. Programs started from Terminal or over SSH do not need this permission.',
+    };
+  }
+  return {
+    cause: 'This computer is blocking what spotify-peer sends to the local network.',
+    evidence: seen,
+    advice:
+      'Allow outgoing UDP to ports 17783, 17784 and 5353 in the firewall. If you use a VPN, allow local network access in its settings.',
+  };
+};
 
 /** An address of another network on this one's wire: others are heard, and answers to them go elsewhere. */
 export const foreignAddress: Rule = (evidence) => {

@@ -6,6 +6,7 @@ export const EXIT_CODES = {
   'port-taken': 11,
   'host-firewall': 12,
   'wrong-interface': 13,
+  'send-blocked': 26,
   'stale-address': 14,
   isolated: 15,
   'snooping-without-querier': 16,

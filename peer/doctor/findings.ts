@@ -14,6 +14,7 @@ const RULES: { readonly [Id in FindingId]: Rule } = {
   'port-taken': here.portTaken,
   'host-firewall': here.hostFirewall,
   'wrong-interface': here.wrongInterface,
+  'send-blocked': here.sendBlocked,
   'stale-address': (evidence) => here.foreignAddress(evidence) ?? between.movedMachine(evidence),
   isolated: between.isolated,
   'snooping-without-querier': between.forgetfulSwitch,

@@ -96,6 +96,11 @@ export class Wire {
     return wire;
   }
 
+  /** The error code of each interface on which the system refuses to send calls, by the interface's address. */
+  get sendErrors(): ReadonlyMap<string, string> {
+    return new Map(this.#groups[0]?.sendErrors);
+  }
+
   async close(): Promise<void> {
     await Promise.all([this.#unicast.close(), this.#names.stop(), ...this.#groups.map((group) => group.close())]);
   }

@@ -179,6 +179,17 @@ t.test('a sender that lost its route is counted, and made anew within a second o
   t.match(group.counters.lastError, 'ENETUNREACH');
 });
 
+t.test('a refused send is remembered for its interface, until one succeeds', async (t) => {
+  const group = await openGroup(t, { port: freshPort(), udp: failing('send', 'EHOSTUNREACH', 1) });
+  group.send(Buffer.from('hello'));
+  while (group.counters.errors === 0) await new Promise(setImmediate);
+  t.same([...group.sendErrors], [[loopback.address, 'EHOSTUNREACH']]);
+  group.rejoin();
+  group.send(Buffer.from('hello'));
+  while (group.counters.sent === 0) await new Promise(setImmediate);
+  t.equal(group.sendErrors.size, 0);
+});
+
 t.test('more groups than the kernel allows are counted, not thrown', async (t) => {
   const group = await openGroup(t, { port: freshPort(), udp: failing('addMembership', 'ENOBUFS', 1) });
   t.equal(group.counters.errors, 1);

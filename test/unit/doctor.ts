@@ -59,6 +59,7 @@ const healthy: Evidence = {
   firewall: undefined,
   calls: CALLS,
   echoes: new Map([[wifi.address, CALLS]]),
+  sendErrors: new Map(),
   arrived: CALLS,
   machines: [machine()],
   elsewhere: new Set(),
@@ -76,6 +77,7 @@ const moved = silent('192.168.1.9');
 const quiet = ['192.168.1.9', '192.168.1.30', '192.168.1.31'];
 const docker: Interface = { ...wifi, name: 'docker0', address: '172.17.0.1' };
 const cable: Interface = { ...wifi, name: 'eth0', address: '192.168.1.6' };
+const refused: Partial<Evidence> = { sendErrors: new Map([[wifi.address, 'EHOSTUNREACH']]), echoes: new Map(), machines: [] };
 
 const cases: readonly (readonly [what: string, id: FindingId | undefined, evidence: Partial<Evidence>])[] = [
   ['a healthy network', undefined, {}],
@@ -106,6 +108,10 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
     'wrong-interface',
     { wrongWays: [{ to: '192.168.1.20', by: 'tun0', insteadOf: 'wlan0' }] },
   ],
+  ['sends that the system refuses', 'send-blocked', { ...refused, arrived: 0 }],
+  ['refused sends, where the system does not count', 'send-blocked', { ...refused, arrived: undefined }],
+  ['refused sends on one of two interfaces', undefined, { interfaces: [cable, wifi], sendErrors: new Map([[cable.address, 'EPERM']]) }],
+  ['a send that failed after others came back', undefined, { sendErrors: new Map([[wifi.address, 'ENOBUFS']]) }],
   ['multicast that does not pass either way', 'multicast-blocked', { machines: [machine(blocked)] }],
   [
     'an older group that is silent, beside a new one',
@@ -162,6 +168,12 @@ for (const [what, id, evidence] of cases) {
     }
   });
 }
+
+t.test('only macOS is asked for the Local Network permission', async (t) => {
+  const finding = (platform: NodeJS.Platform) => findingsOf({ ...healthy, ...refused, platform })[0];
+  t.match(finding('darwin'), { evidence: /wlan0 \(EHOSTUNREACH\)/, advice: /Privacy & Security > Local Network/ });
+  t.match(finding('linux'), { advice: /^Allow outgoing UDP/ });
+});
 
 t.test('what stands beside the cause is told too, and consequences are not', async (t) => {
   const machines = [machine({ ...blocked, questions: 5 })];

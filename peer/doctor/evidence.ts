@@ -6,6 +6,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
 import type { MachineSeen } from './machine-seen.ts';
 import type { PortTaken, WrongWay } from './this-computer.ts';
+import type { BlockedNetwork } from './windows-firewall.ts';
 
 export interface Evidence {
   readonly platform: NodeJS.Platform;
@@ -17,6 +18,8 @@ export interface Evidence {
   /** Datagrams for the peer here that came while its buffer was full. */
   readonly dropped: number;
   readonly firewall: FirewallAdvice | undefined;
+  /** Networks on which Windows Firewall blocks this program. */
+  readonly blocked: readonly BlockedNetwork[];
   /** Own multicasts, and how many came back by the address of their interface. */
   readonly calls: number;
   readonly echoes: ReadonlyMap<string, number>;

@@ -13,7 +13,7 @@ import type { Millis } from '../../lib/time.ts';
 import { PEER_PORT_DEFAULT } from '../ports.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, findingsOf } from './findings.ts';
-import { firewallAdvice } from './firewall.ts';
+import { firewallAdvice, nodePath } from './firewall.ts';
 import { forgottenAfter } from './forgetting.ts';
 import { type MachineSeen, SIZES } from './machine-seen.ts';
 import { type MeshJson, meshRow } from './mesh.ts';
@@ -27,6 +27,7 @@ import {
   sampleHosts,
   wrongWays,
 } from './this-computer.ts';
+import { blockedNetworks } from './windows-firewall.ts';
 import { Wire, type WireOptions } from './wire.ts';
 
 /** A machine that was here before, and the address it had. */
@@ -77,6 +78,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
     portsTaken(group),
     isInside(),
     firewallAdvice({ tcp: [PEER_PORT_DEFAULT, 7_700], udp: [group.port, PEER_PORT_DEFAULT, 5_353] }),
+    process.platform === 'win32' ? nodePath().then(blockedNetworks) : [],
   ]);
   const arrivedBefore = await multicastsArrived();
   const wireOptions = {
@@ -102,7 +104,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       ...interfaces.filter((one) => kindOfInterface(one) === 'lan').flatMap(sampleHosts),
       ...machines.flatMap(({ addresses }) => addresses.map(({ host }) => host)),
     ];
-    const [taken, inside, firewall] = await local;
+    const [taken, inside, firewall, blocked] = await local;
     const evidence: Evidence = {
       platform: process.platform,
       inside,
@@ -111,6 +113,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       wrongWays: await wrongWays(interfaces, hosts),
       dropped: await datagramsDropped([group.port, ...ports]),
       firewall,
+      blocked,
       calls: wire.calls,
       echoes: wire.echoes,
       sendErrors: wire.sendErrors,

@@ -1,5 +1,6 @@
 // Faults of this computer.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
+import { quotePowerShell } from '../../lib/powershell.ts';
 import { CALLS_MIN, commandLine, lanOf, type Rule } from './evidence.ts';
 
 /** Datagrams dropped in the life of a peer that nobody notices. */
@@ -30,6 +31,26 @@ export const portTaken: Rule = ({ portsTaken: [taken], platform }) => {
     cause: `Another program keeps UDP port ${port} for itself, so ${lost}.`,
     evidence: `The system refuses to share port ${port}.`,
     advice: `End that program, or let it share the port.${show ? ` To find it:${commandLine(show)}` : ''}`,
+  };
+};
+
+/** Windows Firewall's own settings explain why no other machine is heard. */
+export const windowsFirewall: Rule = (evidence) => {
+  const { blocked, machines, firewall } = evidence;
+  const lan = lanOf(evidence);
+  const network = blocked.find(({ name }) => lan.some((own) => own.name === name));
+  if (!network || !firewall || machines.some(({ isHeard }) => isHeard)) return undefined;
+  const { name, isPublic, hasBlockRule } = network;
+  const makePrivate = `Set-NetConnectionProfile -InterfaceAlias ${quotePowerShell(name)} -NetworkCategory Private`;
+  const allow = commandLine(firewall.line);
+  return {
+    cause: 'Windows Firewall is blocking connections from other machines.',
+    evidence: hasBlockRule
+      ? `A firewall rule blocks node.exe on ${name}${isPublic ? ', which is set up as a public network' : ''}.`
+      : `${name} is set up as a public network, and no rule allows spotify-peer there.`,
+    advice: isPublic
+      ? `If this is your home network, make it private and allow spotify-peer:${commandLine(makePrivate)}${allow}`
+      : `Disable that rule and allow spotify-peer:${allow}`,
   };
 };
 

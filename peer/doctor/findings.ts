@@ -12,7 +12,7 @@ export interface Finding extends Told {
 const RULES: { readonly [Id in FindingId]: Rule } = {
   'no-network': here.noNetwork,
   'port-taken': here.portTaken,
-  'host-firewall': here.hostFirewall,
+  'host-firewall': (evidence) => here.windowsFirewall(evidence) ?? here.hostFirewall(evidence),
   'wrong-interface': here.wrongInterface,
   'send-blocked': here.sendBlocked,
   'stale-address': (evidence) => here.foreignAddress(evidence) ?? between.movedMachine(evidence),

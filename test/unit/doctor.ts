@@ -57,6 +57,7 @@ const healthy: Evidence = {
   wrongWays: [],
   dropped: 0,
   firewall: undefined,
+  blocked: [],
   calls: CALLS,
   echoes: new Map([[wifi.address, CALLS]]),
   sendErrors: new Map(),
@@ -173,6 +174,19 @@ t.test('only macOS is asked for the Local Network permission', async (t) => {
   const finding = (platform: NodeJS.Platform) => findingsOf({ ...healthy, ...refused, platform })[0];
   t.match(finding('darwin'), { evidence: /wlan0 \(EHOSTUNREACH\)/, advice: /Privacy & Security > Local Network/ });
   t.match(finding('linux'), { advice: /^Allow outgoing UDP/ });
+});
+
+t.test('the settings of Windows Firewall are blamed only while nobody is heard', async (t) => {
+  const firewall = { firewall: 'windows', line: 'ALLOW' } as const;
+  const blockRule = { name: wifi.name, isPublic: false, hasBlockRule: true };
+  const first = (evidence: Partial<Evidence>) => findingsOf({ ...healthy, platform: 'win32', firewall, machines: [], ...evidence })[0];
+  t.match(first({ blocked: [blockRule] }), { id: 'host-firewall', evidence: /blocks node\.exe/, advice: /^Disable that rule.*\n +ALLOW$/ });
+  t.match(first({ blocked: [{ ...blockRule, isPublic: true, hasBlockRule: false }] }), {
+    evidence: /public network/,
+    advice: /-InterfaceAlias 'wlan0' -NetworkCategory Private\n +ALLOW$/,
+  });
+  t.equal(first({ blocked: [blockRule], machines: [machine()] }), undefined);
+  t.match(first({ blocked: [{ ...blockRule, name: docker.name }], interfaces: [wifi, docker] }), { id: 'nobody-answers' });
 });
 
 t.test('what stands beside the cause is told too, and consequences are not', async (t) => {

@@ -706,6 +706,7 @@ t.test('the firewall line is that of the firewall which is there', async (t) => 
   });
   t.match(await firewallAdvice(ports, systemOf('linux', ['/usr/sbin/firewall-cmd'])), { firewall: 'firewalld', line: /--add-port=5353\/udp .*--add-port=7700\/tcp && sudo firewall-cmd --runtime-to-permanent$/ });
   t.equal(await firewallAdvice(ports, systemOf('linux', [], { '/etc/ufw/ufw.conf': 'ENABLED=no' })), undefined);
-  t.match(await firewallAdvice(ports, systemOf('win32')), { firewall: 'windows', line: /-Protocol UDP -LocalPort 5353,17783,17784; New-NetFirewallRule .*-Protocol TCP -LocalPort 17784,7700$/ });
+  t.match(await firewallAdvice(ports, systemOf('win32')), { firewall: 'windows', line: /-Protocol UDP -LocalPort 5353,17783,17784; New-NetFirewallRule .*-Protocol TCP -LocalPort 17784,7700 # in PowerShell/ });
+  t.match(await firewallAdvice(ports, systemOf('win32')), { line: /^Get-NetFirewallApplicationFilter -Program '.+'Block' } \| Disable-NetFirewallRule; / });
   t.match(await firewallAdvice(ports, systemOf('darwin')), { firewall: 'macos', line: /socketfilterfw --add '/ });
 });

@@ -1,6 +1,5 @@
 // What coordination is on a real machine: the driver of the pure machine, with the clock that counts sleep, the term on the disk, the
 // services of the roles that are held, and calls to those that others hold.
-import { availableParallelism, loadavg } from 'node:os';
 import { awakeClock } from '../../lib/awake.ts';
 import type { Pulse, ReleaseReason } from '../../lib/coordination-messages.ts';
 import { messageOf } from '../../lib/errors.ts';
@@ -18,6 +17,7 @@ import type { Handler } from '../stream/connection.ts';
 import type { HeardClaim } from './claims.ts';
 import type { Succession } from './assignment.ts';
 import { Coordination, type CoordinationEffect, type CoordinationInput, type CoordinationNews, type CoordinationTimer } from './coordination.ts';
+import { createLoadMeter } from './load.ts';
 import { type HolderHealth, RoleCalls } from './role-calls.ts';
 
 /** What the network side carries out: the rest is the driver's own. */
@@ -68,6 +68,7 @@ export class Duties {
   readonly #driver: Driver<Coordination, CoordinationTimer, CoordinationInput, CoordinationEffect>;
   readonly #services: ServiceHost;
   readonly #calls: RoleCalls;
+  readonly #load = createLoadMeter();
   /** Begin of each grant to another machine, by that machine's own word; undefined while it is asked, and where it does not know. */
   readonly #begins = new Map<Role, { readonly token: string; readonly at: Millis | undefined }>();
   #saving: Promise<unknown> = Promise.resolve();
@@ -292,7 +293,7 @@ export class Duties {
     const upMs = now - this.#startedAt;
     const offer: Offer = {
       roles,
-      load: Math.round((2 * (loadavg()[0] as number)) / availableParallelism()),
+      load: Math.round(2 * this.#load(now)),
       stability: Math.floor(Math.log2(1 + upMs / 60_000)),
       apps: true,
     };

@@ -1,11 +1,8 @@
 // Whether this machine has time for work that nobody waits for.
-import { execFile } from 'node:child_process';
-import { readdir, readFile } from 'node:fs/promises';
 import { cpus, platform } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import type { Millis } from '../../lib/time.ts';
+import { createBatteryCheck } from './battery.ts';
 
 /** Reason why work waits. */
 export type Resting = 'music' | 'busy' | 'battery';
@@ -13,7 +10,6 @@ export type Resting = 'music' | 'busy' | 'battery';
 const LOOK_MS: Millis = 5_000;
 /** Share of all processors that other programs may use meanwhile. */
 const BUSY = 0.5;
-const POWER_SUPPLIES = '/sys/class/power_supply';
 
 export interface IdleOptions {
   /** Whether somebody hears music of this machine. */
@@ -26,6 +22,7 @@ export interface IdleOptions {
 
 export class Idle {
   readonly #options: IdleOptions;
+  readonly #isOnBattery = createBatteryCheck();
   #resting: Resting | null = null;
   #lookedAt = -Infinity;
 
@@ -52,7 +49,7 @@ export class Idle {
   }
 
   async #look(): Promise<Resting | null> {
-    const { isOnBattery = onBattery, load = loadOfOthers } = this.#options;
+    const { isOnBattery = this.#isOnBattery, load = loadOfOthers } = this.#options;
     this.#lookedAt = performance.now();
     if (await isOnBattery()) return 'battery';
     return load() > BUSY ? 'busy' : null;
@@ -75,19 +72,4 @@ function loadOfOthers(): number {
   const before = last;
   last = now;
   return before.all === 0 || now.all === before.all ? 0 : (now.busy - before.busy) / (now.all - before.all);
-}
-
-/** False where the system does not say. */
-async function onBattery(): Promise<boolean> {
-  try {
-    if (platform() === 'darwin')
-      return (await promisify(execFile)('pmset', ['-g', 'batt'])).stdout.includes("'Battery Power'");
-    const supplies = platform() === 'linux' ? await readdir(POWER_SUPPLIES) : [];
-    const states = await Promise.all(
-      supplies.map((name) => readFile(join(POWER_SUPPLIES, name, 'status'), 'utf8').catch(() => '')),
-    );
-    return states.some((state) => state.trim() === 'Discharging');
-  } catch {
-    return false;
-  }
 }

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { Level } from 'level';
+import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 
 export type Database = Level<string, Uint8Array>;
@@ -18,17 +18,29 @@ export type Section = ReturnType<typeof section>;
  *  times as long for each. */
 export type Batch = ReturnType<Database['batch']>;
 
-/** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL */
+/** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, UNSUPPORTED */
 export async function openDatabase(dataFolder: string): Promise<Database> {
+  const LevelDatabase = await loadLevel();
   try {
     await makeFolder(dataFolder);
     const folder = join(dataFolder, 'db');
     if (await lostCurrent(folder)) throw damaged(folder, 'CURRENT is gone');
-    const database: Database = new Level(folder, { keyEncoding: 'utf8', valueEncoding: 'view' });
+    const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view' });
     await database.open();
     return database;
   } catch (error) {
     throw explain(error, dataFolder);
+  }
+}
+
+/** Loaded on demand, because its native library does not exist for every system and a failed static import cannot be caught. */
+async function loadLevel(): Promise<typeof Level> {
+  try {
+    return (await import('level')).Level;
+  } catch (cause) {
+    const system = `${process.platform} ${process.arch}`;
+    const advice = system === 'win32 arm64' ? 'install the x64 version of Node, then reinstall spotify-peer' : 'reinstall spotify-peer on this computer';
+    throw new PeerError('UNSUPPORTED', `cannot load the database library classic-level on ${system} (${messageOf(cause)}); ${advice}, or see "Database library" in docs/TROUBLESHOOTING.md`, { cause });
   }
 }
 

@@ -49,7 +49,7 @@ export async function followMpv(
   listening: Pick<Listening, 'playsAt' | 'ended'>,
   ended: AbortSignal,
 ): Promise<void> {
-  const socket = await connect(path, ended);
+  const socket = await connectToMpv(path, ended);
   if (!socket) return;
   socket.unref(); // our process may end before the socket closes
   socket.on('error', () => undefined); // mpv may close the socket before it has read everything
@@ -74,7 +74,8 @@ export async function followMpv(
   }
 }
 
-async function connect(path: string, ended: AbortSignal): Promise<Socket | undefined> {
+/** Waits for mpv to open its socket. @returns undefined if it never does */
+export async function connectToMpv(path: string, ended: AbortSignal): Promise<Socket | undefined> {
   for (let tries = 0; tries < RETRIES_MAX && !ended.aborted; tries++) {
     const socket = createConnection(path);
     try {

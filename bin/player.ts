@@ -10,6 +10,7 @@ import { hasFfplayFailed } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
 import type { Listening } from './listening.ts';
 import { clearProgress, QUIET } from './mpv.ts';
+import { supportedOptions } from './mpv-options.ts';
 import { findProgram, installLine, type System, thisSystem } from '../lib/programs.ts';
 import { printable } from './text.ts';
 
@@ -21,6 +22,17 @@ export const PLAYERS: readonly PlayerName[] = ['mpv', 'ffplay', 'mpg123'];
 export interface Player {
   readonly name: PlayerName;
   readonly program: string;
+  /** Options that only some builds of the player have, and this one does. */
+  readonly options?: readonly string[];
+}
+
+/** Each mpv is asked only once, so that the question does not lengthen the gap between songs. */
+const mpvOptions = new Map<string, readonly string[]>();
+
+async function mpvAt(program: string): Promise<Player> {
+  const options = mpvOptions.get(program) ?? (await supportedOptions(program, ['--ytdl=no']));
+  mpvOptions.set(program, options);
+  return { name: 'mpv', program, options };
 }
 
 /** Finds a player that is installed and knows the format.
@@ -37,7 +49,7 @@ export async function choosePlayer(
   for (const name of asked === undefined ? PLAYERS : [asked as PlayerName]) {
     if (name === 'mpg123' && codec !== 'mp3') continue;
     const program = await findProgram(name, system);
-    if (program !== undefined) return { name, program };
+    if (program !== undefined) return name === 'mpv' ? mpvAt(program) : { name, program };
   }
   const line = await installLine(system);
   const missing = asked === undefined ? 'no player found' : `${asked} is not installed`;
@@ -57,7 +69,7 @@ export function playerArguments(name: PlayerName, { url, title, socket }: Player
   switch (name) {
     case 'mpv': {
       const ipc = socket === undefined ? [] : [`--input-ipc-server=${socket}`];
-      return ['--no-video', '--no-ytdl', QUIET, ...ipc, `--force-media-title=${printable(title)}`, '--', url];
+      return ['--no-video', QUIET, ...ipc, `--force-media-title=${printable(title)}`, '--', url];
     }
     case 'ffplay':
       return ['-nodisp', '-autoexit', '-hide_banner', '-loglevel', 'error', '-stats', '-i', url];
@@ -97,7 +109,8 @@ export async function play(player: Player, song: Omit<PlayerOrder, 'socket'>, li
   process.on('SIGINT', interrupted);
   for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, terminated);
   try {
-    child = spawn(player.program, playerArguments(player.name, { ...song, socket: following.socket }), {
+    const order = playerArguments(player.name, { ...song, socket: following.socket });
+    child = spawn(player.program, [...(player.options ?? []), ...order], {
       stdio: ['inherit', 'inherit', player.name === 'ffplay' ? 'pipe' : 'inherit'],
       env: playerEnvironment(process.env),
     });

@@ -29,6 +29,8 @@ export interface LoudspeakerOptions {
 
 /** Pause before the next try, when the peer does not answer or mpv has ended. */
 const PAUSE_MS: Millis = 1_000;
+/** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
+const RETRY_MPV_MS: Millis = 10_000;
 /** Difference to the queue that is no jump, but the time of a message. */
 const SAME_SECONDS = 0.3;
 /** Error of the place that nobody hears when the music moves on. */
@@ -52,6 +54,8 @@ interface Playing {
 export class Loudspeaker {
   readonly #options: LoudspeakerOptions;
   #mpv: Mpv | undefined;
+  /** Ends the event stream, which is what lists this speaker as a device. Undefined while there is none. */
+  #listing: AbortController | undefined;
   #playing: Playing | undefined;
   #isPaused = false;
   /** Time that the sound takes to the ears, beyond what mpv knows. */
@@ -69,24 +73,44 @@ export class Loudspeaker {
 
   /** Follows the house until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const { client, device, onTrouble } = this.#options;
     const ticks = setInterval(() => this.#isPaused || this.#playing?.listening.tick(), TICK_MS);
     const steps = setInterval(() => void this.#keepStep(), STEP_MS);
+    let reported: string | undefined;
     while (!signal.aborted) {
+      let pauseMs = PAUSE_MS;
       try {
-        const news = await client.follow(`/api/events?device=${device}&type=speaker`, signal);
-        this.#look();
-        for await (const _ of news) this.#look();
+        await this.#work;
+        await this.#open();
+        reported = undefined;
+        await this.#serve(signal);
       } catch (error) {
-        if (!signal.aborted) onTrouble(messageOf(error));
+        if (codeOf(error) === 'NO_PLAYER') pauseMs = RETRY_MPV_MS;
+        if (!signal.aborted && messageOf(error) !== reported) this.#options.onTrouble(messageOf(error));
+        reported = messageOf(error);
       }
-      await pause(PAUSE_MS, undefined, { signal }).catch(() => undefined);
+      await pause(pauseMs, undefined, { signal }).catch(() => undefined);
     }
     clearInterval(ticks);
     clearInterval(steps);
     await this.#work;
     await this.#endAlone();
     await this.#mpv?.close();
+  }
+
+  /** Lists this speaker as a device and follows changes, until `signal` aborts or mpv cannot be restarted. */
+  async #serve(signal: AbortSignal): Promise<void> {
+    const { client, device } = this.#options;
+    const listing = new AbortController();
+    this.#listing = listing;
+    try {
+      const news = await client.follow(`/api/events?device=${device}&type=speaker`, AbortSignal.any([signal, listing.signal]));
+      this.#look();
+      for await (const _ of news) this.#look();
+    } catch (error) {
+      if (!listing.signal.aborted) throw error;
+    } finally {
+      this.#listing = undefined;
+    }
   }
 
   /** Music that nobody can hear any more waits. */
@@ -98,7 +122,7 @@ export class Loudspeaker {
 
   /** Does what the house wants now, once for many changes. */
   #look(): void {
-    if (this.#isLooking) return;
+    if (this.#isLooking || !this.#listing) return;
     this.#isLooking = true;
     this.#enqueue(async () => {
       this.#isLooking = false;
@@ -120,13 +144,15 @@ export class Loudspeaker {
 
   async #follow(): Promise<void> {
     const { client, device } = this.#options;
+    const mpv = await this.#open().catch(() => undefined);
+    // run() tries again, and reports why mpv does not start.
+    if (!mpv) return this.#listing?.abort();
     const [queues, known] = await Promise.all([
       client.get<readonly QueueJson[]>('/api/queues'),
       client.get<KnownDeviceJson>(`/api/devices/${device}`),
     ]);
     const queue = queues.find(({ devices }) => devices.includes(device));
     if (!queue?.playing || !queue.song) return this.#pause();
-    const mpv = await this.#open();
     mpv.volume = (known.volume ?? 100) / 100;
     this.#lateMs = known.lateMs;
     const isSame = this.#playing?.song.id === queue.song.id && this.#playing.index === queue.index;

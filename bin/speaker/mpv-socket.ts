@@ -50,7 +50,6 @@ export class MpvSocket {
     this.#socket.write(`${JSON.stringify({ command, request_id: id })}\n`);
   }
 
-  /** Ends mpv too. */
   close(): void {
     this.#socket.destroy();
   }

@@ -1,11 +1,8 @@
-// Drives one long-lived mpv, which makes this machine a loudspeaker of the house. Both processes share a socket
-// without a name, and mpv quits when that closes. So mpv ends with the peer, even with one that was killed.
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import type { Duplex } from 'node:stream';
-import { PeerError } from '../../lib/errors.ts';
+// Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
 import { type Millis, systemClock } from '../../lib/time.ts';
-import { type MpvNews, MpvSocket } from './mpv-socket.ts';
+import { supportedOptions } from '../mpv-options.ts';
+import { type MpvProcess, startMpv } from './mpv-process.ts';
+import type { MpvNews, MpvSocket } from './mpv-socket.ts';
 
 export interface Track {
   /** Address at this peer, for any format. */
@@ -35,10 +32,7 @@ export interface Place {
 
 const OPTIONS = [
   '--no-config', // options for films, such as a start in a pause, would break the speaker
-  '--no-terminal',
   '--no-video', // covers are pictures too
-  '--no-ytdl',
-  '--load-scripts=no',
   '--access-references=no', // a song that is a playlist inside leads nowhere
   '--idle=yes',
   // The sound card stays open if all songs have the same format. Otherwise a pause comes between two formats.
@@ -53,15 +47,14 @@ const OPTIONS = [
   '--demuxer-max-bytes=32MiB',
   '--demuxer-max-back-bytes=32MiB',
 ] as const;
+/** Only builds with scripting support have these. */
+const SCRIPT_OPTIONS = ['--ytdl=no', '--load-scripts=no'];
 
-/** Time that mpv gets to end. A broken sound driver may hold it. */
-const END_MS: Millis = 1_000;
 const NO_SOUND_CARD = 'audio output initialization failed';
 /** mpv says so of a start behind the end, too. */
 const NOTHING_PLAYED = 'no audio or video data played';
 /** A track that begins within this time is heard now. */
 const SOON_SECONDS = 0.005;
-const NEEDS = 'it needs mpv 0.33 or newer, on Linux or macOS';
 const PLACE = ['get_property', 'audio-pts'] as const;
 
 /** Track in mpv's playlist. The heard one stands first there, the next one second. */
@@ -73,7 +66,7 @@ interface Entry {
 }
 
 export class Mpv {
-  readonly #child: ChildProcess;
+  readonly #process: MpvProcess;
   readonly #socket: MpvSocket;
   readonly #onEvent: (event: MpvEvent) => void;
   #heard: Entry | undefined;
@@ -85,17 +78,12 @@ export class Mpv {
   /** Waits until the next track is heard. */
   #border: NodeJS.Timeout | undefined;
   #isPaused = false;
-  #isClosed = false;
   #speed = 1;
 
-  private constructor(program: string, options: readonly string[], onEvent: (event: MpvEvent) => void) {
+  private constructor(started: MpvProcess, onEvent: (event: MpvEvent) => void) {
+    this.#process = started;
+    this.#socket = started.socket;
     this.#onEvent = onEvent;
-    this.#child = spawn(program, ['--input-ipc-client=fd://3', ...OPTIONS, ...options], {
-      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
-      env: { ...process.env, no_proxy: '*' }, // the songs are on this machine, where no proxy leads
-      detached: true, // Ctrl-C is for the peer, which closes mpv in its turn
-    });
-    this.#socket = new MpvSocket(this.#child.stdio[3] as Duplex, (news) => this.#follow(news));
   }
 
   /** Starts mpv, silent.
@@ -106,20 +94,18 @@ export class Mpv {
     readonly program: string;
     readonly onEvent: (event: MpvEvent) => void;
     readonly arguments?: readonly string[];
+    readonly platform?: NodeJS.Platform;
   }): Promise<Mpv> {
-    const { program, onEvent } = options;
-    const mpv = new Mpv(program, options.arguments ?? [], onEvent);
-    const child = mpv.#child;
-    await new Promise<void>((resolve, reject) => {
-      const fail = (cause?: unknown): void =>
-        reject(new PeerError('NO_PLAYER', `${program} does not run as a loudspeaker; ${NEEDS}`, { cause }));
-      child.once('error', fail);
-      child.once('exit', () => fail());
-      mpv.#socket.send(['get_property', 'pid'], (pid) => pid !== undefined && resolve());
+    const { program, onEvent, platform = process.platform } = options;
+    let mpv: Mpv | undefined = undefined;
+    const started = await startMpv({
+      program,
+      arguments: [...OPTIONS, ...(await supportedOptions(program, SCRIPT_OPTIONS)), ...(options.arguments ?? [])],
+      platform,
+      onNews: (news) => mpv && mpv.#follow(news),
+      onExit: (why) => onEvent({ kind: 'gone', why }),
     });
-    child.once('exit', (code, signal) => {
-      if (!mpv.#isClosed) onEvent({ kind: 'gone', why: `mpv ended with ${signal ?? code}` });
-    });
+    mpv = new Mpv(started, onEvent);
     return mpv;
   }
 
@@ -189,14 +175,8 @@ export class Mpv {
     return { seconds, atMs: (askedMs + systemClock.now()) / 2 };
   }
 
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
-    const ended = once(this.#child, 'exit');
-    this.#socket.close();
-    const kill = setTimeout(() => this.#child.kill('SIGKILL'), END_MS);
-    await ended;
-    clearTimeout(kill);
+  close(): Promise<void> {
+    return this.#process.close();
   }
 
   #set(property: string, value: unknown): void {

@@ -10,7 +10,10 @@ import { Loudspeaker } from './loudspeaker.ts';
 export async function findMpv(): Promise<string> {
   const mpv = await findProgram('mpv');
   if (mpv !== undefined) return mpv;
-  const line = process.platform === 'win32' ? undefined : await installLine();
+  // On Windows, installLine() installs ffplay, which cannot be a speaker.
+  if (process.platform === 'win32')
+    throw new PeerError('NO_PLAYER', '--speaker needs mpv; get it from https://mpv.io/installation/ and add the folder with mpv.exe to PATH');
+  const line = await installLine();
   throw new PeerError('NO_PLAYER', `--speaker needs mpv${line ? `; install it with: ${line}` : ''}`);
 }
 

@@ -1,7 +1,7 @@
 // A machine as a loudspeaker, with a real mpv that has no sound card: it plays what people send there, and tells the
 // house.
 import { execFileSync } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../lib/ids.ts';
@@ -11,6 +11,7 @@ import { Loudspeaker } from '../../bin/speaker/loudspeaker.ts';
 import type { Wish } from '../../peer/people/remote-control.ts';
 import { profileNamed } from '../../peer/people/profile.ts';
 import { wav } from '../fixtures/audio.ts';
+import { writeScript } from '../fixtures/mpv.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 
@@ -82,4 +83,36 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   end.abort();
   await ended;
   t.match((await queue()).place, { playing: false }, 'music that nobody hears any more waits');
+});
+
+t.test('a speaker is listed only while its mpv can run', { skip: program === '' && 'mpv is not installed' }, async (t) => {
+  const { music, data } = await home(t);
+  const peer = await startPeerOf(t, { music, data });
+  const BROKEN = 'echo "cannot open libass.so.9" >&2; exit 127';
+  const path = await writeScript(join(music, 'mpv'), BROKEN);
+  const troubles: string[] = [];
+  const client = await Client.local(data);
+  const run = (): (() => Promise<void>) => {
+    const end = new AbortController();
+    const options = { client, device: KITCHEN, program: path, now: () => peer.house.time.now() };
+    const ended = new Loudspeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
+    t.teardown(() => end.abort());
+    return () => (end.abort(), ended);
+  };
+  const isListed = async (): Promise<boolean> => (await peer.remote.devices()).some(({ id }) => id === KITCHEN);
+  const isReported = async (): Promise<boolean> => troubles.splice(0).some((why) => why.includes('libass.so.9'));
+
+  const stopBroken = run();
+  await until("mpv's error is reported", SOON_MS, isReported, Boolean);
+  t.equal(await isListed(), false);
+  await stopBroken();
+
+  await writeScript(path, `echo $$ > "$0.pid"; exec '${program}' "$@"`);
+  const stop = run();
+  await until('it is listed with a working mpv', SOON_MS, isListed, Boolean);
+  await writeScript(path, BROKEN);
+  process.kill(Number(await readFile(`${path}.pid`, 'utf8')), 'SIGKILL');
+  await until('the failed restart is reported', SOON_MS, isReported, Boolean);
+  await until('it is no longer listed', SOON_MS, isListed, (listed) => !listed);
+  await stop();
 });

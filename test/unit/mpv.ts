@@ -9,10 +9,13 @@ import t, { type Test } from 'tap';
 import { findProgram } from '../../lib/programs.ts';
 import { Mpv, type MpvEvent, type Track } from '../../bin/speaker/mpv.ts';
 import { mp3, wav } from '../fixtures/audio.ts';
+import { withoutScripting, writeScript } from '../fixtures/mpv.ts';
 
 const program = (await findProgram('mpv')) ?? '';
 const skip = program === '' && 'mpv is not installed';
 const NO_CARD = ['--ao=null'];
+
+t.setTimeout(120_000);
 
 /** Serves songs by name. `endless` begins and never ends. */
 async function serveSongs(t: Test) {
@@ -48,14 +51,14 @@ async function serveSongs(t: Test) {
 }
 
 /** Opens an mpv, and tells what it says. */
-async function openMpv(t: Test, path = program) {
+async function openMpv(t: Test, path = program, platform = process.platform) {
   const told = new EventEmitter<Record<MpvEvent['kind'], [MpvEvent]>>();
   const kinds: string[] = [];
   const onEvent = (event: MpvEvent): void => {
     kinds.push(event.kind);
     told.emit(event.kind, event);
   };
-  const mpv = await Mpv.open({ program: path, arguments: NO_CARD, onEvent });
+  const mpv = await Mpv.open({ program: path, arguments: NO_CARD, onEvent, platform });
   t.teardown(() => mpv.close());
   return { mpv, kinds, hear: (kind: MpvEvent['kind']) => once(told, kind) as Promise<[MpvEvent]> };
 }
@@ -143,4 +146,36 @@ t.test('mpv ends with a peer that was killed', { skip }, async (t) => {
   peer.kill('SIGKILL');
   await closed;
   t.notOk(response.writableFinished, 'mpv had not read all of it');
+});
+
+t.test('an mpv built without scripting plays', { skip }, async (t) => {
+  const { track } = await serveSongs(t);
+  const { mpv, kinds, hear } = await openMpv(t, await writeScript(join(t.testdir(), 'mpv'), withoutScripting(program)));
+  const ended = hear('ended');
+  mpv.play(track('short'), { atSeconds: 0, paused: false });
+  await ended;
+  t.strictSame(kinds, ['playing', 'ended']);
+});
+
+t.test('an mpv that does not start is reported in its own words', { skip }, async (t) => {
+  const broken = await writeScript(join(t.testdir(), 'mpv'), 'echo "cannot open libass.so.9" >&2; exit 127');
+  for (const platform of ['linux', 'win32'] as const) {
+    const open = (path: string, ...options: string[]) => Mpv.open({ program: path, arguments: options, platform, onEvent: () => {} });
+    await t.rejects(open(program, '--no-such-option'), { code: 'NO_PLAYER', message: /such-option.*not found/ }, platform);
+    await t.rejects(open(broken), { code: 'NO_PLAYER', message: /code 127 \(cannot open libass\.so\.9\)/ }, platform);
+    await t.rejects(open(`${broken}.none`), { code: 'NO_PLAYER', message: /ENOENT/ }, platform);
+  }
+});
+
+t.test('on Windows, mpv is controlled through a named pipe and told to quit', { skip }, async (t) => {
+  const { track } = await serveSongs(t);
+  // Elsewhere the same code uses a Unix socket in place of the pipe.
+  const path = await writeScript(join(t.testdir(), 'mpv'), `'${program}' "$@"; echo "$? $*" > "$0.exit"`);
+  const { mpv, kinds, hear } = await openMpv(t, path, 'win32');
+  const ended = hear('ended');
+  mpv.play(track('short'), { atSeconds: 0, paused: false });
+  await ended;
+  await mpv.close();
+  t.strictSame(kinds, ['playing', 'ended']);
+  t.match(await readFile(`${path}.exit`, 'utf8'), /^0 .*--input-ipc-server=/);
 });

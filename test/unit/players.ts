@@ -4,10 +4,11 @@ import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { Listening } from '../../bin/listening.ts';
-import { play, playerArguments } from '../../bin/player.ts';
-import { findProgram } from '../../lib/programs.ts';
+import { choosePlayer, play, playerArguments } from '../../bin/player.ts';
+import { findProgram, thisSystem } from '../../lib/programs.ts';
 import { systemClock } from '../../lib/time.ts';
 import { wav } from '../fixtures/audio.ts';
+import { withoutScripting, writeScript } from '../fixtures/mpv.ts';
 
 /** Lines of ffplay 5 and 7, recorded. */
 const CLOCK = '    nan    :  0.000 fd=   0 aq=    0KB vq=    0KB sq=    0B f=0/0   \\r';
@@ -58,4 +59,18 @@ t.test('mpv says only how far it is, and what went wrong', { skip: !hasMpv && 'm
   t.ok(lines.length > 0);
   t.same(lines.filter((line) => !line.startsWith('A: ')), []);
   t.match(says('nothing.wav').join('\n'), /nothing\.wav/);
+});
+
+t.test('youtube-dl is turned off only in an mpv that has it', { skip: !hasMpv && 'mpv is not installed' }, async (t) => {
+  const folder = t.testdir({ 'song.wav': wav({ seconds: 0.2 }), lua: {}, plain: {} });
+  const choose = async (build: string, script: string) => {
+    await writeScript(join(folder, build, 'mpv'), script);
+    return choosePlayer({ codec: 'wav' }, { ...thisSystem, env: { PATH: join(folder, build) } });
+  };
+  const playWith = async (build: string, script: string): Promise<number> => {
+    const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
+    return play(await choose(build, script), { url: join(folder, 'song.wav'), title: 'x' }, listening);
+  };
+  t.equal(await playWith('lua', 'case "$*" in *--list-options*) echo " --ytdl  Flag";; *--ytdl=no*) ;; *) exit 1;; esac'), 0);
+  t.equal(await playWith('plain', withoutScripting((await findProgram('mpv')) as string)), 0);
 });

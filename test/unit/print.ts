@@ -664,7 +664,7 @@ t.test('who has no player is told the line that installs one here', async (t) =>
 
 t.test('a title is never an option of the player', async (t) => {
   const url = 'http://127.0.0.1:1/play/x';
-  t.same(playerArguments('mpv', { url, title: '--script=evil\n' }), ['--no-video', '--no-ytdl', QUIET, '--force-media-title=--script=evil ', '--', url]);
+  t.same(playerArguments('mpv', { url, title: '--script=evil\n' }), ['--no-video', QUIET, '--force-media-title=--script=evil ', '--', url]);
   for (const name of ['ffplay', 'mpg123'] as const) t.equal(playerArguments(name, { url, title: 'x' }).at(-1), url);
 });
 

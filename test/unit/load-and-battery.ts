@@ -43,7 +43,7 @@ t.test('Windows is on battery while its power line is offline, and is asked only
 
 t.test('on Linux, the battery of a laptop counts and that of a mouse does not', async (t) => {
   const mouse = { status: 'Discharging\n', scope: 'Device\n' };
-  const folder = t.testdir({ laptop: { mouse, BAT0: { status: 'Discharging\n' } }, desktop: { mouse } });
+  const folder = t.testdir({ laptop: { mouse, BAT0: { status: 'Discharging\n' } }, desktop: { mouse: { ...mouse } } });
   const isOnBattery = (name: string): Promise<boolean> => createBatteryCheck({ ...linux, supplies: `${folder}/${name}` })();
   t.same(await Promise.all(['laptop', 'desktop', 'missing'].map(isOnBattery)), [true, false, false]);
 });

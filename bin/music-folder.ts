@@ -1,33 +1,23 @@
 // Finds the folder that this system calls Music, wherever it is and in whatever language.
-import { execFile } from 'node:child_process';
 import type { BigIntStats } from 'node:fs';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
-import { promisify } from 'node:util';
+import { type PowerShell, runPowerShell } from '../lib/powershell.ts';
 
 export interface Desktop {
   /** The user's home folder. */
   readonly home: string;
   /** Where the desktop keeps `user-dirs.dirs`. */
   readonly config: string | undefined;
-  /** Runs a PowerShell script and returns its output. Only on Windows. */
-  readonly powershell?: ((script: string) => Promise<string>) | undefined;
-}
-
-const POWERSHELL_TIMEOUT_MS = 15_000;
-/** Base64, because the console's code page would garble a name like "Música". */
-const ASK_FOR_MUSIC_FOLDER = "[Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes([Environment]::GetFolderPath('MyMusic')))";
-
-async function runPowershell(script: string): Promise<string> {
-  const options = { timeout: POWERSHELL_TIMEOUT_MS, windowsHide: true };
-  return (await promisify(execFile)('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], options)).stdout;
+  /** Only on Windows. */
+  readonly powershell?: PowerShell | undefined;
 }
 
 const thisDesktop = (): Desktop => ({
   home: homedir(),
   config: process.env.XDG_CONFIG_HOME,
-  powershell: process.platform === 'win32' ? runPowershell : undefined,
+  powershell: process.platform === 'win32' ? runPowerShell : undefined,
 });
 
 /** @returns undefined when there is none. The home folder is never returned, nor a folder that contains it. */
@@ -44,7 +34,7 @@ export async function musicFolder(desktop: Desktop = thisDesktop()): Promise<str
 /** Windows users can move their Music folder, to another drive or into OneDrive. Linux desktops translate its name. */
 async function configuredFolder({ home, config, powershell }: Desktop): Promise<string | undefined> {
   if (powershell) {
-    const path = Buffer.from(await powershell(ASK_FOR_MUSIC_FOLDER).catch(() => ''), 'base64').toString();
+    const path = (await powershell("[Environment]::GetFolderPath('MyMusic')")) ?? '';
     return isAbsolute(path) ? path : undefined;
   }
   return namedIn(await readFile(join(config || join(home, '.config'), 'user-dirs.dirs'), 'utf8').catch(() => ''), home);

@@ -58,11 +58,11 @@ t.test('on Windows it is the folder that the system names, wherever it was moved
   const home = homeOf(t);
   const moved = join(home, 'OneDrive', 'Música');
   mkdirSync(moved, { recursive: true });
-  const answering = (path: string) => musicFolder({ home, config: undefined, powershell: async () => `${Buffer.from(path).toString('base64')}\r\n` });
+  const answering = (path?: string) => musicFolder({ home, config: undefined, powershell: async () => path });
   t.equal(await answering(moved), moved);
   t.equal(await answering(home), undefined, 'but never the home folder');
   t.equal(await answering(''), join(home, 'Music'));
-  t.equal(await musicFolder({ home, config: undefined, powershell: () => Promise.reject(new Error('blocked')) }), join(home, 'Music'));
+  t.equal(await answering(undefined), join(home, 'Music'), 'where PowerShell is blocked');
 });
 
 t.test('what is no folder is not shared', async (t) => {

@@ -1,8 +1,9 @@
-// Puts the program and the packages that it uses into a few files below build/program. Node reads them in half the time that
-// hundreds of small ones take. Only what brings a compiled library stays outside.
-import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+// Bundles the program and most of its dependencies into a few files in build/program, which Node loads in half the time
+// that hundreds of small ones take.
+import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'rolldown';
+import { notices } from './notices.mjs';
 
 const FOLDER = 'build/program';
 /** First files of threads and processes. They lie beside the command line, where `new URL('./…')` looks for them. */
@@ -16,32 +17,33 @@ const THREADS = [
   'peer/services/waiting',
 ];
 
-const { output } = await build({
+/** Packages that are loaded from node_modules at run time. */
+const EXTERNAL = [
+  // Native code. cbor-extract and sharp are optional.
+  'classic-level',
+  'cbor-extract',
+  'sharp',
+  // The audio decoders contain LGPL code (mpg123, codec-parser), which users must be able to replace, and compiled C
+  // libraries with licences of their own. Only the sound analysis process loads them.
+  '@wasm-audio-decoders/flac',
+  '@wasm-audio-decoders/ogg-vorbis',
+  'mpg123-decoder',
+  'opus-decoder',
+  // `debug` uses this if it happens to be installed, and only development tools install it.
+  'supports-color',
+];
+
+await build({
   input: {
     'spotify-peer': 'build/bin/any-node.js',
     ...Object.fromEntries(THREADS.map((entry) => [entry.replace(/.*\//, ''), `build/${entry}.js`])),
   },
   platform: 'node',
-  // The second makes cbor-x a little faster in a clone, which does without it elsewhere. The third has compiled parts too, and may be missing.
-  external: ['classic-level', 'cbor-extract', 'sharp'],
+  external: EXTERNAL,
+  plugins: [notices()],
   logLevel: 'warn',
   output: { dir: FOLDER, cleanDir: true, chunkFileNames: '[name]-[hash].js' },
 });
 
 // npm makes it a command at the first install only.
 chmodSync(join(FOLDER, 'spotify-peer.js'), 0o755);
-
-/** The licences of these packages ask to be passed on with them. */
-const packages = new Set(
-  output.flatMap(({ moduleIds = [] }) =>
-    moduleIds.flatMap((id) => /^\/.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []),
-  ),
-);
-const licences = [...packages].sort().map((folder) => {
-  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const file = ['LICENSE', 'LICENSE.md', 'LICENSE.txt', 'LICENCE', 'license', 'license.md']
-    .map((one) => join(folder, one))
-    .find(existsSync);
-  return `${name} ${version} (${license})\n\n${file ? readFileSync(file, 'utf8') : ''}`;
-});
-writeFileSync(join(FOLDER, 'LICENSES.txt'), licences.join(`\n${'-'.repeat(80)}\n\n`));

@@ -2,6 +2,7 @@
 // live reloading and asks the peer on this machine.
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
+import { notices } from '../scripts/notices.mjs';
 
 const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
 
@@ -12,6 +13,7 @@ export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
   publicDir: 'public',
   logLevel: 'warn',
+  plugins: [notices()],
   build: {
     outDir: '../build/web',
     emptyOutDir: true,
@@ -25,6 +27,7 @@ export default defineConfig({
     // more than the few kilobytes of a page.
     rolldownOptions: {
       output: {
+        postBanner: '/*! Third-party licences: /LICENSES.txt */',
         codeSplitting: {
           groups: [{ name: 'first', test: /web[\\/](index\.html|home[\\/](home|login)\.tsx)$/, priority: 1 }, { name: 'rest' }],
         },

@@ -1,39 +1,68 @@
-// Compiles a clone at `npm install`, so that `npm install && npm start` is all that a newcomer types. A published
-// package ships build/program and no compiler: nothing to do there.
+// Builds the program when npm installs a clone or a git URL, or packs it. The packed file ships the build and never
+// runs this script.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 
 const PROGRAM = 'build/program/spotify-peer.js';
-
-const run = (bin, args) => {
-  const { status } = spawnSync(process.execPath, [bin, ...args], { stdio: 'inherit' });
-  if (status !== 0) process.exit(status ?? 1);
-};
-
-const needed = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.replace(/[^\d.]/g, '');
-const [major, minor] = process.versions.node.split('.').map(Number);
-const [leastMajor, leastMinor] = needed.split('.').map(Number);
-const refuse = (needs) => {
-  console.error(`${needs}, and this is ${process.versions.node}; a newer one is at https://nodejs.org`);
-  process.exit(1);
-};
-if (major < leastMajor || (major === leastMajor && minor < leastMinor)) refuse(`spotify-peer needs Node ${needed} or newer`);
-
-// The first `npx spotify-peer` in a clone has npm prepare it once more, in silence.
-if (process.env.npm_command === 'exec' && existsSync(PROGRAM)) process.exit(0);
-
 // dependency-cruiser needs the older TypeScript, which takes six times as long
-const tsc = 'node_modules/typescript-7/bin/tsc';
-if (existsSync(tsc)) {
-  // npm leaves out the compiled part of rolldown, which names these versions as too old
-  if (major === 21 || (major === 22 && minor < 12)) refuse(`a clone of spotify-peer needs Node ${needed}, 22.12 or newer`);
-  // types are checked by `npm run build`: whoever installs waits half the time
-  run(tsc, ['-p', 'tsconfig.json', '--noCheck']);
-  run('scripts/bundle.mjs', []);
-  run('node_modules/vite/bin/vite.js', ['build', '--config', 'web/vite.config.ts']);
-  // tap generates its plugin bundle once; without this its first run on a fresh clone fails
-  run('node_modules/tap/dist/esm/run.mjs', ['build']);
-} else if (!existsSync(PROGRAM)) {
-  console.error('spotify-peer: build/ is missing and TypeScript is not installed; run `npm install` without --omit=dev');
+const TSC = 'node_modules/typescript-7/bin/tsc';
+const { env } = process;
+
+/**
+ * @param {string} script
+ * @param {string[]} args
+ */
+function run(script, args) {
+  const { status } = spawnSync(process.execPath, [script, ...args], { stdio: 'inherit' });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+/**
+ * @param {string} message
+ * @returns {never}
+ */
+function fail(message) {
+  console.error(message);
   process.exit(1);
 }
+
+/** A global install runs this script without installing devDependencies first. */
+function installBuildTools() {
+  const isGlobal = env['npm_config_global'] === 'true' || env['npm_config_location'] === 'global';
+  const npm = env['npm_execpath'];
+  if (!isGlobal || npm === undefined) {
+    fail("Can't build spotify-peer because its build tools aren't installed. Run: npm install --include=dev");
+  }
+  // npm prepares a git URL by running `npm install` in a temporary clone, with this variable set. npm 10 and 11 pass -g
+  // on to that command, so it links the global package to the clone, which is then deleted. --install-links copies it.
+  if (env['_PACOTE_NO_PREPARE_'] !== undefined && env['npm_config_install_links'] !== 'true') {
+    fail(
+      "Can't install spotify-peer globally from a git URL: npm 10 and 11 would link it to a temporary folder.\n" +
+        'Run the same command again with --install-links:\n\n' +
+        '    npm install -g --install-links <git URL>\n',
+    );
+  }
+  run(npm, ['ci', '--global=false', '--location=project', '--prefix', process.cwd(), '--include=dev', '--ignore-scripts']);
+}
+
+const needed = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.replace(/[^\d.]/g, '');
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
+const [leastMajor, leastMinor] = needed.split('.').map(Number);
+const thisNode = `and this is ${process.versions.node}; a newer one is at https://nodejs.org`;
+if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
+  fail(`spotify-peer needs Node ${needed} or newer, ${thisNode}`);
+}
+
+// The first `npx spotify-peer` in a clone prepares it again, and `npm install --omit=dev` leaves no tools to build with.
+if (existsSync(PROGRAM) && (env['npm_command'] === 'exec' || !existsSync(TSC))) process.exit(0);
+
+// Rolldown doesn't support these versions, so npm skips its native binary.
+if (major === 21 || (major === 22 && minor < 12)) {
+  fail(`building spotify-peer needs Node 20 (from ${needed}) or Node 22.12 or newer, ${thisNode}`);
+}
+
+if (!existsSync(TSC)) installBuildTools();
+// Skipping the type check halves the wait. `npm run build` does check.
+run(TSC, ['-p', 'tsconfig.json', '--noCheck']);
+run('scripts/bundle.mjs', []);
+run('node_modules/vite/bin/vite.js', ['build', '--config', 'web/vite.config.ts']);

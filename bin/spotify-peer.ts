@@ -1,6 +1,5 @@
 // The command line. Files in command-groups/ declare the commands, and files in commands/ carry them out. A command
 // loads its file when it runs, which saves time.
-import './small-heap.ts';
 import { Command, CommanderError, Option } from 'commander';
 import { codeOf } from '../lib/errors.ts';
 import { declareBegin } from './command-groups/begin.ts';

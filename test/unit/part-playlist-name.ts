@@ -22,7 +22,7 @@ t.test('a person is told what to type if several playlists fit, and a script get
     try {
       return `took ${part(typed)}`;
     } catch (error) {
-      return (error as Error).message.replaceAll(/(npx )?spotify-peer playlist /g, '');
+      return (error as Error).message.replaceAll(/(npx(\.cmd)? )?spotify-peer(\.cmd)? playlist /g, '');
     }
   };
   t.equal(says('Sunday|morning|first|bus'), "this fits 2 playlists; type one of: add Sunday 'morning first bus', or add 'Sunday morning' 'first bus'");

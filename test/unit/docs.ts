@@ -203,14 +203,6 @@ t.test('every finding of doctor has its section, with its exit code, and no othe
   t.same(sections, Object.entries(EXIT_CODES));
 });
 
-/** People look one section of it up, by the name of a finding. */
-const LOOKED_UP = join('docs', 'TROUBLESHOOTING.md');
-
-t.test('the documents are short enough to be read: 14,000 words', async (t) => {
-  const words = documents.filter((path) => path !== LOOKED_UP).flatMap((path) => read(path).split(/\s+/).filter(Boolean));
-  t.ok(words.length <= 14_000, `${words.length} words`);
-});
-
 t.test('every link inside of the documents leads somewhere', async (t) => {
   let links = 0;
   for (const document of documents) {

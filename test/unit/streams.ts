@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
+import { Duplex, PassThrough } from 'node:stream';
 import { mock } from 'node:test';
 import tls from 'node:tls';
 import { fileURLToPath } from 'node:url';
@@ -188,19 +189,43 @@ t.test('a server with a certificate instead of the key is refused', async (t) =>
   await t.rejects(ann.streams.dial(address, { purpose: 'control' }), { code: 'HANDSHAKE_FAILED' });
 });
 
+/** The server's ephemeral public key: the key_share extension of a ServerHello record (RFC 8446, 4.1.3 and 4.2.8). */
+function keyShareOf(record: Buffer): Buffer | undefined {
+  const KEY_SHARE = 51;
+  // After the record and handshake headers, the version and the random value.
+  const sessionIdAt = 5 + 4 + 2 + 32;
+  // After the session id, the cipher suite and the compression method.
+  const extensionsAt = sessionIdAt + 1 + record.readUInt8(sessionIdAt) + 2 + 1;
+  const end = extensionsAt + 2 + record.readUInt16BE(extensionsAt);
+  for (let at = extensionsAt + 2; at < end; at += 4 + record.readUInt16BE(at + 2)) {
+    if (record.readUInt16BE(at) === KEY_SHARE) return record.subarray(at + 8, at + 4 + record.readUInt16BE(at + 2));
+  }
+  return undefined;
+}
+
+// Reads the handshake from the wire, because getEphemeralKeyInfo() reports nothing for it on Node 22 and 24.
 t.test('streams have forward secrecy: the keys of a session come from a fresh exchange as well', async (t) => {
   const address = await listenRaw(t, (server) => server.on('connection', (socket) => Channel.accept(socket, ring())));
   const { current } = ring();
-  const socket = tls.connect({
-    ...address,
-    minVersion: 'TLSv1.3',
-    ciphers: 'TLS_AES_128_GCM_SHA256',
-    pskCallback: () => ({ psk: current.psk as NodeJS.ArrayBufferView, identity: current.hash }),
-  } as tls.ConnectionOptions);
-  socket.on('error', () => {});
-  await once(socket, 'secureConnect');
-  t.match(socket.getEphemeralKeyInfo(), { type: 'ECDH' });
-  socket.destroy();
+  const handshake = async (): Promise<Buffer | undefined> => {
+    const fromServer: Buffer[] = [];
+    const wire = connect(address).on('error', () => {});
+    wire.on('data', (bytes: Buffer) => fromServer.push(bytes));
+    const socket = tls.connect({
+      socket: Duplex.from({ readable: wire.pipe(new PassThrough()), writable: wire }),
+      minVersion: 'TLSv1.3',
+      ciphers: 'TLS_AES_128_GCM_SHA256',
+      pskCallback: () => ({ psk: current.psk as NodeJS.ArrayBufferView, identity: current.hash }),
+    } as tls.ConnectionOptions);
+    socket.on('error', () => {});
+    await once(socket, 'secureConnect');
+    socket.destroy();
+    wire.destroy();
+    return keyShareOf(Buffer.concat(fromServer));
+  };
+  const [first, second] = [await handshake(), await handshake()];
+  t.ok(first !== undefined && first.length >= 32, 'the server sends a key share');
+  t.notSame(first, second, 'a new one for each session');
 });
 
 t.test('a proof that is sent back to its writer is refused', async (t) => {

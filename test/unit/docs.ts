@@ -1,6 +1,6 @@
 // What the documents say against what the code does.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import t from 'tap';
 import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../discovery/group.ts';
 import { CHALLENGE_PADDING_BYTES, NONCE_BYTES } from '../../lib/boot-messages.ts';
@@ -23,12 +23,13 @@ function findRoot(folder = import.meta.dirname): string {
   return existsSync(join(folder, 'package.json')) && existsSync(join(folder, 'docs')) ? folder : findRoot(dirname(folder));
 }
 const root = findRoot();
-const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+/** Git may check files out with CRLF line endings on Windows. */
+const read = (path: string): string => readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n');
 const LAYERS = ['bin', 'peer', 'discovery', 'storage', 'lib'];
 const filesIn = (folder: string, ending: string): string[] =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith(ending))
-    .map((name) => join(folder, name));
+    .map((name) => join(folder, name).replaceAll(sep, '/'));
 const sources = LAYERS.flatMap((layer) => filesIn(layer, '.ts')).map((path) => ({ path, text: read(path) }));
 
 const protocol = read('docs/PROTOCOL.md');

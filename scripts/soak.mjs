@@ -6,6 +6,6 @@ import { spawnSync } from 'node:child_process';
 const [rounds = '20', ...words] = process.argv.slice(2);
 for (let round = 1; round <= Number(rounds); round++) {
   console.log(`round ${round} of ${rounds}`);
-  const { status } = spawnSync(process.execPath, ['scripts/test.mjs', '--lab', ...words], { stdio: 'inherit', env: { ...process.env, SPOTIFY_PEER_LAB_LONG: '1' } });
+  const { status } = spawnSync(process.execPath, ['scripts/test.mjs', '--soak', ...words], { stdio: 'inherit' });
   if (status !== 0) process.exit(1);
 }

@@ -19,7 +19,7 @@ async function next(isClean) {
   process.send({ isClean });
   // tap lets a process end that only waits for its parent
   process.channel.ref();
-  const [file] = await once(process, 'message');
+  const [{ file = null }] = await once(process, 'message');
   process.channel.unref();
   return file;
 }

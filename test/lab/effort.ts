@@ -1,4 +1,4 @@
-// How much a scenario of chance does. `npm test` runs each for some seconds and `npm run soak` for minutes; both print the seed that draws the same again.
+// How much a scenario of chance does. `npm test -- --slow` runs each for some seconds and `npm run soak` for minutes; both print the seed that draws the same again.
 // The faults are then the same, and come in the same order; what the machines do meanwhile is not, since their time is real.
 import type { Test } from 'tap';
 import { type Random, seededRandom } from '../../lib/random.ts';

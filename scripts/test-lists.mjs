@@ -1,0 +1,33 @@
+// Test files that need special treatment, by base name. The runner fails if a name here matches no file.
+
+/** @typedef {typeof lists} Lists */
+export const lists = {
+  /** Files in test/unit and test/browser. */
+  unit: {
+    /** Started first, in this order, so that a run does not end with one long file on its own. */
+    longest: [
+      'app', 'engine', 'peer', 'commands', 'album-commands', 'subsonic-calls', 'web-logins', 'services', 'copies-peers',
+      'scanner', 'odd-files', 'released', 'house-networks', 'house-accounts', 'former-networks', 'song-fetch',
+      'discovery-sockets', 'copies-here', 'duties', 'metrics', 'copy-director', 'simulation', 'durability', 'coordination',
+    ],
+    /** These change process-wide state, measure threads or memory, or assert deadlines, so each gets its own process.
+     *  The other files share a few processes, which load the program only once. */
+    isolated: [
+      'app', 'copies-here', 'engine', 'listening', 'paths', 'released', 'released-data', 'runner', 'scanner', 'search',
+      'services', 'song-fetch', 'transcoding',
+    ],
+    /** CPU-bound and without deadlines. They run at the lowest priority, next to tests that mostly wait. */
+    cpuBound: ['coordination', 'durability', 'membership', 'mutants', 'sim', 'simulation', 'small-worlds'],
+    /** Left out of `npm test` and run by `--slow`. */
+    slow: ['mutants', 'roles', 'sim', 'small-worlds'],
+    /** Randomized tests, which try many more cases under `--soak`. */
+    randomized: ['coordination', 'durability', 'membership', 'people', 'simulation'],
+  },
+  /** Files in test/lab/scenarios. */
+  lab: {
+    /** Part of `npm test`. Every other scenario is run by `--slow`. */
+    quick: ['full-disk', 'gateway', 'monitor', 'simple-resolver'],
+    /** These measure audio gaps or assert tight deadlines, so nothing else runs next to them. */
+    exclusive: ['collection', 'coordination', 'five-hosts', 'party', 'plays', 'rooms', 'web-survival'],
+  },
+};

@@ -21,9 +21,10 @@ threads.Worker = class extends Worker {
 };
 
 // Each guess of a password takes a tenth of a second on purpose, and tests log in some hundred times. The lab runs the
-// whole program at its full cost.
+// whole program at its full cost, and so does a test that sets SPOTIFY_PEER_FULL_SCRYPT.
 const { scrypt } = crypto;
-crypto.scrypt = (text, salt, bytes, cost, done) => scrypt(text, salt, bytes, { ...cost, N: 2 ** 8 }, done);
+crypto.scrypt = (text, salt, bytes, cost, done) =>
+  scrypt(text, salt, bytes, process.env.SPOTIFY_PEER_FULL_SCRYPT ? cost : { ...cost, N: 2 ** 8 }, done);
 
 // Songs are described at the lowest priority, which would wait here until all other tests are over.
 os.setPriority = () => {};

@@ -1,7 +1,7 @@
-// Makes test/fixtures/released-data anew: data folders of the first released version, and the music that they tell of.
-// test/unit/released-data.ts opens them, and says what is in them.
+// Regenerates test/fixtures/released-data/COMMIT: data folders written by that release, and the music they refer to.
+// test/unit/released-data.ts opens them and describes their contents.
 //
-//   npm run build && node scripts/released-data.mjs
+//   npm run build && node scripts/released-data.mjs COMMIT
 //
 // The released program runs in namespaces of its own (Linux). There it meets nobody, and stores no path of this machine.
 import { spawnSync } from 'node:child_process';
@@ -10,19 +10,26 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { opus } from '../build/test/fixtures/audio.js';
-import { releasedProgram, startProgram } from '../build/test/fixtures/released.js';
+import { Browser } from '../build/test/fixtures/browser.js';
+import { FIRST, RELEASES, releasedProgram, startProgram } from '../build/test/fixtures/released.js';
 
-const FIXTURE = fileURLToPath(new URL('../test/fixtures/released-data', import.meta.url));
+const [commit, inside] = process.argv.slice(2);
+if (!RELEASES.includes(commit)) {
+  console.error(`Usage: node scripts/released-data.mjs ${RELEASES.join(' | ')}`);
+  process.exit(2);
+}
+
+const FIXTURE = fileURLToPath(new URL(`../test/fixtures/released-data/${commit}`, import.meta.url));
 /** A disk in memory, which nobody else sees. */
 const DISK = '/mnt';
 const HOME = join(DISK, 'released-data');
 const SONGS = { attic: ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus'], hall: ['Paper Boats'] };
 
-const program = releasedProgram();
-if (process.argv[2] !== 'inside') {
+const program = releasedProgram(commit);
+if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = ['--user', '--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
-  const again = [process.execPath, fileURLToPath(import.meta.url), 'inside'];
+  const again = [process.execPath, fileURLToPath(import.meta.url), commit, 'inside'];
   const { status } = spawnSync('unshare', [...namespaces, 'sh', '-c', enter, 'sh', ...again], { stdio: 'inherit' });
   process.exit(status ?? 1);
 }
@@ -42,7 +49,7 @@ async function start(name, data = dataOf(name)) {
     return answer.json();
   };
   const kill = () => process.kill(JSON.parse(readFileSync(join(data, 'running.json'), 'utf8')).pid, 'SIGKILL');
-  return { ask, stop, kill };
+  return { http, ask, stop, kill };
 }
 
 /** Asks until the answer is as wanted. */
@@ -122,7 +129,38 @@ const closed = await start('attic');
 await closed.ask('network/close', {});
 await closed.ask('playlists', { profile: 'Theo', name: 'Behind the door', songs: songs('Night Bus', 'Low Tide') });
 await star(closed, 'Theo', 'Blue Hour');
+if (commit !== FIRST) await addFormat2Data(closed);
 await closed.stop();
+
+/** Adds accounts, tag corrections and a shared queue. The app passwords that it issued go into app-passwords.json. */
+async function addFormat2Data({ http, ask }) {
+  const password = 'seven red boats';
+  await ask('users/add', { name: 'Nora', rank: 'owner', password });
+  const browser = new Browser(http);
+  await browser.logIn('Nora', password);
+  const asNora = async (path, body) => {
+    const { status, json } = await browser.ask(`/api/${path}`, body);
+    if (status !== 200) throw new Error(`${path}: ${JSON.stringify(json)}`);
+    return json;
+  };
+  await asNora('users/add', { name: 'Theo', rank: 'member', password });
+  await asNora('users/password', { user: 'Theo', password: 'nine green kites' });
+  await asNora('users/add', { name: 'Ida', rank: 'guest', password });
+  await asNora('users/add', { name: 'Max', rank: 'member', password });
+  await asNora('users/remove', { user: 'Max' });
+  const phone = await asNora('users/app-password', { user: 'Theo', label: 'Phone' });
+  const tablet = await asNora('users/app-password', { user: 'Theo', label: 'Tablet' });
+  await asNora('users/app-remove', { user: 'Theo', app: 'Tablet' });
+  writeFileSync(join(HOME, 'app-passwords.json'), `${JSON.stringify({ phone: phone.password, tablet: tablet.password }, null, 2)}\n`);
+
+  await asNora('corrections', { profile: 'Nora', songs: songs('Night Bus'), album: 'Last Stop', year: 2019 });
+  await asNora('corrections', { profile: 'Nora', songs: songs('Low Tide'), title: 'High Tide' });
+  await asNora('corrections/undo', { profile: 'Nora', songs: songs('Low Tide') });
+
+  const device = '7'.repeat(32);
+  const shared = { songs: songs('Night Bus', 'Blue Hour'), index: 1, positionMs: 42_000, playing: false };
+  await asNora(`queues/Theo/${device}`, { ...shared, devices: [device], repeat: 'all' });
+}
 
 // --- a copy of it, killed while it writes
 
@@ -139,6 +177,6 @@ await Promise.allSettled(underWay);
 // LevelDB makes the others anew.
 const isNeeded = (path) => !/\/(LOG|LOG\.old|LOCK)$/.test(path);
 rmSync(FIXTURE, { recursive: true, force: true });
-for (const folder of ['music', 'attic', 'killed']) {
-  cpSync(join(HOME, folder), join(FIXTURE, folder), { recursive: true, filter: isNeeded });
+for (const name of ['music', 'attic', 'killed', ...(commit === FIRST ? [] : ['app-passwords.json'])]) {
+  cpSync(join(HOME, name), join(FIXTURE, name), { recursive: true, filter: isNeeded });
 }

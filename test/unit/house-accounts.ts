@@ -1,5 +1,4 @@
 // Accounts of whole peers: while their network is closed, opened and given another key, and while it is cut.
-import { execFileSync } from 'node:child_process';
 import t, { type Test } from 'tap';
 import { networkFromText } from '../../lib/network-key.ts';
 import { Logins } from '../../peer/logins.ts';
@@ -7,7 +6,7 @@ import type { Peer, PeerOptions } from '../../peer/peer.ts';
 import type { Account } from '../../peer/people/account.ts';
 import type { StatusJson } from '../../peer/http/schemas.ts';
 import type { People } from '../../peer/people/people.ts';
-import { releasedMissing, releasedProgram, startProgram } from '../fixtures/released.ts';
+import { releasedMissing, releasedProgram, runReleased, startProgram } from '../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 
@@ -108,16 +107,16 @@ t.test('a machine of the first version passes accounts on, and takes none of the
   const { music, data } = await home(t);
   const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
   await startProgram(t, releasedProgram(), [music, '--data', data, ...options]);
-  const say = (...words: string[]): string => execFileSync(process.execPath, [releasedProgram(), ...words, '--data', data], { encoding: 'utf8' });
-  say('network', 'join', code);
+  const say = (...words: string[]): Promise<void> => runReleased(...words, '--data', data);
+  await say('network', 'join', code);
   const isInSync = (peer: Peer): Promise<unknown> =>
     until('they have the same', SOON_MS, () => peer.status(), ({ members }) => members.some(({ inSync }) => inSync));
   await isInSync(a);
   await a.stop();
   await shows(await start(t, await home(t), { name: 'c', networkKey: code }), 'Anna');
 
-  say('network', 'open');
-  say('playlist', 'create', 'Evening');
+  await say('network', 'open');
+  await say('playlist', 'create', 'Evening');
   const neighbour = await start(t, await home(t), { name: 'neighbour' });
   await until('it came', SOON_MS, () => neighbour.people(({ playlists }) => playlists.all()), ({ length }) => length === 1);
   await isInSync(neighbour);

@@ -1,11 +1,11 @@
-// A house is updated machine by machine. One host runs the first released version and one today's: each finds, plays and copies what the
-// other has. A second machine of today takes the gateway over from the old one, which has no server for music apps.
+// A house is updated machine by machine. One host runs a released version and one today's: each finds, plays and copies what the
+// other has. A second machine of today takes the gateway over from the first release, which has no server for music apps.
 // Then the old machine is killed, updated, and alone: what it had copied still plays.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import type { StatusJson } from '../../../peer/http/schemas.ts';
-import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { FIRST, RELEASES, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, type Original, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
@@ -20,15 +20,20 @@ const BITMAPS_MS = 1_500;
 const TAKE_OVER_MS = 10_000;
 const TEST_MS = 180_000;
 
-t.setTimeout(TEST_MS);
-t.test('a machine of the first version and one of today', { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS }, async (t: Test) => {
-  const lab = await Lab.create({ name: 'versions', hosts: 3 });
+t.setTimeout(RELEASES.length * TEST_MS);
+for (const release of RELEASES) {
+  const options = { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS };
+  t.test(`release ${release} and the current version share one network`, options, (t) => testMixedVersions(t, release));
+}
+
+async function testMixedVersions(t: Test, release: string): Promise<void> {
+  const lab = await Lab.create({ name: `versions-${release}`, hosts: 3 });
   t.teardown(() => lab.close());
   const [attic, hall, porch] = lab.hosts as [Host, Host, Host];
   const originals = generate([attic, hall], { each: EACH, soundBytes: 700_001 });
   const start = (host: Host, options: Partial<StartOptions> = {}): Promise<Peer> =>
     startPeer(host, { folders: [musicFolder(host)], ...options });
-  const program = releasedProgram();
+  const program = releasedProgram(release);
   const today = await start(hall, { args: ['--roles', 'music,users,recommendations'] });
   await until('today\'s coordinates', MEET_MS, () => status(today), ({ election }) => election === 'coordinating');
   const old = await start(attic, { program });
@@ -52,21 +57,24 @@ t.test('a machine of the first version and one of today', { skip: skip || progra
   );
   t.comment(`copied after ${ms} ms`);
 
-  const gatewayIs = async (peer: Peer): Promise<void> => {
-    const seen = (): Promise<StatusJson[]> => Promise.all([old, today].map(status));
-    await until(`${peer.name} is gateway for both versions`, TAKE_OVER_MS, seen, (views) =>
+  const gatewayIs = async (peer: Peer, observers = [old, today]): Promise<void> => {
+    const seen = (): Promise<StatusJson[]> => Promise.all(observers.map(status));
+    await until(`${peer.name} is the gateway for ${observers.map(({ name }) => name).join(' and ')}`, TAKE_OVER_MS, seen, (views) =>
       views.every(({ roles }) => roles['gateway'] === peer.id),
     );
   };
   await gatewayIs(old);
   const written = sleep(BITMAPS_MS);
   const updatedFirst = await startPeer(porch, { folders: [] });
-  await gatewayIs(updatedFirst);
-  await updatedFirst.process.kill('SIGKILL');
+  // Later releases serve music apps too, so the role moves only when they fail.
+  if (release === FIRST) await gatewayIs(updatedFirst);
+  await meet([old, today, updatedFirst], MEET_MS);
   await written;
   await old.process.kill('SIGKILL');
+  await gatewayIs(updatedFirst, [today, updatedFirst]);
+  await updatedFirst.process.kill('SIGKILL');
   await today.process.kill('SIGKILL');
   const updated = await start(attic);
   await until('its own songs are known', MEET_MS, () => search(updated), ({ length }) => length === 2 * EACH);
   t.same(await wrongOn(updated, originals), [], 'after the update all songs play on it alone');
-});
+}

@@ -73,7 +73,8 @@ t.test('a terminal is left as it was', { skip }, async (t) => {
     t.ok(before.includes(ENTER) && before.includes(talker.peer.slice(0, 8)), `${what}: it was shown`);
     t.match(after, new RegExp(`ended with ${code}`), what);
     t.match(after, /[^-]icanon[^]*[^-]echo /, `${what}: keys are echoed again`);
-    t.notMatch(after, /\x1b/, `${what}: nothing is painted any more`);
+    // Newer versions of Node print their own stack frames in grey.
+    t.notMatch(after.replace(/\x1b\[90m +at .*\x1b\[39m/g, ''), /\x1b/, `${what}: nothing is painted any more`);
     if (code === 1) t.match(after, /a bug/, 'its message can be read');
   }
 });

@@ -171,6 +171,8 @@ t.test('a real mpv is followed from start to end', { skip: mpv === undefined && 
   const recorded: string[] = [];
   const told: string[] = [];
   const listening = new Listening({ durationMs: 3 * SECOND, clock: systemClock, record: (kind) => void recorded.push(kind) });
+  // Otherwise the time that mpv takes to start counts as listening, and on a busy machine adds up to a second play.
+  listening.playsAt(0);
   const { playsAt, ended } = listening;
   listening.playsAt = (speed) => {
     told.push(`speed ${speed}`);

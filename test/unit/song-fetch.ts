@@ -426,7 +426,9 @@ t.test('what one reader has in memory is not fetched again for another who needs
 
 t.test('one damaged chunk ends the music of its reader, and not that of another', async (t) => {
   const song = makeSong(60 * CHUNK_BYTES);
-  const { listener, holder } = await pair(t, song, { alarms: hasty });
+  // At the pace of `hasty`, a pause of a third of a second on a busy machine would exceed the limit below.
+  const alarms = alarmsAt(5);
+  const { listener, holder } = await pair(t, song, { alarms });
   let damaged = true;
   listener.crowd.links = [
     link(1, holder, async (method, params, honest) => {
@@ -436,12 +438,12 @@ t.test('one damaged chunk ends the music of its reader, and not that of another'
   ];
   const other = listener.payloads.open(rangeOf(song, 20 * CHUNK_BYTES));
   await other.next();
-  const startedAt = hasty.now();
+  const startedAt = alarms.now();
   // Reads ahead of the damage, and comes to it last.
   const behind = listener.payloads.open(rangeOf(song, 2 * CHUNK_BYTES, 9 * CHUNK_BYTES));
   await behind.next();
   await t.rejects(collect(listener.payloads.open(rangeOf(song, 5 * CHUNK_BYTES))), { code: 'SONG_UNAVAILABLE' });
-  const tookMs = hasty.now() - startedAt;
+  const tookMs = alarms.now() - startedAt;
   const inHandMs = (5 * CHUNK_BYTES) / 40;
   t.ok(tookMs < inHandMs + 2 * PROVIDERS_WAIT_MS, `${Math.round(tookMs)} ms`);
   damaged = false;
@@ -820,12 +822,13 @@ t.test('a holder that freezes keeps nobody waiting for a prefix, and one that is
 
   // so many pieces that all of them take longer than one may
   const other = await holder.share(song, randomBytes(4_000_000), Buffer.alloc(0));
+  const time = new ManualAlarms();
   const slow = link(3, holder, async (_, __, honest) => {
-    await new Promise((resolve) => setTimeout(resolve, 60));
+    await time.pass(10);
     return honest();
   });
   helper.asked.length = 0;
-  const waits = await Machine.make(t, join(root, 'waits'), { alarms: patient });
+  const waits = await Machine.make(t, join(root, 'waits'), { alarms: time });
   waits.crowd.links = [slow, helper];
   await collect(waits.reader.open({ file: other, start: 0, end: 10 }));
   t.strictSame(helper.asked, [], 'its pieces came');

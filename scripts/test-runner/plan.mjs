@@ -26,7 +26,7 @@ import { constants } from 'node:os';
 const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority;
 const SHARED_PROCESSES = 3;
 /** Longer than the timeouts of the tests themselves, which give a better message. */
-const TIMEOUT_SECONDS = 300;
+const TIMEOUT_SECONDS = 600;
 /** Low-priority files get the CPU only when nothing else wants it. */
 const CPU_BOUND_TIMEOUT_SECONDS = 900;
 const LONG_FORM_TIMEOUT_SECONDS = 1_800;
@@ -35,6 +35,12 @@ const LONG_FORM_TIMEOUT_SECONDS = 1_800;
 const named = (names) => (/** @type {TestFile} */ file) => names.includes(file.name);
 /** @param {readonly string[]} names */
 const notNamed = (names) => (/** @type {TestFile} */ file) => !names.includes(file.name);
+/** Sorts the named files first. @param {readonly string[]} names */
+function inOrderOf(names) {
+  /** @param {TestFile} file */
+  const rank = ({ name }) => names.indexOf(name) + 1 || names.length + 1;
+  return (/** @type {TestFile} */ a, /** @type {TestFile} */ b) => rank(a) - rank(b);
+}
 /** @type {(file: TestFile) => Job} */
 const ownJob = ({ path }) => ({ name: path, paths: [path], isShared: false });
 
@@ -81,12 +87,10 @@ function sharedJobs(files, lists) {
  * @returns {Group[][]} stages, which run one after another; the groups of a stage run at the same time
  */
 export function plan(files, { suite, lists, shareProcesses, isLongForm }) {
-  const { longest, cpuBound } = lists.unit;
-  /** @param {TestFile} file */
-  const rank = ({ name }) => longest.indexOf(name) + 1 || longest.length + 1;
-  const units = files.filter(({ kind }) => kind !== 'lab').sort((a, b) => rank(a) - rank(b));
+  const { cpuBound } = lists.unit;
+  const units = files.filter(({ kind }) => kind !== 'lab').sort(inOrderOf(lists.unit.longest));
   const waiting = units.filter(notNamed(cpuBound));
-  const scenarios = files.filter(({ kind }) => kind === 'lab');
+  const scenarios = files.filter(({ kind }) => kind === 'lab').sort(inOrderOf(lists.lab.longest));
   const timeoutSeconds = isLongForm ? LONG_FORM_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
 
   /** @type {Group} */

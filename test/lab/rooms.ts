@@ -14,7 +14,7 @@ import { openBrowser, openPage, takeHeard } from './browser.ts';
 import { type Host, Lab } from './lab.ts';
 import { musicFolder } from './music.ts';
 import { type Peer, startPeer } from './peers.ts';
-import { RATE, type Recording, SoundCard } from './sound-card.ts';
+import { hurry, RATE, type Recording, SoundCard } from './sound-card.ts';
 import { until } from './until.ts';
 import { installed } from './world.ts';
 
@@ -111,6 +111,8 @@ export async function openRooms(
 
   /** Listens to all rooms while something happens. */
   const listen = async (t: Test, what: string, happens: () => Promise<unknown>): Promise<void> => {
+    // In a real house each room has its own computer. Here they all share one, which would cause gaps of its own.
+    hurry();
     for (const page of pages) await takeHeard(page);
     const stop = await card.record();
     await happens();

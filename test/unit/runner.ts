@@ -28,7 +28,7 @@ async function project(t: Test, { tests, unit, lab }: Project): Promise<string> 
   };
   const lists = {
     unit: { longest: [], isolated: [], cpuBound: [], slow: [], randomized: [], ...unit },
-    lab: { quick: [], exclusive: [], ...lab },
+    lab: { longest: [], quick: [], exclusive: [], ...lab },
   };
   await write('package.json', '{ "type": "module" }');
   await write('scripts/test-lists.mjs', `export const lists = ${JSON.stringify(lists)};`);

@@ -32,6 +32,7 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
 
   await t.test('become one library', { timeout: TEST_MS }, async (t) => {
     const peers = await startAll(hosts, 'data');
+    t.teardown(() => killAll(peers));
     await claimWhole(t, peers, music, GOOD_LAN);
     t.equal((await status(peers[0] as Peer)).network.mode, 'multicast');
 
@@ -68,7 +69,6 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
         }
       }
     });
-    await killAll(peers);
   });
 
   await t.test('become one library with multicast blocked, when four are told of the fifth', { timeout: TEST_MS }, async (t) => {

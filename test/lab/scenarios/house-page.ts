@@ -82,13 +82,20 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
   };
 
   await t.test('who listens, and from where the music comes', async (t) => {
-    await page.locator('.side a[href="/albums"]').click();
-    await page.getByRole('button', { name: 'Play Rooms' }).first().click();
-    await page.locator('.side a[href="/house"]').click();
+    // A transfer is shown only while it lasts, so the music starts in another tab while this one is already watching.
+    const player = await openPage(browser);
+    t.teardown(() => player.close());
+    await player.goto(`http://${study.address}:7700/albums`);
+    const play = player.getByRole('button', { name: 'Play Rooms' }).first();
+    await play.waitFor();
+    const transfer = Promise.all([
+      page.locator('.wires.broad .song').first().waitFor({ state: 'attached' }),
+      window(study).filter({ hasText: /B\/s\s*from / }).waitFor(),
+      play.click(),
+    ]);
+    await t.resolves(transfer, 'music comes to the machine that serves the page');
     await window(study).locator('.person').waitFor();
     await page.locator('.house-people', { hasText: 'listens now' }).waitFor();
-    await page.locator('.wires.broad .song').first().waitFor({ state: 'attached' });
-    t.match(await window(study).innerText(), /B\/s\s+from /, 'music comes to the machine that serves the page');
   });
 
   await t.test('a playlist that somebody makes elsewhere', async (t) => {

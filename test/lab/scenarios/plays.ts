@@ -34,7 +34,7 @@ const PLAYS_EACH = effort({ short: 1, long: 5 });
 /** Within which the players of a shift begin: nobody's household presses ten buttons in one moment. */
 const SPREAD_MS = 2_000;
 /** Enough that hardly a play is of a song that was heard before on that host. */
-const SONGS_PER_PAIR = effort({ short: 2, long: 6 });
+const SONGS_PER_PAIR = effort({ short: 3, long: 6 });
 /** At 353 kbit/s: 1.1 and 3.5 MB. */
 const SECONDS = effort({ short: 25, long: 80 });
 const WAV_BYTES_PER_SECOND = 44_100;
@@ -159,18 +159,25 @@ t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, {
   };
 
   const began = performance.now();
+  let extraPlays = 0;
   for (let shift = 1; shift <= SHIFTS; shift++) {
     const deck = [...lab.hosts].sort((a, b) => a.number - b.number);
     const listeners = Array.from({ length: LISTENERS }, () => deck.splice(Math.floor(random() * deck.length), 1)[0] as Host);
     const [chance, forFaults] = [random, seededRandom(Math.floor(random() * 2 ** 32))];
     const work = listeners.flatMap((host) => {
       const others = recordings.filter(({ holders }) => !holders.includes(host));
-      return Array.from({ length: PLAYERS }, () => {
+      return Array.from({ length: PLAYERS }, (_, player) => {
         const songs = Array.from({ length: PLAYS_EACH }, () => others.splice(Math.floor(chance() * others.length), 1)[0] ?? oneOf(chance, recordings.filter(({ holders }) => !holders.includes(host))));
         const own = seededRandom(Math.floor(chance() * 2 ** 32));
         return async (): Promise<void> => {
           await sleep(own() * SPREAD_MS);
           for (const song of songs) await play(host, song, own);
+          // How many faults fit into these songs depends on the machine's speed, so the music goes on until there were enough.
+          // Only one player does that, to make the remaining songs last.
+          while (player === 0 && faults.length < WAYS.length && others.length > 0) {
+            extraPlays += 1;
+            await play(host, others.pop() as Recording, own);
+          }
         };
       });
     });
@@ -182,7 +189,7 @@ t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, {
     if (isLong) t.comment(`shift ${shift}: ${heard.length} plays, ${heard.filter(({ stalls }) => stalls.length > 0).length} stalled, ${faults.length} faults, ${Math.round((performance.now() - began) / 1000)} s`);
   }
 
-  const plays = SHIFTS * LISTENERS * PLAYERS * PLAYS_EACH;
+  const plays = SHIFTS * LISTENERS * PLAYERS * PLAYS_EACH + extraPlays;
   const about = (at: number): string => {
     const fault = faults.findLast(({ from }) => from <= at);
     return fault === undefined ? 'before any fault' : `${Math.round(at - fault.from)} ms after ${fault.way} of ${fault.host.name}${at > fault.to ? `, ${Math.round(at - fault.to)} ms after it was back` : ''}`;

@@ -13,17 +13,19 @@ import { OperationStore } from '../../../storage/operation-store.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { Api } from '../api.ts';
+import { effort } from '../effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-const SONGS = 200;
+const SONGS = effort({ short: 100, long: 200 });
 /** Songs in progress on one machine: one for each process that describes. */
 const IN_PROGRESS = 2;
 const DESCRIBED_MS = 240_000;
 const PATIENCE_MS = 30_000;
 const TEST_MS = 600_000;
+const ALWAYS_IDLE = { NODE_OPTIONS: `--import=${new URL('../always-idle.js', import.meta.url).href}` };
 
 /** The machine that described each song, and the numbers, as a machine that has ended knows it. */
 async function soundsKnownTo(host: Host, network: string): Promise<ReadonlyMap<SongId, readonly string[]>> {
@@ -43,7 +45,7 @@ async function soundsKnownTo(host: Host, network: string): Promise<ReadonlyMap<S
 
 t.setTimeout(TEST_MS);
 t.test('a house that describes its songs', { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
-  const lab = await Lab.create({ name: 'suggestions', hosts: 6 });
+  const lab = await Lab.create({ name: 'suggestions', hosts: 7 });
   t.teardown(() => lab.close());
   const [first, ...others] = lab.hosts as [Host, ...Host[]];
   for (let i = 0; i < SONGS; i++) {
@@ -52,12 +54,14 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
     writeFileSync(join(musicFolder(first), name), wav({ seconds: 3, frequency: 100 + 15 * i, tags }));
     for (const host of others) linkSync(join(musicFolder(first), name), join(musicFolder(host), name));
   }
-  const alone = others.pop() as Host;
+  const [alone, spare] = others.splice(-2) as [Host, Host];
   const start = (host: Host, network: string): Promise<Peer> =>
-    startPeer(host, { folders: [musicFolder(host)], args: [...NO_COPIES, '--network', network] });
+    startPeer(host, { folders: [musicFolder(host)], args: [...NO_COPIES, '--network', network], env: ALWAYS_IDLE });
   const house = [first, ...others];
   const peers = new Map<Host, Peer>();
   for (const host of house) peers.set(host, await start(host, 'home'));
+  // Started now, so that the minute that a peer waits before it analyses songs passes only once.
+  const single = await start(alone, 'alone');
   const described = async (host: Host): Promise<number> =>
     (await (await Api.open(host)).status()).sounds?.described ?? 0;
 
@@ -107,9 +111,9 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
     'a machine of the first version follows, and may hold the role',
     { skip: releasedMissing() },
     async (t) => {
-      const [left] = [...peers.values()].filter(({ host }) => host !== alone && host !== first);
+      const [left] = [...peers.values()].filter(({ host }) => host !== first);
       const api = await Api.open((left as Peer).host);
-      const old = await startPeer(alone, { folders: [], program: releasedProgram(), args: ['--network', 'home'] });
+      const old = await startPeer(spare, { folders: [], program: releasedProgram(), args: ['--network', 'home'] });
       const digests = async () =>
         Promise.all([api.status(), status(old)]).then((both) => both.map(({ replication }) => replication.digest));
       await until('both hold the same', PATIENCE_MS, digests, ([one, other]) => one === other);
@@ -130,10 +134,10 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
       const args = ['--network', 'older', '--roles', 'gateway,users'];
       const today = await startPeer(newHost, { ...options(newHost, 'new'), args });
       await until(
-        'it holds the role',
+        'it holds the role, and the songs are known',
         PATIENCE_MS,
         () => status(today),
-        ({ roles }) => roles['recommendations'] === holder.id,
+        ({ roles, catalog }) => roles['recommendations'] === holder.id && catalog.songs === SONGS,
       );
       const { mixes } = await (await Api.open(newHost)).get<MixesJson>('/api/mixes?profile=Anna');
       t.ok(mixes.length > 0, 'there are mixes all the same');
@@ -144,7 +148,6 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
 
   await t.test('the result is that of one machine', async (t) => {
     for (const [host, peer] of peers) if (house.includes(host)) await peer.process.kill();
-    const single = await start(alone, 'alone');
     await until(
       'one machine has described all',
       DESCRIBED_MS,

@@ -5,9 +5,11 @@ import t from 'tap';
 import { Lab } from '../lab.ts';
 import { collectionMissing, deal } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';
-import { programMissing } from '../peers.ts';
+import { programMissing, status } from '../peers.ts';
+import { until } from '../until.ts';
 
 const GOOD_LAN = { withinMs: 5_000, playMs: 20_000 };
+const SCAN_MS = 60_000;
 /** Only what hangs is stopped by it. */
 const TEST_MS = 120_000;
 
@@ -16,5 +18,8 @@ t.test('five hosts, each with a part of the collection, become one library', { s
   const lab = await Lab.create({ name: 'collection', hosts: 5 });
   t.teardown(() => lab.close());
   const originals = deal(lab.hosts);
-  await claimWhole(t, await startAll(lab.hosts, 'data'), originals, GOOD_LAN);
+  const peers = await startAll(lab.hosts, 'data');
+  // The deadline is for the network. How long five hosts take to hash the collection depends on the CPU that they share.
+  await until('all have scanned their folders', SCAN_MS, () => Promise.all(peers.map(status)), (all) => all.every(({ catalog }) => !catalog.scanning));
+  await claimWhole(t, peers, originals, GOOD_LAN);
 });

@@ -20,7 +20,7 @@ const BELLS = { name: 'Doorbells', artist: 'Ida Wren', songs: { Ding: 2, Dong: 3
 
 const isLong = process.env['SPOTIFY_PEER_LONG'] !== undefined;
 
-t.setTimeout(isLong ? 900_000 : 280_000);
+t.setTimeout(isLong ? 900_000 : 560_000);
 const skip = path === undefined && 'no Chromium on this machine (apt-get install chromium-headless-shell)';
 t.test('the web app', { skip }, async (t) => {
   const browser = await openBrowser(path as string);

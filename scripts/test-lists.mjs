@@ -7,14 +7,14 @@ export const lists = {
     /** Started first, in this order, so that a run does not end with one long file on its own. */
     longest: [
       'app', 'engine', 'peer', 'commands', 'album-commands', 'subsonic-calls', 'web-logins', 'services', 'copies-peers',
-      'scanner', 'odd-files', 'released', 'house-networks', 'house-accounts', 'former-networks', 'song-fetch',
+      'scanner', 'odd-files', 'released', 'restart', 'house-networks', 'house-accounts', 'former-networks', 'song-fetch',
       'discovery-sockets', 'copies-here', 'duties', 'metrics', 'copy-director', 'simulation', 'durability', 'coordination',
     ],
     /** These change process-wide state, measure threads or memory, or assert deadlines, so each gets its own process.
      *  The other files share a few processes, which load the program only once. */
     isolated: [
       'app', 'copies-here', 'engine', 'listening', 'paths', 'released', 'released-data', 'runner', 'scanner', 'search',
-      'services', 'song-fetch', 'transcoding',
+      'services', 'song-fetch', 'transcoding', 'windows-and-mac-files',
     ],
     /** CPU-bound and without deadlines. They run at the lowest priority, next to tests that mostly wait. */
     cpuBound: ['coordination', 'durability', 'membership', 'mutants', 'sim', 'simulation', 'small-worlds'],

@@ -37,7 +37,7 @@ export function planLines({ folders, folderSource, reused, settings }: StartPlan
 }
 
 function folderList(folders: readonly string[]): string {
-  if (folders.length === 0) return `no music folder was found here; to share one, press Ctrl-C and type: ${program} start FOLDER`;
+  if (folders.length === 0) return `no music folder; to share one, press Ctrl-C and type: ${program} start FOLDER`;
   const shown = folders.slice(0, FOLDERS_SHOWN_MAX).map((folder) => printable(pathShown(folder)));
   return `${shown.join(', ')}${folders.length > shown.length ? ` and ${folders.length - shown.length} more` : ''}`;
 }

@@ -42,43 +42,57 @@ interface Folder {
 
 export async function chooseFolders(request: FolderRequest): Promise<FolderChoice> {
   const { given, reset, last } = request;
-  if (given !== undefined) return useGiven(given, request);
-  if (reset) return useDefault(request, []);
+  if (given !== undefined) return keepingSongs('given', await inspect(given, request), request);
+  if (reset) return choiceOf('default', await defaultFolders(request), []);
+  if (last.folders === undefined) return firstChoice(request);
 
-  const previous = await previousFolders(request);
-  const usable = previous.filter(({ isUnknown }) => !isUnknown);
-  const warnings = previous.filter(({ isUnknown }) => isUnknown).map(({ path }) => `forgot the folder ${pathShown(path)}, which doesn't exist and has no songs in the library`);
-  if (usable.length === 0) return useDefault(request, warnings);
-  return choiceOf(last.folders ? 'remembered' : 'inferred', usable, warnings);
+  const remembered = await inspect(last.folders, request);
+  const choice = await keepingSongs('remembered', remembered, request);
+  const typos = remembered.filter(({ isUnknown }) => isUnknown);
+  if (choice.warnings.length > 0 || typos.length === remembered.length) return choice;
+  const warnings = typos.map(({ path }) => `forgot the folder ${pathShown(path)}, which doesn't exist and has no songs in the library`);
+  return choiceOf('remembered', remembered.filter(({ isUnknown }) => !isUnknown), warnings);
 }
 
-async function useGiven(given: readonly string[], request: FolderRequest): Promise<FolderChoice> {
-  const folders = await inspect(given, request);
+/** If one of the folders looks mistyped, adds whatever was shared before. The doubtful one stays in the list, since it may be a
+ *  disk that will be plugged in later. */
+async function keepingSongs(source: FolderSource, folders: readonly Folder[], request: FolderRequest): Promise<FolderChoice> {
   const unknown = folders.find(({ isUnknown }) => isUnknown);
-  if (unknown === undefined) return choiceOf('given', folders, []);
-  // The unknown folder stays in the list, in case it is a disk that will be plugged in later.
-  const kept = (await previousFolders(request)).filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
-  const warning = `can't find the folder ${pathShown(unknown.path)}, so the folders from last time stay shared too`;
-  return choiceOf('given', [...folders, ...kept], kept.length > 0 ? [warning] : []);
+  if (unknown === undefined) return choiceOf(source, folders, []);
+  const previous = await inspect(request.last.folders ?? [], request);
+  const kept = previous.filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
+  kept.push(...(await inferOutside([...folders, ...kept], await foldersWithFiles(request), request)));
+  const warning = `can't find a folder at ${pathShown(unknown.path)}, so what was shared last time stays shared too`;
+  return choiceOf(source, [...folders, ...kept], kept.length > 0 ? [warning] : []);
 }
 
-async function useDefault(request: FolderRequest, warnings: readonly string[]): Promise<FolderChoice> {
+/** For a plain start with nothing remembered: the very first one, or the first after an upgrade. */
+async function firstChoice(request: FolderRequest): Promise<FolderChoice> {
+  const withFiles = await foldersWithFiles(request);
+  const standard = await defaultFolders(request);
+  // Without a default folder nothing is remembered, so that the next start looks for it again.
+  if (withFiles.length === 0) return { ...choiceOf('default', standard, []), ...(standard.length === 0 && { remember: {} }) };
+  // A plain start has always shared the whole default folder.
+  const used = standard.filter((folder) => withFiles.some((path) => contains(folder, path)));
+  return choiceOf('inferred', [...used, ...(await inferOutside(used, withFiles, request))], []);
+}
+
+async function defaultFolders(request: FolderRequest): Promise<Folder[]> {
   const folder = await request.defaultFolder();
-  return choiceOf('default', await inspect(folder === undefined ? [] : [folder], request), warnings);
+  return inspect(folder === undefined ? [] : [folder], request);
 }
 
-async function previousFolders(request: FolderRequest): Promise<Folder[]> {
-  const { last, known, defaultFolder } = request;
-  if (last.folders) return inspect(last.folders, request);
-  const withFiles = new Set<string>();
-  for await (const paths of known.paths()) for (const path of paths) withFiles.add(dirname(path));
-  if (withFiles.size === 0) return [];
-  // Songs in the default folder most likely came from sharing all of it.
-  const standard = await defaultFolder();
-  const [music] = await inspect(standard === undefined ? [] : [standard], request);
-  const elsewhere = [...withFiles].filter((folder) => !music || (folder !== music.realPath && !isBelow(folder, music.realPath)));
-  const inferred = await inspect(await inferRoots(elsewhere), request);
-  return music && elsewhere.length < withFiles.size ? [music, ...inferred] : inferred;
+async function foldersWithFiles({ known }: FolderRequest): Promise<string[]> {
+  const folders = new Set<string>();
+  for await (const paths of known.paths()) for (const path of paths) folders.add(dirname(path));
+  return [...folders];
+}
+
+const contains = ({ realPath }: Folder, path: string): boolean => path === realPath || isBelow(path, realPath);
+
+/** Music folders for the known files that `folders` don't cover. */
+async function inferOutside(folders: readonly Folder[], withFiles: readonly string[], request: FolderRequest): Promise<Folder[]> {
+  return inspect(await inferRoots(withFiles.filter((path) => !folders.some((folder) => contains(folder, path)))), request);
 }
 
 function inspect(paths: readonly string[], { last, known }: FolderRequest): Promise<Folder[]> {

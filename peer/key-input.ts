@@ -10,7 +10,7 @@ export interface KeyContext {
   readonly warn: (line: string) => void;
 }
 
-const USE_THE_CODE = "use the code that 'network show' prints";
+const USE_THE_CODE = "use the code from the command 'network show'";
 
 /** @throws PeerError BAD_CODE */
 export async function networkFromTypedKey(text: string, { name, warn }: KeyContext): Promise<Network> {
@@ -35,12 +35,12 @@ export async function networkFromKeyFile(bytes: Uint8Array, context: KeyContext 
   // Earlier versions read UTF-16 as UTF-8. A house that was set up that way must not be split by an upgrade.
   const misread = await networkFromText(asUtf8, { name }).catch(() => undefined);
   if (misread && current && isSameNetwork(misread, current)) {
-    warn(`an earlier version misread this UTF-16 key file, and this computer stays in the network that it made; to add computers, ${USE_THE_CODE} here`);
+    warn(`an earlier version misread this UTF-16 key file, so your network doesn't use the key in it. This computer stays in that network. To add another computer, ${USE_THE_CODE}`);
     return current;
   }
   const network = await networkFromTypedKey(readPlainText(bytes).trim(), context);
   if (!current || !isSameNetwork(network, current)) {
-    warn(`the key file is UTF-16, which earlier versions misread; if your other computers were set up with it and don't appear, ${USE_THE_CODE} there`);
+    warn(`the key file is UTF-16. If your other computers don't appear, an older version may have misread it; ${USE_THE_CODE} on one of them`);
   }
   return network;
 }

@@ -1,5 +1,7 @@
 // The contents of settings.json. People edit this file by hand, so mistakes are reported by file and field.
+import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../lib/errors.ts';
+import { expandHome } from '../lib/home-path.ts';
 import { parseNetworkName } from '../lib/network-key.ts';
 import type { NetworkMove } from './moves.ts';
 
@@ -47,7 +49,7 @@ type Test = (value: unknown) => boolean;
 
 const isText: Test = (value) => typeof value === 'string';
 const isBoolean: Test = (value) => typeof value === 'boolean';
-const isPath: Test = (value) => isText(value) && value !== '';
+const isPath: Test = (value) => typeof value === 'string' && isAbsolute(expandHome(value));
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
 const listOf = (test: Test): Test => (value) => Array.isArray(value) && value.every(test);
@@ -62,7 +64,7 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
   ['tagEncoding', isText, 'a string such as "windows-1251"'],
   ['start', isObject, 'an object'],
-  ['start.folders', listOf(isPath), 'a list of paths such as ["~/Music"]'],
+  ['start.folders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
   ['start.realPaths', (value) => isObject(value) && Object.values(value).every(isPath), 'an object of paths'],
   ['start.name', isText, 'a string'],
   ['start.cacheBytes', isCount, 'a whole number of bytes'],
@@ -96,12 +98,14 @@ export function parseSettings(path: string, text: string): Stored {
 function parseJson(path: string, text: string): unknown {
   try {
     // A field set to null counts as absent.
-    return JSON.parse(text, (_key, value: unknown) => value ?? undefined);
+    return JSON.parse(text, function (this: unknown, _key, value: unknown) {
+      return Array.isArray(this) ? value : (value ?? undefined);
+    });
   } catch (cause) {
     // The parser's own message may quote the file, which holds the network key.
     const position = /position (\d+)/.exec(messageOf(cause))?.[1];
     const where = position === undefined ? '' : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
-    const advice = "correct it, or delete it to start over in the open network 'home'";
+    const advice = "look for a stray comma or a single backslash. Deleting the file resets the folders and the network, and shares your Music folder openly";
     throw new PeerError('BAD_FILE', `${path} is not valid JSON${where}; ${advice}`, { cause });
   }
 }

@@ -37,7 +37,7 @@ export async function planStart(request: StartRequest, last: StartSettings, know
   const choose = <Name extends SettingName>(name: Name): StartSettings[Name] | undefined => {
     const given: StartSettings[Name] = (request as StartSettings)[name];
     if (given !== undefined || reset.includes(name)) return given;
-    if (last[name] !== undefined && last[name] !== false) reused.push(name);
+    if (last[name] || last[name] === 0) reused.push(name);
     return last[name];
   };
   const settings: StartSettings = {

@@ -49,6 +49,7 @@ export function declareBegin(program: Command): void {
     .option('--no-speaker', 'stop being a speaker')
     .option('--sound-card <name>', 'sound card for --speaker, as `mpv --audio-device=help` lists it')
     .option('--cloud-files', 'also share online-only files (OneDrive, iCloud), which downloads them')
+    .option('--no-cloud-files', 'skip online-only files again')
     .option(
       '--reset <setting>',
       'go back to the default for folders, name, cache, speaker, sound-card, cloud-files or all (repeatable)',

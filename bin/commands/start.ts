@@ -90,7 +90,7 @@ async function runSpeaker(peer: Peer, { data, log }: { readonly data: string; re
 
 async function parse(folders: readonly string[], options: StartOptions): Promise<Omit<PeerOptions, 'version' | 'log'>> {
   // An empty path would mean the current folder, which is often the home folder.
-  if (folders.includes('')) throw new PeerError('BAD_USAGE', 'the path of a folder is empty; if it comes from a variable, that one is not set');
+  if (folders.includes('')) throw new PeerError('BAD_USAGE', 'a folder path is empty; check that any variable you used is set');
   const data = dataFolder(options);
   return {
     data,

@@ -56,7 +56,7 @@ t.test('a plain start shares the same songs under the same name, says so, and su
 
   const typo = await start(['~/ubs']);
   t.same(typo.titles, ['nas', 'usb']);
-  t.match(typo.output, /can't find the folder .*ubs/);
+  t.match(typo.output, /can't find a folder at .*ubs/);
 
   t.same((await start(['nas'])).titles, ['nas'], 'folders that are given replace the old ones');
   const reset = await start(['--reset', 'all'], { signals: 2 });
@@ -68,10 +68,12 @@ t.test('a plain start shares the same songs under the same name, says so, and su
 t.test('a remembered speaker without mpv is a warning, and the music is shared', async (t) => {
   const { home, start } = computer(t);
   mkdirSync(join(home, 'data'));
-  writeFileSync(join(home, 'data', 'settings.json'), JSON.stringify({ start: { folders: ['~/usb'], speaker: true } }));
+  writeFileSync(join(home, 'data', 'settings.json'), JSON.stringify({ start: { folders: ['~/usb'], speaker: true, cloudFiles: true } }));
   const { output, titles } = await start([], { env: { PATH: home } });
   t.same(titles, ['usb']);
   t.match(output, /needs mpv/);
+  t.match(output, /reusing +folders, speaker, cloud files /);
+  t.match((await start(['--no-speaker', '--no-cloud-files'])).output, /reusing +folders \(/);
 });
 
 for (const commit of ['07184c4', '74aa06c']) {
@@ -86,6 +88,6 @@ for (const commit of ['07184c4', '74aa06c']) {
 
 t.test('an empty folder argument and an unknown setting are usage errors', async (t) => {
   const data = ['--data', t.testdir()];
-  t.match(await run('start', '', ...data), { code: 2, stderr: /folder is empty/ });
+  t.match(await run('start', '', ...data), { code: 2, stderr: /folder path is empty/ });
   t.match(await run('start', '--reset', 'name,colour', ...data), { code: 2, stderr: /can't reset 'colour'; choose from folders, name/ });
 });

@@ -78,6 +78,8 @@ t.test('a mistake in settings.json is reported by file and field, and the file i
     ['{ "start": { "folders": "/music" } }', /"start.folders" must be a list/],
     ['{ "start": { "cacheBytes": "10GB" } }', /"start.cacheBytes" must be a whole number/],
     ['{\n"start": { "folders": ["C:\\Music"] } }', /not valid JSON \(line 2\)/],
+    ['{ "start": { "folders": ["~/usb", null] } }', /"start.folders" must be a list/],
+    ['{ "start": { "folders": ["usb"] } }', /list of full paths/],
     ['null', /must be an object/],
     ['', /not valid JSON/],
   ];

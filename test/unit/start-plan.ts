@@ -27,6 +27,7 @@ function computer(t: Test, shared: readonly string[], unshared: readonly string[
   return {
     at,
     inferred: async (home = at('nobody')) => short(await inferRoots([...new Set(files.map((file) => dirname(file)))], home)),
+    editSettings: (settings: StartSettings) => void (last = settings),
     async start({ folders, ...request }: StartRequest = {}) {
       const plan = await planStart({ defaultFolder: async () => at('Music'), ...request, folders: folders?.map(at) }, last, known);
       last = JSON.parse(JSON.stringify(plan.settings));
@@ -79,11 +80,23 @@ t.test('a sound card needs a speaker, given or remembered', async (t) => {
 t.test('a mistyped folder withdraws nothing, and is forgotten at the next start', async (t) => {
   const { start } = computer(t, ['a/1.mp3', 'b/2.mp3']);
   await start({ folders: ['a', 'b'] });
-  t.match(await start({ folders: ['a', 'bb'] }), { folders: ['a', 'bb', 'b'], warnings: [/can't find the folder .*bb/] });
+  t.match(await start({ folders: ['a', 'bb'] }), { folders: ['a', 'bb', 'b'], warnings: [/can't find a folder at .*bb/] });
   const next = await start();
   t.same(next.folders, ['a', 'b']);
   t.match(next.warnings, [/forgot the folder .*bb/]);
   t.same((await start({ folders: ['a/1.mp3'] })).folders, ['a/1.mp3', 'a', 'b'], 'a file is no folder either');
+});
+
+t.test('the default folder is never a stand-in for folders that are missing', async (t) => {
+  const first = computer(t, [], ['Music/private.mp3']);
+  await first.start({ folders: ['disk'] });
+  t.same((await first.start()).folders, ['disk']);
+
+  const { start, at, editSettings } = computer(t, ['usb/1.mp3'], ['Music/private.mp3']);
+  editSettings({ folders: [at('usbb')] });
+  t.same((await start()).folders, ['usbb', 'usb'], 'a typo in settings.json withdraws nothing');
+  editSettings({ folders: [] });
+  t.same((await start()).folders, []);
 });
 
 t.test('an unplugged folder stays shared, also behind a link, and others can be dropped meanwhile', async (t) => {
@@ -101,7 +114,8 @@ t.test('after an upgrade the folders follow from the songs that were shared', as
   const shared = ['Music/Jazz/1.mp3', 'nas/A/One/1.mp3', 'nas/B/Two/2.mp3'];
   t.match(await computer(t, shared).start(), { folders: ['Music', 'nas'], folderSource: 'inferred' });
   t.same((await computer(t, shared.slice(1), ['Music/private.mp3']).start()).folders, ['nas'], 'the default folder is not added');
-  t.same((await computer(t, shared).start({ folders: ['Musik'] })).folders, ['Musik', 'Music', 'nas'], 'a typo withdraws nothing here either');
+  const typo = await computer(t, shared, ['Music/Private/3.mp3']).start({ folders: ['Musik'] });
+  t.same(typo.folders, ['Musik', 'Music/Jazz', 'nas'], 'a typo withdraws nothing here either, and shares nothing new');
   t.match(await computer(t, [], ['Music/1.mp3']).start(), { folders: ['Music'], folderSource: 'default' });
 });
 

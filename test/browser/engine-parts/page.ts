@@ -27,6 +27,8 @@ const RECORDER = `registerProcessor('recorder', class extends AudioWorkletProces
 
 /** Less than this is silence. */
 const SILENT = 1e-5;
+/** The browser may report the end of the queue while it still renders the last block, which the engine then fades out. */
+const RENDER_QUANTUM = 128;
 /** Error of a sound that is in step. */
 const IN_STEP_MS = 1;
 const LOOK_MS = 50;
@@ -177,7 +179,7 @@ export async function listen(songs: readonly TestSong[], tone?: Tone): Promise<H
   }
   const begin = isLong ? 1 : expected.findIndex(isHeard);
   return {
-    ...differenceOf(heard, expected.subarray(begin)),
+    ...differenceOf(heard.subarray(0, -RENDER_QUANTUM), expected.subarray(begin)),
     silentMs: (longest * 1000) / rate,
     length: heard.length,
     offTone: tone ? offTone(heard, { ...tone, rate, begin }) : 0,

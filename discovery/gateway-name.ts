@@ -83,7 +83,7 @@ export class GatewayName extends EventEmitter<{ named: [Named] }> {
     clearTimeout(this.#asking);
     this.#ask(namesToAsk(this.#state));
     const [now, next] = [NAME_ASK_AFTER_MS[round] as Millis, NAME_ASK_AFTER_MS[round + 1]];
-    if (next !== undefined) this.#asking = setTimeout(() => this.ask(round + 1), next - now).unref();
+    if (next !== undefined) this.#asking = setTimeout(() => this.ask(round + 1), Math.max(0, next - now)).unref();
   }
 
   /** Asks once, unless somebody has within that time. */
@@ -145,7 +145,7 @@ export class GatewayName extends EventEmitter<{ named: [Named] }> {
         return;
       case 'arm':
         clearTimeout(this.#timers.get(effect.timer));
-        this.#timers.set(effect.timer, setTimeout(() => this.#feed({ kind: 'expired', timer: effect.timer }), effect.ms).unref());
+        this.#timers.set(effect.timer, setTimeout(() => this.#feed({ kind: 'expired', timer: effect.timer }), Math.max(0, effect.ms)).unref());
         return;
     }
   }

@@ -58,7 +58,7 @@ export class HostName {
     if (this.#name === undefined) return;
     void this.#send(TTL_SECONDS, { replaces: this.#replaces });
     const [now, next] = [ANNOUNCE_AFTER_MS[round] as Millis, ANNOUNCE_AFTER_MS[round + 1]];
-    if (next !== undefined) this.#announcing = setTimeout(() => this.announce(round + 1), next - now).unref();
+    if (next !== undefined) this.#announcing = setTimeout(() => this.announce(round + 1), Math.max(0, next - now)).unref();
     else this.#replaces = [];
   }
 

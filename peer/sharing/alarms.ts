@@ -13,7 +13,7 @@ const TIMER_MS_MAX: Millis = 2 ** 31 - 1;
 export const systemAlarms: Alarms = {
   now: () => performance.now(),
   after: (ms, ring) => {
-    const timer = setTimeout(ring, Math.min(ms, TIMER_MS_MAX));
+    const timer = setTimeout(ring, Math.min(Math.max(0, ms), TIMER_MS_MAX));
     return () => clearTimeout(timer);
   },
 };

@@ -90,7 +90,7 @@ export class Driver<State, Timer, Input extends { readonly now: Millis }, Effect
           if (stillMs > 0) return wait(stillMs);
           this.#timers.delete(name);
           this.feed(this.#expired(timer));
-        }, Math.ceil(leftMs)),
+        }, Math.max(0, Math.ceil(leftMs))),
       );
     };
     wait(ms);

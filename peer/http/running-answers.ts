@@ -34,7 +34,7 @@ export class RunningAnswers {
       endsAt > 0
         ? setTimeout(
             () => void this.#look(raw, running),
-            Math.min(TIMER_MS_MAX, endsAt - this.#clock.wall() + LATE_MS),
+            Math.min(TIMER_MS_MAX, Math.max(0, endsAt - this.#clock.wall() + LATE_MS)),
           ).unref()
         : undefined;
     this.#answers.set(raw, running);

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chunkCount, payloadIdOf, sha256 } from '../lib/content.ts';
+import { chunkCount, payloadIdOf, sha256 } from '../lib/music/content.ts';
 import { CHUNK_BYTES } from '../lib/limits.ts';
 import type { PeerId } from '../lib/ids.ts';
 import { chunkHandlers } from '../peer/sharing/server.ts';

@@ -1,9 +1,9 @@
 // A network of simulated peers that coordinate, for measuring how long it is without a coordinator or without a role: it starts them,
 // ends one, cuts one off, and looks at all of them as often as it is asked to.
-import { encodeMessage, type Message } from '../lib/messages.ts';
+import { encodeMessage, type Message } from '../lib/protocol/messages.ts';
 import type { EpochId, NetworkId } from '../lib/ids.ts';
-import { ROLES, type Role } from '../lib/roles.ts';
-import { SEAL_BYTES } from '../lib/seal.ts';
+import { ROLES, type Role } from '../lib/protocol/roles.ts';
+import { SEAL_BYTES } from '../lib/crypto/seal.ts';
 import type { Millis } from '../lib/time.ts';
 import { chance } from '../test/sim/chance.ts';
 import { CoordinatingPeer, type CoordinationFact } from '../test/sim/coordinating-peer.ts';

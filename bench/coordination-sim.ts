@@ -3,7 +3,7 @@
 // to 5 ms for a term. Times are virtual.
 //   node build/bench/coordination-sim.js [deaths] [cables] [cold] [heal] [bursts] [bytes] [hour]
 // `hour` is 200 peers for one hour at 30% loss, which takes long, and is measured only when asked for.
-import { ROLES } from '../lib/roles.ts';
+import { ROLES } from '../lib/protocol/roles.ts';
 import type { Millis } from '../lib/time.ts';
 import { type NetworkModel, WIRED } from '../test/sim/network.ts';
 import type { Host } from '../test/sim/peer.ts';

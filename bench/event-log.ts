@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type PeerId, randomEpochId, randomId } from '../lib/ids.ts';
-import type { Operation } from '../lib/operation.ts';
+import type { Operation } from '../lib/protocol/operation.ts';
 import { openDatabase } from '../storage/database.ts';
 import { OperationStore } from '../storage/operation-store.ts';
 import { summary } from './figures.ts';

@@ -1,12 +1,12 @@
 // The exchange without the rest of a peer: files served over streams to a reader with a cache, as two peers do it, but without a catalog,
 // and without a player who gets the song by HTTP. What remains is what WebTorrent does.
 import { open, stat } from 'node:fs/promises';
-import { chunkCount, payloadIdOf, sha256 } from '../lib/content.ts';
-import { generateIdentity } from '../lib/identity.ts';
+import { chunkCount, payloadIdOf, sha256 } from '../lib/music/content.ts';
+import { generateIdentity } from '../lib/crypto/identity.ts';
 import { type BootId, type PayloadId, type PeerId, randomId } from '../lib/ids.ts';
-import { Keyring } from '../lib/keyring.ts';
+import { Keyring } from '../lib/crypto/keyring.ts';
 import { CHUNK_BYTES } from '../lib/limits.ts';
-import { openNetwork } from '../lib/network-key.ts';
+import { openNetwork } from '../lib/crypto/network-key.ts';
 import { chunkHandlers } from '../peer/sharing/server.ts';
 import { PayloadReader } from '../peer/sharing/payload-reader.ts';
 import type { Handler } from '../peer/stream/connection.ts';

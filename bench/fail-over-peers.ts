@@ -1,6 +1,6 @@
 // spotify-peer in bench/coordination.ts: five peers, whose coordinator and whose gateway are lost.
 import { setTimeout as pause } from 'node:timers/promises';
-import { ROLES, type Role } from '../lib/roles.ts';
+import { ROLES, type Role } from '../lib/protocol/roles.ts';
 import type { StatusJson } from '../peer/http/schemas.ts';
 import { Api } from '../test/lab/api.ts';
 import type { Host, Lab } from '../test/lab/lab.ts';

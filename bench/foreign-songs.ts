@@ -1,12 +1,12 @@
 // The songs of a catalog as operations of peers that are gone, and a data folder that holds them: what a newcomer has to fetch.
 import { hash } from 'node:crypto';
-import { NO_DETAILS } from '../lib/file-details.ts';
+import { NO_DETAILS } from '../lib/music/file-details.ts';
 import { contentId, type EpochId, type FileId, hex, type NetworkId, type PeerId, type SongId } from '../lib/ids.ts';
-import { networkHash, openNetwork } from '../lib/network-key.ts';
-import type { Operation } from '../lib/operation.ts';
-import { encodeHolding, holdingKey } from '../lib/song.ts';
-import { EMPTY_VECTOR } from '../lib/vector.ts';
-import { DIGEST_BYTES } from '../lib/digest.ts';
+import { networkHash, openNetwork } from '../lib/crypto/network-key.ts';
+import type { Operation } from '../lib/protocol/operation.ts';
+import { encodeHolding, holdingKey } from '../lib/music/song.ts';
+import { EMPTY_VECTOR } from '../lib/protocol/vector.ts';
+import { DIGEST_BYTES } from '../lib/protocol/digest.ts';
 import { Replica } from '../peer/replication/replica.ts';
 import { openDatabase } from '../storage/database.ts';
 import { OperationStore } from '../storage/operation-store.ts';

@@ -1,7 +1,7 @@
 // Albums and artists of a large catalog: what they take of memory, and how long lists and changes take.
 //   node build/bench/library.js [a catalog as CSV]
 import { dirname } from 'node:path';
-import { NO_DETAILS } from '../lib/file-details.ts';
+import { NO_DETAILS } from '../lib/music/file-details.ts';
 import { contentId, type PeerId, type SongId } from '../lib/ids.ts';
 import { Library } from '../storage/library/library.ts';
 import { mergeSong, type Song } from '../storage/library/song-view.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type EpochId, hex, type NetworkId, type PeerId, randomId } from '../lib/ids.ts';
-import { networkHash, openNetwork } from '../lib/network-key.ts';
+import { networkHash, openNetwork } from '../lib/crypto/network-key.ts';
 import { systemClock } from '../lib/time.ts';
 import { FormerNetworks } from '../peer/former-networks.ts';
 import { openDatabase } from '../storage/database.ts';

@@ -13,10 +13,10 @@ import {
   randomId,
   type SongId,
 } from '../lib/ids.ts';
-import type { Operation } from '../lib/operation.ts';
+import type { Operation } from '../lib/protocol/operation.ts';
 import { integerBetween, seededRandom } from '../lib/random.ts';
-import { parseHoldingKey } from '../lib/song.ts';
-import { encodeSound, SOUND_NUMBERS, soundKey } from '../lib/sound.ts';
+import { parseHoldingKey } from '../lib/music/song.ts';
+import { encodeSound, SOUND_NUMBERS, soundKey } from '../lib/music/audio-features.ts';
 import { encodePlay, playKey } from '../peer/people/play.ts';
 import { encodeProfile, profileKey, profileNamed } from '../peer/people/profile.ts';
 import { CATALOG, readCatalog } from './catalog-rows.ts';

@@ -2,7 +2,7 @@
 // hand-overs is a dozen events within a second, and some undo others. So the lines wait until all is at rest, and then
 // say what is different.
 import { shortId } from '../lib/ids.ts';
-import { type Role, ROLES } from '../lib/roles.ts';
+import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { electionWords, handOverWords, listed, passedWords } from './coordination-words.ts';
 import { webAddress } from './print-status.ts';
 import { printable } from './text.ts';

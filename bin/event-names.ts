@@ -2,7 +2,7 @@
 // each song once, and for the playlists when one turns up that is not known yet.
 import { LRUCache } from 'lru-cache';
 import { shortId } from '../lib/ids.ts';
-import { compareStamps, type Stamp } from '../lib/operation.ts';
+import { compareStamps, type Stamp } from '../lib/protocol/operation.ts';
 import type { EventJson } from '../peer/http/log-schemas.ts';
 import type { PlaylistJson } from '../peer/http/people/playlists.ts';
 import type { Names } from '../peer/people/kind.ts';

@@ -1,7 +1,7 @@
 // Measures how long a song really plays, by what its player tells, else by the clock. What makes a play or a skip of
 // that time is the rule in heard-song.ts.
 import type { Clock, Millis, WallClock } from '../lib/time.ts';
-import { HeardSong } from '../lib/heard-song.ts';
+import { HeardSong } from '../lib/music/play-rule.ts';
 
 export interface Listened {
   /** Begin of the listening, without its pauses. */

@@ -3,7 +3,7 @@
 import { createInterface, type Interface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { PeerError } from '../lib/errors.ts';
-import { PASSWORD_CHARACTERS_MIN } from '../lib/passwords.ts';
+import { PASSWORD_CHARACTERS_MIN } from '../lib/crypto/passwords.ts';
 import { printable } from './text.ts';
 
 export interface PasswordsOptions {

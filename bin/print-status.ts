@@ -1,6 +1,6 @@
 // What status and roles look like in a terminal.
 import { shortId } from '../lib/ids.ts';
-import { ROLES } from '../lib/roles.ts';
+import { ROLES } from '../lib/protocol/roles.ts';
 import { HTTP_PORT_DEFAULT } from '../peer/http/listen.ts';
 import type { OtherVersionJson, RoleJson, StatusJson } from '../peer/http/schemas.ts';
 import { type Colors, type Column, table } from './print.ts';

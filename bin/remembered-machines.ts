@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { AddressBook } from '../discovery/address-book.ts';
 import { hex, type PeerId } from '../lib/ids.ts';
-import { type Network, networkHash } from '../lib/network-key.ts';
+import { type Network, networkHash } from '../lib/crypto/network-key.ts';
 import type { KnownMachine } from '../peer/doctor/examine.ts';
 import { Known } from '../peer/known-peers.ts';
 import { openDatabase } from '../storage/database.ts';

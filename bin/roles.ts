@@ -1,6 +1,6 @@
 // `--roles`: what this machine may hold, as people type it.
 import { PeerError } from '../lib/errors.ts';
-import { isRole, type Role, ROLES } from '../lib/roles.ts';
+import { isRole, type Role, ROLES } from '../lib/protocol/roles.ts';
 
 /** Names with commas between them, in any case; or `all`, or `none`. In the order of ROLES.
  *  @throws PeerError BAD_USAGE */

@@ -14,7 +14,7 @@
 // A better name that comes free is taken within the first hour. `network close` needs that: the new network starts with
 // a number while the other machines still use the plain name, and they follow within minutes. Later the name stays as
 // it is until the role moves.
-import { DEFAULT_NETWORK_NAME } from '../lib/network-key.ts';
+import { DEFAULT_NETWORK_NAME } from '../lib/crypto/network-key.ts';
 import { LAN_NAME_CLAIMS_MAX } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';
 

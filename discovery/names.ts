@@ -8,7 +8,7 @@ import type { RemoteInfo } from 'node:dgram';
 import { messageOf } from '../lib/errors.ts';
 import type { PeerId } from '../lib/ids.ts';
 import { INSTANCES_MAX } from '../lib/limits.ts';
-import type { Role } from '../lib/roles.ts';
+import type { Role } from '../lib/protocol/roles.ts';
 import type { Millis } from '../lib/time.ts';
 import { GatewayName } from './gateway-name.ts';
 import { type Candidate, candidateOf, type Instance, instanceOf, PeerService, SERVICE_NAME, SERVICE_TYPE } from './instance.ts';

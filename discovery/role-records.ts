@@ -2,7 +2,7 @@
 // The pointer is a shared record without the cache-flush bit: while a role changes hands, and in each half of a divided network,
 // it has two holders.
 import type { ResponseOutgoingPacket } from 'multicast-dns';
-import type { Role } from '../lib/roles.ts';
+import type { Role } from '../lib/protocol/roles.ts';
 import { SERVICE_NAME } from './instance.ts';
 import type { RecordServer } from './registry-answers.ts';
 

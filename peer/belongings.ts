@@ -4,7 +4,7 @@
 import { messageOf } from '../lib/errors.ts';
 import { hex } from '../lib/ids.ts';
 import type { Log } from '../lib/log.ts';
-import { type Network, networkHash, openNetwork } from '../lib/network-key.ts';
+import { type Network, networkHash, openNetwork } from '../lib/crypto/network-key.ts';
 import { moveNetworkCache, type NetworkCacheOptions } from '../storage/cache/network-cache.ts';
 import type { CurrentNetwork } from './current-network.ts';
 import type { FormerNetworks } from './former-networks.ts';

@@ -5,8 +5,8 @@
 // Two boots that live with one identity are clones: somebody copied a data folder. They find each other by the same questions,
 // and one of them takes a new key. All others believe the newer one meanwhile.
 import { LRUCache } from 'lru-cache';
-import { CHALLENGE_PADDING_BYTES, type Challenge, type Proof } from '../lib/boot-messages.ts';
-import { peerOf } from '../lib/identity.ts';
+import { CHALLENGE_PADDING_BYTES, type Challenge, type Proof } from '../lib/protocol/boot-messages.ts';
+import { peerOf } from '../lib/crypto/identity.ts';
 import { type BootId, idToBytes, type PeerId } from '../lib/ids.ts';
 import { CHALLENGES_PENDING_MAX, SENDERS_MAX } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';

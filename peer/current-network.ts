@@ -2,7 +2,7 @@
 // is whole to one that is; whoever asks for the session meanwhile waits for it to come.
 import { messageOf, PeerError } from '../lib/errors.ts';
 import type { Log } from '../lib/log.ts';
-import type { Network } from '../lib/network-key.ts';
+import type { Network } from '../lib/crypto/network-key.ts';
 import type { Millis } from '../lib/time.ts';
 import type { NetworkMove } from './moves.ts';
 import type { Session } from './session.ts';

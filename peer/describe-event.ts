@@ -1,13 +1,13 @@
 // What the event log says of an operation beside its stamp: the parts of its key by their names, and what this version understands of its
 // value. Each kind says that itself, with the functions that the views use too, so the log tells nothing that the views would not show.
 // Kinds and forms of newer versions are shown by kind and key alone.
-import { decodeElection, decodeHandover, parseElectionKey, parseHandoverKey } from '../lib/coordination-events.ts';
-import { forgottenPeer } from '../lib/forget.ts';
+import { decodeElection, decodeHandover, parseElectionKey, parseHandoverKey } from '../lib/protocol/coordination-events.ts';
+import { forgottenPeer } from '../lib/protocol/forget.ts';
 import { isId } from '../lib/ids.ts';
-import { kindOf } from '../lib/kinds.ts';
-import type { Operation, Value } from '../lib/operation.ts';
-import { tokenText } from '../lib/roles.ts';
-import { COPIES_SETTING, decodeCopies } from '../lib/setting.ts';
+import { kindOf } from '../lib/protocol/kinds.ts';
+import type { Operation, Value } from '../lib/protocol/operation.ts';
+import { tokenText } from '../lib/protocol/roles.ts';
+import { COPIES_SETTING, decodeCopies } from '../lib/protocol/setting.ts';
 import type { Facts, Register } from './people/kind.ts';
 import { REGISTERS } from './people/kinds.ts';
 

@@ -1,9 +1,9 @@
 // The event log as the web address serves it: read in pages, and followed.
 import type { PeerId } from '../lib/ids.ts';
-import { isEvent, isUserData, kindOf } from '../lib/kinds.ts';
+import { isEvent, isUserData, kindOf } from '../lib/protocol/kinds.ts';
 import type { Lamport } from '../lib/lamport.ts';
-import { compareStamps, type Operation } from '../lib/operation.ts';
-import { stampToText } from '../lib/stamp-text.ts';
+import { compareStamps, type Operation } from '../lib/protocol/operation.ts';
+import { stampToText } from '../lib/protocol/stamp-text.ts';
 import type { EventFilter, EventLog } from '../storage/event-log.ts';
 import { describeEvent, type EventFacts } from './describe-event.ts';
 import type { ApiEventLog, EventJson, LogChoice, LogFollower, LogJson, LogQuery } from './http/api-peer.ts';

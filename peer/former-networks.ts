@@ -10,11 +10,11 @@
 // Merging and copying happen between two sessions. A session that began earlier would show other machines one on which
 // nobody ever made anything.
 import { type EpochId, type NetworkId, type PeerId, randomEpochId } from '../lib/ids.ts';
-import { kindOf, uniteKey } from '../lib/kinds.ts';
-import { type Operation, retold } from '../lib/operation.ts';
+import { kindOf, uniteKey } from '../lib/protocol/kinds.ts';
+import { type Operation, retold } from '../lib/protocol/operation.ts';
 import { seededRandom } from '../lib/random.ts';
 import type { Clock } from '../lib/time.ts';
-import { EMPTY_VECTOR, type Vector } from '../lib/vector.ts';
+import { EMPTY_VECTOR, type Vector } from '../lib/protocol/vector.ts';
 import type { Move } from '../storage/cache/network-cache.ts';
 import type { Database } from '../storage/database.ts';
 import { exchangeStates, keysWithState, stateOf } from '../storage/network-states.ts';

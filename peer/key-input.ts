@@ -1,7 +1,7 @@
 // Turns the key given to `start` into a network. A misread key is still a valid passphrase, for a network that nobody else is
 // in, so anything doubtful gets a warning.
 import { isUtf8 } from 'node:buffer';
-import { type Network, networkFromText, passphraseWarning } from '../lib/network-key.ts';
+import { type Network, networkFromText, passphraseWarning } from '../lib/crypto/network-key.ts';
 import { readPlainText, utf16OrderOf } from '../storage/scanner/tags/plain-text.ts';
 
 export interface KeyContext {

@@ -1,7 +1,7 @@
 // Opens what a peer needs of its machine before it can meet anybody: the data folder with the settings in it, the
 // network to be in, and a port.
 import type { Unicast } from '../discovery/unicast.ts';
-import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../lib/network-key.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../lib/crypto/network-key.ts';
 import { eachStep } from '../lib/steps.ts';
 import { systemClock } from '../lib/time.ts';
 import { defaultCacheBytes } from '../storage/cache/network-cache.ts';

@@ -1,6 +1,6 @@
 // Tells the neighbours of a session each beat, and answers when they say something, come or go.
 import type { BootId, PeerId } from '../lib/ids.ts';
-import { type Beat, heardName } from '../lib/messages.ts';
+import { type Beat, heardName } from '../lib/protocol/messages.ts';
 import type { DutyTraffic } from './coordination/duty-traffic.ts';
 import type { Heard } from './neighbourhood.ts';
 import type { MemberChange, Said } from './presence.ts';

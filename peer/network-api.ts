@@ -7,7 +7,7 @@
 import { PeerError } from '../lib/errors.ts';
 import type { PeerId } from '../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../lib/limits.ts';
-import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from '../lib/network-key.ts';
+import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from '../lib/crypto/network-key.ts';
 import { type Belongings, hashOf } from './belongings.ts';
 import type { CurrentNetwork } from './current-network.ts';
 import type { FormerNetworks } from './former-networks.ts';

@@ -1,8 +1,8 @@
 // Opens what this machine holds of one network: the replicated table, the cache, and the greatest term that it knows.
 import { type BootId, randomId } from '../lib/ids.ts';
-import { Keyring } from '../lib/keyring.ts';
+import { Keyring } from '../lib/crypto/keyring.ts';
 import { type Random, seededRandom } from '../lib/random.ts';
-import type { Coordinatorship } from '../lib/roles.ts';
+import type { Coordinatorship } from '../lib/protocol/roles.ts';
 import { eachStep } from '../lib/steps.ts';
 import { NetworkCache } from '../storage/cache/network-cache.ts';
 import { ClaimStore } from '../storage/claim-store.ts';

@@ -2,10 +2,10 @@
 // their peers and ours until the two are made one.
 import { PeerError } from '../lib/errors.ts';
 import type { NetworkId, PeerId } from '../lib/ids.ts';
-import { uniteKey } from '../lib/kinds.ts';
+import { uniteKey } from '../lib/protocol/kinds.ts';
 import { NETWORKS_MAX } from '../lib/limits.ts';
 import type { Log } from '../lib/log.ts';
-import type { Beat } from '../lib/messages.ts';
+import type { Beat } from '../lib/protocol/messages.ts';
 import type { Presence } from './presence.ts';
 import type { Replica } from './replication/replica.ts';
 import { TRUE } from './replication/replication.ts';

@@ -2,7 +2,7 @@
 // everything else of playing and sharing that outlives a change of networks.
 import { messageOf } from '../lib/errors.ts';
 import type { Log } from '../lib/log.ts';
-import type { FileDescription } from '../lib/song.ts';
+import type { FileDescription } from '../lib/music/song.ts';
 import { eachStep } from '../lib/steps.ts';
 import type { Clock, Millis } from '../lib/time.ts';
 import type { NetworkCacheOptions } from '../storage/cache/network-cache.ts';

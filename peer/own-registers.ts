@@ -3,9 +3,9 @@
 // back registers that the disk contradicts. Copies are compared before the first beat already: others drop theirs, and say what is
 // safe, by what this machine says of itself.
 import { codeOf } from '../lib/errors.ts';
-import { answeredUntil, encodeHere, forgetKey, forgottenAt, HERE_KEY } from '../lib/forget.ts';
+import { answeredUntil, encodeHere, forgetKey, forgottenAt, HERE_KEY } from '../lib/protocol/forget.ts';
 import type { FileId, PayloadId, SongId } from '../lib/ids.ts';
-import { LEAVING_KEY, LEAVING_VALUE } from '../lib/leaving.ts';
+import { LEAVING_KEY, LEAVING_VALUE } from '../lib/protocol/leaving.ts';
 import {
   copyKey,
   decodeHolding,
@@ -15,8 +15,8 @@ import {
   holdingKey,
   parseCopyKey,
   parseHoldingKey,
-} from '../lib/song.ts';
-import type { Value } from '../lib/operation.ts';
+} from '../lib/music/song.ts';
+import type { Value } from '../lib/protocol/operation.ts';
 import type { FileStore } from '../storage/file-store.ts';
 import { compareFullness } from '../storage/library/fullest.ts';
 import type { OperationStore } from '../storage/operation-store.ts';

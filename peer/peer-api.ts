@@ -1,8 +1,8 @@
 // Answers of a peer over HTTP: status, songs, playlists and all else that `ApiPeer` lists. Its start and end are in
 // peer/peer.ts.
-import { appPasswordsOf } from '../lib/app-password.ts';
+import { appPasswordsOf } from '../lib/crypto/app-password.ts';
 import { codeOf, PeerError } from '../lib/errors.ts';
-import { FORGET_VALUE, forgetKey } from '../lib/forget.ts';
+import { FORGET_VALUE, forgetKey } from '../lib/protocol/forget.ts';
 import type { PeerId, PlaylistId, SongId } from '../lib/ids.ts';
 import { pathShown } from '../lib/path-bytes.ts';
 import type { Clock, Millis } from '../lib/time.ts';

@@ -4,9 +4,9 @@ import { isHere, createMembership, type Effect, type Input, type Member, type Me
 import type { Address } from '../discovery/address.ts';
 import type { AddressBook } from '../discovery/address-book.ts';
 import type { PeerGroup } from '../discovery/group.ts';
-import type { Pulse } from '../lib/coordination-messages.ts';
+import type { Pulse } from '../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../lib/ids.ts';
-import { type Beat, heardName, type Message } from '../lib/messages.ts';
+import { type Beat, heardName, type Message } from '../lib/protocol/messages.ts';
 import type { Random } from '../lib/random.ts';
 import type { Clock, Millis } from '../lib/time.ts';
 import type { Datagrams } from './datagrams.ts';

@@ -3,7 +3,7 @@
 import { LRUCache } from 'lru-cache';
 import type { PeerId } from '../lib/ids.ts';
 import { PROBES_ALOUD_PER_SECOND_MAX, PROBES_PER_SECOND_MAX } from '../lib/limits.ts';
-import { type Probe, PROBE_PADDING_MIN, type Probed } from '../lib/probe-messages.ts';
+import { type Probe, PROBE_PADDING_MIN, type Probed } from '../lib/protocol/probe-messages.ts';
 import type { Millis } from '../lib/time.ts';
 
 /** Examinations whose probes are counted: several people may look for one fault at once. */

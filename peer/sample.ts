@@ -1,6 +1,6 @@
 // The generated sample. It lets people hear that the program works, in a house that has no music yet.
 import type { Clock, Millis } from '../lib/time.ts';
-import { SAMPLE_TUNE } from '../lib/wav.ts';
+import { SAMPLE_TUNE } from '../lib/music/wav.ts';
 import type { AudioSource, StatusJson } from './http/api-peer.ts';
 import { generatedSource } from './http/generated.ts';
 

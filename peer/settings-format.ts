@@ -2,7 +2,7 @@
 import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../lib/errors.ts';
 import { expandHome } from '../lib/home-path.ts';
-import { parseNetworkName } from '../lib/network-key.ts';
+import { parseNetworkName } from '../lib/crypto/network-key.ts';
 import type { NetworkMove } from './moves.ts';
 
 export interface StoredNetwork {

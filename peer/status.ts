@@ -1,7 +1,7 @@
 // The state of a peer at one moment, as `status` shows it.
 import type { PeerId } from '../lib/ids.ts';
-import type { Network } from '../lib/network-key.ts';
-import { ROLES } from '../lib/roles.ts';
+import type { Network } from '../lib/crypto/network-key.ts';
+import { ROLES } from '../lib/protocol/roles.ts';
 import type { Millis } from '../lib/time.ts';
 import { coordinationShown } from './coordination/shown.ts';
 import type { StatusJson } from './http/schemas.ts';

@@ -2,7 +2,7 @@
 // change of the table.
 import { PeerError } from '../lib/errors.ts';
 import type { PeerId, SongId } from '../lib/ids.ts';
-import type { Operation } from '../lib/operation.ts';
+import type { Operation } from '../lib/protocol/operation.ts';
 import type { Clock } from '../lib/time.ts';
 import { Catalog } from '../storage/library/catalog.ts';
 import type { OperationStore } from '../storage/operation-store.ts';

@@ -3,7 +3,7 @@ import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { idToBytes, type PeerId } from '../lib/ids.ts';
 import { TERM_MAX } from '../lib/limits.ts';
-import type { Coordinatorship } from '../lib/roles.ts';
+import type { Coordinatorship } from '../lib/protocol/roles.ts';
 import { type Database, type Section, section, written } from './database.ts';
 
 const ROW_BYTES_MAX = 64;

@@ -1,7 +1,7 @@
 // Pictures and lyrics beside one's own music, found by the music file that they belong to. They are read when somebody
 // asks: a picture that was changed since the scan is another one, and not given for the old.
 import { dirname } from 'node:path';
-import { isCompanion } from '../lib/companions.ts';
+import { isCompanion } from '../lib/music/sidecars.ts';
 import type { FileId } from '../lib/ids.ts';
 import type { LocalIndex } from './local-files.ts';
 import { coversFor, lyricsFor, namesIn } from './scanner/tags/beside-music.ts';

@@ -3,7 +3,7 @@
 // No byte goes out that was not what it should be at that moment, and what is kept in memory is 32 bytes for 128 KiB.
 import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { HASH_BYTES, sha256 } from '../lib/content.ts';
+import { HASH_BYTES, sha256 } from '../lib/music/content.ts';
 import { EDGE_SUMS_CACHED_BYTES, PIECE_BYTES_MAX } from '../lib/limits.ts';
 
 export interface EdgeOnDisk {

@@ -2,9 +2,9 @@
 // events). It holds nothing of its own: one section is an index from stamps to keys, for the operations that people made and
 // that won their registers, written in the same batch as these. So it is a function of the winners, like every view, and a
 // million plays cost no memory. What needs history, such as a play, has a key of its own for each operation.
-import { kindOf, isEvent } from '../lib/kinds.ts';
-import { compareStamps, type Operation, type Stamp } from '../lib/operation.ts';
-import { originIn, stampFromText, stampToText } from '../lib/stamp-text.ts';
+import { kindOf, isEvent } from '../lib/protocol/kinds.ts';
+import { compareStamps, type Operation, type Stamp } from '../lib/protocol/operation.ts';
+import { originIn, stampFromText, stampToText } from '../lib/protocol/stamp-text.ts';
 import { type Database, type Section, written } from './database.ts';
 import type { RegisterId } from './operation-batch.ts';
 

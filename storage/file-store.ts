@@ -11,7 +11,7 @@ import { decode, encode } from '../lib/codec.ts';
 import { PeerError } from '../lib/errors.ts';
 import { type FileId, idToBytes, type PayloadId, type SongId } from '../lib/ids.ts';
 import { VALUE_BYTES_MAX } from '../lib/limits.ts';
-import { decodeHolding, encodeHolding, type FileDescription } from '../lib/song.ts';
+import { decodeHolding, encodeHolding, type FileDescription } from '../lib/music/song.ts';
 import { type Database, type Section, section, written } from './database.ts';
 import type { LocalIndex, StoredFile } from './local-files.ts';
 import type { FileStore as ScannerFiles, KnownFile } from './scanner/known-files.ts';

@@ -4,7 +4,7 @@
 // same payload is tried.
 import { open } from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
-import { chunkLength, HASH_BYTES, isChunk, verifyManifest } from '../lib/content.ts';
+import { chunkLength, HASH_BYTES, isChunk, verifyManifest } from '../lib/music/content.ts';
 import { PeerError } from '../lib/errors.ts';
 import type { FileId, PayloadId } from '../lib/ids.ts';
 import { CHUNK_BYTES, MANIFESTS_CACHED_BYTES } from '../lib/limits.ts';

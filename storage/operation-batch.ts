@@ -2,8 +2,8 @@
 // simulator's memory carry out the same.
 import type { EpochId, NetworkId, PeerId } from '../lib/ids.ts';
 import type { Lamport } from '../lib/lamport.ts';
-import type { Operation } from '../lib/operation.ts';
-import type { Vector } from '../lib/vector.ts';
+import type { Operation } from '../lib/protocol/operation.ts';
+import type { Vector } from '../lib/protocol/vector.ts';
 import type { Missing } from './commit-log.ts';
 
 export interface RegisterId {

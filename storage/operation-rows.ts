@@ -11,8 +11,8 @@ import { decode, encode } from '../lib/codec.ts';
 import { type EpochId, idToBytes, isEpochId, isId, type NetworkId, type PeerId } from '../lib/ids.ts';
 import type { Lamport } from '../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../lib/limits.ts';
-import type { Operation } from '../lib/operation.ts';
-import { vectorFromTuples, vectorToTuples } from '../lib/vector.ts';
+import type { Operation } from '../lib/protocol/operation.ts';
+import { vectorFromTuples, vectorToTuples } from '../lib/protocol/vector.ts';
 import { type Database, type Section, section } from './database.ts';
 import type { Merging, RegisterId } from './operation-batch.ts';
 

@@ -13,11 +13,11 @@
 // Some hundred rows are a commit. Where it stands is written with each, so a crash costs nothing but time.
 import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
-import { DIGEST_BYTES, foldWinner } from '../lib/digest.ts';
+import { DIGEST_BYTES, foldWinner } from '../lib/protocol/digest.ts';
 import { PeerError } from '../lib/errors.ts';
 import { type EpochId, idToBytes, type PeerId } from '../lib/ids.ts';
-import { isUserData } from '../lib/kinds.ts';
-import { type Operation, retold } from '../lib/operation.ts';
+import { isUserData } from '../lib/protocol/kinds.ts';
+import { type Operation, retold } from '../lib/protocol/operation.ts';
 import type { CommitLog, Missing } from './commit-log.ts';
 import type { Batch, Section } from './database.ts';
 import { WHOLE } from './event-log.ts';

@@ -1,7 +1,7 @@
 // The sounds of this machine's songs, beside its file list. The network's table has the same numbers, but a new
 // network key drops them there. They stay when a file goes: its disk may only be unplugged, and a row has 120 bytes.
 import type { SongId } from '../lib/ids.ts';
-import { decodeSound, encodeSound, type Sound } from '../lib/sound.ts';
+import { decodeSound, encodeSound, type Sound } from '../lib/music/audio-features.ts';
 import { type Database, type Section, section, written } from './database.ts';
 
 /** Row of a song that has nothing to be described. */

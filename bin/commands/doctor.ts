@@ -2,7 +2,7 @@
 // peer running on this machine, and writes nothing.
 import { parseAddress } from '../../discovery/address.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
-import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/network-key.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { examine, type KnownMachine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/ports.ts';

@@ -1,8 +1,8 @@
 // Watches the groups as a member would hear them, with the key of the network that this data folder is in. Sends
 // nothing, and needs no running peer. A recording takes the same way as live datagrams.
 import { type PeerId, randomId } from '../../lib/ids.ts';
-import { Keyring } from '../../lib/keyring.ts';
-import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/network-key.ts';
+import { Keyring } from '../../lib/crypto/keyring.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../data-folder.ts';
 import { type ListenOptions, listeningOf, settingsHere } from '../listening-here.ts';

@@ -1,7 +1,7 @@
 import { renderUnicodeCompact } from 'uqr';
 import { PeerError } from '../../lib/errors.ts';
 import { COPIES_MAX } from '../../lib/limits.ts';
-import { passphraseWarning } from '../../lib/network-key.ts';
+import { passphraseWarning } from '../../lib/crypto/network-key.ts';
 import type { SettingJson } from '../../peer/http/copy-schemas.ts';
 import type { NetworkJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline/promises';
 import { buffer as readAll } from 'node:stream/consumers';
 import { hostName } from '../../discovery/instance.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { parseNetworkName } from '../../lib/network-key.ts';
+import { parseNetworkName } from '../../lib/crypto/network-key.ts';
 import type { Log } from '../../lib/log.ts';
 import { parseHttpAddress } from '../../peer/http/listen.ts';
 import { Peer, type PeerOptions } from '../../peer/peer.ts';

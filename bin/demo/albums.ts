@@ -1,5 +1,5 @@
 // Music of the demo: albums by artists who do not exist, and where in the house they are.
-import type { Mood, Tune } from '../../lib/wav.ts';
+import type { Mood, Tune } from '../../lib/music/wav.ts';
 import { COVERS, type Picture } from './covers.ts';
 
 export const MACHINES = ['kitchen', 'studio', 'attic'] as const;

@@ -1,7 +1,7 @@
 // Writes songs of the demo as a person keeps them: a folder for each album, with its cover and lyrics beside the music.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { wavOf } from '../../lib/wav.ts';
+import { wavOf } from '../../lib/music/wav.ts';
 import type { DemoSong } from './albums.ts';
 import { pngOf } from './covers.ts';
 

@@ -1,5 +1,5 @@
 // Operations in the order that all machines agree on, with the order in which they arrived here.
-import { compareStamps, type Operation } from '../../lib/operation.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 
 /** Operations remembered; the first that arrived make room. */
 const OPERATIONS_MAX = 200;

@@ -1,8 +1,8 @@
 // Messages of coordination in words, for people.
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Message } from '../../lib/messages.ts';
-import { type Role, tokenText } from '../../lib/roles.ts';
+import type { Message } from '../../lib/protocol/messages.ts';
+import { type Role, tokenText } from '../../lib/protocol/roles.ts';
 import { listed } from '../coordination-words.ts';
 
 /** Name of a machine by its id or short id: its nick where that is known. */

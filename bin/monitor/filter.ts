@@ -1,6 +1,6 @@
 // Choice of datagrams, by machine, place and kind.
 import { PeerError } from '../../lib/errors.ts';
-import type { Message } from '../../lib/messages.ts';
+import type { Message } from '../../lib/protocol/messages.ts';
 import { isMeant } from '../find-peer.ts';
 import type { MachineNames } from './machine-names.ts';
 import { type NamesPacket, namesText } from './names-text.ts';

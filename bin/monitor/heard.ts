@@ -1,6 +1,6 @@
 // Everything that was heard, in bounded tables for all views of the monitor. Pure: datagrams bring their time.
 import { SERVICE_TYPE } from '../../discovery/instance.ts';
-import { kindOf } from '../../lib/kinds.ts';
+import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Arrival, Arrivals } from './arrivals.ts';
 import type { MachineNames } from './machine-names.ts';

@@ -3,10 +3,10 @@
 // Each pulse of a boot has a number, also within beats. Some numbers go to a single machine, and are not heard here.
 // So a missing number counts as lost only if the silence around it was as long as if a datagram were missing.
 import { LRUCache } from 'lru-cache';
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Message } from '../../lib/messages.ts';
-import type { Role, Term } from '../../lib/roles.ts';
+import type { Message } from '../../lib/protocol/messages.ts';
+import type { Role, Term } from '../../lib/protocol/roles.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Sender } from './reading.ts';
 

@@ -1,9 +1,9 @@
 // Messages of peers as the monitor tells them: facts for programs, words for people.
-import { decodeElection, decodeHandover } from '../../lib/coordination-events.ts';
+import { decodeElection, decodeHandover } from '../../lib/protocol/coordination-events.ts';
 import { type PeerId, shortId } from '../../lib/ids.ts';
-import { isEvent, kindOf } from '../../lib/kinds.ts';
-import type { Beat, Message } from '../../lib/messages.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { isEvent, kindOf } from '../../lib/protocol/kinds.ts';
+import type { Beat, Message } from '../../lib/protocol/messages.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { describeEvent } from '../../peer/describe-event.ts';
 import { electionWords, handOverWords, listed, passedWords } from '../coordination-words.ts';
 import { coordinationText, type NameOf, pulseText } from './coordination-text.ts';

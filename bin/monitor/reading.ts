@@ -3,9 +3,9 @@ import { groupAddress } from '../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Keyring } from '../../lib/keyring.ts';
-import { decodeMessage, type Message } from '../../lib/messages.ts';
-import { type DropReason, type Elsewhere, Opener } from '../../lib/seal.ts';
+import type { Keyring } from '../../lib/crypto/keyring.ts';
+import { decodeMessage, type Message } from '../../lib/protocol/messages.ts';
+import { type DropReason, type Elsewhere, Opener } from '../../lib/crypto/seal.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { decodeNames, type NamesPacket } from './names-text.ts';
 

@@ -1,7 +1,7 @@
 // Datagrams that say nothing to a member of this network: why, and who sent them.
 import { LRUCache } from 'lru-cache';
 import { shortId } from '../../lib/ids.ts';
-import type { DropReason } from '../../lib/seal.ts';
+import type { DropReason } from '../../lib/crypto/seal.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Reading, Said } from './reading.ts';
 

@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId } from '../../lib/ids.ts';
-import { gainOf } from '../../lib/loudness.ts';
+import { gainOf } from '../../lib/music/loudness.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import type { KnownDeviceJson, QueueJson, WholeQueueJson } from '../../peer/http/remote-schemas.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';

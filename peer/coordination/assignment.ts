@@ -1,7 +1,7 @@
 // Which peer gets a role that nobody holds, and whether one should pass from a peer with much to one with little. A pure function of
 // what the coordinator knows, so that it can be reasoned about and every coordinator decides alike.
 import type { PeerId } from '../../lib/ids.ts';
-import { ROLES, type Role } from '../../lib/roles.ts';
+import { ROLES, type Role } from '../../lib/protocol/roles.ts';
 
 export interface Candidate {
   readonly peer: PeerId;

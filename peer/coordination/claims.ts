@@ -1,8 +1,8 @@
 // Who holds which role, as everybody can hear it: each pulse says what its sender holds, and under which coordinator. This is whom
 // calls go to and what `status` shows, and it is what a new coordinator finds.
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { compareTokens, type FencingToken, type Role } from '../../lib/roles.ts';
+import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 
 export interface HeardClaim {

@@ -6,11 +6,11 @@
 //
 // A pure machine, without clock, timers, disk, sockets and chance of its own. `now` is of a clock that counts while the machine
 // sleeps.
-import type { DiedMessage, ElectionTalk, LeaseTalk, Pulse, ReleaseReason } from '../../lib/coordination-messages.ts';
+import type { DiedMessage, ElectionTalk, LeaseTalk, Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Offer } from '../../lib/messages.ts';
+import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
-import { type Coordinatorship, type FencingToken, type Role, ROLES, type Term } from '../../lib/roles.ts';
+import { type Coordinatorship, type FencingToken, type Role, ROLES, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Claims, type HeardClaim } from './claims.ts';
 import { Election, type ElectionEffect, type ElectionInput, type ElectionReason, type ElectionTimer } from './election.ts';

@@ -1,12 +1,12 @@
 // What coordination is on a real machine: the driver of the pure machine, with the clock that counts sleep, the term on the disk, the
 // services of the roles that are held, and calls to those that others hold.
 import { awakeClock } from '../../lib/awake.ts';
-import type { Pulse, ReleaseReason } from '../../lib/coordination-messages.ts';
+import type { Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Offer } from '../../lib/messages.ts';
+import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
-import { type Coordinatorship, type FencingToken, type Role, ROLES, tokenText } from '../../lib/roles.ts';
+import { type Coordinatorship, type FencingToken, type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { ClaimStore } from '../../storage/claim-store.ts';
 import { Driver, type Untimed } from '../runtime.ts';

@@ -1,9 +1,9 @@
 // Coordination's part in the network: says what duties want said, looks after members that they doubt, tells them what others say and
 // who comes and goes, and publishes the names of the roles that are held here.
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
-import type { Offer } from '../../lib/messages.ts';
+import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Neighbourhood } from '../neighbourhood.ts';
 import type { MemberChange } from '../presence.ts';

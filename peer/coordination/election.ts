@@ -11,11 +11,11 @@
 // grow, over restarts too.
 //
 // A pure machine, without clock, timers, disk, sockets and chance of its own.
-import type { CoordinatorMessage, ElectionMessage, ElectionTalk, Pulse, Rank } from '../../lib/coordination-messages.ts';
+import type { CoordinatorMessage, ElectionMessage, ElectionTalk, Pulse, Rank } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { TERM_LEAP_MAX, TERM_MAX } from '../../lib/limits.ts';
 import { type Random, integerBetween } from '../../lib/random.ts';
-import { compareClaims, type Coordinatorship, type Term } from '../../lib/roles.ts';
+import { compareClaims, type Coordinatorship, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** After its start a peer listens so long for a coordinator: as long as its beats at 0, 250, 600 and 1,100 ms need to be answered. */

@@ -5,9 +5,9 @@
 // its lease has run out by the clock of whoever heard the beat that it was counted from, and CLOCKS_APART_MS more.
 //
 // A pure machine. `now` is of a clock that counts while the machine sleeps.
-import type { GrantMessage, LeaseTalk, Pulse, ReleaseMessage, ReleaseReason, Renewal, RevokeMessage } from '../../lib/coordination-messages.ts';
+import type { GrantMessage, LeaseTalk, Pulse, ReleaseMessage, ReleaseReason, Renewal, RevokeMessage } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import { ROLES, type Role, type Term } from '../../lib/roles.ts';
+import { ROLES, type Role, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { type Candidate, candidatesOf, chooseHandOver, chooseHolder, type Offerer } from './assignment.ts';
 import type { Claims } from './claims.ts';

@@ -5,9 +5,9 @@
 // Invariant: of the grants of one coordinator in one term, at most one per role is live at any moment, on all peers together.
 //
 // A pure machine. `now` is of a clock that counts while the machine sleeps (lib/awake.ts).
-import type { Claim, GrantMessage, ReleaseMessage, ReleaseReason, Renewal } from '../../lib/coordination-messages.ts';
+import type { Claim, GrantMessage, ReleaseMessage, ReleaseReason, Renewal } from '../../lib/protocol/coordination-messages.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { compareTokens, type FencingToken, type Role, type Term } from '../../lib/roles.ts';
+import { compareTokens, type FencingToken, type Role, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** Length of a lease: five pulses. At 30% loss they rarely all get lost; a burst of 200 ms sometimes takes them, and

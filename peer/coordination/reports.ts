@@ -1,12 +1,12 @@
 // What people are told of coordination: as it happens by the log of each machine, and later by the event log of all, into which the
 // coordinator writes who was elected, and why a role moved.
-import { COORDINATION_SLOTS, electionKey, encodeElection, encodeHandover, handoverKey, parseElectionKey, parseHandoverKey, slotOf } from '../../lib/coordination-events.ts';
+import { COORDINATION_SLOTS, electionKey, encodeElection, encodeHandover, handoverKey, parseElectionKey, parseHandoverKey, slotOf } from '../../lib/protocol/coordination-events.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { Log } from '../../lib/log.ts';
-import { tokenText } from '../../lib/roles.ts';
+import { tokenText } from '../../lib/protocol/roles.ts';
 import type { CoordinationNews } from './coordination.ts';
 import type { RoleChange } from './duties.ts';
 

@@ -3,7 +3,7 @@
 import { checker } from '../../lib/check.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { idToBytes, type PeerId } from '../../lib/ids.ts';
-import { compareTokens, type FencingToken, isRole, type Role } from '../../lib/roles.ts';
+import { compareTokens, type FencingToken, isRole, type Role } from '../../lib/protocol/roles.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Health } from '../services/service.ts';
 import type { Handler } from '../stream/connection.ts';

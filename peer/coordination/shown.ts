@@ -1,7 +1,7 @@
 // Coordination as `status` and `roles` show it.
 import { messageOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { ROLES, type Role, tokenText } from '../../lib/roles.ts';
+import { ROLES, type Role, tokenText } from '../../lib/protocol/roles.ts';
 import type { RoleJson, StatusJson } from '../http/schemas.ts';
 import type { Duties } from './duties.ts';
 import type { HolderHealth } from './role-calls.ts';

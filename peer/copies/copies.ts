@@ -3,10 +3,10 @@
 // concerns, and what holders and people ask for is answered from them.
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
-import type { Operation } from '../../lib/operation.ts';
-import type { FencingToken } from '../../lib/roles.ts';
-import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/setting.ts';
-import { sizeOf } from '../../lib/song.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
+import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
+import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';

@@ -2,7 +2,7 @@
 // the song plays here and the file can be given when its owner is gone for ever.
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
-import { sizeOf } from '../../lib/song.ts';
+import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';

@@ -2,10 +2,10 @@
 // step with registers and members, because the cache asks often and cannot wait.
 import { LRUCache } from 'lru-cache';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
-import { forgottenPeer, HERE_KEY } from '../../lib/forget.ts';
-import { LEAVING_KEY } from '../../lib/leaving.ts';
-import type { Operation, Value } from '../../lib/operation.ts';
-import { decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/song.ts';
+import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
+import { LEAVING_KEY } from '../../lib/protocol/leaving.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import { decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';

@@ -11,8 +11,8 @@
 import { checker } from '../../lib/check.ts';
 import { type FileId, idToBytes, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { COPIES_QUEUED_MAX } from '../../lib/limits.ts';
-import type { FencingToken } from '../../lib/roles.ts';
-import { VECTOR_HASH_BYTES } from '../../lib/vector.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
+import { VECTOR_HASH_BYTES } from '../../lib/protocol/vector.ts';
 
 export const ROOM_METHOD = 'room';
 export const COPY_METHOD = 'copy';

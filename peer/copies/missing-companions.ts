@@ -3,7 +3,7 @@
 import { LRUCache } from 'lru-cache';
 import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
 import { HEALS_QUEUED_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';

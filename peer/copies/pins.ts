@@ -2,8 +2,8 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINS_MAX } from '../../lib/limits.ts';
-import { type FileDescription, parseHoldingKey, sizeOf } from '../../lib/song.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { type FileDescription, parseHoldingKey, sizeOf } from '../../lib/music/song.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { edgesDiskBytes } from '../../storage/cache/edges.ts';
 import { wholeDiskBytes } from '../../storage/cache/entry.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';

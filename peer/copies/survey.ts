@@ -3,7 +3,7 @@
 // at most a twentieth of the time. Whoever decides by it waits.
 import type { PeerId } from '../../lib/ids.ts';
 import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
-import { sizeOf } from '../../lib/song.ts';
+import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { machinesOf, type Song } from '../../storage/library/song-view.ts';

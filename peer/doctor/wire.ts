@@ -9,10 +9,10 @@ import type { Interface } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
 import { Unicast } from '../../discovery/unicast.ts';
 import { type BootId, type PeerId, randomId } from '../../lib/ids.ts';
-import type { Keyring } from '../../lib/keyring.ts';
-import { decodeMessage, encodeMessage, type Message } from '../../lib/messages.ts';
-import { PROBE_PADDING_MIN, type ProbeAnswer, type Probed } from '../../lib/probe-messages.ts';
-import { Opener, PROBE_PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/seal.ts';
+import type { Keyring } from '../../lib/crypto/keyring.ts';
+import { decodeMessage, encodeMessage, type Message } from '../../lib/protocol/messages.ts';
+import { PROBE_PADDING_MIN, type ProbeAnswer, type Probed } from '../../lib/protocol/probe-messages.ts';
+import { Opener, PROBE_PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/crypto/seal.ts';
 import type { Millis } from '../../lib/time.ts';
 import { MachineSeen, type Size } from './machine-seen.ts';
 

@@ -2,7 +2,7 @@
 // party goes on whoever leaves.
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import type { PartyPass } from '../../lib/login-token.ts';
+import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { ApiSuggestions } from '../http/api-suggestions.ts';

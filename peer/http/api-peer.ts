@@ -1,7 +1,7 @@
 // The peer as the HTTP server sees it; peer/peer.ts provides it, and tests provide a small one. The server knows
 // nothing else of the peer.
 import type { FileId, PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
-import type { Stamp } from '../../lib/operation.ts';
+import type { Stamp } from '../../lib/protocol/operation.ts';
 import type { Party } from '../house/party.ts';
 import type { Remote } from '../house/remote.ts';
 import type { Logins } from '../logins.ts';

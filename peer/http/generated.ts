@@ -1,8 +1,8 @@
-// Makes a tune of lib/wav.ts playable, for a library that is still empty.
+// Makes a tune of lib/music/wav.ts playable, for a library that is still empty.
 import { setImmediate } from 'node:timers/promises';
-import { sha256 } from '../../lib/content.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import { hex } from '../../lib/ids.ts';
-import { type Tune, wavOf } from '../../lib/wav.ts';
+import { type Tune, wavOf } from '../../lib/music/wav.ts';
 import type { AudioSource } from './api-peer.ts';
 
 export function generatedSource(tune: Tune): AudioSource {

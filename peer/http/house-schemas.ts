@@ -1,7 +1,7 @@
 // The house as JSON: who listens where, what is on its way, and what happens if a machine goes off; see schemas.ts.
 import type { XStatic } from 'typebox/schema';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { ROLES } from '../../lib/roles.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
 import { ID_PATTERN } from './schemas.ts';
 
 const text = { type: 'string' } as const;

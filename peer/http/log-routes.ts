@@ -3,7 +3,7 @@
 // it is settled: read the log again for that. A change of networks ends the stream, since another network has another log.
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { stampFromText } from '../../lib/stamp-text.ts';
+import { stampFromText } from '../../lib/protocol/stamp-text.ts';
 import { profileNamed } from '../people/profile.ts';
 import type { ApiPeer, LogQuery } from './api-peer.ts';
 import { withNames } from './log-names.ts';

@@ -1,8 +1,8 @@
 // The event log as JSON; see schemas.ts.
 import type { XStatic } from 'typebox/schema';
-import { isEvent } from '../../lib/kinds.ts';
+import { isEvent } from '../../lib/protocol/kinds.ts';
 import { HTTP_PAGE_EVENTS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { STAMP_TEXT_PATTERN } from '../../lib/stamp-text.ts';
+import { STAMP_TEXT_PATTERN } from '../../lib/protocol/stamp-text.ts';
 import { REGISTERS } from '../people/kinds.ts';
 import { ID_PATTERN } from './schemas.ts';
 

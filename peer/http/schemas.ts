@@ -3,7 +3,7 @@
 // 120 ms and 20 MB.
 import type { XStatic } from 'typebox/schema';
 import { COPIES_MAX, FILE_PROBLEMS_MAX, HTTP_PAGE_SONGS_MAX, PROFILE_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { ROLES } from '../../lib/roles.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
 import { RANKS } from '../people/account-records.ts';
 
 export const ID_PATTERN = '^[0-9a-f]{32}$';

@@ -1,6 +1,6 @@
 // A song as something that can be played: its bytes by range, whether they lie on this disk, in the cache or elsewhere.
 import type { SongId } from '../../lib/ids.ts';
-import { type FileDescription, sizeOf } from '../../lib/song.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import { contentTypeOf } from '../../storage/scanner/formats/formats.ts';
 import type { Song } from '../../storage/library/song-view.ts';

@@ -6,7 +6,7 @@ import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import { CHOSEN_FILES_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import { type Alarms, systemAlarms } from '../sharing/alarms.ts';

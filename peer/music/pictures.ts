@@ -1,9 +1,9 @@
 // Covers and lyrics of songs, for whoever shows them. Each lies in the tags of a file or beside it, and that file may
 // be on any machine.
-import { coverId } from '../../lib/companions.ts';
+import { coverId } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import { pictureIn } from '../../storage/scanner/tags/details.ts';

@@ -1,6 +1,6 @@
 // One song as clients see it: its tags, what it belongs to in the library, and which machines have it.
 import type { PeerId } from '../../lib/ids.ts';
-import { sizeOf } from '../../lib/song.ts';
+import { sizeOf } from '../../lib/music/song.ts';
 import type { Artist, LibrarySong, Spelling } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { machinesOf, type Song } from '../../storage/library/song-view.ts';

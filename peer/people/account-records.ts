@@ -14,8 +14,8 @@ import { decode, encode } from '../../lib/codec.ts';
 import { isHalfId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
-import { PASSWORD_HASH_BYTES } from '../../lib/passwords.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import { PASSWORD_HASH_BYTES } from '../../lib/crypto/passwords.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { profileNamed } from './profile.ts';
 

@@ -6,9 +6,9 @@
 import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { hashOfPassword, isPassword } from '../../lib/passwords.ts';
+import { hashOfPassword, isPassword } from '../../lib/crypto/passwords.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { comparable, typedName } from '../../lib/typed-names.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';

@@ -3,7 +3,7 @@
 //
 // `picture/<cover>/<number of the piece>` -> bytes
 import { decode, encode } from '../../lib/codec.ts';
-import { coverId } from '../../lib/companions.ts';
+import { coverId } from '../../lib/music/sidecars.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Change } from '../replication/transaction.ts';

@@ -8,7 +8,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
 import type { Correction } from '../../storage/library/correction.ts';

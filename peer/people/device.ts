@@ -6,7 +6,7 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { type DeviceId, isId } from '../../lib/ids.ts';
 import { DEVICE_NAME_CHARACTERS_MAX, SOUND_LATE_MS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';

@@ -4,7 +4,7 @@
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { newest, readable, type Winners } from './merge.ts';
 import { parseProfilePart, type Profile, profilePart } from './profile.ts';

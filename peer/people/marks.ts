@@ -8,7 +8,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { isId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister, type Facts, type Kind, type Said } from './kind.ts';

@@ -2,7 +2,7 @@
 // own, and its latest value there is its winner. The functions here depend on the winners alone, and not on their
 // order or on wall clocks. So machines with equal winners show the same. Values that cannot be read are ignored.
 import type { Lamport } from '../../lib/lamport.ts';
-import { compareStamps, type Operation, type Value } from '../../lib/operation.ts';
+import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
 
 /** All winners of one unit, which is mostly a single key. */
 export type Winners = readonly Operation[];

@@ -13,7 +13,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { PROFILE_CHARACTERS_MAX, QUEUE_SONGS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './kind.ts';

@@ -3,8 +3,8 @@
 // kind.ts). Playlists of a forgotten machine stay: `forget` hides music only.
 import { setImmediate } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
-import { kindOf } from '../../lib/kinds.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { kindOf } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { type Actions, type KindName, KINDS, REGISTERS } from './kinds.ts';
 import type { Kind } from './kind.ts';

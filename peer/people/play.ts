@@ -9,7 +9,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
 import { contentId, hex, isHalfId, isId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation, Value } from '../../lib/operation.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './kind.ts';

@@ -18,7 +18,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { contentId, idToBytes, isHalfId, isId, type ItemId, type PlaylistId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX, POSITION_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import { isPosition, type Position } from './position.ts';
 import { checkProfile, type Profile } from './profile.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';

@@ -6,7 +6,7 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import { comparable, typedName } from '../../lib/typed-names.ts';
 import { defineKind, defineRegister } from './kind.ts';
 import { newest, setOrDelete } from './merge.ts';

@@ -10,7 +10,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { type DeviceId, idToBytes, isId, shortId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation, Value } from '../../lib/operation.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './kind.ts';

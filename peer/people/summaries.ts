@@ -5,7 +5,7 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { idToBytes, type PeerId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX } from '../../lib/limits.ts';
-import { covers, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/vector.ts';
+import { covers, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/protocol/vector.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 
 export interface SummaryOptions {

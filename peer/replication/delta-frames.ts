@@ -3,8 +3,8 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { FRAME_BYTES_MAX, OPERATIONS_PER_FRAME } from '../../lib/limits.ts';
-import { fromTuple, type Operation, toTuple } from '../../lib/operation.ts';
-import { type Vector, vectorToTuples } from '../../lib/vector.ts';
+import { fromTuple, type Operation, toTuple } from '../../lib/protocol/operation.ts';
+import { type Vector, vectorToTuples } from '../../lib/protocol/vector.ts';
 
 /** Values can be 8 KiB: a frame closes at this size even with few operations. */
 const FRAME_BYTES = FRAME_BYTES_MAX / 2;

@@ -5,8 +5,8 @@
 // (Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", 1987).
 import type { EpochId, PeerId } from '../../lib/ids.ts';
 import { GAP_OPERATIONS_MAX, MULTICAST_PER_SECOND_MAX } from '../../lib/limits.ts';
-import type { ReplicaBeat } from '../../lib/messages.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { integerBetween, type Random } from '../../lib/random.ts';
 import type { Millis } from '../../lib/time.ts';
 import { packOperations } from './packing.ts';

@@ -6,14 +6,14 @@
 // of its middle. A large delta is merged in pieces, which claim nothing until the last one moves the heads.
 //
 // A pure machine: the disk is an effect, and its answer an input.
-import { DIGEST_BYTES, digestOf } from '../../lib/digest.ts';
+import { DIGEST_BYTES, digestOf } from '../../lib/protocol/digest.ts';
 import type { EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
-import { isDecided, unitedNetwork } from '../../lib/kinds.ts';
+import { isDecided, unitedNetwork } from '../../lib/protocol/kinds.ts';
 import { type Lamport, LAMPORT_MAX, LamportClock } from '../../lib/lamport.ts';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { type Operation, retold } from '../../lib/operation.ts';
+import { type Operation, retold } from '../../lib/protocol/operation.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { EMPTY_VECTOR, hashVector, headOf, type Vector } from '../../lib/vector.ts';
+import { EMPTY_VECTOR, hashVector, headOf, type Vector } from '../../lib/protocol/vector.ts';
 import type { Merging, OperationBatch, RegisterId, StoredState } from '../../storage/operation-batch.ts';
 import { type Change, type Delta, registerName, type RegisterChange, Transaction } from './transaction.ts';
 

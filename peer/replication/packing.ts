@@ -1,6 +1,6 @@
 // Operations packed into datagrams: runs of one origin, as many as fit.
 import { DATAGRAM_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 
 /** What a datagram has left for operations after its seal and the message's own frame. */
 const ROOM_BYTES = DATAGRAM_BYTES_MAX - 112;

@@ -5,7 +5,7 @@
 //
 // Pure: whoever runs it carries the questions over a stream, or through a simulated network.
 import type { PeerId } from '../../lib/ids.ts';
-import { covers, headOf, type Vector } from '../../lib/vector.ts';
+import { covers, headOf, type Vector } from '../../lib/protocol/vector.ts';
 
 /** Origins in one question for vectors, and pairs of (origin, hash) in one frame of some 36 KB. */
 export const ORIGINS_PER_QUESTION = 1_000;

@@ -3,11 +3,11 @@
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { hex, type NetworkId, type PeerId, randomEpochId, randomId } from '../../lib/ids.ts';
 import type { Lamport, LamportClock } from '../../lib/lamport.ts';
-import type { ReplicaBeat } from '../../lib/messages.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Clock } from '../../lib/time.ts';
-import type { Vector } from '../../lib/vector.ts';
+import type { Vector } from '../../lib/protocol/vector.ts';
 import type { Aside } from '../../storage/aside.ts';
 import type { Merging } from '../../storage/operation-batch.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';

@@ -5,13 +5,13 @@
 // A pure machine: no clock, timer, socket, disk or chance of its own.
 import { PeerError } from '../../lib/errors.ts';
 import type { EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
-import { forgetKey } from '../../lib/forget.ts';
+import { forgetKey } from '../../lib/protocol/forget.ts';
 import { LAMPORT_LEAP_MAX } from '../../lib/lamport.ts';
-import type { ReplicaBeat } from '../../lib/messages.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Millis } from '../../lib/time.ts';
-import { headOf } from '../../lib/vector.ts';
+import { headOf } from '../../lib/protocol/vector.ts';
 import type { StoredState } from '../../storage/operation-batch.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
 import { type Effect as GossipEffect, initial, type Input as GossipInput, type State as GossipState, step as stepGossip, type Timer as GossipTimer } from './gossip.ts';

@@ -10,7 +10,7 @@
 // known here and now, and the time goes back when somebody comes.
 import type { EpochId, PeerId } from '../../lib/ids.ts';
 import { type Lamport, LAMPORT_LEAP_MAX } from '../../lib/lamport.ts';
-import type { ReplicaBeat } from '../../lib/messages.ts';
+import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
 
 /** Committed state. */
 export interface SettledHeld {

@@ -3,11 +3,11 @@
 //
 // The rule behind it (docs/PROTOCOL.md): per register (origin, key) the greatest stamp wins, and a head of an origin's
 // epoch claims that of every operation up to it we hold that one or a greater one of its register.
-import { foldWinner } from '../../lib/digest.ts';
+import { foldWinner } from '../../lib/protocol/digest.ts';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
 import type { LamportClock } from '../../lib/lamport.ts';
-import { compareStamps, type Operation, type Value } from '../../lib/operation.ts';
-import { covers, EMPTY_VECTOR, headOf, type Vector } from '../../lib/vector.ts';
+import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
+import { covers, EMPTY_VECTOR, headOf, type Vector } from '../../lib/protocol/vector.ts';
 import { PeerError } from '../../lib/errors.ts';
 
 /** All of one origin that a receiver's vector did not cover. */

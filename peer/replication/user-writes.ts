@@ -8,7 +8,7 @@
 //
 // A pure machine.
 import type { PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
 import type { TaskId } from './ledger.ts';

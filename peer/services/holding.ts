@@ -1,6 +1,6 @@
 // One role in our hands, from its grant until it is stopped or given up: carries out what the supervisor decides about the
 // service's threads.
-import { compareTokens, type FencingToken, type Role } from '../../lib/roles.ts';
+import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';
 import type { Clock } from '../../lib/time.ts';
 import { Driver } from '../runtime.ts';
 import type { Health, ServiceContext } from './service.ts';

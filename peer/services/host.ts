@@ -1,7 +1,7 @@
 // Runs the services of the roles that this machine holds. All it costs the main thread is a message each way: what a service
 // does, it does in a thread of its own, and no other role notices when that goes wrong.
 import { messageOf, PeerError } from '../../lib/errors.ts';
-import type { FencingToken, Role } from '../../lib/roles.ts';
+import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import { Holding } from './holding.ts';
 import { AT_GRANT, type Programs, PROGRAMS } from './programs.ts';

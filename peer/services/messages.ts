@@ -3,7 +3,7 @@
 import { deserialize, serialize } from 'node:v8';
 import { PeerError } from '../../lib/errors.ts';
 import { SERVICE_MESSAGE_BYTES_MAX } from '../../lib/limits.ts';
-import type { FencingToken } from '../../lib/roles.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
 import type { ServiceContext } from './service.ts';
 
 /** What a thread is started with. */

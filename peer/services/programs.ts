@@ -4,7 +4,7 @@
 // small as they go and empty modules); a lone peer holds all four roles. So a service gets its thread with the first call, while
 // the lease counts from the grant: nobody waits for a takeover longer, and a service that nobody called has nothing that could be
 // unwell. Those that work by themselves start at the grant.
-import type { Role } from '../../lib/roles.ts';
+import type { Role } from '../../lib/protocol/roles.ts';
 
 export type Programs = Readonly<Record<Role, URL>>;
 

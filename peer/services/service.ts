@@ -1,7 +1,7 @@
 // What a role's program looks like: the holder of a role runs one of these, in a thread of its own (service-worker.ts), so that whatever
 // it does wrong ends with that thread. It sees nothing of the peer but what it is told here.
 import { PeerError } from '../../lib/errors.ts';
-import type { FencingToken } from '../../lib/roles.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
 
 /** What of this machine a service may need, as it was when its thread started. */
 export interface ServiceContext {

@@ -3,7 +3,7 @@
 import { Worker } from 'node:worker_threads';
 import { codeOf, type ErrorCode, messageOf, PeerError } from '../../lib/errors.ts';
 import { REQUEST_TIMEOUT_MS, SERVICE_CALLS_MAX } from '../../lib/limits.ts';
-import type { FencingToken, Role } from '../../lib/roles.ts';
+import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
 import { pack, readFromThread, type ThreadStart, type ToThread, unpack } from './messages.ts';
 import type { Health } from './service.ts';
 

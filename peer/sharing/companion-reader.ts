@@ -2,11 +2,11 @@
 // machine that has the music. They have no size in the catalog, so pieces are asked for until one is short, and the
 // whole is checked by its id.
 import { LRUCache } from 'lru-cache';
-import { companionsOf, isCompanion } from '../../lib/companions.ts';
+import { companionsOf, isCompanion } from '../../lib/music/sidecars.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, REQUEST_TIMEOUT_MS, TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';

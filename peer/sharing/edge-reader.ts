@@ -1,11 +1,11 @@
 // Edges are what surrounds the sound in one very file: tags and pictures before it, more tags behind it. An edge has one hash, so it is fetched whole
 // from one machine and checked before any byte of it goes out. The last ones are kept, because players ask twice.
 import { LRUCache } from 'lru-cache';
-import { fileIdOf, sha256 } from '../../lib/content.ts';
+import { fileIdOf, sha256 } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
 import { EDGES_CACHED_BYTES, PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, PREFIX_BYTES_MAX, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
 import { type Alarms, systemAlarms } from './alarms.ts';

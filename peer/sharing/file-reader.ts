@@ -1,9 +1,9 @@
 // One original file, byte for byte: prefix, payload and suffix put together again. The payload may come from anybody who
 // has the song, the edges only from a holder of that very file; so both edges are fetched early, before the one holder
 // of them can vanish in the middle of the music.
-import { fileIdOf } from '../../lib/content.ts';
+import { fileIdOf } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type FileDescription, sizeOf } from '../../lib/song.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Edge } from '../../storage/local-files.ts';
 import type { EdgeReader } from './edge-reader.ts';
 import type { PayloadReader } from './payload-reader.ts';

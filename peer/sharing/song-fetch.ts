@@ -1,7 +1,7 @@
 // Brings the sound of one song from the machines that have it, chunk by chunk, each checked by its hash. What a reader waits for comes
 // first, from the machine that will deliver it soonest. The rest of the song follows into the cache, so that the music outlives the
 // machine that it comes from. Readers of one song share a fetch.
-import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/content.ts';
+import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/music/content.ts';
 import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';

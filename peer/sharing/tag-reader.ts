@@ -1,7 +1,7 @@
 // The tags of a file on any machine, with their pictures and lyrics, without its music.
 import { PeerError } from '../../lib/errors.ts';
 import { TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { type SurroundingTags, surroundingTags } from '../../storage/scanner/tags/surrounding-tags.ts';
 import type { EdgeReader } from './edge-reader.ts';
 import type { PayloadReader } from './payload-reader.ts';

@@ -5,7 +5,7 @@ import type { TLSSocket } from 'node:tls';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { type ErrorCode, PeerError } from '../../lib/errors.ts';
-import type { Keyring, NetworkKeys } from '../../lib/keyring.ts';
+import type { Keyring, NetworkKeys } from '../../lib/crypto/keyring.ts';
 import { HELLO_BYTES_MAX, SEND_QUEUE_BYTES_MAX } from '../../lib/limits.ts';
 import { FRAME, FRAME_OVERHEAD_BYTES, type Frame, frameHeader, FrameReader, type FrameType } from './frame.ts';
 import { bindingOf, clientSide, dialError, isKeyed, serverSide } from './psk.ts';

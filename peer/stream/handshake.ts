@@ -2,7 +2,7 @@
 // the server (hello.ts). All of it within HANDSHAKE_TIMEOUT_MS, or a caller that says nothing would hold its place for
 // ever.
 import { PeerError } from '../../lib/errors.ts';
-import type { Identity } from '../../lib/identity.ts';
+import type { Identity } from '../../lib/crypto/identity.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { type Channel, decodeFailure } from './channel.ts';
 import { FRAME, type Frame } from './frame.ts';

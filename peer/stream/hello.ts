@@ -5,7 +5,7 @@ import { isPrivate } from '../../discovery/address.ts';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type Identity, isSignature, peerOf, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../lib/identity.ts';
+import { type Identity, isSignature, peerOf, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../lib/crypto/identity.ts';
 import { type BootId, idToBytes, type PeerId } from '../../lib/ids.ts';
 import { HELLO_BYTES_MAX, NAME_CHARACTERS_MAX, WEB_HOSTS_MAX } from '../../lib/limits.ts';
 

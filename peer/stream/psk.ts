@@ -7,7 +7,7 @@ import { constants } from 'node:crypto';
 import type { Socket } from 'node:net';
 import tls from 'node:tls';
 import { PeerError, codeOf } from '../../lib/errors.ts';
-import type { Keyring, NetworkKeys } from '../../lib/keyring.ts';
+import type { Keyring, NetworkKeys } from '../../lib/crypto/keyring.ts';
 
 const context = tls.createSecureContext({
   ciphers: 'TLS_AES_128_GCM_SHA256:TLS_CHACHA20_POLY1305_SHA256',

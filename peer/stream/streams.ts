@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Keyring } from '../../lib/keyring.ts';
+import type { Keyring } from '../../lib/crypto/keyring.ts';
 import { CONNECTIONS_MAX, HANDSHAKE_TIMEOUT_MS, HANDSHAKES_PER_HOST_MAX } from '../../lib/limits.ts';
 import { Channel, type RemoteAddress } from './channel.ts';
 import { Connection, type Handler } from './connection.ts';

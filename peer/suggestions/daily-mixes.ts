@@ -1,6 +1,6 @@
 // Everybody's mixes of today. The holder of the role `recommendations` makes them each morning. Whoever is asked before
 // that, or while no machine holds the role that can, makes them at once.
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { People } from '../people/people.ts';

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { codeOf } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { mix } from '../../lib/mix.ts';
-import { encodeSound, type Sound, soundKey } from '../../lib/sound.ts';
+import { encodeSound, type Sound, soundKey } from '../../lib/music/audio-features.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { FileStore } from '../../storage/file-store.ts';

@@ -6,7 +6,7 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { idToBytes, type SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation, Value } from '../../lib/operation.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import { type Profile, profilePart } from '../people/profile.ts';
 import type { Mix } from './mixes.ts';
 

@@ -1,8 +1,8 @@
 // The sound of every song that some machine has described, in one array, so that a song is compared with all others in
 // a few milliseconds.
 import type { SongId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS, SOUND_PREFIX } from '../../lib/sound.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS, SOUND_PREFIX } from '../../lib/music/audio-features.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { Best } from '../../storage/library/search/best.ts';
 

@@ -1,7 +1,7 @@
 // Suggestions in one network: similar songs, radio, mixes and charts, from what this machine knows of the house.
 import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import { parseHoldingKey } from '../../lib/song.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { parseHoldingKey } from '../../lib/music/song.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';

@@ -5,7 +5,7 @@
 // synced. The cache is only a help: when its disk is full or broken, music plays on without it.
 import * as nodeFileSystem from 'node:fs/promises';
 import { LRUCache } from 'lru-cache';
-import { chunkLength, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/content.ts';
+import { chunkLength, HASH_BYTES, isChunk, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { codeOf, type PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { CACHE_WRITES_MAX, MANIFESTS_CACHED_BYTES } from '../../lib/limits.ts';

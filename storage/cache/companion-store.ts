@@ -8,10 +8,10 @@
 // cut takes shows by its hash, and is fetched again when somebody looks at it.
 import * as nodeFileSystem from 'node:fs/promises';
 import { join } from 'node:path';
-import { isCompanion } from '../../lib/companions.ts';
+import { isCompanion } from '../../lib/music/sidecars.ts';
 import { codeOf } from '../../lib/errors.ts';
 import { isId, type PayloadId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { ChunkCache } from './chunk-cache.ts';
 import { blockBytes, edgesDiskBytes } from './edges.ts';
 import { chunksName, eachOf } from './folder.ts';

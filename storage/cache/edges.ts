@@ -9,7 +9,7 @@
 //
 // Both hashes and the payload make the file's id, which is in the name of this file: a damaged header shows. A file that a kill
 // left half written is shorter than its header says.
-import { fileIdOf, sha256 } from '../../lib/content.ts';
+import { fileIdOf, sha256 } from '../../lib/music/content.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { PREFIX_BYTES_MAX } from '../../lib/limits.ts';
 import type { Edge } from '../local-files.ts';

@@ -10,7 +10,7 @@
 //
 // Nothing here is synced, so the bitmap is only a hint: every chunk is checked by its hash when it is read.
 import type { FileHandle } from 'node:fs/promises';
-import { bitmapBytes, chunkCount, hasBit, HASH_BYTES, sha256 } from '../../lib/content.ts';
+import { bitmapBytes, chunkCount, hasBit, HASH_BYTES, sha256 } from '../../lib/music/content.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';

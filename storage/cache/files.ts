@@ -1,7 +1,7 @@
 // The files of one cache: one for the chunks of each song (entry.ts), one for the edges of each file of it (edges.ts).
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sha256 } from '../../lib/content.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId } from '../../lib/ids.ts';
 import { EdgePieces } from '../edge-pieces.ts';

@@ -2,11 +2,11 @@
 // what a song says is read from the registers when it is shown, so that a million songs cost what their words cost.
 import { setImmediate } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
-import { answeredUntil, forgottenAt, forgottenPeer, HERE_KEY } from '../../lib/forget.ts';
+import { answeredUntil, forgottenAt, forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
 import { isId, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
-import { LEAVING_KEY } from '../../lib/leaving.ts';
-import type { Operation } from '../../lib/operation.ts';
-import { copyKey, decodeCopy, decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/song.ts';
+import { LEAVING_KEY } from '../../lib/protocol/leaving.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { copyKey, decodeCopy, decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/music/song.ts';
 import { registerRow } from '../operation-rows.ts';
 import type { OperationStore } from '../operation-store.ts';
 import { corrected, type Corrections } from './correction.ts';

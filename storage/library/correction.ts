@@ -1,5 +1,5 @@
 // Tags that people put right for the whole house. Files keep theirs; the library shows the corrected ones.
-import type { Tags } from '../../lib/song.ts';
+import type { Tags } from '../../lib/music/song.ts';
 import { albumsOfTags } from './names.ts';
 import type { Song } from './song-view.ts';
 

@@ -1,6 +1,6 @@
 // Which of several descriptions of one sound people see: the one that most was written into. It is a total order over what is described,
 // so that every machine chooses the same.
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 
 /** Fields that people miss. Genre and year are junk too often to count. */
 const filledIn = ({ tags: { title, artist, album, track } }: FileDescription): number => [title, artist, album, track].filter((value) => value !== '' && value !== 0).length;

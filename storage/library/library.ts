@@ -1,7 +1,7 @@
 // Albums, artists and genres of all songs, kept up to date song by song. What a list shows of a thing is counted from
 // its songs when somebody looks, and kept until one of them changes.
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import { type FileDescription, sizeOf } from '../../lib/song.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { type AlbumArtist, FolderAlbum } from './folder-album.ts';
 import {
   type AlbumId,

@@ -1,6 +1,6 @@
 // Names of artists, albums and genres: which spellings are one name, and where a name stands in a list.
 import { contentId } from '../../lib/ids.ts';
-import type { Tags } from '../../lib/song.ts';
+import type { Tags } from '../../lib/music/song.ts';
 import { fold } from './search/fold.ts';
 
 declare const brand: unique symbol;

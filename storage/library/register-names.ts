@@ -1,7 +1,7 @@
 // Names of the registers that describe a song. With them a page of songs is one read of the database. Looking for the
 // registers takes an iterator for each song, and ten times as long.
 import { type FileId, ID_BYTES, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
-import { copyKey, holdingKey } from '../../lib/song.ts';
+import { copyKey, holdingKey } from '../../lib/music/song.ts';
 import type { RegisterId } from '../operation-batch.ts';
 import type { Holding } from './song-view.ts';
 

@@ -4,7 +4,7 @@
 // A song that all its owners deleted is not shown, whoever has copies: they wanted it gone. A song whose owners were
 // forgotten is shown as long as a copy is there.
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { compareFullness } from './fullest.ts';
 
 export interface Holding {

@@ -1,7 +1,7 @@
 // The one pass over a file: hashes of prefix, payload chunks and suffix, and what can be learned on the way (the length of
 // a stream of frames, the page bodies of an Ogg stream). Memory does not depend on the file.
 import { createHash, type Hash } from 'node:crypto';
-import { HASH_BYTES, payloadIdOf, sha256 } from '../../lib/content.ts';
+import { HASH_BYTES, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { contentId, type PayloadId, type SongId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';

@@ -3,7 +3,7 @@
 import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
 import { FORMER_ALBUMS_MAX, LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
-import { encodeHolding, type FileDescription } from '../../lib/song.ts';
+import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { albumsOfTags } from '../library/names.ts';
 import { FileIndex, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { SeenFile } from './folders/folder.ts';

@@ -1,6 +1,6 @@
 // Whether a file's sound has to be read again. After a change of its status, or an update that reads more of its tags, the two ends of
 // the file are enough: a whole disk then takes minutes instead of hours.
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { ByteSource } from './byte-source.ts';
 import { type Between, type FileHashes, hashRange } from './hash-file.ts';
 import type { Layout } from './formats/layout.ts';

@@ -2,12 +2,12 @@
 // that is no audio is refused by its first kilobytes, however large it is.
 import { closeSync, constants, fstatSync, openSync, type Stats } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { fileIdOf } from '../../lib/content.ts';
+import { fileIdOf } from '../../lib/music/content.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { contentId } from '../../lib/ids.ts';
 import { DURATION_MS_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { FileSource } from './byte-source.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { detailsOf } from './tags/details.ts';

@@ -6,7 +6,7 @@ import { dirname, relative } from 'node:path';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { FILE_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { UNKNOWN_TIME } from './folders/file-index.ts';

@@ -1,6 +1,6 @@
 // Messages between a SoundReader and its process.
 import type { ErrorCode } from '../../lib/errors.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 
 /** A music file on this disk, and where its sound lies. */
 export interface SoundFile extends Pick<

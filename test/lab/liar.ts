@@ -14,7 +14,7 @@ export function makeLiar(folder: string): string {
   mkdirSync(build, { recursive: true });
   for (const part of COPIED) cpSync(join(BUILD, part), join(build, part), { recursive: true, filter: (path) => !path.endsWith('.map') });
   for (const shared of ['package.json', 'node_modules', 'web']) symlinkSync(join(ROOT, shared), join(folder, shared));
-  const content = join(build, 'lib/content.js');
+  const content = join(build, 'lib/music/content.js');
   const parts = readFileSync(content, 'utf8').split(CHECK);
   if (parts.length !== 2) throw new Error(`the check of chunks is ${parts.length - 1} times in ${content}, not once`);
   writeFileSync(content, parts.join(`${CHECK}() => true; export const wasChunk = `));

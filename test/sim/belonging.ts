@@ -1,8 +1,8 @@
 // Which network people's decisions belong to: nothing passes from one to another before a person unites them, and nobody who changes
 // networks gives up what a person made.
 import type { NetworkId } from '../../lib/ids.ts';
-import { isDecided, unitedNetwork } from '../../lib/kinds.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { isDecided, unitedNetwork } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { type Check, lifeOf } from './look.ts';
 import type { Fact } from './replicating-peer.ts';
 

@@ -2,8 +2,8 @@
 // around them on a real machine: datagrams (letters.ts), streams (links.ts), and a term on a disk.
 import { createMembership, type Effect as MembershipEffect, isHere, type Input as MembershipInput, type Membership, step as stepMembership } from '../../discovery/membership.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import { type Beat, heardName, type Message, type Offer } from '../../lib/messages.ts';
-import { type Coordinatorship, type FencingToken, ROLES, type Role } from '../../lib/roles.ts';
+import { type Beat, heardName, type Message, type Offer } from '../../lib/protocol/messages.ts';
+import { type Coordinatorship, type FencingToken, ROLES, type Role } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Coordination, type CoordinationEffect, type CoordinationInput, type CoordinationNews, type CoordinationTimer } from '../../peer/coordination/coordination.ts';
 import { hexDigits } from './chance.ts';

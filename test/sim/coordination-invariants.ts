@@ -1,6 +1,6 @@
 // What has to hold of peers that coordinate (../../docs/ROLES.md says it for people). Each invariant lives for one run.
 import type { PeerId } from '../../lib/ids.ts';
-import { ROLES, type Role, type Term } from '../../lib/roles.ts';
+import { ROLES, type Role, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { NAP_MS } from './coordination-families.ts';
 import { CoordinatingPeer, type CoordinationFact, showLetter } from './coordinating-peer.ts';

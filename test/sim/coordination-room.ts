@@ -2,11 +2,11 @@
 // on a network whose datagrams take 1 ms and are lost only where somebody says so. Where the simulator draws its faults by chance,
 // here each is made by name: this is what transcripts and claims about single cases are played in.
 import { createMembership, type Effect as MembershipEffect, type Input as MembershipInput, isHere, type Membership, step as stepMembership, type Timer as MembershipTimer } from '../../discovery/membership.ts';
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Offer } from '../../lib/messages.ts';
+import type { Offer } from '../../lib/protocol/messages.ts';
 import { seededRandom } from '../../lib/random.ts';
-import { type Coordinatorship, ROLES, type Role } from '../../lib/roles.ts';
+import { type Coordinatorship, ROLES, type Role } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Coordination, type CoordinationEffect, type CoordinationInput, type CoordinationTimer, type Talk } from '../../peer/coordination/coordination.ts';
 

@@ -5,10 +5,10 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { integerBetween, type Random } from '../../lib/random.ts';
-import type { Coordinatorship, Term } from '../../lib/roles.ts';
+import type { Coordinatorship, Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
-import { peerOf } from '../../lib/identity.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { peerOf } from '../../lib/crypto/identity.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { OperationBatch } from '../../storage/operation-batch.ts';
 import { hexDigits } from './chance.ts';
 import { MemoryOperations } from './memory-operations.ts';

@@ -1,11 +1,11 @@
 // What has to hold of simulated peers (docs/CONSISTENCY.md says it for people). Each invariant lives for one run.
-import { digestOf } from '../../lib/digest.ts';
-import { answeredUntil, forgetKey, forgottenAt, HERE_KEY } from '../../lib/forget.ts';
-import { isDecided, isUserData } from '../../lib/kinds.ts';
+import { digestOf } from '../../lib/protocol/digest.ts';
+import { answeredUntil, forgetKey, forgottenAt, HERE_KEY } from '../../lib/protocol/forget.ts';
+import { isDecided, isUserData } from '../../lib/protocol/kinds.ts';
 import type { Millis } from '../../lib/time.ts';
 import { hex, type NetworkId, type PeerId } from '../../lib/ids.ts';
-import { compareStamps, type Operation } from '../../lib/operation.ts';
-import { headOf, type Vector } from '../../lib/vector.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
+import { headOf, type Vector } from '../../lib/protocol/vector.ts';
 import type { Machine } from './host.ts';
 import { belongs } from './belonging.ts';
 import { type Check, held, isLost, lifeOf, setsBack, valueText } from './look.ts';

@@ -1,7 +1,7 @@
 // What invariants look at in a simulated machine.
 import type { PeerId } from '../../lib/ids.ts';
-import { isDecided } from '../../lib/kinds.ts';
-import { compareStamps, type Operation } from '../../lib/operation.ts';
+import { isDecided } from '../../lib/protocol/kinds.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import type { Machine } from './host.ts';
 import type { ReplicatingPeer } from './replicating-peer.ts';
 import type { Fault } from './scenario.ts';

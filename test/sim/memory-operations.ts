@@ -1,10 +1,10 @@
 // The in-memory twin of storage/operation-store.ts, for simulated disks: the same three sections and the same answers, at once
 // instead of by promises. test/unit/operation-stores.ts holds both to one suite of claims.
 import type { EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
-import { isDecided, kindOf, LISTENING_KINDS, unitedNetwork } from '../../lib/kinds.ts';
+import { isDecided, kindOf, LISTENING_KINDS, unitedNetwork } from '../../lib/protocol/kinds.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import type { Operation } from '../../lib/operation.ts';
-import type { Vector } from '../../lib/vector.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Vector } from '../../lib/protocol/vector.ts';
 import type { Merging, OperationBatch, RegisterId, StoredState } from '../../storage/operation-batch.ts';
 
 /** seq -> key, for winners only. */

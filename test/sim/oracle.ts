@@ -1,7 +1,7 @@
 // Everything that was ever written in a simulated world, by whomever it was first seen: what the invariants compare peers with.
-import { compareStamps, type Operation } from '../../lib/operation.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import type { Vector } from '../../lib/vector.ts';
+import type { Vector } from '../../lib/protocol/vector.ts';
 import { registerName } from '../../peer/replication/transaction.ts';
 
 const contentOf = ({ lamport, key, value }: Operation): string => `${lamport} ${key} ${value === null ? '-' : Buffer.from(value).toString('latin1')}`;

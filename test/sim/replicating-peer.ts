@@ -2,13 +2,13 @@
 // machine: datagrams (letters.ts), streams (links.ts), questions (talk.ts), a disk, a music folder, a person.
 import type { Address } from '../../discovery/address.ts';
 import { createMembership, type Effect as MembershipEffect, isHere, type Input as MembershipInput, step as stepMembership, type Timer as MembershipTimer } from '../../discovery/membership.ts';
-import { answeredUntil, encodeHere, FORGET_VALUE, forgetKey, forgottenAt, HERE_KEY } from '../../lib/forget.ts';
-import { peerOf } from '../../lib/identity.ts';
+import { answeredUntil, encodeHere, FORGET_VALUE, forgetKey, forgottenAt, HERE_KEY } from '../../lib/protocol/forget.ts';
+import { peerOf } from '../../lib/crypto/identity.ts';
 import type { BootId, EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
-import { uniteKey } from '../../lib/kinds.ts';
+import { uniteKey } from '../../lib/protocol/kinds.ts';
 import { OPERATIONS_PER_FRAME } from '../../lib/limits.ts';
-import { type Beat, heardName, type Message } from '../../lib/messages.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { type Beat, heardName, type Message } from '../../lib/protocol/messages.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../../peer/replication/acknowledgement.ts';
 import type { Outcome } from '../../peer/replication/ledger.ts';
 import { type News, Replication, type ReplicationEffect, type ReplicationInput, type ReplicationTimer, TRUE } from '../../peer/replication/replication.ts';

@@ -1,8 +1,8 @@
 // What people see: a merged view shows the latest word of all peers, so it is compared with everything that was ever written, and
 // not with registers. A tombstone that its writer no longer keeps, and a word that is written anew with a later time, leave every
 // register right and the view wrong.
-import { isUserData } from '../../lib/kinds.ts';
-import { compareStamps, type Operation } from '../../lib/operation.ts';
+import { isUserData } from '../../lib/protocol/kinds.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Host } from './peer.ts';
 import { type Check, isLost, lifeOf, setsBack, valueText } from './look.ts';

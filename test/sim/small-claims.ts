@@ -1,9 +1,9 @@
 // What has to hold in every state of a small world, and of what becomes of it once all that are left pull from each other: the
 // invariants of DESIGN and of docs/CONSISTENCY.md, in the words of small peers.
-import { digestOf } from '../../lib/digest.ts';
+import { digestOf } from '../../lib/protocol/digest.ts';
 import { hex } from '../../lib/ids.ts';
-import { compareStamps, type Operation } from '../../lib/operation.ts';
-import { covers } from '../../lib/vector.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
+import { covers } from '../../lib/protocol/vector.ts';
 import { newest as newestWord } from '../../peer/people/merge.ts';
 import { decodeMark, parseMarkKey } from '../../peer/people/marks.ts';
 import { Oracle, Winners } from './oracle.ts';

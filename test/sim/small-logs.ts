@@ -5,8 +5,8 @@
 // anybody at any later time, and again (so datagrams are lost, late, repeated and reordered); and a delta that was answered can
 // be applied at any later time, and again (so streams are cut, and answers outlive the process that asked).
 import type { PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import { covers, EMPTY_VECTOR, headOf } from '../../lib/vector.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { covers, EMPTY_VECTOR, headOf } from '../../lib/protocol/vector.ts';
 import type { Profile } from '../../peer/people/profile.ts';
 import { encodeMark, markKey } from '../../peer/people/marks.ts';
 import type { Change, Delta } from '../../peer/replication/transaction.ts';

@@ -1,7 +1,7 @@
 // A peer of a small world that may be in the middle of a turn, as a value that never changes. A ledger cannot be copied; so what is
 // kept of it is the disk that it began its turns from, and the inputs since then, which lead to the same ledger again.
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { Ledger, type LedgerInput } from '../../peer/replication/ledger.ts';
 import type { OperationBatch } from '../../storage/operation-batch.ts';
 import type { MemoryOperations } from './memory-operations.ts';

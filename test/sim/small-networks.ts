@@ -4,8 +4,8 @@
 //
 // A beat that was sent can be heard by the others at any later time, and again; and so can a delta that was answered be applied.
 import type { NetworkId } from '../../lib/ids.ts';
-import { isUserData, kindOf, uniteKey } from '../../lib/kinds.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { isUserData, kindOf, uniteKey } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Delta } from '../../peer/replication/transaction.ts';
 import { meet, type Meeting, type NetworkView } from '../../peer/replication/networks.ts';
 import { TRUE } from '../../peer/replication/replication.ts';

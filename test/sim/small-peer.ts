@@ -5,8 +5,8 @@
 // Nothing is seen of a batch before it is on the disk. So a turn is one step here: a crash in the middle of it is either a crash
 // before it, or after it and before anything was said of it. What can happen within a turn is for small-pieces.ts.
 import { hex, type EpochId, type NetworkId, type PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import type { Vector } from '../../lib/vector.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Vector } from '../../lib/protocol/vector.ts';
 import { Ledger, type LedgerEffect, type Outcome, type Task } from '../../peer/replication/ledger.ts';
 import { pull } from '../../peer/replication/pull.ts';
 import type { Delta } from '../../peer/replication/transaction.ts';

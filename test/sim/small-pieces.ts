@@ -4,10 +4,10 @@
 //
 // It begins after host 1 has written x, x and y, of which host 2 has heard the first. So the delta's first piece supersedes what
 // host 2's head claims, and before the last one nobody else may take that origin from there.
-import { digestOf } from '../../lib/digest.ts';
+import { digestOf } from '../../lib/protocol/digest.ts';
 import { hex, type PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import { headOf, type Vector } from '../../lib/vector.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { headOf, type Vector } from '../../lib/protocol/vector.ts';
 import type { Ledger, LedgerEffect, LedgerInput, Task } from '../../peer/replication/ledger.ts';
 import { TRUE } from '../../peer/replication/replication.ts';
 import type { OperationBatch } from '../../storage/operation-batch.ts';

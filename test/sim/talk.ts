@@ -1,8 +1,8 @@
 // Questions and answers between simulated peers, frame by frame, so that a stream can be cut between any two of them: what
 // peer/replication/sync.ts does with bytes. What is asked and what follows from it is the real coroutine's (pull.ts).
 import type { EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import type { Vector } from '../../lib/vector.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Vector } from '../../lib/protocol/vector.ts';
 import type { Delta } from '../../peer/replication/transaction.ts';
 import { type Answer, pull, type Question } from '../../peer/replication/pull.ts';
 import type { Replication } from '../../peer/replication/replication.ts';

@@ -1,7 +1,7 @@
 // The smallest peer worth simulating: registers of several writers, told by multicast and made equal by whole exchanges over
 // streams. The ground of the simulator is tested with it, above all with its bugs, which must be found.
 import type { EpochId } from '../../lib/ids.ts';
-import { compareStamps, type Operation } from '../../lib/operation.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import { fnv1a, hexDigits } from './chance.ts';
 import type { Machine } from './host.ts';
 import type { SimEnv, SimInput, SimPeer, StreamId } from './peer.ts';

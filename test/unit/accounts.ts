@@ -1,7 +1,7 @@
 // Accounts of a closed network: who gets in, and what machines agree on that changed them apart.
 import t from 'tap';
 import type { PeerId } from '../../lib/ids.ts';
-import { closeNetwork } from '../../lib/network-key.ts';
+import { closeNetwork } from '../../lib/crypto/network-key.ts';
 import { Logins } from '../../peer/logins.ts';
 import type { AccountId } from '../../peer/people/account-records.ts';
 import type { People } from '../../peer/people/people.ts';

@@ -1,9 +1,9 @@
 // Albums, artists and genres as the library puts them together from the tags of songs.
 import t from 'tap';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../lib/random.ts';
-import type { FileDescription, Tags } from '../../lib/song.ts';
+import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { LibraryApi } from '../../peer/music/library-api.ts';
 import { mostPlayed, shuffled } from '../../storage/library/album-orders.ts';
 import { Library } from '../../storage/library/library.ts';

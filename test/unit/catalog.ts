@@ -2,8 +2,8 @@
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { type EpochId, type NetworkId, type PayloadId, type PeerId, randomEpochId, type SongId } from '../../lib/ids.ts';
-import type { Operation, Value } from '../../lib/operation.ts';
-import { copyKey, encodeCopy, encodeHolding, type FileDescription, holdingKey } from '../../lib/song.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import { copyKey, encodeCopy, encodeHolding, type FileDescription, holdingKey } from '../../lib/music/song.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { describeFile } from '../fixtures/description.ts';

@@ -1,9 +1,9 @@
 // Of files with one sound and other tags: which one is read, and which one still when the machine that has it is gone.
 import t from 'tap';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type FileId, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { CHOSEN_FILES_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { ChosenFiles } from '../../peer/music/chosen-files.ts';
 import type { Copy, Song } from '../../storage/library/song-view.ts';
 

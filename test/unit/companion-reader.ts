@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { coverId, lyricsId } from '../../lib/companions.ts';
+import { coverId, lyricsId } from '../../lib/music/sidecars.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { CompanionReader, type CompanionReaderOptions } from '../../peer/sharing/companion-reader.ts';

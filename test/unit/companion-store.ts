@@ -4,7 +4,7 @@ import * as fileSystem from 'node:fs/promises';
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { coverId } from '../../lib/companions.ts';
+import { coverId } from '../../lib/music/sidecars.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { type CompanionFileSystem, CompanionStore } from '../../storage/cache/companion-store.ts';

@@ -3,11 +3,11 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { decode, encode } from '../../lib/codec.ts';
-import { type CoordinationMessage, type Pulse, RELEASE_REASONS } from '../../lib/coordination-messages.ts';
+import { type CoordinationMessage, type Pulse, RELEASE_REASONS } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { DATAGRAM_BYTES_MAX, TERM_MAX } from '../../lib/limits.ts';
-import { decodeMessage, encodeMessage } from '../../lib/messages.ts';
-import { compareTokens, type FencingToken, ROLES, type Role } from '../../lib/roles.ts';
+import { decodeMessage, encodeMessage } from '../../lib/protocol/messages.ts';
+import { compareTokens, type FencingToken, ROLES, type Role } from '../../lib/protocol/roles.ts';
 import { type Candidate, chooseHandOver, chooseHolder, type Offerer } from '../../peer/coordination/assignment.ts';
 import { Claims } from '../../peer/coordination/claims.ts';
 import { Grants, type GrantEffect, type HeardPulse } from '../../peer/coordination/grants.ts';

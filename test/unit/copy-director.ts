@@ -2,8 +2,8 @@
 import t, { type Test } from 'tap';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type SongId } from '../../lib/ids.ts';
-import type { FencingToken } from '../../lib/roles.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { systemClock } from '../../lib/time.ts';
 import { Director } from '../../peer/copies/director.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX } from '../../lib/limits.ts';

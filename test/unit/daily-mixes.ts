@@ -1,7 +1,7 @@
 // When mixes are made, and by whom. What is in them is tested with the ranking of songs.
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Profile } from '../../peer/people/profile.ts';
 import { DailyMixes, type DailyMixesOptions } from '../../peer/suggestions/daily-mixes.ts';
 import type { Mix } from '../../peer/suggestions/mixes.ts';

@@ -5,7 +5,7 @@ import { mkdir, open, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import t, { type Test } from 'tap';
-import { sha256 } from '../../lib/content.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';

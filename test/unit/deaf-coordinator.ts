@@ -2,9 +2,9 @@
 // turns out to be alone. In between it does not hand them to itself again and again, with a line in the log each time.
 import t from 'tap';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Offer } from '../../lib/messages.ts';
+import type { Offer } from '../../lib/protocol/messages.ts';
 import { seededRandom } from '../../lib/random.ts';
-import { ROLES } from '../../lib/roles.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
 import { Coordination, type CoordinationEffect, type CoordinationInput } from '../../peer/coordination/coordination.ts';
 
 const [SELF, OTHER] = ['b', 'a'].map((letter) => letter.repeat(32)) as [PeerId, PeerId];

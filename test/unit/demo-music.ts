@@ -5,7 +5,7 @@ import { DEMO_ALBUMS, DEMO_SONGS, MACHINES } from '../../bin/demo/albums.ts';
 import { COVERS, pngOf } from '../../bin/demo/covers.ts';
 import { PEOPLE } from '../../bin/demo/people.ts';
 import { writeMusic } from '../../bin/demo/write-music.ts';
-import { coverId } from '../../lib/companions.ts';
+import { coverId } from '../../lib/music/sidecars.ts';
 import { home, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 

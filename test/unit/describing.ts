@@ -3,8 +3,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
-import type { Sound } from '../../lib/sound.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Sound } from '../../lib/music/audio-features.ts';
 import type { SoundAnswer } from '../../storage/sound/sound-reader.ts';
 import type { Change } from '../../peer/replication/transaction.ts';
 import { Describing, type DescribingOptions } from '../../peer/suggestions/describing.ts';

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
 import { type EpochId, hex, type PeerId, randomEpochId, randomId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { integerBetween, type Random, seededRandom } from '../../lib/random.ts';
 import { Replica } from '../../peer/replication/replica.ts';
 import { pullAll, replicaOptions } from '../fixtures/replica.ts';

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import t from 'tap';
-import { sha256 } from '../../lib/content.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { EdgePieces } from '../../storage/edge-pieces.ts';
 

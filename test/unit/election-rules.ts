@@ -1,7 +1,7 @@
 // Rules of elections and claims that neither transcripts nor the simulator notice the lack of soon. Each is asked of the whole machine of
 // one peer, which is told what others say.
 import t from 'tap';
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { seededRandom } from '../../lib/random.ts';
 import { Coordination, type CoordinationEffect, type CoordinationNews } from '../../peer/coordination/coordination.ts';

@@ -7,7 +7,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import t from 'tap';
 import type { PeerId } from '../../lib/ids.ts';
-import { ROLES, type Role } from '../../lib/roles.ts';
+import { ROLES, type Role } from '../../lib/protocol/roles.ts';
 import type { Talk } from '../../peer/coordination/coordination.ts';
 import { Room, type RoomEvent } from '../sim/coordination-room.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { encode } from '../../lib/codec.ts';
-import { sha256 } from '../../lib/content.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import {
   COORDINATION_SLOTS,
   decodeElection,
@@ -19,14 +19,14 @@ import {
   parseElectionKey,
   parseHandoverKey,
   slotOf,
-} from '../../lib/coordination-events.ts';
+} from '../../lib/protocol/coordination-events.ts';
 import { type EpochId, idToBytes, type PeerId, type PlaylistId, randomId, type SongId } from '../../lib/ids.ts';
-import { isEvent, isUserData } from '../../lib/kinds.ts';
+import { isEvent, isUserData } from '../../lib/protocol/kinds.ts';
 import { LAMPORT_LEAP_MAX, LAMPORT_MAX } from '../../lib/lamport.ts';
 import { TERM_MAX } from '../../lib/limits.ts';
-import { compareStamps, type Operation, type Stamp } from '../../lib/operation.ts';
+import { compareStamps, type Operation, type Stamp } from '../../lib/protocol/operation.ts';
 import { integerBetween, seededRandom } from '../../lib/random.ts';
-import { stampFromText, stampToText } from '../../lib/stamp-text.ts';
+import { stampFromText, stampToText } from '../../lib/protocol/stamp-text.ts';
 import { describeEvent } from '../../peer/describe-event.ts';
 import { EventLogApi } from '../../peer/event-log-api.ts';
 import type { LogChoice } from '../../peer/http/api-peer.ts';

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { decode } from '../../lib/codec.ts';
-import { type FileDetails, GUESSABLE, NO_DETAILS } from '../../lib/file-details.ts';
+import { type FileDetails, GUESSABLE, NO_DETAILS } from '../../lib/music/file-details.ts';
 import { GENRE_CHARACTERS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { decodeHolding, encodeHolding, type FileDescription } from '../../lib/song.ts';
+import { decodeHolding, encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { describeFile } from '../fixtures/description.ts';
 
 /** With the prototype that a literal has. */

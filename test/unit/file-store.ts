@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type FileId, idToBytes, type PayloadId, type SongId } from '../../lib/ids.ts';
 import { decode, encode } from '../../lib/codec.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { systemClock } from '../../lib/time.ts';
 import { type Database, openDatabase, section } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';

@@ -1,8 +1,8 @@
 // Gossip as a machine: no clock, no socket, no disk. Each test feeds inputs and reads effects.
 import t from 'tap';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import type { ReplicaBeat } from '../../lib/messages.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { seededRandom } from '../../lib/random.ts';
 import { type Effect, type Held, initial, type Input, type State, step } from '../../peer/replication/gossip.ts';
 

@@ -1,6 +1,6 @@
 // Accounts of whole peers: while their network is closed, opened and given another key, and while it is cut.
 import t, { type Test } from 'tap';
-import { networkFromText } from '../../lib/network-key.ts';
+import { networkFromText } from '../../lib/crypto/network-key.ts';
 import { Logins } from '../../peer/logins.ts';
 import type { Peer, PeerOptions } from '../../peer/peer.ts';
 import type { Account } from '../../peer/people/account.ts';

@@ -3,7 +3,7 @@ import t from 'tap';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { contentId, type DeviceId, type PeerId, type SongId } from '../../lib/ids.ts';
-import { ROLES, type Role } from '../../lib/roles.ts';
+import { ROLES, type Role } from '../../lib/protocol/roles.ts';
 import { type Offerer, rolesWithout } from '../../peer/coordination/assignment.ts';
 import { type Activity, activityValue, parseActivity } from '../../peer/house/activity.ts';
 import { House, type HouseSession } from '../../peer/house/house.ts';

@@ -10,7 +10,7 @@ import { Check } from 'typebox/schema';
 import { HTTP_CHANGES_BURST, HTTP_SONGS_MAX, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LIFE_MS, PLAY_URL_LIFE_MS } from '../../lib/limits.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
-import { ROLES } from '../../lib/roles.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
 import { hostnameOf } from '../../peer/http/origins.ts';
 import type { EventJson, SongJson } from '../../peer/http/api-peer.ts';
 import { goneSignal } from '../../peer/http/audio.ts';

@@ -1,7 +1,7 @@
 // The five rules of Lamport's clock, one test each.
 import t from 'tap';
 import { isLamport, LAMPORT_LEAP_MAX, LAMPORT_MAX, LamportClock } from '../../lib/lamport.ts';
-import { compareStamps, type Stamp } from '../../lib/operation.ts';
+import { compareStamps, type Stamp } from '../../lib/protocol/operation.ts';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
 
 t.test('Lamport rule 1: a clock starts at zero', async (t) => {

@@ -1,10 +1,10 @@
 // Rules of leases for datagrams that come late, twice, or to the wrong process. Each is asked of the machine that keeps it, for neither
 // the transcripts nor the simulator notice soon when one is gone.
 import t from 'tap';
-import type { GrantMessage, Pulse } from '../../lib/coordination-messages.ts';
+import type { GrantMessage, Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { seededRandom } from '../../lib/random.ts';
-import { ROLES } from '../../lib/roles.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
 import { Claims } from '../../peer/coordination/claims.ts';
 import { Coordination } from '../../peer/coordination/coordination.ts';
 import type { Offerer } from '../../peer/coordination/assignment.ts';

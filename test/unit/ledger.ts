@@ -1,13 +1,13 @@
 // The ledger as a machine: what goes into which batch, and what shows when. The disk is a map, and answers when it is told to.
 import t from 'tap';
-import { digestOf } from '../../lib/digest.ts';
+import { digestOf } from '../../lib/protocol/digest.ts';
 import { codeOf } from '../../lib/errors.ts';
 import { type EpochId, hex, type NetworkId, type PeerId } from '../../lib/ids.ts';
-import { DECIDED_RANGES, isDecided, isUserData, type KeyRange, uniteKey, USER_DATA_RANGES } from '../../lib/kinds.ts';
-import type { Operation } from '../../lib/operation.ts';
+import { DECIDED_RANGES, isDecided, isUserData, type KeyRange, uniteKey, USER_DATA_RANGES } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { LAMPORT_MAX } from '../../lib/lamport.ts';
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { EMPTY_VECTOR } from '../../lib/vector.ts';
+import { EMPTY_VECTOR } from '../../lib/protocol/vector.ts';
 import { Ledger, type LedgerEffect, type Task } from '../../peer/replication/ledger.ts';
 import { meet } from '../../peer/replication/networks.ts';
 import { MemoryOperations } from '../sim/memory-operations.ts';

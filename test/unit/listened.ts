@@ -1,6 +1,6 @@
 // How much of a song counts as heard.
 import t from 'tap';
-import { Listened } from '../../lib/listened.ts';
+import { Listened } from '../../lib/music/listened.ts';
 
 const listened = new Listened();
 

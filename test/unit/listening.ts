@@ -10,7 +10,7 @@ import { type Listened, Listening } from '../../bin/listening.ts';
 import { followMpv } from '../../bin/mpv.ts';
 import { play } from '../../bin/player.ts';
 import { findProgram } from '../../lib/programs.ts';
-import { HeardSong } from '../../lib/heard-song.ts';
+import { HeardSong } from '../../lib/music/play-rule.ts';
 import { systemClock } from '../../lib/time.ts';
 import { wav } from '../fixtures/audio.ts';
 

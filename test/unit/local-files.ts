@@ -4,7 +4,7 @@ import * as fileSystem from 'node:fs/promises';
 import { stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { sha256 } from '../../lib/content.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import { type FileId, type PayloadId, randomId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, OPEN_FILES_MAX } from '../../lib/limits.ts';
 import { LocalFiles, type StoredFile } from '../../storage/local-files.ts';

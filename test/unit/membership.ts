@@ -16,13 +16,13 @@ import {
   type Timer,
   type Via,
 } from '../../discovery/membership.ts';
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX, RELAYS_PENDING_MAX } from '../../lib/limits.ts';
-import { encodeMessage, heardName, type Message } from '../../lib/messages.ts';
+import { encodeMessage, heardName, type Message } from '../../lib/protocol/messages.ts';
 import { seededRandom } from '../../lib/random.ts';
-import { ROLES } from '../../lib/roles.ts';
-import { SEAL_BYTES } from '../../lib/seal.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
+import { SEAL_BYTES } from '../../lib/crypto/seal.ts';
 import { effort } from '../lab/effort.ts';
 
 const peerId = (name: string): PeerId => name as PeerId;

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { payloadIdOf, sha256 } from '../../lib/content.ts';
+import { payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';

@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../lib/ids.ts';
 import { HEALS_QUEUED_MAX } from '../../lib/limits.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { MissingCompanions } from '../../peer/copies/missing-companions.ts';
 import { mergeSong, type Song } from '../../storage/library/song-view.ts';
 import { describeFile } from '../fixtures/description.ts';

@@ -16,7 +16,7 @@ import { widthOf } from '../../bin/text.ts';
 import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { openNetwork } from '../../lib/network-key.ts';
+import { openNetwork } from '../../lib/crypto/network-key.ts';
 import { encodeMark } from '../../peer/people/marks.ts';
 import { keysOf, Talker } from '../fixtures/talker.ts';
 

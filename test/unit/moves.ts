@@ -3,7 +3,7 @@ import { mkdir, readFile, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { hex } from '../../lib/ids.ts';
-import { closeNetwork, networkHash, openNetwork } from '../../lib/network-key.ts';
+import { closeNetwork, networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
 import { Belongings } from '../../peer/belongings.ts';
 import type { FormerNetworks } from '../../peer/former-networks.ts';
 import { takeAlong } from '../../peer/moves.ts';

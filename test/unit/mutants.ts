@@ -53,7 +53,7 @@ t.test('a copy in which nothing is broken gets away', async (t) => {
 });
 
 t.test('a mutation that does not fit the code says so, and the build stays whole', async (t) => {
-  const file = 'lib/vector.js';
+  const file = 'lib/protocol/vector.js';
   const before = readFileSync(`build/${file}`, 'utf8');
   for (const [find, times] of [['is nowhere in it', 0], ['return', before.split('return').length - 1]] as const) {
     t.throws(() => makeMutant({ ...untouched, patches: [{ file, find, replace: '' }] }), new RegExp(`mutation nothing does not fit ${file}: what it replaces is there ${times} times, not once`));

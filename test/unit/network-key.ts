@@ -1,13 +1,13 @@
 // Identities, network codes and passphrases, and which keys are taken during a rotation.
 import fc from 'fast-check';
 import t from 'tap';
-import { appPasswordsOf } from '../../lib/app-password.ts';
+import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { generateIdentity, identityFromPem, isSignature, peerOf } from '../../lib/identity.ts';
+import { generateIdentity, identityFromPem, isSignature, peerOf } from '../../lib/crypto/identity.ts';
 import { contentId, type NetworkId } from '../../lib/ids.ts';
-import { Keyring, ROTATION_MS } from '../../lib/keyring.ts';
-import { closeNetwork, codeOf, deriveFrom, KEY_BYTES, type Network, networkFromCode, networkFromText, networkHash, openNetwork, parseNetworkName } from '../../lib/network-key.ts';
-import { neighbours, numberOf, wordOf } from '../../lib/words.ts';
+import { Keyring, ROTATION_MS } from '../../lib/crypto/keyring.ts';
+import { closeNetwork, codeOf, deriveFrom, KEY_BYTES, type Network, networkFromCode, networkFromText, networkHash, openNetwork, parseNetworkName } from '../../lib/crypto/network-key.ts';
+import { neighbours, numberOf, wordOf } from '../../lib/crypto/proquint.ts';
 
 const networkOf = (name: string, key: Uint8Array): Network => ({ name, key, open: false });
 const anyKey = fc.uint8Array({ minLength: KEY_BYTES, maxLength: KEY_BYTES });

@@ -2,10 +2,10 @@
 import t, { type Test } from 'tap';
 import { PeerError } from '../../lib/errors.ts';
 import { type PayloadId, type PeerId, randomEpochId, randomId, type SongId } from '../../lib/ids.ts';
-import { LEAVING_KEY, LEAVING_VALUE } from '../../lib/leaving.ts';
-import type { Operation } from '../../lib/operation.ts';
-import { copyKey, decodeHolding, encodeHolding, type FileDescription, holdingKey, parseHoldingKey } from '../../lib/song.ts';
-import { soundKey } from '../../lib/sound.ts';
+import { LEAVING_KEY, LEAVING_VALUE } from '../../lib/protocol/leaving.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { copyKey, decodeHolding, encodeHolding, type FileDescription, holdingKey, parseHoldingKey } from '../../lib/music/song.ts';
+import { soundKey } from '../../lib/music/audio-features.ts';
 import { OwnRegisters } from '../../peer/own-registers.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { OperationStore } from '../../storage/operation-store.ts';

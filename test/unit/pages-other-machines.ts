@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { FastifyRequest } from 'fastify';
 import t from 'tap';
 import { GONE_PAGE_LIFE_MS } from '../../lib/limits.ts';
-import { generateIdentity } from '../../lib/identity.ts';
+import { generateIdentity } from '../../lib/crypto/identity.ts';
 import { type BootId, randomId } from '../../lib/ids.ts';
 import { Origins } from '../../peer/http/origins.ts';
 import type { Peer } from '../../peer/peer.ts';

@@ -6,7 +6,7 @@ import t, { type Test } from 'tap';
 import { encode } from '../../lib/codec.ts';
 import { type DeviceId, type ItemId, type PeerId, type PlayId, type PlaylistId, randomHalfId, randomId, type SongId } from '../../lib/ids.ts';
 import { KEY_BYTES_MAX, PLAYLIST_ITEMS_MAX, POSITION_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX, QUEUE_SONGS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { correctionKey, encodeCorrection } from '../../peer/people/correction.ts';
 import { decodeMark, encodeMark, markKey, parseMarkKey, type Thing } from '../../peer/people/marks.ts';

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { coverId } from '../../lib/companions.ts';
+import { coverId } from '../../lib/music/sidecars.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Peer, PeerOptions } from '../../peer/peer.ts';
 import { flac, mp3 } from '../fixtures/audio.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import t from 'tap';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type FileId, type PayloadId, type SongId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { audioOf } from '../../peer/music/audio.ts';
 import { ExchangeStats, FIRST_BYTE_BOUNDS_MS } from '../../peer/sharing/exchange-stats.ts';
 import { PLAYER_START_MS, PlayMeter } from '../../peer/music/play-meter.ts';

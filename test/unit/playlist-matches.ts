@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { type PeerId, randomEpochId, type SongId } from '../../lib/ids.ts';
-import { encodeHolding, type FileDescription, holdingKey } from '../../lib/song.ts';
+import { encodeHolding, type FileDescription, holdingKey } from '../../lib/music/song.ts';
 import type { PlaylistEntry } from '../../peer/people/playlist-files/entries.ts';
 import { knownSongs } from '../../peer/people/playlist-files/known-songs.ts';
 import { matchEntries } from '../../peer/people/playlist-files/match.ts';

@@ -1,7 +1,7 @@
 // Each device follows one queue, and a press on one device changes all others of that queue.
 import t from 'tap';
 import type { DeviceId, PeerId } from '../../lib/ids.ts';
-import type { Value } from '../../lib/operation.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
 import { decodeQueue, encodeQueue, type Queue, queueKey } from '../../peer/people/queue.ts';
 import { profileNamed } from '../../peer/people/profile.ts';
 import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../fixtures/house-in-memory.ts';

@@ -1,7 +1,7 @@
 // Replication as one machine, with a disk that answers at once: who mints, what clones do, and how often the disk is compared.
 import t from 'tap';
 import type { EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
-import type { ReplicaBeat } from '../../lib/messages.ts';
+import type { ReplicaBeat } from '../../lib/protocol/messages.ts';
 import { seededRandom } from '../../lib/random.ts';
 import { Replication, type ReplicationEffect, type ReplicationInput, type ReplicationTimer } from '../../peer/replication/replication.ts';
 import { MemoryOperations } from '../sim/memory-operations.ts';

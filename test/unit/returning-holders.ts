@@ -1,9 +1,9 @@
 // A machine that left politely and has come back may hold what it held: bars that end with a process. The rest of the coordinator's
 // side is in the transcripts and the simulator.
 import t from 'tap';
-import type { Pulse } from '../../lib/coordination-messages.ts';
+import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
-import type { Role } from '../../lib/roles.ts';
+import type { Role } from '../../lib/protocol/roles.ts';
 import { Claims } from '../../peer/coordination/claims.ts';
 import type { Offerer } from '../../peer/coordination/assignment.ts';
 import { type GrantEffect, Grants, type HeardPulse } from '../../peer/coordination/grants.ts';

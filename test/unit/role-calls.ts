@@ -2,7 +2,7 @@
 import t from 'tap';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { idToBytes, type PeerId } from '../../lib/ids.ts';
-import type { FencingToken } from '../../lib/roles.ts';
+import type { FencingToken } from '../../lib/protocol/roles.ts';
 import { RoleCalls, type RoleCallsOptions } from '../../peer/coordination/role-calls.ts';
 
 const [SELF, SLEEPER, NEXT] = ['c', 'a', 'b'].map((letter) => letter.repeat(32)) as [PeerId, PeerId, PeerId];

@@ -2,12 +2,12 @@
 // say, random commits of which are lost at every restart. The disk's side of it is in durability.ts.
 import t from 'tap';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import { isUserData } from '../../lib/kinds.ts';
+import { isUserData } from '../../lib/protocol/kinds.ts';
 import { LamportClock } from '../../lib/lamport.ts';
-import { compareStamps, type Operation } from '../../lib/operation.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import { integerBetween, type Random, seededRandom } from '../../lib/random.ts';
-import { EMPTY_VECTOR, headOf, type Vector } from '../../lib/vector.ts';
-import { DIGEST_BYTES } from '../../lib/digest.ts';
+import { EMPTY_VECTOR, headOf, type Vector } from '../../lib/protocol/vector.ts';
+import { DIGEST_BYTES } from '../../lib/protocol/digest.ts';
 import { registerName, Transaction } from '../../peer/replication/transaction.ts';
 
 interface Commit {

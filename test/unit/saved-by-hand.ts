@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { closeNetwork, codeOf, type Network, networkFromText } from '../../lib/network-key.ts';
+import { closeNetwork, codeOf, type Network, networkFromText } from '../../lib/crypto/network-key.ts';
 import { networkFromKeyFile } from '../../peer/key-input.ts';
 import { Settings } from '../../peer/settings.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { contentTypeOf } from '../../storage/scanner/formats/formats.ts';
 import { scanFile } from '../../storage/scanner/scan-file.ts';
 import { Surroundings } from '../../storage/scanner/tags/folder-facts.ts';

@@ -5,7 +5,7 @@ import { mock } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
 import { PeerError } from '../../lib/errors.ts';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { systemClock } from '../../lib/time.ts';
 import { FileIndex } from '../../storage/scanner/folders/file-index.ts';
 import { FolderTree } from '../../storage/scanner/folders/folder-tree.ts';

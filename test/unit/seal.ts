@@ -1,16 +1,16 @@
 // Sealed datagrams, and the proof that a boot lives: what opens, what is dropped and counted, and what is believed.
 import fc from 'fast-check';
 import t from 'tap';
-import { CHALLENGE_PADDING_BYTES, type Challenge, NONCE_BYTES, type Proof } from '../../lib/boot-messages.ts';
+import { CHALLENGE_PADDING_BYTES, type Challenge, NONCE_BYTES, type Proof } from '../../lib/protocol/boot-messages.ts';
 import { encode } from '../../lib/codec.ts';
-import { generateIdentity, type Identity, isSignature } from '../../lib/identity.ts';
+import { generateIdentity, type Identity, isSignature } from '../../lib/crypto/identity.ts';
 import { type BootId, type PeerId, randomId } from '../../lib/ids.ts';
-import { Keyring } from '../../lib/keyring.ts';
+import { Keyring } from '../../lib/crypto/keyring.ts';
 import { DATAGRAM_BYTES_MAX, PROBE_BYTES_MAX, REPLAY_WINDOW, UNVERIFIED_SENDERS_MAX } from '../../lib/limits.ts';
-import { decodeMessage, encodeMessage } from '../../lib/messages.ts';
-import { closeNetwork, type Network, openNetwork } from '../../lib/network-key.ts';
-import { ReplayWindow } from '../../lib/replay-window.ts';
-import { Opener, PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/seal.ts';
+import { decodeMessage, encodeMessage } from '../../lib/protocol/messages.ts';
+import { closeNetwork, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
+import { ReplayWindow } from '../../lib/crypto/replay-window.ts';
+import { Opener, PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/crypto/seal.ts';
 import { type Boot, BootVerifier } from '../../peer/boot-verifier.ts';
 
 const home = openNetwork('home');

@@ -8,7 +8,7 @@ import t, { type Test } from 'tap';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { SERVICE_CALLS_MAX, SERVICE_MESSAGE_BYTES_MAX } from '../../lib/limits.ts';
-import { type FencingToken, type Role, ROLES } from '../../lib/roles.ts';
+import { type FencingToken, type Role, ROLES } from '../../lib/protocol/roles.ts';
 import { ServiceHost, type ServiceHostOptions } from '../../peer/services/host.ts';
 import { type Programs, PROGRAMS } from '../../peer/services/programs.ts';
 import type { Health } from '../../peer/services/service.ts';

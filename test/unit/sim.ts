@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { seededRandom } from '../../lib/random.ts';
 import { campaign, explainFailure, type Failure, type Repertoire, shrinkFailure } from '../sim/campaign.ts';
 import { chance, momentary } from '../sim/chance.ts';

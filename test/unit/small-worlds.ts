@@ -2,7 +2,7 @@
 // `npm run sim -- --exhaustive`.
 import t from 'tap';
 import type { NetworkId } from '../../lib/ids.ts';
-import { uniteKey } from '../../lib/kinds.ts';
+import { uniteKey } from '../../lib/protocol/kinds.ts';
 import { TRUE } from '../../peer/replication/replication.ts';
 import { effort } from '../lab/effort.ts';
 import { endsWrong } from '../sim/small-claims.ts';

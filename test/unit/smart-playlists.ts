@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import t from 'tap';
 import { decode, encode } from '../../lib/codec.ts';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type PlaylistId, type SongId } from '../../lib/ids.ts';
 import {
   NSP_BYTES_MAX,

@@ -1,8 +1,8 @@
 // One sound in several files with different tags: which tags everybody sees, and which file is played.
 import t from 'tap';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { type Holding, mergeSong, type Song } from '../../storage/library/song-view.ts';
 import { describeFile } from '../fixtures/description.ts';
 

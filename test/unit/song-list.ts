@@ -2,7 +2,7 @@
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../lib/random.ts';
-import type { Tags } from '../../lib/song.ts';
+import type { Tags } from '../../lib/music/song.ts';
 import type { SongListQuery } from '../../peer/http/api-song-list.ts';
 import { SongList } from '../../peer/music/song-list.ts';
 import { Library } from '../../storage/library/library.ts';

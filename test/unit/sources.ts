@@ -1,7 +1,7 @@
 // Who is told when the catalog says something else of who has what is played.
 import { mock } from 'node:test';
 import t from 'tap';
-import type { FileDescription } from '../../lib/song.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { LINGER_MS, Sources } from '../../peer/sharing/sources.ts';
 import type { Song } from '../../storage/library/song-view.ts';

@@ -1,11 +1,11 @@
 // What decides which song comes next, on a library in memory whose sounds, tags and listeners the test makes up.
 import t from 'tap';
-import { NO_DETAILS } from '../../lib/file-details.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { seededRandom } from '../../lib/random.ts';
-import type { Tags } from '../../lib/song.ts';
-import { encodeSound, SOUND_NUMBERS, soundKey } from '../../lib/sound.ts';
+import type { Tags } from '../../lib/music/song.ts';
+import { encodeSound, SOUND_NUMBERS, soundKey } from '../../lib/music/audio-features.ts';
 import type { TimesOfSongs } from '../../peer/people/play.ts';
 import type { Profile } from '../../peer/people/profile.ts';
 import { chartsOf } from '../../peer/suggestions/charts.ts';

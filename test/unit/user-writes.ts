@@ -1,7 +1,7 @@
 // What people write: when it waits, whom it asks, and what its writer is told. And the side that is asked.
 import t from 'tap';
 import type { EpochId, PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/operation.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 import { Keeper } from '../../peer/replication/keeper.ts';
 import { UserWrites, type UserWritesEffect } from '../../peer/replication/user-writes.ts';
 

@@ -1,6 +1,6 @@
 import { parseBuffer } from 'music-metadata';
 import t from 'tap';
-import { SAMPLE_TUNE, type Tune, wavOf } from '../../lib/wav.ts';
+import { SAMPLE_TUNE, type Tune, wavOf } from '../../lib/music/wav.ts';
 
 const whole = (tune: Tune): Buffer => {
   const wav = wavOf(tune);

@@ -1,7 +1,7 @@
 // Has the house record what this page plays, and what its listener skips.
 import { signal } from '@preact/signals';
-import { HeardSong } from '../../lib/heard-song.ts';
-import { Listened } from '../../lib/listened.ts';
+import { HeardSong } from '../../lib/music/play-rule.ts';
+import { Listened } from '../../lib/music/listened.ts';
 import type { Song } from '../house/answers.ts';
 import { post } from '../house/api.ts';
 import { profile } from '../house/session.ts';

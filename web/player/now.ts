@@ -1,6 +1,6 @@
 // Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
 import { batch, computed, effect, signal } from '@preact/signals';
-import { gainOf } from '../../lib/loudness.ts';
+import { gainOf } from '../../lib/music/loudness.ts';
 import type { Song } from '../house/answers.ts';
 import { handover } from '../house/machines.ts';
 import { needsLogin } from '../house/session.ts';

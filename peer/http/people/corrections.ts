@@ -1,6 +1,6 @@
 // Routes for corrections: tags and covers that people put right for the whole house.
 import type { XStatic } from 'typebox/schema';
-import { coverId } from '../../../lib/companions.ts';
+import { coverId } from '../../../lib/music/sidecars.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { CHOSEN_COVER_BYTES_MAX, HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';

@@ -2,7 +2,7 @@
 // password of its own. Elsewhere the name is any name, and the password is that of the network.
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { spellingsOf } from '../../../lib/app-password.ts';
+import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
 import type { AppLogin } from '../../logins.ts';
 import { type NamedProfile, profileNamed } from '../../people/profile.ts';

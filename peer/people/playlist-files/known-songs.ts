@@ -1,7 +1,7 @@
 // The songs that the entries of a playlist file are compared with: files on this disk by their paths, and songs of all
 // machines by their tags.
 import type { SongId } from '../../../lib/ids.ts';
-import type { FileDescription } from '../../../lib/song.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { hashOf } from '../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';

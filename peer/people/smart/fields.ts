@@ -1,8 +1,8 @@
 // The fields of songs that smart playlists can use in rules and orders. A new field is one line in this table, and one
 // in navidrome-names.ts if Navidrome has it too. Rules, orders and typed words derive from the table.
-import type { FileDetails, Loudness } from '../../../lib/file-details.ts';
+import type { FileDetails, Loudness } from '../../../lib/music/file-details.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { type FileDescription, sizeOf, type Tags } from '../../../lib/song.ts';
+import { type FileDescription, sizeOf, type Tags } from '../../../lib/music/song.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { splitDisc, VARIOUS_ARTISTS, withoutGuests } from '../../../storage/library/names.ts';
 

@@ -1,6 +1,6 @@
 // What a file's tags and headers say beyond title, artist and album: read once with them, for everything that is built on songs.
-import { coverId } from '../../../lib/companions.ts';
-import type { Cover, FileDetails, Loudness, MusicBrainzIds } from '../../../lib/file-details.ts';
+import { coverId } from '../../../lib/music/sidecars.ts';
+import type { Cover, FileDetails, Loudness, MusicBrainzIds } from '../../../lib/music/file-details.ts';
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { ParsedTags } from './parse-tags.ts';
 import type { Silence } from './silence.ts';

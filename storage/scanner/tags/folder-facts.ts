@@ -2,8 +2,8 @@
 // files are named. Asked once for a folder, since its files are read one after the other.
 import { closeSync, openSync, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
-import { coverId, lyricsId } from '../../../lib/companions.ts';
-import type { Cover } from '../../../lib/file-details.ts';
+import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
+import type { Cover } from '../../../lib/music/file-details.ts';
 import { CODE_PAGE_FILES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';

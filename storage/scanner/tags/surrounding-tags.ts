@@ -1,6 +1,6 @@
 // The tags of a file whose sound is elsewhere. Tags and pictures lie in front of the sound and behind it, so both of
 // these edges are read as the scanner reads a whole file.
-import type { FileDescription } from '../../../lib/song.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
 import type { ByteSource } from '../byte-source.ts';
 import { containerOf } from '../formats/formats.ts';
 import { oggStreamAt } from '../formats/layout-ogg.ts';

@@ -1,8 +1,8 @@
 // A file's tags as everybody will see them. Tags come from strangers: every text is cleaned and cut, every number checked. What no
 // tag says is guessed from the names of the file and its folders, and marked as a guess.
 import { GENRE_CHARACTERS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
-import type { Guessable } from '../../../lib/file-details.ts';
-import type { Tags } from '../../../lib/song.ts';
+import type { Guessable } from '../../../lib/music/file-details.ts';
+import type { Tags } from '../../../lib/music/song.ts';
 import { type FolderNames, type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
 import { isBy, isSame, keyBeforeBrackets, UNKNOWN_ALBUM, UNKNOWN_ARTIST, VARIOUS_ARTISTS } from './path-words.ts';

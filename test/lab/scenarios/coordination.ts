@@ -4,7 +4,7 @@
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { ROLES, type Role } from '../../../lib/roles.ts';
+import { ROLES, type Role } from '../../../lib/protocol/roles.ts';
 import type { RoleJson, StatusJson } from '../../../peer/http/schemas.ts';
 import { Api } from '../api.ts';
 import { effort, oneOf, seeded } from '../effort.ts';

@@ -3,7 +3,7 @@
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { ROLES } from '../../../lib/roles.ts';
+import { ROLES } from '../../../lib/protocol/roles.ts';
 import { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { meet } from '../network.ts';

@@ -1,7 +1,7 @@
 // Passwords of people: kept as salted hashes that are slow to guess (scrypt, RFC 7914).
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
-import { PeerError } from './errors.ts';
+import { PeerError } from '../errors.ts';
 
 /** A tenth of a second and 32 MiB for each guess. */
 const COST = { N: 2 ** 15, r: 8, p: 1, maxmem: 2 ** 26 } as const;

@@ -2,13 +2,13 @@
 // A peer that has a file owns the register `holding/<song>/<file>` with the file's description; a peer that has cached
 // a whole payload owns `copy/<payload>` with the files that it can give whole. Everybody merges the same registers into the same
 // songs.
-import { checker } from './check.ts';
-import { decode, encode } from './codec.ts';
+import { checker } from '../check.ts';
+import { decode, encode } from '../codec.ts';
 import { HASH_BYTES } from './content.ts';
 import { decodeDetails, encodeDetails, type FileDetails } from './file-details.ts';
-import { type FileId, idToBytes, isId, type PayloadId, type SongId } from './ids.ts';
-import { COPY_FILES_MAX, DURATION_MS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from './limits.ts';
-import type { Value } from './operation.ts';
+import { type FileId, idToBytes, isId, type PayloadId, type SongId } from '../ids.ts';
+import { COPY_FILES_MAX, DURATION_MS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
+import type { Value } from '../protocol/operation.ts';
 
 export interface Tags {
   /** Never empty: the file's name without its extension when there is no title. */

@@ -1,7 +1,7 @@
 // Companions of music are the files beside it that belong to it: the picture of an album, the lyrics of a song. Each
 // has an id by its content, so whoever receives one can check it.
 import type { FileDetails } from './file-details.ts';
-import { contentId } from './ids.ts';
+import { contentId } from '../ids.ts';
 
 /** Equal pictures are one cover, in tags and beside the music. */
 export const coverId = (picture: Uint8Array): string => contentId<string>('cover', picture);

@@ -10,9 +10,9 @@
 // So whatever opens is `verified` only if its boot has proved that it lives (peer/boot-verifier.ts), and is a hint otherwise.
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { type BootId, hex, ID_BYTES, idToBytes, type PeerId } from './ids.ts';
+import { type BootId, hex, ID_BYTES, idToBytes, type PeerId } from '../ids.ts';
 import type { Keyring } from './keyring.ts';
-import { DATAGRAM_BYTES_MAX, PROBE_BYTES_MAX, SENDERS_MAX, UNVERIFIED_SENDERS_MAX } from './limits.ts';
+import { DATAGRAM_BYTES_MAX, PROBE_BYTES_MAX, SENDERS_MAX, UNVERIFIED_SENDERS_MAX } from '../limits.ts';
 import { deriveFrom, type Network, NETWORK_HASH_BYTES } from './network-key.ts';
 import { ReplayWindow } from './replay-window.ts';
 

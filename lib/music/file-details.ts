@@ -1,10 +1,10 @@
 // What a file says beyond the tags that every list shows: names to sort by, loudness, ids, its cover. A description of 07184c4 ends
 // before them, so they stand at the end of a `holding` register, and a file without them has NO_DETAILS.
-import { checker } from './check.ts';
-import { decode } from './codec.ts';
-import { PeerError } from './errors.ts';
-import { idToBytes } from './ids.ts';
-import { TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from './limits.ts';
+import { checker } from '../check.ts';
+import { decode } from '../codec.ts';
+import { PeerError } from '../errors.ts';
+import { idToBytes } from '../ids.ts';
+import { TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 
 /** Fields of Tags that no tag gave: the names of the file and its folders did. */
 export const GUESSABLE = ['title', 'artist', 'album', 'albumArtist', 'track', 'disc', 'year'] as const;

@@ -1,11 +1,11 @@
 // What peers say to each other about who coordinates and who holds which role. Elections are Bully's (Garcia-Molina, "Elections in
 // a Distributed Computing System", IEEE Transactions on Computers 1982): ELECTION, ANSWER, COORDINATOR. That the coordinator lives,
 // who holds a role and which leases go on is said by every beat, so that it needs no messages of its own.
-import type { Checker } from './check.ts';
-import { type BootId, idToBytes, type PeerId } from './ids.ts';
-import { TERM_MAX } from './limits.ts';
+import type { Checker } from '../check.ts';
+import { type BootId, idToBytes, type PeerId } from '../ids.ts';
+import { TERM_MAX } from '../limits.ts';
 import { ROLES, type Role, type Term } from './roles.ts';
-import type { Millis } from './time.ts';
+import type { Millis } from '../time.ts';
 
 /** 2 is the coordinator's, 1 that of a peer that has been up for a minute and has what the others have. */
 export type Rank = 0 | 1 | 2;

@@ -5,13 +5,13 @@
 // `handover/<slot>` -> [role, from 16 or null, to 16, [term, coordinator 16, number], reason, wall ms, …]
 //
 // Roles and reasons are written as they are called, since newer versions have more of them.
-import { checker } from './check.ts';
-import { decode, encode } from './codec.ts';
-import { idToBytes, type PeerId } from './ids.ts';
-import { TERM_MAX, VALUE_BYTES_MAX } from './limits.ts';
+import { checker } from '../check.ts';
+import { decode, encode } from '../codec.ts';
+import { idToBytes, type PeerId } from '../ids.ts';
+import { TERM_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 import type { Value } from './operation.ts';
 import { type FencingToken, isRole, type Role, type Term } from './roles.ts';
-import type { WallClock } from './time.ts';
+import type { WallClock } from '../time.ts';
 
 /** Of each kind and origin. A household of six that restarts its machines daily has a week of them. */
 export const COORDINATION_SLOTS = 64;

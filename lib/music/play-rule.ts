@@ -1,6 +1,6 @@
 // The rule for plays and skips, for the command line and the web app. Last.fm and ListenBrainz count plays alike,
 // except that songs below half a minute count here too.
-import type { Millis } from './time.ts';
+import type { Millis } from '../time.ts';
 
 /** A play is half of the song, and never more than this. A song of unknown length needs all of it. */
 const PLAYED_MS_MAX: Millis = 4 * 60_000;

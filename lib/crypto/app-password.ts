@@ -4,9 +4,9 @@
 // On an open network it has two words and hides nothing from neighbours, who may listen anyway. It keeps websites out:
 // an app's calls can come from any page that somebody opens, and some of them change things. One word would be guessed
 // within minutes. On a closed network it is as long as the network's key, which it does not reveal.
-import { idToBytes, type NetworkId } from './ids.ts';
+import { idToBytes, type NetworkId } from '../ids.ts';
 import { deriveFrom, KEY_BYTES, type Network } from './network-key.ts';
-import { wordsOf } from './words.ts';
+import { wordsOf } from './proquint.ts';
 
 const OPEN_BYTES = 4;
 

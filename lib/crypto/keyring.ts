@@ -1,9 +1,9 @@
 // The keys that a peer takes: it seals and dials with the current one, and for a while still opens what comes under those
 // before it, so that a key can be changed while some machines are switched off. Times are those of the day, because the
 // seven days of a rotation outlast the process.
-import { hex } from './ids.ts';
+import { hex } from '../ids.ts';
 import { deriveFrom, type Network, networkHash } from './network-key.ts';
-import type { WallClock } from './time.ts';
+import type { WallClock } from '../time.ts';
 
 /** Long enough for a laptop that is opened at the weekend. */
 export const ROTATION_MS = 7 * 24 * 3600 * 1000;

@@ -2,9 +2,9 @@
 // so an identity needs nobody to issue it, and a signature shows whose it is.
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { PeerError } from './errors.ts';
-import { contentId, hex, type PeerId } from './ids.ts';
-import { SENDERS_MAX } from './limits.ts';
+import { PeerError } from '../errors.ts';
+import { contentId, hex, type PeerId } from '../ids.ts';
+import { SENDERS_MAX } from '../limits.ts';
 
 export const PUBLIC_KEY_BYTES = 32;
 export const SIGNATURE_BYTES = 64;

@@ -1,7 +1,7 @@
 // What a person decides for a whole network: `setting/<name>`. The newest word of any machine counts.
-import { checker } from './check.ts';
-import { decode, encode } from './codec.ts';
-import { COPIES_MAX } from './limits.ts';
+import { checker } from '../check.ts';
+import { decode, encode } from '../codec.ts';
+import { COPIES_MAX } from '../limits.ts';
 import { compareStamps, type Operation, type Value } from './operation.ts';
 
 /** On how many machines each song is to be, the owner's included. 1 makes no copies. */

@@ -1,9 +1,9 @@
 // An operation is one replicated change: origin X, in its epoch E, as its seq-th there, set `key` to `value` (or deleted
 // it) at Lamport time `lamport`. Every register (origin, key) has one writer; the operation with the greatest stamp wins.
-import { checker } from './check.ts';
-import { type EpochId, idToBytes, type PeerId } from './ids.ts';
-import type { Lamport } from './lamport.ts';
-import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from './limits.ts';
+import { checker } from '../check.ts';
+import { type EpochId, idToBytes, type PeerId } from '../ids.ts';
+import type { Lamport } from '../lamport.ts';
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 
 /** What replicates a register's content: CBOR of anything, opaque to replication, so that kinds of data which this
  *  version does not know pass through it untouched. */

@@ -4,9 +4,9 @@
 // Ids have 128 bits. Nobody can make a second file for a given id. A person who makes both files can give them one id,
 // with some 2^64 hashes.
 import { hash } from 'node:crypto';
-import { PeerError } from './errors.ts';
-import { contentId, type FileId, idToBytes, type PayloadId } from './ids.ts';
-import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from './limits.ts';
+import { PeerError } from '../errors.ts';
+import { contentId, type FileId, idToBytes, type PayloadId } from '../ids.ts';
+import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../limits.ts';
 
 export const HASH_BYTES = 32;
 

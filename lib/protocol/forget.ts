@@ -1,10 +1,10 @@
 // `forget/<PeerId>`: somebody said that this peer will not return, and what it has is not shown. `here`: that peer's answer, which
 // it gives when it meets a forget of itself. It names the Lamport time that it answers, because a forget whose clock leaps far
 // ahead of everybody's is not followed, and an ordinary later write would not come after it.
-import { checker } from './check.ts';
-import { decode, encode } from './codec.ts';
-import type { PeerId } from './ids.ts';
-import type { Lamport } from './lamport.ts';
+import { checker } from '../check.ts';
+import { decode, encode } from '../codec.ts';
+import type { PeerId } from '../ids.ts';
+import type { Lamport } from '../lamport.ts';
 import type { Operation, Value } from './operation.ts';
 
 const FORGET = 'forget/';

@@ -1,6 +1,6 @@
 // Remembers which of the latest counters have been taken, as RFC 6479 does: a ring of bits that moves by whole words, so that
 // nothing is ever shifted. One word more than the window, because the newest word is only partly used.
-import { REPLAY_WINDOW } from './limits.ts';
+import { REPLAY_WINDOW } from '../limits.ts';
 
 const BITS = 32;
 const WORDS = REPLAY_WINDOW / BITS + 1;

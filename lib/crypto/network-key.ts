@@ -1,11 +1,11 @@
 // What peers of one network share: a name and a key of 128 bits. An open network's key follows from its name, so it keeps
-// networks apart and hides nothing. A closed one's is random and travels as words (lib/words.ts), or follows from a
+// networks apart and hides nothing. A closed one's is random and travels as words (lib/crypto/proquint.ts), or follows from a
 // passphrase by scrypt (RFC 7914). No cipher ever sees the key itself: every use derives its own by HKDF (RFC 5869).
 import { createHash, hkdfSync, randomBytes, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
-import { PeerError } from './errors.ts';
-import { NETWORK_NAME_CHARACTERS_MAX, PASSPHRASE_CHARACTERS_MAX, PASSPHRASE_CHARACTERS_MIN } from './limits.ts';
-import { neighbours, numberOf, WORD_LETTERS, wordOf, wordsOf } from './words.ts';
+import { PeerError } from '../errors.ts';
+import { NETWORK_NAME_CHARACTERS_MAX, PASSPHRASE_CHARACTERS_MAX, PASSPHRASE_CHARACTERS_MIN } from '../limits.ts';
+import { neighbours, numberOf, WORD_LETTERS, wordOf, wordsOf } from './proquint.ts';
 
 export interface Network {
   /** Lower case, fit for a DNS name. */

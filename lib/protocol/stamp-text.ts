@@ -1,7 +1,7 @@
 // A stamp as a text of fixed width that sorts as stamps do: the row of an event on disk, and the cursor of who reads the log.
-import { PeerError } from './errors.ts';
-import type { EpochId, PeerId } from './ids.ts';
-import { isLamport } from './lamport.ts';
+import { PeerError } from '../errors.ts';
+import type { EpochId, PeerId } from '../ids.ts';
+import { isLamport } from '../lamport.ts';
 import type { Stamp } from './operation.ts';
 
 /** Digits in base 36 of any whole number below 2^53. */

@@ -1,7 +1,7 @@
 // The digest of replicated content: the exclusive or of a hash of each winner. It undoes itself and does not mind the order, so a
 // change costs two hashes, and equal digests mean equal winners whatever their histories were.
 import { hash } from 'node:crypto';
-import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from './limits.ts';
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 import type { Operation } from './operation.ts';
 
 export const DIGEST_BYTES = 32;

@@ -3,11 +3,11 @@
 // rest of `holding/`, because the numbers can be made again.
 //
 // `holding/sound/<song>` -> [version, 32 numbers of 16 bits]
-import { checker } from './check.ts';
-import { decode, encode } from './codec.ts';
-import { isId, type SongId } from './ids.ts';
-import { VALUE_BYTES_MAX } from './limits.ts';
-import type { Value } from './operation.ts';
+import { checker } from '../check.ts';
+import { decode, encode } from '../codec.ts';
+import { isId, type SongId } from '../ids.ts';
+import { VALUE_BYTES_MAX } from '../limits.ts';
+import type { Value } from '../protocol/operation.ts';
 
 export const SOUND_PREFIX = 'holding/sound/';
 /** Numbers of one song. */

@@ -1,5 +1,5 @@
 // Duties that are to be done by exactly one peer of the network, and the tokens that tell one holder of a role from the next.
-import type { PeerId } from './ids.ts';
+import type { PeerId } from '../ids.ts';
 
 /** On the wire a role is its place in this list; new ones are appended. */
 export const ROLES = ['gateway', 'users', 'music', 'recommendations'] as const;

@@ -1,9 +1,9 @@
 // How much of one origin somebody holds: {epoch: head}. A head claims: of every operation of that epoch up to it, I
 // hold it or a greater one of the same origin and key. Seq is dense within an epoch, so a number says it all.
 import { createHash } from 'node:crypto';
-import { checker } from './check.ts';
-import { type EpochId, idToBytes, type PeerId } from './ids.ts';
-import { EPOCHS_PER_ORIGIN_MAX } from './limits.ts';
+import { checker } from '../check.ts';
+import { type EpochId, idToBytes, type PeerId } from '../ids.ts';
+import { EPOCHS_PER_ORIGIN_MAX } from '../limits.ts';
 
 export type Vector = ReadonlyMap<EpochId, number>;
 

@@ -1,7 +1,7 @@
 // Music out of numbers: short tunes for `demo`, for the sample that a house without music hears, and for tests. Each is
 // a WAV file (RIFF, mono, 16 bits) with its tags, computed when it is read and kept nowhere. Additive synthesis: a
 // progression of four chords, an arpeggio over it, and a melody that walks a scale.
-import { integerBetween, type Random, seededRandom } from './random.ts';
+import { integerBetween, type Random, seededRandom } from '../random.ts';
 
 export interface Tune {
   /** The same seed and mood are the same music. */

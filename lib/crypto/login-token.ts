@@ -2,9 +2,9 @@
 // a trace of the password. Another password or another key of the network ends it everywhere. The passwords of music apps
 // are encrypted with the same key of the network, since their protocol can be checked only with the text.
 import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
-import { hex, isHalfId } from './ids.ts';
+import { hex, isHalfId } from '../ids.ts';
 import { deriveFrom, type Network } from './network-key.ts';
-import type { WallClock } from './time.ts';
+import type { WallClock } from '../time.ts';
 
 export interface LoginToken {
   readonly account: string;

@@ -1,16 +1,16 @@
-// Every datagram's payload, in one union. Each message says what its receiver does. They travel sealed (lib/seal.ts), so a
+// Every datagram's payload, in one union. Each message says what its receiver does. They travel sealed (lib/crypto/seal.ts), so a
 // decoder meets only what a holder of the network's key wrote; it still trusts nothing.
 import { type Challenge, NONCE_BYTES, type Proof } from './boot-messages.ts';
-import { checker } from './check.ts';
+import { checker } from '../check.ts';
 import { type CoordinationMessage, coordinationOf, coordinationTuple, type Pulse, pulseOf, pulseTuple, rolesBits, rolesOfBits } from './coordination-messages.ts';
-import { decode, encode } from './codec.ts';
-import { type EpochId, hex, idToBytes, type NetworkId, type PeerId } from './ids.ts';
-import type { Lamport } from './lamport.ts';
-import { DATAGRAM_BYTES_MAX, PROBE_BYTES_MAX } from './limits.ts';
+import { decode, encode } from '../codec.ts';
+import { type EpochId, hex, idToBytes, type NetworkId, type PeerId } from '../ids.ts';
+import type { Lamport } from '../lamport.ts';
+import { DATAGRAM_BYTES_MAX, PROBE_BYTES_MAX } from '../limits.ts';
 import { fromTuple, type Operation, toTuple } from './operation.ts';
 import { type Probe, PROBE_ANSWERS, type Probed } from './probe-messages.ts';
 import type { Role } from './roles.ts';
-import type { Millis } from './time.ts';
+import type { Millis } from '../time.ts';
 
 /** What replication needs to know of a beat. */
 export interface ReplicaBeat {

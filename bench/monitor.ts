@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GROUP_BASE, GROUP_PORT } from '../discovery/group.ts';
-import { encodeMark } from '../peer/people/marks.ts';
+import { encodeMark } from '../peer/user-data/marks.ts';
 import { Talker } from '../test/fixtures/talker.ts';
 import { processorMsOf } from './program.ts';
 

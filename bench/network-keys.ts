@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type EpochId, hex, type NetworkId, type PeerId, randomId } from '../lib/ids.ts';
 import { networkHash, openNetwork } from '../lib/crypto/network-key.ts';
 import { systemClock } from '../lib/time.ts';
-import { FormerNetworks } from '../peer/former-networks.ts';
+import { FormerNetworks } from '../peer/core/networks/former.ts';
 import { openDatabase } from '../storage/database.ts';
 import { CATALOG, readCatalog } from './catalog-rows.ts';
 import { quantile } from './figures.ts';

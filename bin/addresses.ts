@@ -1,7 +1,7 @@
 // Addresses as options give them.
 import { type Address, parseAddress } from '../discovery/address.ts';
 import { GROUP_PORT, groupAddress } from '../discovery/group.ts';
-import { PEER_PORT_DEFAULT } from '../peer/ports.ts';
+import { PEER_PORT_DEFAULT } from '../peer/transport/ports.ts';
 import { PeerError } from '../lib/errors.ts';
 
 /** `ADDR:PORT` of the groups' base. @throws PeerError ADDRESS_INVALID */

@@ -1,7 +1,7 @@
 // How music apps log in, as `start` tells it.
 import type { Millis } from '../lib/time.ts';
 import type { ApiPeer } from '../peer/http/api-peer.ts';
-import { type Alarms, systemAlarms } from '../peer/sharing/alarms.ts';
+import { type Alarms, systemAlarms } from '../lib/timers.ts';
 import { program } from './program.ts';
 
 /** A new machine may become part of another one's network within its first seconds, and has another password then. */

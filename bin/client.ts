@@ -9,7 +9,7 @@ import type { Candidate } from '../discovery/instance.ts';
 import { type ErrorCode, PeerError } from '../lib/errors.ts';
 import type { EventJson, LogJson } from '../peer/http/log-schemas.ts';
 import type { SearchJson, SongJson, StatusJson } from '../peer/http/schemas.ts';
-import { type Running, RUNNING_FILE } from '../peer/running.ts';
+import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
 import { program } from './program.ts';
 import { printable } from './text.ts';
 

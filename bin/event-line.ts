@@ -4,9 +4,9 @@
 // moved in it. That is told where the reader has seen the word before (`before`); else the commoner of the two is said.
 import { shortId } from '../lib/ids.ts';
 import type { EventJson } from '../peer/http/log-schemas.ts';
-import type { Event, Names, Said, Sentence } from '../peer/people/kind.ts';
-import { REGISTERS } from '../peer/people/kinds.ts';
-import { isMaking } from '../peer/people/playlist.ts';
+import type { Event, Names, Said, Sentence } from '../peer/user-data/kind.ts';
+import { REGISTERS } from '../peer/user-data/kinds.ts';
+import { isMaking } from '../peer/user-data/playlists/playlist.ts';
 import { electionWords, handOverWords, passedWords } from './coordination-words.ts';
 import type { Colors } from './print.ts';
 import { fit, plural, printable } from './text.ts';

@@ -4,8 +4,8 @@ import { LRUCache } from 'lru-cache';
 import { shortId } from '../lib/ids.ts';
 import { compareStamps, type Stamp } from '../lib/protocol/operation.ts';
 import type { EventJson } from '../peer/http/log-schemas.ts';
-import type { PlaylistJson } from '../peer/http/people/playlists.ts';
-import type { Names } from '../peer/people/kind.ts';
+import type { PlaylistJson } from '../peer/http/routes/playlists.ts';
+import type { Names } from '../peer/user-data/kind.ts';
 import type { Client } from './client.ts';
 
 /** Titles and playlist events that are remembered while a log is followed for weeks. */

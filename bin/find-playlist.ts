@@ -4,7 +4,7 @@ import { PeerError } from '../lib/errors.ts';
 import { shortId } from '../lib/ids.ts';
 import { comparable, folded, typedName } from '../lib/typed-names.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../lib/limits.ts';
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../peer/http/people/playlists.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../peer/http/routes/playlists.ts';
 import type { Client } from './client.ts';
 import { partPlaylistName } from './part-playlist-name.ts';
 import { program } from './program.ts';

@@ -1,6 +1,6 @@
 // Plays songs for a person: without those that they hide, in order or shuffled, and what they hear is recorded.
 import { codeOf, PeerError } from '../lib/errors.ts';
-import type { HiddenJson } from '../peer/http/people/hidden.ts';
+import type { HiddenJson } from '../peer/http/routes/hidden.ts';
 import type { SongJson } from '../peer/http/schemas.ts';
 import type { Client } from './client.ts';
 import { playSongs } from './play-songs.ts';

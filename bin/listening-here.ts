@@ -6,8 +6,8 @@ import type { Address } from '../discovery/address.ts';
 import { GROUP_BASE, GROUP_PORT } from '../discovery/group.ts';
 import { type Interface, listInterfaces } from '../discovery/interfaces.ts';
 import { PeerError } from '../lib/errors.ts';
-import { type Running, RUNNING_FILE } from '../peer/running.ts';
-import { Settings } from '../peer/settings.ts';
+import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
+import { Settings } from '../peer/core/settings.ts';
 import { parseGroup } from './addresses.ts';
 
 export interface ListenOptions {

@@ -1,7 +1,7 @@
 // Rules of a smart playlist as people type them, and as they read them.
 import { PeerError } from '../lib/errors.ts';
-import { decodeRules, type Rule, type Rules } from '../peer/people/smart/rules.ts';
-import { conditionWords, orderWords, parseCondition, parseOrder } from '../peer/people/smart/words.ts';
+import { decodeRules, type Rule, type Rules } from '../peer/user-data/playlists/smart/rules.ts';
+import { conditionWords, orderWords, parseCondition, parseOrder } from '../peer/user-data/playlists/smart/words.ts';
 import { wholeNumber } from './whole-number.ts';
 
 export interface RuleOptions {

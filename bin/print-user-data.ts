@@ -1,9 +1,9 @@
 // Playlists, stars and ratings as they look in a terminal.
 import { shortId } from '../lib/ids.ts';
-import type { WrittenJson } from '../peer/http/people/fields.ts';
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../peer/http/people/playlists.ts';
-import type { RatingJson } from '../peer/http/people/ratings.ts';
-import type { StarJson } from '../peer/http/people/stars.ts';
+import type { WrittenJson } from '../peer/http/routes/fields.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../peer/http/routes/playlists.ts';
+import type { RatingJson } from '../peer/http/routes/ratings.ts';
+import type { StarJson } from '../peer/http/routes/stars.ts';
 import type { SongJson } from '../peer/http/schemas.ts';
 import { rulesLine } from './playlist-rules.ts';
 import { type Column, type Look, table } from './print.ts';

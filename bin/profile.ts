@@ -1,7 +1,7 @@
 // Under which name a command speaks: that of the person who is logged in here.
 import { userInfo } from 'node:os';
 import { PROFILE_CHARACTERS_MAX } from '../lib/limits.ts';
-import { profileNamed } from '../peer/people/profile.ts';
+import { profileNamed } from '../peer/user-data/profile.ts';
 import type { DataOptions } from './data-folder.ts';
 
 export interface ProfileOptions extends DataOptions {

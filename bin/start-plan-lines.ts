@@ -1,6 +1,6 @@
 // The lines of `start` that say what it shares, and which settings it took over from last time.
 import { pathShown } from '../lib/path-bytes.ts';
-import type { SettingName, StartPlan } from '../peer/start-plan.ts';
+import type { SettingName, StartPlan } from '../peer/core/startup/start-plan.ts';
 import { program } from './program.ts';
 import { formatBytes, printable } from './text.ts';
 

@@ -1,5 +1,5 @@
 // A peer, whole: everything that it needs is opened here, and closed here in the opposite order. The web address serves
-// what peer/peer-api.ts answers.
+// what peer/core/core.ts answers.
 import { unlink, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -16,17 +16,17 @@ import { eachStep } from '../lib/steps.ts';
 import { type Clock, type Millis, systemClock } from '../lib/time.ts';
 import { sweepNetworkCaches } from '../storage/cache/network-cache.ts';
 import type { CodePage } from '../storage/scanner/tags/code-page.ts';
-import { Belongings, hashOf } from './belongings.ts';
-import { CurrentNetwork } from './current-network.ts';
+import { Belongings, hashOf } from './core/networks/migration.ts';
+import { CurrentNetwork } from './core/networks/current.ts';
 import { type HttpAddress, mayBeGateway } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server.ts';
-import { type Machine, openMachine } from './machine.ts';
-import { OwnMusic } from './own-music.ts';
-import { PeerApi } from './peer-api.ts';
-import { type Running, RUNNING_FILE } from './running.ts';
+import { type Machine, openMachine } from './core/machine.ts';
+import { OwnMusic } from './core/local-music.ts';
+import { PeerApi } from './core/core.ts';
+import { type Running, RUNNING_FILE } from './core/running.ts';
 import type { Programs } from './services/programs.ts';
-import { Session } from './session.ts';
-import type { StartPlan, StartRequest } from './start-plan.ts';
+import { Session } from './core/session.ts';
+import type { StartPlan, StartRequest } from './core/startup/start-plan.ts';
 
 export interface PeerOptions extends StartRequest {
   readonly data: string;

@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX } from '../../lib/limits.ts';
-import type { CorrectionsJson, UndoneJson } from '../../peer/http/people/corrections.ts';
-import type { WrittenJson } from '../../peer/http/people/fields.ts';
+import type { CorrectionsJson, UndoneJson } from '../../peer/http/routes/corrections.ts';
+import type { WrittenJson } from '../../peer/http/routes/fields.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../data-folder.ts';

@@ -5,7 +5,7 @@ import { type PeerId, randomId } from '../../lib/ids.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { examine, type KnownMachine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
-import { PEER_PORT_DEFAULT } from '../../peer/ports.ts';
+import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../data-folder.ts';
 import { type ListenOptions, listeningOf, settingsHere } from '../listening-here.ts';

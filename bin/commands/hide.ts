@@ -2,8 +2,8 @@
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import type { WrittenJson } from '../../peer/http/people/fields.ts';
-import type { HiddenJson } from '../../peer/http/people/hidden.ts';
+import type { WrittenJson } from '../../peer/http/routes/fields.ts';
+import type { HiddenJson } from '../../peer/http/routes/hidden.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../data-folder.ts';
 import { findOne } from '../find-albums.ts';

@@ -1,8 +1,8 @@
 // Marks that a person gives to songs: stars, and ratings from 1 to 5.
 import { PeerError } from '../../lib/errors.ts';
-import type { WrittenJson } from '../../peer/http/people/fields.ts';
-import type { RatingJson } from '../../peer/http/people/ratings.ts';
-import type { StarJson } from '../../peer/http/people/stars.ts';
+import type { WrittenJson } from '../../peer/http/routes/fields.ts';
+import type { RatingJson } from '../../peer/http/routes/ratings.ts';
+import type { StarJson } from '../../peer/http/routes/stars.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../data-folder.ts';
 import { chooseSongs, looksLikeSongId, songNamed } from '../find-songs.ts';

@@ -1,9 +1,9 @@
 // Playlists: made, shown, played and edited.
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
-import { playlistName } from '../../peer/people/playlist-records.ts';
-import type { WrittenJson } from '../../peer/http/people/fields.ts';
-import type { AddedJson, CreatedJson, PlaylistJson, RemovedJson } from '../../peer/http/people/playlists.ts';
+import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
+import type { WrittenJson } from '../../peer/http/routes/fields.ts';
+import type { AddedJson, CreatedJson, PlaylistJson, RemovedJson } from '../../peer/http/routes/playlists.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../data-folder.ts';
 import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../find-playlist.ts';

@@ -8,7 +8,7 @@ import { parseNetworkName } from '../../lib/crypto/network-key.ts';
 import type { Log } from '../../lib/log.ts';
 import { parseHttpAddress } from '../../peer/http/listen.ts';
 import { Peer, type PeerOptions } from '../../peer/peer.ts';
-import type { SettingName } from '../../peer/start-plan.ts';
+import type { SettingName } from '../../peer/core/startup/start-plan.ts';
 import { type CodePage, codePageNamed } from '../../storage/scanner/tags/code-page.ts';
 import { onAppPassword } from '../app-login.ts';
 import { parseGroup, parsePeer, parsePort } from '../addresses.ts';

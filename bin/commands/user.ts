@@ -1,7 +1,7 @@
 // People of a closed network: their accounts, and the passwords of their music apps.
 import { PeerError } from '../../lib/errors.ts';
-import type { WrittenJson } from '../../peer/http/people/fields.ts';
-import type { AppPasswordJson, UserJson } from '../../peer/http/people/users.ts';
+import type { WrittenJson } from '../../peer/http/routes/fields.ts';
+import type { AppPasswordJson, UserJson } from '../../peer/http/routes/users.ts';
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../data-folder.ts';
 import { Passwords } from '../passwords.ts';

@@ -4,7 +4,7 @@ import { type PeerId, shortId } from '../../lib/ids.ts';
 import { isEvent, kindOf } from '../../lib/protocol/kinds.ts';
 import type { Beat, Message } from '../../lib/protocol/messages.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import { describeEvent } from '../../peer/describe-event.ts';
+import { describeEvent } from '../../peer/user-data/describe-event.ts';
 import { electionWords, handOverWords, listed, passedWords } from '../coordination-words.ts';
 import { coordinationText, type NameOf, pulseText } from './coordination-text.ts';
 

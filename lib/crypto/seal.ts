@@ -7,7 +7,7 @@
 // data. A bootId is drawn afresh at every start, so no counter has to survive one, and no nonce is ever used twice.
 //
 // The key shows that a holder of the network's key wrote it, not which one, and not when: yesterday's capture opens as well.
-// So whatever opens is `verified` only if its boot has proved that it lives (peer/boot-verifier.ts), and is a hint otherwise.
+// So whatever opens is `verified` only if its boot has proved that it lives (peer/transport/boot-verifier.ts), and is a hint otherwise.
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { type BootId, hex, ID_BYTES, idToBytes, type PeerId } from '../ids.ts';

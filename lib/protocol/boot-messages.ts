@@ -1,4 +1,4 @@
-// The messages by which a started process shows that it lives now and holds its identity's key (peer/boot-verifier.ts).
+// The messages by which a started process shows that it lives now and holds its identity's key (peer/transport/boot-verifier.ts).
 
 /** As many bytes as make a challenge at least as long as the proof that it asks for, both encoded as tuples: whoever
  *  fakes the return address of a challenge cannot make a peer send more than it was sent. */

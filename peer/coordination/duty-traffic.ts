@@ -5,8 +5,8 @@ import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Offer } from '../../lib/protocol/messages.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import type { Neighbourhood } from '../neighbourhood.ts';
-import type { MemberChange } from '../presence.ts';
+import type { Neighbourhood } from '../transport/transport.ts';
+import type { MemberChange } from '../transport/presence.ts';
 import type { Duties, DutyEffect } from './duties.ts';
 
 export interface DutyTrafficOptions {

@@ -6,7 +6,7 @@ import { idToBytes, type PeerId } from '../../lib/ids.ts';
 import { compareTokens, type FencingToken, isRole, type Role } from '../../lib/protocol/roles.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Health } from '../services/service.ts';
-import type { Handler } from '../stream/connection.ts';
+import type { Handler } from '../transport/stream/connection.ts';
 
 const ROLE_METHOD = 'role';
 const METHOD_CHARACTERS_MAX = 64;

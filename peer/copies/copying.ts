@@ -10,7 +10,7 @@ import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
-import { Driver } from '../runtime.ts';
+import { Driver } from '../../lib/driver.ts';
 import type { Sources } from '../sharing/sources.ts';
 import { Copier, type CopierEffect, type CopierInput, type Job } from './copier.ts';
 

@@ -13,7 +13,7 @@ import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { machinesOf, type Song } from '../../storage/library/song-view.ts';
-import { Driver } from '../runtime.ts';
+import { Driver } from '../../lib/driver.ts';
 import type { Machines } from './machines.ts';
 import { COPY_METHOD, copyParams, type CopyRequest, decodeRefused, decodeRoom, encodeRoom, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { compareLacking, type Lacking, pageOf } from './placement.ts';

@@ -10,7 +10,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { Millis } from '../../lib/time.ts';
-import { PEER_PORT_DEFAULT } from '../ports.ts';
+import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, findingsOf } from './findings.ts';
 import { firewallAdvice, nodePath } from './firewall.ts';

@@ -1,6 +1,6 @@
 // Faults between this computer and the others: of switches, access points, routers and connections.
 import { isOnLink } from '../../discovery/interfaces.ts';
-import { PROTOCOL_VERSION } from '../stream/hello.ts';
+import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
 import { type MachineSeen, percentLost } from './machine-seen.ts';
 

@@ -4,7 +4,7 @@ import { type Address, parseAddress } from '../../discovery/address.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import { PEER_PORT_DEFAULT } from '../ports.ts';
+import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
 import type { Examination } from './examine.ts';
 import type { Finding } from './findings.ts';
 

@@ -2,9 +2,9 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Succession } from '../coordination/assignment.ts';
-import type { Activity } from '../house/activity.ts';
-import type { OpenDevices } from '../house/open-devices.ts';
-import type { Players } from '../house/players.ts';
+import type { Activity } from '../playback/activity.ts';
+import type { OpenDevices } from '../playback/open-devices.ts';
+import type { Players } from '../playback/players.ts';
 
 export interface ApiHouse {
   /** Who listens through this machine. */

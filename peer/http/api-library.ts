@@ -1,4 +1,4 @@
-// Albums, artists and genres as the HTTP server needs them; peer/music/library-api.ts provides them.
+// Albums, artists and genres as the HTTP server needs them; peer/library/browse.ts provides them.
 import type { SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type {

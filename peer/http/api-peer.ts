@@ -2,15 +2,15 @@
 // nothing else of the peer.
 import type { FileId, PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import type { Stamp } from '../../lib/protocol/operation.ts';
-import type { Party } from '../house/party.ts';
-import type { Remote } from '../house/remote.ts';
-import type { Logins } from '../logins.ts';
-import type { People } from '../people/people.ts';
-import type { Profile } from '../people/profile.ts';
-import type { Preview } from '../people/smart-lists.ts';
-import type { Rules } from '../people/smart/rules.ts';
+import type { Party } from '../playback/party.ts';
+import type { Remote } from '../playback/remote.ts';
+import type { Logins } from '../user-data/accounts/logins.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { Preview } from '../user-data/playlists/smart-lists.ts';
+import type { Rules } from '../user-data/playlists/smart/rules.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
-import type { Transcoder } from '../transcoding/transcoder.ts';
+import type { Transcoder } from '../streaming/transcoding/transcoder.ts';
 import type { EventJson, LogJson } from './log-schemas.ts';
 import type { ApiCopies } from './api-copies.ts';
 import type { ApiHouse } from './api-house.ts';

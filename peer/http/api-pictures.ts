@@ -1,4 +1,4 @@
-// Covers and lyrics as the HTTP server needs them; peer/music/pictures.ts provides them.
+// Covers and lyrics as the HTTP server needs them; peer/library/artwork.ts provides them.
 import type { SongId } from '../../lib/ids.ts';
 import type { LyricsJson } from './picture-schemas.ts';
 

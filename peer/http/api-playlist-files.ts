@@ -1,6 +1,6 @@
-// Playlist files of this machine as the HTTP server needs them; peer/music/playlist-files.ts provides them.
+// Playlist files of this machine as the HTTP server needs them; peer/library/playlist-files.ts provides them.
 import type { SongId } from '../../lib/ids.ts';
-import type { PlaylistEntry } from '../people/playlist-files/entries.ts';
+import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 
 export interface ApiPlaylistFiles {
   /** Paths of the playlist files in the music folders. */

@@ -1,5 +1,5 @@
-// The list of all songs as the HTTP server needs it; peer/music/song-list.ts provides it.
-import type { Profile } from '../people/profile.ts';
+// The list of all songs as the HTTP server needs it; peer/library/song-list.ts provides it.
+import type { Profile } from '../user-data/profile.ts';
 import type { Page } from './api-library.ts';
 import type { SongLettersJson, SongListJson } from './song-list-schemas.ts';
 

@@ -1,7 +1,7 @@
-// Suggestions as the HTTP server needs them; peer/suggestions/suggestions.ts provides them.
+// Suggestions as the HTTP server needs them; peer/recommendations/suggestions.ts provides them.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Profile } from '../people/profile.ts';
+import type { Profile } from '../user-data/profile.ts';
 import type { ChartsJson, MixesJson, MixJson, SuggestionJson } from './suggestion-schemas.ts';
 
 export interface SuggestionQuery {

@@ -1,7 +1,7 @@
 // The JSON of albums, artists and genres, written as plain JSON Schema like schemas.ts.
 import type { XStatic } from 'typebox/schema';
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { PlaylistsSchema } from './people/playlists.ts';
+import { PlaylistsSchema } from './routes/playlists.ts';
 import { ID_PATTERN, SearchSchema, SongSchema } from './schemas.ts';
 
 const text = { type: 'string' } as const;

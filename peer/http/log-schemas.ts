@@ -3,7 +3,7 @@ import type { XStatic } from 'typebox/schema';
 import { isEvent } from '../../lib/protocol/kinds.ts';
 import { HTTP_PAGE_EVENTS_MAX, PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { STAMP_TEXT_PATTERN } from '../../lib/protocol/stamp-text.ts';
-import { REGISTERS } from '../people/kinds.ts';
+import { REGISTERS } from '../user-data/kinds.ts';
 import { ID_PATTERN } from './schemas.ts';
 
 const count = { type: 'integer', minimum: 0 } as const;

@@ -1,6 +1,6 @@
 // Makes /api/openapi.json from the routes and schemas that the server itself uses, so that the description is always right.
 import { ErrorSchema } from './schemas.ts';
-import type { Route } from './routes.ts';
+import type { Route } from './routes/index.ts';
 
 const parameters = (place: 'query' | 'path', schema: Route['query']): object[] =>
   Object.entries(schema?.properties ?? {}).map(([name, { description, ...property }]) => ({

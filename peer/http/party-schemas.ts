@@ -1,7 +1,7 @@
 // The party as JSON; see schemas.ts.
 import type { XStatic } from 'typebox/schema';
 import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX } from '../../lib/limits.ts';
-import { count, id, profile, song, text, time } from './people/fields.ts';
+import { count, id, profile, song, text, time } from './routes/fields.ts';
 import { SongSchema } from './schemas.ts';
 
 const names = { type: 'array', items: text } as const;

@@ -7,8 +7,8 @@ import {
   QUEUE_SONGS_MAX,
   SOUND_LATE_MS_MAX,
 } from '../../lib/limits.ts';
-import { DEVICE_TYPES } from '../house/open-devices.ts';
-import { REPEATS } from '../people/queue.ts';
+import { DEVICE_TYPES } from '../playback/open-devices.ts';
+import { REPEATS } from '../user-data/queue.ts';
 import { ID_PATTERN, SongSchema } from './schemas.ts';
 
 const text = { type: 'string' } as const;

@@ -4,7 +4,7 @@
 import type { XStatic } from 'typebox/schema';
 import { COPIES_MAX, FILE_PROBLEMS_MAX, HTTP_PAGE_SONGS_MAX, PROFILE_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../../lib/limits.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
-import { RANKS } from '../people/account-records.ts';
+import { RANKS } from '../user-data/accounts/account-records.ts';
 
 export const ID_PATTERN = '^[0-9a-f]{32}$';
 

@@ -3,18 +3,18 @@
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
-import { Access } from './access.ts';
+import { Access } from './auth/access.ts';
 import type { ApiPeer } from './api-peer.ts';
 import { httpErrorOf, NOTHING_HERE } from './errors.ts';
 import { EventStreams } from './events.ts';
 import { type HttpAddress, listen, urlOf } from './listen.ts';
 import { registerPage, SECURITY_HEADERS } from './page.ts';
-import { Origins, PREFLIGHT } from './origins.ts';
-import { PersonLogins } from './person-logins.ts';
-import { PlayUrls } from './play-urls.ts';
+import { Origins, PREFLIGHT } from './auth/origins.ts';
+import { PersonLogins } from './auth/login.ts';
+import { PlayUrls } from './auth/play-urls.ts';
 import { LogStreams } from './log-streams.ts';
-import { type Checked, type Route, type RouteContext, routesOf } from './routes.ts';
-import { RunningAnswers } from './running-answers.ts';
+import { type Checked, type Route, type RouteContext, routesOf } from './routes/index.ts';
+import { RunningAnswers } from './auth/open-responses.ts';
 import { registerSubsonic } from './subsonic/server.ts';
 import { compileInput } from './validate.ts';
 

@@ -1,7 +1,7 @@
 // The JSON of suggestions: similar songs, radio, mixes and charts, each song with the reason why it is there.
 import type { XStatic } from 'typebox/schema';
 import { HTTP_SONGS_MAX, SUGGESTIONS_MAX } from '../../lib/limits.ts';
-import { profile } from './people/fields.ts';
+import { profile } from './routes/fields.ts';
 import { ID_PATTERN, SongSchema } from './schemas.ts';
 
 const text = { type: 'string' } as const;

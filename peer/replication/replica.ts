@@ -12,7 +12,7 @@ import type { Aside } from '../../storage/aside.ts';
 import type { Merging } from '../../storage/operation-batch.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Salvaged } from '../../storage/salvage.ts';
-import { Driver } from '../runtime.ts';
+import { Driver } from '../../lib/driver.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
 import type { Outcome, PieceRead } from './ledger.ts';
 import type { Meeting } from './networks.ts';

@@ -7,7 +7,7 @@ import { type EpochId, type NetworkId, type PeerId, idToBytes, randomId } from '
 import { DELTA_BYTES_MAX, NETWORKS_MAX, OPERATIONS_PER_FRAME, ORIGINS_MAX } from '../../lib/limits.ts';
 import { fromTuple, type Operation, toTuple } from '../../lib/protocol/operation.ts';
 import { covers, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/protocol/vector.ts';
-import type { Connection, Handler, RequestContext } from '../stream/connection.ts';
+import type { Connection, Handler, RequestContext } from '../transport/stream/connection.ts';
 import { deltaFrames, operationsOf, unframe } from './delta-frames.ts';
 import { type Answer, ORIGINS_PER_QUESTION, pull, type Question } from './pull.ts';
 import type { Replica } from './replica.ts';

@@ -2,7 +2,7 @@
 // service's threads.
 import { compareTokens, type FencingToken, type Role } from '../../lib/protocol/roles.ts';
 import type { Clock } from '../../lib/time.ts';
-import { Driver } from '../runtime.ts';
+import { Driver } from '../../lib/driver.ts';
 import type { Health, ServiceContext } from './service.ts';
 import { createSupervisor, step, type SupervisionTimes, type Supervisor, type SupervisorEffect, type SupervisorInput } from './supervisor.ts';
 import { ServiceThread } from './thread.ts';

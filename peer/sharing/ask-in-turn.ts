@@ -3,7 +3,7 @@
 import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from './alarms.ts';
+import type { Alarms } from '../../lib/timers.ts';
 import { SILENT_MS } from './provider.ts';
 import { type ChunkLink, isFinal } from './requests.ts';
 

@@ -10,7 +10,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';
-import { type Alarms, systemAlarms } from './alarms.ts';
+import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import {
   type ChunkLink,

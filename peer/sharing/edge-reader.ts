@@ -8,7 +8,7 @@ import { EDGES_CACHED_BYTES, PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, PREFIX_BYTES
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
-import { type Alarms, systemAlarms } from './alarms.ts';
+import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { EDGE_METHOD, edgeParams, type Providers } from './requests.ts';
 

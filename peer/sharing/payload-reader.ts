@@ -8,7 +8,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
-import { type Alarms, systemAlarms } from './alarms.ts';
+import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
 import type { Providers } from './requests.ts';

@@ -5,7 +5,7 @@ import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
-import { type Alarms, systemAlarms } from './alarms.ts';
+import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import {
   CHUNK_METHOD,
   EDGE_METHOD,

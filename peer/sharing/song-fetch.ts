@@ -8,7 +8,7 @@ import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT
 import type { Millis } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { Alarms } from './alarms.ts';
+import type { Alarms } from '../../lib/timers.ts';
 import { askInTurn, LOOK_MS, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
 import type { Provider } from './provider.ts';
 import { CHUNK_METHOD, type ChunkLink, chunkParams, isFinal, MANIFEST_METHOD, manifestParams, type Providers, type Urgency } from './requests.ts';

@@ -4,7 +4,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { UPLOADS_AT_ONCE } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from './alarms.ts';
+import type { Alarms } from '../../lib/timers.ts';
 import { URGENCIES, type Urgency } from './requests.ts';
 
 /** So long after the last chunk for a listener copies go on: a player takes one every second or so. */

@@ -3,8 +3,8 @@
 import { type IncomingHttpHeaders, request } from 'node:http';
 import type { LogJson } from '../../peer/http/log-schemas.ts';
 import type { SearchJson, StatusJson } from '../../peer/http/schemas.ts';
-import type { PlaylistJson, PlaylistPageJson } from '../../peer/http/people/playlists.ts';
-import type { StarsJson } from '../../peer/http/people/stars.ts';
+import type { PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
+import type { StarsJson } from '../../peer/http/routes/stars.ts';
 import { openDoor } from './door.ts';
 import type { Host } from './lab.ts';
 

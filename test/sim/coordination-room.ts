@@ -372,7 +372,7 @@ export class Room {
     this.#coordinate(process, { kind: 'gone', peer, why: reason === 'refused' ? 'died' : reason === 'goodbye' ? 'left' : 'silent' });
   }
 
-  /** As peer/stream/knock.ts. */
+  /** As peer/transport/stream/knock.ts. */
   #knock(process: Process, peer: PeerId): void {
     const bootId = process.membership.members.get(peer)?.bootId;
     const { name } = process.machine;

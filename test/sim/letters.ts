@@ -1,4 +1,4 @@
-// Datagrams between simulated peers: what peer/datagrams.ts and lib/crypto/seal.ts do, without ciphers. Who is believed is decided by the
+// Datagrams between simulated peers: what peer/transport/datagrams.ts and lib/crypto/seal.ts do, without ciphers. Who is believed is decided by the
 // real boot verifier and the real replay windows.
 import type { Address } from '../../discovery/address.ts';
 import type { Proof } from '../../lib/protocol/boot-messages.ts';
@@ -6,7 +6,7 @@ import { decodeMessage, encodeMessage, type Message } from '../../lib/protocol/m
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { ReplayWindow } from '../../lib/crypto/replay-window.ts';
 import { SEAL_BYTES } from '../../lib/crypto/seal.ts';
-import { BootVerifier } from '../../peer/boot-verifier.ts';
+import { BootVerifier } from '../../peer/transport/boot-verifier.ts';
 import { hexDigits } from './chance.ts';
 import { isSignature, sign } from './crypto.ts';
 import type { Host, SimEnv } from './peer.ts';

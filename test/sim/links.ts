@@ -1,4 +1,4 @@
-// Streams between simulated peers: one to every member that lives, as peer/links.ts keeps them. A stream that ends and is refused
+// Streams between simulated peers: one to every member that lives, as peer/transport/links.ts keeps them. A stream that ends and is refused
 // when it is dialled again says that the process is gone.
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -31,7 +31,7 @@ export interface LinksOptions {
   readonly closed: (link: Link) => void;
 }
 
-/** The greater id leaves the first dial to the smaller; see peer/links.ts. */
+/** The greater id leaves the first dial to the smaller; see peer/transport/links.ts. */
 const YIELD_MS: Millis = 400;
 const TICK_MS: Millis = 500;
 const HELLO_BYTES = 200;
@@ -75,7 +75,7 @@ export class Links {
     if (self < peer && !this.to(peer)) this.#dial(peer, host, undefined);
   }
 
-  /** Whether the process of a peer that somebody doubts has ended its machine may say; see peer/stream/knock.ts. */
+  /** Whether the process of a peer that somebody doubts has ended its machine may say; see peer/transport/stream/knock.ts. */
   knock(peer: PeerId, boot: BootId, host: Host): void {
     const stream = this.#options.env.open(host);
     this.#knocks.set(stream, { stream, peer, boot });

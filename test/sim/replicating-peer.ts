@@ -339,7 +339,7 @@ class Life {
 
   // --- replication
 
-  /** As peer/runtime.ts does: what an effect feeds waits its turn. */
+  /** As lib/driver.ts does: what an effect feeds waits its turn. */
   #feed(input: Untimed<ReplicationInput>): void {
     if (this.#after) return;
     this.#inputs.push(input);
@@ -447,7 +447,7 @@ class Life {
     );
   }
 
-  /** What peer/own-registers.ts does: the own registers become what the disk says. */
+  /** What peer/replication/own-registers.ts does: the own registers become what the disk says. */
   #reconcile(): void {
     this.#mustReconcile = true;
     // what is on its way to the disk is not on it yet

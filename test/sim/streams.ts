@@ -27,7 +27,7 @@ interface Stream {
   isCut: boolean;
 }
 
-/** What a call costs that no machine answers; peer/links.ts waits as long. */
+/** What a call costs that no machine answers; peer/transport/links.ts waits as long. */
 const DIAL_MS: Millis = 3_000;
 
 export class Streams {

@@ -4,7 +4,7 @@ import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../lib/random.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
-import { LibraryApi } from '../../peer/music/library-api.ts';
+import { LibraryApi } from '../../peer/library/browse.ts';
 import { mostPlayed, shuffled } from '../../storage/library/album-orders.ts';
 import { Library } from '../../storage/library/library.ts';
 import { matching } from '../../storage/library/matching.ts';

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import t from 'tap';
 import type { ItemId, SongId } from '../../lib/ids.ts';
-import { arrange, type Arrangement, type PlacedSong } from '../../peer/people/arranging.ts';
-import { type Position, positionsBetween } from '../../peer/people/position.ts';
+import { arrange, type Arrangement, type PlacedSong } from '../../peer/user-data/playlists/reorder.ts';
+import { type Position, positionsBetween } from '../../peer/user-data/playlists/position.ts';
 
 const seed = Number(process.env['SEED'] ?? Date.now() % 1e9);
 const songs = fc.array(

@@ -4,7 +4,7 @@ import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type FileId, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { CHOSEN_FILES_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { ChosenFiles } from '../../peer/music/chosen-files.ts';
+import { ChosenFiles } from '../../peer/streaming/chosen-files.ts';
 import type { Copy, Song } from '../../storage/library/song-view.ts';
 
 const id = <T extends string>(text: string): T => contentId<T>('test', text);

@@ -18,7 +18,7 @@ import { Copies } from '../../peer/copies/copies.ts';
 import { COPY_METHOD, copyParams, decodeRefused, decodeRoom, encodeRoom, type Room, ROOM_METHOD } from '../../peer/copies/messages.ts';
 import { UNKNOWN_MS } from '../../peer/copies/keeping.ts';
 import { QUIET_MS } from '../../peer/copies/rounds.ts';
-import { OwnRegisters } from '../../peer/own-registers.ts';
+import { OwnRegisters } from '../../peer/replication/own-registers.ts';
 import { Sources } from '../../peer/sharing/sources.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
 import { chunksName } from '../../storage/cache/folder.ts';

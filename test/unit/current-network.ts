@@ -1,9 +1,9 @@
 // Changes of network that fail at any of their steps, with sessions that are only names.
 import t from 'tap';
 import { type Network, openNetwork } from '../../lib/crypto/network-key.ts';
-import { CurrentNetwork, RETRY_MAX_MS } from '../../peer/current-network.ts';
-import type { Session } from '../../peer/session.ts';
-import type { Settings } from '../../peer/settings.ts';
+import { CurrentNetwork, RETRY_MAX_MS } from '../../peer/core/networks/current.ts';
+import type { Session } from '../../peer/core/session.ts';
+import type { Settings } from '../../peer/core/settings.ts';
 import { until } from '../lab/until.ts';
 
 type Step = 'open' | 'stop' | 'reconcile';

@@ -2,9 +2,9 @@
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Profile } from '../../peer/people/profile.ts';
-import { DailyMixes, type DailyMixesOptions } from '../../peer/suggestions/daily-mixes.ts';
-import type { Mix } from '../../peer/suggestions/mixes.ts';
+import type { Profile } from '../../peer/user-data/profile.ts';
+import { DailyMixes, type DailyMixesOptions } from '../../peer/recommendations/daily-mixes.ts';
+import type { Mix } from '../../peer/recommendations/mixes.ts';
 
 const ANNA = 'anna' as Profile;
 const [ATTIC, KITCHEN] = ['attic', 'kitchen'].map((name) => contentId<PeerId>(name)) as [PeerId, PeerId];

@@ -9,7 +9,7 @@ import { sha256 } from '../../lib/music/content.ts';
 import { codeOf } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../lib/limits.ts';
-import type { Alarms } from '../../peer/sharing/alarms.ts';
+import type { Alarms } from '../../lib/timers.ts';
 import { chunkHandlers } from '../../peer/sharing/server.ts';
 import { PayloadReader } from '../../peer/sharing/payload-reader.ts';
 import { CHUNK_METHOD, type ChunkLink, chunkParams, MANIFEST_METHOD, manifestParams } from '../../peer/sharing/requests.ts';

@@ -15,8 +15,8 @@ import { PROBE_PADDING_MIN } from '../../lib/protocol/probe-messages.ts';
 import { openNetwork } from '../../lib/crypto/network-key.ts';
 import { Opener, Sealer } from '../../lib/crypto/seal.ts';
 import { systemClock } from '../../lib/time.ts';
-import { proofText } from '../../peer/boot-verifier.ts';
-import { Datagrams, type Received } from '../../peer/datagrams.ts';
+import { proofText } from '../../peer/transport/boot-verifier.ts';
+import { Datagrams, type Received } from '../../peer/transport/datagrams.ts';
 import { NO_OFFER, NO_PULSE } from '../sim/pulse.ts';
 
 const HOST = '127.0.0.1';

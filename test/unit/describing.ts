@@ -7,9 +7,9 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Sound } from '../../lib/music/audio-features.ts';
 import type { SoundAnswer } from '../../storage/sound/sound-reader.ts';
 import type { Change } from '../../peer/replication/transaction.ts';
-import { Describing, type DescribingOptions } from '../../peer/suggestions/describing.ts';
-import { Idle } from '../../peer/suggestions/idle.ts';
-import { Sounds } from '../../peer/suggestions/sounds.ts';
+import { Describing, type DescribingOptions } from '../../peer/recommendations/describing.ts';
+import { Idle } from '../../peer/recommendations/idle.ts';
+import { Sounds } from '../../peer/recommendations/sounds.ts';
 
 const MACHINES = ['attic', 'kitchen', 'study'].map((name) => contentId<PeerId>(name));
 const SONGS = Array.from({ length: 30 }, (_, i) => contentId<SongId>(`song ${i}`));

@@ -13,10 +13,10 @@ import { ROLES } from '../../lib/protocol/roles.ts';
 import { PAYLOAD_BYTES_MAX, SEAL_BYTES } from '../../lib/crypto/seal.ts';
 import { COPIES_SETTING } from '../../lib/protocol/setting.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
-import { REGISTERS } from '../../peer/people/kinds.ts';
-import { PEER_PORT_DEFAULT } from '../../peer/ports.ts';
-import { BODY_BYTES_MAX, FRAME } from '../../peer/stream/frame.ts';
-import { PROTOCOL_VERSION } from '../../peer/stream/hello.ts';
+import { REGISTERS } from '../../peer/user-data/kinds.ts';
+import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
+import { BODY_BYTES_MAX, FRAME } from '../../peer/transport/stream/frame.ts';
+import { PROTOCOL_VERSION } from '../../peer/transport/stream/hello.ts';
 import { NO_OFFER, NO_PULSE } from '../sim/pulse.ts';
 
 function findRoot(folder = import.meta.dirname): string {

@@ -18,7 +18,7 @@ import { meshRow } from '../../peer/doctor/mesh.ts';
 import { jitterOf, MachineSeen, median, percentLost } from '../../peer/doctor/machine-seen.ts';
 import { SelfCheck } from '../../peer/doctor/self-check.ts';
 import { neighboursIn, sampleHosts } from '../../peer/doctor/this-computer.ts';
-import { ProbeAnswers } from '../../peer/probe-answers.ts';
+import { ProbeAnswers } from '../../peer/transport/probe-answers.ts';
 
 const wifi: Interface = { name: 'wlan0', address: '192.168.1.5', netmask: '255.255.255.0', loopback: false };
 const CALLS = 12;

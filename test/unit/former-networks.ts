@@ -8,11 +8,11 @@ import { hex, type NetworkId, type PeerId, type PlaylistId, randomId, type SongI
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { encodeCopies, COPIES_SETTING } from '../../lib/protocol/setting.ts';
 import { systemClock } from '../../lib/time.ts';
-import { FormerNetworks } from '../../peer/former-networks.ts';
-import { encodeMark, markKey } from '../../peer/people/marks.ts';
-import { encodePlay, playKey } from '../../peer/people/play.ts';
-import { encodePlaylist, GONE, goneKey, playlistKey } from '../../peer/people/playlist-records.ts';
-import { encodeProfile, profileKey, profileNamed } from '../../peer/people/profile.ts';
+import { FormerNetworks } from '../../peer/core/networks/former.ts';
+import { encodeMark, markKey } from '../../peer/user-data/marks.ts';
+import { encodePlay, playKey } from '../../peer/user-data/play.ts';
+import { encodePlaylist, GONE, goneKey, playlistKey } from '../../peer/user-data/playlists/playlist-records.ts';
+import { encodeProfile, profileKey, profileNamed } from '../../peer/user-data/profile.ts';
 import { Replica } from '../../peer/replication/replica.ts';
 import type { Change } from '../../peer/replication/transaction.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';

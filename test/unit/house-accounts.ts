@@ -1,11 +1,11 @@
 // Accounts of whole peers: while their network is closed, opened and given another key, and while it is cut.
 import t, { type Test } from 'tap';
 import { networkFromText } from '../../lib/crypto/network-key.ts';
-import { Logins } from '../../peer/logins.ts';
+import { Logins } from '../../peer/user-data/accounts/logins.ts';
 import type { Peer, PeerOptions } from '../../peer/peer.ts';
-import type { Account } from '../../peer/people/account.ts';
+import type { Account } from '../../peer/user-data/accounts/account.ts';
 import type { StatusJson } from '../../peer/http/schemas.ts';
-import type { People } from '../../peer/people/people.ts';
+import type { People } from '../../peer/user-data/user-data.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';

@@ -5,10 +5,10 @@ import { PeerError } from '../../lib/errors.ts';
 import { contentId, type DeviceId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { ROLES, type Role } from '../../lib/protocol/roles.ts';
 import { type Offerer, rolesWithout } from '../../peer/coordination/assignment.ts';
-import { type Activity, activityValue, parseActivity } from '../../peer/house/activity.ts';
-import { House, type HouseSession } from '../../peer/house/house.ts';
-import { Players, type Playing } from '../../peer/house/players.ts';
-import { SentBytes } from '../../peer/house/sent-bytes.ts';
+import { type Activity, activityValue, parseActivity } from '../../peer/playback/activity.ts';
+import { House, type HouseSession } from '../../peer/playback/house.ts';
+import { Players, type Playing } from '../../peer/playback/players.ts';
+import { SentBytes } from '../../peer/sharing/sent-bytes.ts';
 import { peopleInMemory } from '../fixtures/people.ts';
 import { Library } from '../../storage/library/library.ts';
 

@@ -5,9 +5,9 @@ import { PeerError } from '../../lib/errors.ts';
 import { FollowingClock } from '../../lib/following-clock.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
 import { type Random, seededRandom } from '../../lib/random.ts';
-import { House } from '../../peer/house/house.ts';
-import { HouseClock } from '../../peer/house/house-clock.ts';
-import { SentBytes } from '../../peer/house/sent-bytes.ts';
+import { House } from '../../peer/playback/house.ts';
+import { HouseClock } from '../../peer/playback/house-clock.ts';
+import { SentBytes } from '../../peer/sharing/sent-bytes.ts';
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import t, { type Test } from 'tap';
 import type { PlaylistId } from '../../lib/ids.ts';
 import type { Peer, PeerOptions } from '../../peer/peer.ts';
-import { profileNamed } from '../../peer/people/profile.ts';
+import { profileNamed } from '../../peer/user-data/profile.ts';
 import { PROGRAM, quickly } from '../fixtures/command.ts';
 import { releasedMissing, releasedProgram, startProgram } from '../fixtures/released.ts';
 import { GROUP, type Home, home, networkOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';

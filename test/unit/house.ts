@@ -3,10 +3,10 @@ import t from 'tap';
 import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, randomId, type SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { type Activity, activityValue } from '../../peer/house/activity.ts';
-import { House } from '../../peer/house/house.ts';
-import type { Playing } from '../../peer/house/players.ts';
-import { SentBytes } from '../../peer/house/sent-bytes.ts';
+import { type Activity, activityValue } from '../../peer/playback/activity.ts';
+import { House } from '../../peer/playback/house.ts';
+import type { Playing } from '../../peer/playback/players.ts';
+import { SentBytes } from '../../peer/sharing/sent-bytes.ts';
 import { peopleInMemory } from '../fixtures/people.ts';
 
 const [KITCHEN, ATTIC] = [randomId<PeerId>(), randomId<PeerId>()];

@@ -11,17 +11,17 @@ import { HTTP_CHANGES_BURST, HTTP_SONGS_MAX, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LI
 import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
-import { hostnameOf } from '../../peer/http/origins.ts';
+import { hostnameOf } from '../../peer/http/auth/origins.ts';
 import type { EventJson, SongJson } from '../../peer/http/api-peer.ts';
 import { goneSignal } from '../../peer/http/audio.ts';
 import { listen, mayBeGateway, parseHttpAddress, urlOf } from '../../peer/http/listen.ts';
 import { wanted } from '../../peer/http/range.ts';
-import { type RouteContext, routesOf } from '../../peer/http/routes.ts';
+import { type RouteContext, routesOf } from '../../peer/http/routes/index.ts';
 import { type HttpServer, openHttp } from '../../peer/http/server.ts';
 import { compileInput } from '../../peer/http/validate.ts';
 import { createServer } from 'node:http';
-import type { ItemJson } from '../../peer/http/people/playlists.ts';
-import type { StarJson } from '../../peer/http/people/stars.ts';
+import type { ItemJson } from '../../peer/http/routes/playlists.ts';
+import type { StarJson } from '../../peer/http/routes/stars.ts';
 import { ANNAS_ITEMS, ANNAS_PLAYLIST } from '../fixtures/people.ts';
 import { type FakePeer, type FakePeerOptions, fakePeer, memorySource } from '../fixtures/fake-peer.ts';
 

@@ -8,9 +8,9 @@ import { generateIdentity } from '../../lib/crypto/identity.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import { openNetwork } from '../../lib/crypto/network-key.ts';
 import { systemClock } from '../../lib/time.ts';
-import { Links } from '../../peer/links.ts';
-import type { Connection, Handler } from '../../peer/stream/connection.ts';
-import { Streams } from '../../peer/stream/streams.ts';
+import { Links } from '../../peer/transport/links.ts';
+import type { Connection, Handler } from '../../peer/transport/stream/connection.ts';
+import { Streams } from '../../peer/transport/stream/streams.ts';
 
 const NOBODYS_PORT = 17_784;
 

@@ -1,7 +1,7 @@
 // How busy a machine is and whether it runs on battery power, with the system's answers supplied by the tests.
 import t from 'tap';
 import { createLoadMeter } from '../../peer/coordination/load.ts';
-import { createBatteryCheck, type PowerSystem } from '../../peer/suggestions/battery.ts';
+import { createBatteryCheck, type PowerSystem } from '../../peer/recommendations/battery.ts';
 
 t.test('on Windows, load follows sustained CPU usage and ignores a short burst', async (t) => {
   const times = { busy: 0, total: 1_000_000 };

@@ -16,7 +16,7 @@ import { colorsFor } from '../../bin/print.ts';
 import { GROUP_BASE, GROUP_PORT } from '../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { codeOf } from '../../lib/errors.ts';
-import { encodeMark } from '../../peer/people/marks.ts';
+import { encodeMark } from '../../peer/user-data/marks.ts';
 import { keysOf, Talker } from '../fixtures/talker.ts';
 import { run } from '../fixtures/command.ts';
 

@@ -17,7 +17,7 @@ import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { openNetwork } from '../../lib/crypto/network-key.ts';
-import { encodeMark } from '../../peer/people/marks.ts';
+import { encodeMark } from '../../peer/user-data/marks.ts';
 import { keysOf, Talker } from '../fixtures/talker.ts';
 
 const BEGIN = Date.UTC(2026, 2, 5, 20);

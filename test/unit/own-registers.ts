@@ -6,7 +6,7 @@ import { LEAVING_KEY, LEAVING_VALUE } from '../../lib/protocol/leaving.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { copyKey, decodeHolding, encodeHolding, type FileDescription, holdingKey, parseHoldingKey } from '../../lib/music/song.ts';
 import { soundKey } from '../../lib/music/audio-features.ts';
-import { OwnRegisters } from '../../peer/own-registers.ts';
+import { OwnRegisters } from '../../peer/replication/own-registers.ts';
 import { FileStore } from '../../storage/file-store.ts';
 import { OperationStore } from '../../storage/operation-store.ts';
 import { describeFile } from '../fixtures/description.ts';

@@ -1,8 +1,8 @@
 // A party: everybody adds songs and votes, on any machine, and all machines play the same songs in the same order.
 import t from 'tap';
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import { PARTY_QUEUE, type WaitingSong } from '../../peer/people/party.ts';
-import { PARTY, profileNamed } from '../../peer/people/profile.ts';
+import { PARTY_QUEUE, type WaitingSong } from '../../peer/user-data/party.ts';
+import { PARTY, profileNamed } from '../../peer/user-data/profile.ts';
 import { houseInMemory, KITCHEN, PHONE, songNamed } from '../fixtures/house-in-memory.ts';
 import { until } from '../lab/until.ts';
 

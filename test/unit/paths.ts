@@ -2,8 +2,8 @@
 import t from 'tap';
 import { PeerError } from '../../lib/errors.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
-import { Paths } from '../../peer/paths.ts';
-import type { Connection } from '../../peer/stream/connection.ts';
+import { Paths } from '../../peer/transport/paths.ts';
+import type { Connection } from '../../peer/transport/stream/connection.ts';
 
 const PEER = randomId<PeerId>();
 

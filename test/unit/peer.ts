@@ -12,11 +12,11 @@ import { type BootId, hex, type ItemId, randomId, type SongId } from '../../lib/
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import { closeNetwork, codeOf as networkCodeOf, networkFromText, networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
-import { Known } from '../../peer/known-peers.ts';
+import { Known } from '../../peer/transport/known-peers.ts';
 import type { Peer, PeerOptions } from '../../peer/peer.ts';
-import { profileNamed } from '../../peer/people/profile.ts';
+import { profileNamed } from '../../peer/user-data/profile.ts';
 import { Replica } from '../../peer/replication/replica.ts';
-import { Streams } from '../../peer/stream/streams.ts';
+import { Streams } from '../../peer/transport/stream/streams.ts';
 import { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../storage/open-files.ts';
 import { until } from '../lab/until.ts';

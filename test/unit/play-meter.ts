@@ -3,9 +3,9 @@ import t from 'tap';
 import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { contentId, type FileId, type PayloadId, type SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { audioOf } from '../../peer/music/audio.ts';
+import { audioOf } from '../../peer/streaming/audio.ts';
 import { ExchangeStats, FIRST_BYTE_BOUNDS_MS } from '../../peer/sharing/exchange-stats.ts';
-import { PLAYER_START_MS, PlayMeter } from '../../peer/music/play-meter.ts';
+import { PLAYER_START_MS, PlayMeter } from '../../peer/streaming/play-meter.ts';
 
 /** One part of a play: how long the player waits for it, how much sound it is, how long the player takes to take it. */
 interface Part {

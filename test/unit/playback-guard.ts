@@ -1,6 +1,6 @@
 // Who yields to music that plays, also when it came later than the music.
 import t from 'tap';
-import { PlaybackGuard, QUIET_MS } from '../../peer/music/playback-guard.ts';
+import { PlaybackGuard, QUIET_MS } from '../../peer/streaming/playback-guard.ts';
 
 t.test('a listener is told at once whether music plays, and each change after that until it has ended', async (t) => {
   const guard = new PlaybackGuard();

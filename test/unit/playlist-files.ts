@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import t from 'tap';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_FILE_ENTRIES_MAX } from '../../lib/limits.ts';
-import type { PlaylistEntry } from '../../peer/people/playlist-files/entries.ts';
-import { type PlaylistFile, readPlaylistFile } from '../../peer/people/playlist-files/read.ts';
-import { writeM3u8 } from '../../peer/people/playlist-files/write.ts';
+import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
+import { type PlaylistFile, readPlaylistFile } from '../../peer/user-data/playlists/files/read.ts';
+import { writeM3u8 } from '../../peer/user-data/playlists/files/write.ts';
 
 const read = (text: string | Uint8Array, fileName = 'Road trip.m3u'): PlaylistFile =>
   readPlaylistFile(Buffer.from(text as string), fileName);

@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { SongId } from '../../lib/ids.ts';
 import { PREFETCHES_MAX } from '../../lib/limits.ts';
-import { Prefetch, PREFETCH_MS } from '../../peer/music/prefetch.ts';
+import { Prefetch, PREFETCH_MS } from '../../peer/streaming/prefetch.ts';
 import { ManualAlarms } from '../fixtures/manual-alarms.ts';
 
 const song = (n: number): SongId => String(n).padStart(32, '0') as SongId;

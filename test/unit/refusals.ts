@@ -7,8 +7,8 @@ import { runInNewContext } from 'node:vm';
 import t, { type Test } from 'tap';
 import type { Address } from '../../discovery/address.ts';
 import type { BootId } from '../../lib/ids.ts';
-import { knock } from '../../peer/stream/knock.ts';
-import { Refusals } from '../../peer/stream/refusals.ts';
+import { knock } from '../../peer/transport/stream/knock.ts';
+import { Refusals } from '../../peer/transport/stream/refusals.ts';
 
 const [BOOT, NEXT_BOOT] = ['b/1' as BootId, 'b/2' as BootId];
 

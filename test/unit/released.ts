@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
 import type { SongJson, StatusJson } from '../../peer/http/api-peer.ts';
-import type { UserJson } from '../../peer/http/people/users.ts';
+import type { UserJson } from '../../peer/http/routes/users.ts';
 import type { QueueJson } from '../../peer/http/remote-schemas.ts';
 import { flac, inMidStream, opus } from '../fixtures/audio.ts';
 import { Browser } from '../fixtures/browser.ts';

@@ -2,8 +2,8 @@
 import t from 'tap';
 import type { DeviceId, PeerId } from '../../lib/ids.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
-import { decodeQueue, encodeQueue, type Queue, queueKey } from '../../peer/people/queue.ts';
-import { profileNamed } from '../../peer/people/profile.ts';
+import { decodeQueue, encodeQueue, type Queue, queueKey } from '../../peer/user-data/queue.ts';
+import { profileNamed } from '../../peer/user-data/profile.ts';
 import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../fixtures/house-in-memory.ts';
 
 const [ONE, TWO] = [songNamed('one'), songNamed('two')];

@@ -13,7 +13,7 @@ import { openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Role } from '../../lib/protocol/roles.ts';
 import type { Peer } from '../../peer/peer.ts';
 import { type Programs, PROGRAMS } from '../../peer/services/programs.ts';
-import { Streams } from '../../peer/stream/streams.ts';
+import { Streams } from '../../peer/transport/stream/streams.ts';
 import { GROUP, home, networkOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 

@@ -1,7 +1,7 @@
 // The driver of the pure machines, on real timers.
 import t from 'tap';
 import { systemClock } from '../../lib/time.ts';
-import { Driver } from '../../peer/runtime.ts';
+import { Driver } from '../../lib/driver.ts';
 
 type Input = { readonly kind: 'go'; readonly now: number } | { readonly kind: 'expired'; readonly now: number };
 type Effect = { readonly kind: 'arm'; readonly timer: 'one'; readonly ms: number };

@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { closeNetwork, codeOf, type Network, networkFromText } from '../../lib/crypto/network-key.ts';
-import { networkFromKeyFile } from '../../peer/key-input.ts';
-import { Settings } from '../../peer/settings.ts';
+import { networkFromKeyFile } from '../../peer/core/startup/key-input.ts';
+import { Settings } from '../../peer/core/settings.ts';
 
 const PASSPHRASE = 'green kettle on the stove';
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');

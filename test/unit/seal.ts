@@ -11,7 +11,7 @@ import { decodeMessage, encodeMessage } from '../../lib/protocol/messages.ts';
 import { closeNetwork, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { ReplayWindow } from '../../lib/crypto/replay-window.ts';
 import { Opener, PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/crypto/seal.ts';
-import { type Boot, BootVerifier } from '../../peer/boot-verifier.ts';
+import { type Boot, BootVerifier } from '../../peer/transport/boot-verifier.ts';
 
 const home = openNetwork('home');
 const ring = (network: Network = home): Keyring => new Keyring(network, { wall: () => 0 });

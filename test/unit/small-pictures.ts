@@ -1,7 +1,7 @@
 // Covers in the size that a page asks for, with `sharp` and without it.
 import t from 'tap';
-import { pictureTypeOf } from '../../peer/http/picture-type.ts';
-import { SmallPictures } from '../../peer/http/small-pictures.ts';
+import { pictureTypeOf } from '../../peer/library/picture-type.ts';
+import { SmallPictures } from '../../peer/library/thumbnails.ts';
 
 type Raw = { readonly width: number; readonly height: number; readonly channels: 3 | 4 };
 type Maker = (

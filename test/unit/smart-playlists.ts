@@ -13,14 +13,14 @@ import {
   SMART_RULES_BYTES_MAX,
   VALUE_BYTES_MAX,
 } from '../../lib/limits.ts';
-import { decodePlaylist, encodePlaylist, playlistKey } from '../../peer/people/playlist-records.ts';
-import { type Profile, profileNamed } from '../../peer/people/profile.ts';
-import { songsFor } from '../../peer/people/smart/evaluate.ts';
-import { type Facts, FIELD_NAMES, fieldOf } from '../../peer/people/smart/fields.ts';
-import { readNsp, toNsp } from '../../peer/people/smart/nsp.ts';
-import { RuleCounts } from '../../peer/people/smart/rule-counts.ts';
-import { type Condition, decodeRules, type Order, type Rule, type Rules } from '../../peer/people/smart/rules.ts';
-import { conditionWords, orderWords, parseCondition, parseOrder } from '../../peer/people/smart/words.ts';
+import { decodePlaylist, encodePlaylist, playlistKey } from '../../peer/user-data/playlists/playlist-records.ts';
+import { type Profile, profileNamed } from '../../peer/user-data/profile.ts';
+import { songsFor } from '../../peer/user-data/playlists/smart/evaluate.ts';
+import { type Facts, FIELD_NAMES, fieldOf } from '../../peer/user-data/playlists/smart/fields.ts';
+import { readNsp, toNsp } from '../../peer/user-data/playlists/smart/nsp.ts';
+import { RuleCounts } from '../../peer/user-data/playlists/smart/rule-counts.ts';
+import { type Condition, decodeRules, type Order, type Rule, type Rules } from '../../peer/user-data/playlists/smart/rules.ts';
+import { conditionWords, orderWords, parseCondition, parseOrder } from '../../peer/user-data/playlists/smart/words.ts';
 import { describeFile } from '../fixtures/description.ts';
 import { HERE, peopleInMemory } from '../fixtures/people.ts';
 

@@ -10,7 +10,7 @@ import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type Son
 import { CACHE_WRITES_MAX, CHUNK_BYTES, EDGES_CACHED_BYTES, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS } from '../../lib/limits.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import { chunkHandlers } from '../../peer/sharing/server.ts';
-import type { Alarms } from '../../peer/sharing/alarms.ts';
+import type { Alarms } from '../../lib/timers.ts';
 import { EdgeReader } from '../../peer/sharing/edge-reader.ts';
 import { FileReader, playbackRange } from '../../peer/sharing/file-reader.ts';
 import { PayloadReader } from '../../peer/sharing/payload-reader.ts';

@@ -4,7 +4,7 @@ import { contentId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../lib/random.ts';
 import type { Tags } from '../../lib/music/song.ts';
 import type { SongListQuery } from '../../peer/http/api-song-list.ts';
-import { SongList } from '../../peer/music/song-list.ts';
+import { SongList } from '../../peer/library/song-list.ts';
 import { Library } from '../../storage/library/library.ts';
 import { SongIndex } from '../../storage/library/search/song-index.ts';
 import { SongOrders } from '../../storage/library/song-orders.ts';

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { request } from 'node:http';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../peer/http/server.ts';
-import { profileNamed } from '../../peer/people/profile.ts';
+import { profileNamed } from '../../peer/user-data/profile.ts';
 import { type FakePeer, type FakePeerOptions, fakePeer } from '../fixtures/fake-peer.ts';
 
 /** As the made-up machine has it. */

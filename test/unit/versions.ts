@@ -12,12 +12,12 @@ import { OTHER_VERSIONS_MAX } from '../../lib/limits.ts';
 import { openNetwork } from '../../lib/crypto/network-key.ts';
 import { Sealer } from '../../lib/crypto/seal.ts';
 import { systemClock } from '../../lib/time.ts';
-import { Links } from '../../peer/links.ts';
-import { OtherVersions, type Sight } from '../../peer/other-versions.ts';
-import { Channel } from '../../peer/stream/channel.ts';
-import { FRAME } from '../../peer/stream/frame.ts';
-import { encodeHello, OtherVersion, PROTOCOL_VERSION } from '../../peer/stream/hello.ts';
-import { Streams } from '../../peer/stream/streams.ts';
+import { Links } from '../../peer/transport/links.ts';
+import { OtherVersions, type Sight } from '../../peer/transport/other-versions.ts';
+import { Channel } from '../../peer/transport/stream/channel.ts';
+import { FRAME } from '../../peer/transport/stream/frame.ts';
+import { encodeHello, OtherVersion, PROTOCOL_VERSION } from '../../peer/transport/stream/hello.ts';
+import { Streams } from '../../peer/transport/stream/streams.ts';
 import { home, networkNamed, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 

@@ -1,12 +1,12 @@
 // Answers of peers about playlists, as types only.
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../peer/http/people/playlists.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
 
 export type {
   CreatedJson as Created,
   AddedJson as Added,
   PreviewJson as Preview,
-} from '../../peer/http/people/playlists.ts';
-export type { ImportedJson as Imported } from '../../peer/http/people/playlist-files.ts';
+} from '../../peer/http/routes/playlists.ts';
+export type { ImportedJson as Imported } from '../../peer/http/routes/playlist-files.ts';
 
 export type Playlist = PlaylistJson;
 export type PlaylistPage = PlaylistPageJson;

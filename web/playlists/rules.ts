@@ -1,5 +1,5 @@
-// The rules of a smart playlist, as its editor holds them. The format stands in peer/people/smart/rules.ts.
-import type { FIELDS, FieldName } from '../../peer/people/smart/fields.ts';
+// The rules of a smart playlist, as its editor holds them. The format stands in peer/user-data/playlists/smart/rules.ts.
+import type { FIELDS, FieldName } from '../../peer/user-data/playlists/smart/fields.ts';
 
 /** Comparisons for each field. */
 export const KINDS: { readonly [Name in FieldName]: (typeof FIELDS)[Name]['kind'] } = {

@@ -4,7 +4,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import type { ArtistJson, ArtistPageJson } from '../library-schemas.ts';
-import { songsHiddenBy } from '../people/hidden.ts';
+import { songsHiddenBy } from '../routes/hidden.ts';
 import type { SongJson } from '../schemas.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';

@@ -1,7 +1,7 @@
 // Whether an app can play a song as it is, and what it gets otherwise (extension `transcoding`). Apps send bit rates in
 // bits per second here, and in kilobits everywhere else.
 import { containerOf } from '../../../storage/scanner/formats/formats.ts';
-import { FORMATS, type FormatName, isFormat, type Target, targetOf } from '../../transcoding/formats.ts';
+import { FORMATS, type FormatName, isFormat, type Target, targetOf } from '../../streaming/transcoding/formats.ts';
 import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 

@@ -2,10 +2,10 @@
 import { PeerError } from '../../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
-import type { HouseDevice, HouseQueue } from '../../house/remote.ts';
-import { profileNamed } from '../../people/profile.ts';
-import type { Wish } from '../../people/remote-control.ts';
-import { GUESTS_LISTEN } from '../access.ts';
+import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
+import { profileNamed } from '../../user-data/profile.ts';
+import type { Wish } from '../../playback/remote-control.ts';
+import { GUESTS_LISTEN } from '../auth/access.ts';
 import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';

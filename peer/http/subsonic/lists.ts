@@ -3,7 +3,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import type { AlbumQuery, Page } from '../api-library.ts';
 import type { AlbumsJson } from '../library-schemas.ts';
-import { songsHiddenBy } from '../people/hidden.ts';
+import { songsHiddenBy } from '../routes/hidden.ts';
 import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';

@@ -4,8 +4,8 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
-import type { AppLogin } from '../../logins.ts';
-import { type NamedProfile, profileNamed } from '../../people/profile.ts';
+import type { AppLogin } from '../../user-data/accounts/logins.ts';
+import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
 import type { ApiPeer } from '../api-peer.ts';
 import { Refusal } from './answer.ts';
 

@@ -2,9 +2,9 @@
 // left out here and there alike.
 import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
-import type { Playlist } from '../../people/playlist.ts';
+import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import { comparable } from '../../../lib/typed-names.ts';
-import { shownItems } from '../people/playlists.ts';
+import { shownItems } from '../routes/playlists.ts';
 import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';

@@ -2,8 +2,8 @@
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
-import type { PlayerState } from '../../house/players.ts';
-import { isFromHere } from '../origins.ts';
+import type { PlayerState } from '../../playback/players.ts';
+import { isFromHere } from '../auth/origins.ts';
 import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';

@@ -1,9 +1,9 @@
 // The addresses under /rest, which music apps call. Reads the parameters, checks the login and finds the endpoint.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
-import { profileNamed } from '../../people/profile.ts';
-import { GUESTS_LISTEN } from '../access.ts';
-import type { RouteContext } from '../routes.ts';
+import { profileNamed } from '../../user-data/profile.ts';
+import { GUESTS_LISTEN } from '../auth/access.ts';
+import type { RouteContext } from '../routes/index.ts';
 import { Answers, formatOf, Refusal, type Written } from './answer.ts';
 import { ENDPOINTS, NOT_FOR_GUESTS, WITHOUT_LOGIN } from './endpoints.ts';
 import { isStillIn, type Listener, logIn } from './login.ts';

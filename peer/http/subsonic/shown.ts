@@ -3,8 +3,8 @@
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../../lib/ids.ts';
 import { NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
-import type { People } from '../../people/people.ts';
-import type { Profile } from '../../people/profile.ts';
+import type { People } from '../../user-data/user-data.ts';
+import type { Profile } from '../../user-data/profile.ts';
 import type { AlbumJson, ArtistJson } from '../library-schemas.ts';
 import type { SongJson } from '../schemas.ts';
 import type { Content } from './answer.ts';

@@ -13,8 +13,8 @@ import {
   type Target,
   targetOf,
   transcoded,
-} from '../../transcoding/formats.ts';
-import type { Original } from '../../transcoding/transcoder.ts';
+} from '../../streaming/transcoding/formats.ts';
+import type { Original } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
 import { urlOf } from '../listen.ts';
 import type { SongJson } from '../schemas.ts';

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page, Request, Route } from 'playwright-core';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/people/profile.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { SALT } from './house.ts';

@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/people/profile.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { fakePeer } from '../../fixtures/fake-peer.ts';
 import { openHttp } from '../../../peer/http/server.ts';
 import { type Home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/people/profile.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { visit } from './visitor.ts';
 
 /** The page looks at the house once a second. */

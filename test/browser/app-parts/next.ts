@@ -1,7 +1,7 @@
 // What to hear next: a radio that goes on and learns, mixes with their reasons, and who is learned from.
 import type { Page, Request } from 'playwright-core';
 import type { Test } from 'tap';
-import { profileNamed } from '../../../peer/people/profile.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { machineWith, type MadeAlbum } from './house.ts';

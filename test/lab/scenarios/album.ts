@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import type { SearchJson } from '../../../peer/http/api-peer.ts';
 import type { AlbumPageJson, AlbumsJson } from '../../../peer/http/library-schemas.ts';
-import type { PlaylistJson } from '../../../peer/http/people/playlists.ts';
+import type { PlaylistJson } from '../../../peer/http/routes/playlists.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';

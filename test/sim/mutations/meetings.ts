@@ -7,7 +7,7 @@ const LEDGER = 'peer/replication/ledger.js';
 const GOSSIP = 'peer/replication/gossip.js';
 const NETWORKS = 'peer/replication/networks.js';
 const REPLICATION = 'peer/replication/replication.js';
-const VERIFIER = 'peer/boot-verifier.js';
+const VERIFIER = 'peer/transport/boot-verifier.js';
 
 export const MEETING_MUTATIONS: readonly Mutation[] = [
   {

@@ -1,0 +1,109 @@
+// The event log as the web address serves it: read in pages, and followed.
+import type { PeerId } from '../../lib/ids.ts';
+import { isEvent, isUserData, kindOf } from '../../lib/protocol/kinds.ts';
+import type { Lamport } from '../../lib/lamport.ts';
+import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
+import { stampToText } from '../../lib/protocol/stamp-text.ts';
+import type { EventFilter, EventLog } from '../../storage/event-log.ts';
+import { describeEvent, type EventFacts } from '../user-data/describe-event.ts';
+import type { ApiEventLog, EventJson, LogChoice, LogFollower, LogJson, LogQuery } from '../http/api-peer.ts';
+import { PEER_FIELDS } from '../http/routes/log-names.ts';
+import type { People } from '../user-data/user-data.ts';
+import { adderOf, decodeItem, decodePlaylist, rulesIn } from '../user-data/playlists/playlist-records.ts';
+
+/** The part of a session that is needed here. */
+export interface LoggingSession {
+  readonly eventLog: EventLog;
+  /** Events up to this time are settled. */
+  readonly settledTime: Lamport;
+  readonly people: Pick<People, 'settled'> & { readonly plays: Pick<People['plays'], 'isCleared'> };
+}
+
+export interface EventLogApiOptions {
+  /** Waits for one that still starts. */
+  readonly session: () => Promise<LoggingSession>;
+  /** Empty where it is not known. */
+  readonly nameOf: (peer: PeerId) => string;
+}
+
+export class EventLogApi implements ApiEventLog {
+  readonly #options: EventLogApiOptions;
+  readonly #followers = new Set<LogFollower>();
+
+  constructor(options: EventLogApiOptions) {
+    this.#options = options;
+  }
+
+  async read(query: LogQuery): Promise<LogJson> {
+    const { eventLog, settledTime: settled, people } = await this.#options.session();
+    await people.settled();
+    const told = (events: readonly Operation[]): EventJson[] =>
+      events.filter((event) => !people.plays.isCleared(event)).map((event) => this.#toJson(event, settled));
+    if (query.kind === 'last') {
+      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}) });
+      const next = events[0] ? stampToText(events[0]) : null;
+      return { events: told(events).reverse(), next, settled, previous: end && stampToText(end) };
+    }
+    const events = await eventLog.after(query.stamp, query.limit);
+    const end = events.at(-1) ?? query.stamp;
+    return { events: told(events), next: end && stampToText(end), settled };
+  }
+
+  nameOf(peer: PeerId): string {
+    return this.#options.nameOf(peer);
+  }
+
+  follow(follower: LogFollower): () => void {
+    this.#followers.add(follower);
+    return () => this.#followers.delete(follower);
+  }
+
+  /** Registers have these winners now. Only sorted and told when somebody listens: a new machine's hundred thousand songs go by here too. */
+  applied(operations: readonly Operation[], settledTime: () => Lamport): void {
+    if (this.#followers.size === 0) return;
+    const events = operations.filter(({ key }) => isEvent(key)).sort(compareStamps);
+    if (events.length === 0) return;
+    const told = events.map((event) => () => this.#toJson(event, settledTime()));
+    for (const follower of this.#followers) follower.came(told);
+  }
+
+  /** Whoever follows one network's log is let go before another's begins. */
+  over(): void {
+    for (const follower of [...this.#followers]) follower.over();
+  }
+
+  #toJson({ lamport, origin, epoch, seq, key, value }: Operation, settledTime: Lamport): EventJson {
+    const { at, kind, ...facts } = factsOf({ key, value });
+    return { lamport, origin, epoch, seq, at, kind, ...facts, settled: lamport <= settledTime, name: this.#options.nameOf(origin) };
+  }
+}
+
+/** Facts of an event. Those of playlists also say who put a song there, and whether rules choose the songs. */
+function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
+  const facts = describeEvent(operation);
+  const { value } = operation;
+  // Without a time, the value is one of a newer version.
+  if (value === null || facts['playlist'] === undefined || facts.at === null) return facts;
+  if (facts.kind === 'playlist') return rulesIn(decodePlaylist(value)) === null ? facts : { ...facts, smart: true };
+  const profile = adderOf(decodeItem(value));
+  return profile === undefined ? facts : { ...facts, profile };
+}
+
+function filterOf({ kinds, profile, peer }: LogChoice): EventFilter | undefined {
+  if (kinds === undefined && profile === undefined && peer === undefined) return undefined;
+  const isOf = (facts: EventFacts): boolean => profile === undefined || facts['profile'] === profile;
+  return {
+    mayHave({ origin, key }) {
+      if (kinds && !kinds.includes(kindOf(key))) return false;
+      if (peer !== undefined && origin !== peer && isUserData(key)) return false;
+      if (profile === undefined) return true;
+      // Most keys name the person. The values of the others do.
+      const parts = describeEvent({ key, value: null });
+      return parts['profile'] === undefined || isOf(parts);
+    },
+    has(event) {
+      const facts = factsOf(event);
+      return isOf(facts) && (peer === undefined || event.origin === peer || PEER_FIELDS.some((field) => facts[field] === peer));
+    },
+  };
+}

@@ -1,0 +1,168 @@
+// The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
+// everything else of playing and sharing that outlives a change of networks.
+import { messageOf } from '../../lib/errors.ts';
+import type { Log } from '../../lib/log.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+import { eachStep } from '../../lib/steps.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
+import type { Database } from '../../storage/database.ts';
+import { FileStore } from '../../storage/file-store.ts';
+import { fullestOf } from '../../storage/library/fullest.ts';
+import { type FileChange, LocalFiles } from '../../storage/local-files.ts';
+import { OpenFiles } from '../../storage/open-files.ts';
+import type { Problem } from '../../storage/scanner/folders/folder.ts';
+import { Scanner, type ScanProgress } from '../../storage/scanner/scanner.ts';
+import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
+import { SentBytes } from '../sharing/sent-bytes.ts';
+import type { MachineMusic } from './music.ts';
+import { PlaybackGuard } from '../streaming/playback-guard.ts';
+import { Sample } from '../streaming/sample.ts';
+import type { Session } from './session.ts';
+import { ExchangeStats } from '../sharing/exchange-stats.ts';
+
+export interface OwnMusicOptions {
+  readonly folders: readonly string[];
+  /** Data folder of this machine. */
+  readonly data: string;
+  readonly database: Database;
+  /** Bound of the caches of all networks. */
+  readonly cacheBytes: number;
+  /** Code page of old tags, where their folder does not show it. */
+  readonly tagEncoding: CodePage | undefined;
+  /** Whether online-only files are read, which downloads them. */
+  readonly cloudFiles: boolean;
+  /** Time before the songs of a machine that went are copied elsewhere. Tests are quicker. */
+  readonly graceMs: Millis | undefined;
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Waits for a session that still starts. */
+  readonly session: () => Promise<Session>;
+  /** The latest session that has started, if there was one. */
+  readonly latest: () => Session | undefined;
+  readonly onChange: (what: 'scan' | 'catalog') => void;
+}
+
+export class OwnMusic implements MachineMusic {
+  readonly files: FileStore;
+  readonly local: LocalFiles;
+  readonly caches: NetworkCacheOptions;
+  readonly guard = new PlaybackGuard();
+  readonly stats = new ExchangeStats();
+  readonly sent = new SentBytes();
+  readonly graceMs: Millis | undefined;
+  /** Music for a house that has none yet. */
+  readonly sample: Sample;
+  readonly #options: OwnMusicOptions;
+  readonly #openFiles = new OpenFiles();
+  readonly #scanner: Scanner;
+  #scan: Promise<void> | undefined;
+  #scanned = false;
+
+  constructor(options: OwnMusicOptions) {
+    this.#options = options;
+    const { folders, data, database, cacheBytes, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
+    this.graceMs = options.graceMs;
+    this.files = new FileStore(database);
+    this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
+    this.caches = { data, bytesMax: cacheBytes, database, files: this.#openFiles, log };
+    this.#scanner = new Scanner({
+      folders,
+      files: this.files,
+      clock,
+      tagEncoding,
+      cloudFiles,
+      onFound: ({ description }) => this.#share(description),
+      onChanged: async (before, after) => {
+        await this.#share(after.description);
+        if (before.description?.file !== after.description?.file) await this.#share(before.description);
+      },
+      onLost: ({ description }) => this.#share(description),
+      onProgress: (progress) => {
+        log('scan', { ...progress });
+        onChange('scan');
+      },
+      onTrouble: (line) => log('trouble', { what: line }),
+    });
+    this.sample = new Sample({
+      clock,
+      songs: () => latest()?.catalog.counts.songs ?? 0,
+      expectsSongs: () => {
+        const members = latest()?.members();
+        return (
+          !members || members.some(({ state, inSync, apart }) => state === 'alive' && !inSync && apart === undefined)
+        );
+      },
+      onChange: () => onChange('catalog'),
+    });
+    this.guard.onChange((playing) => this.#scanner.setYielding(playing));
+  }
+
+  /** Begins to read the folders. Searches find what is known from the last start before that. */
+  start(): void {
+    this.#scan = this.#readFolders();
+  }
+
+  async stop(): Promise<void> {
+    await eachStep([() => this.#scanner.close(), () => this.#scan, () => this.sample.stop()]);
+  }
+
+  /** Closes files that were open for listeners, after the last session has ended. */
+  close(): Promise<void> {
+    return this.#openFiles.close();
+  }
+
+  get progress(): ScanProgress {
+    return this.#scanner.progress;
+  }
+
+  /** Files and folders that cannot be shared, and why. */
+  get problems(): readonly Problem[] {
+    return [...this.#scanner.folderProblems, ...this.#scanner.problems()];
+  }
+
+  readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
+  readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
+  readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
+
+  async #readFolders(): Promise<void> {
+    const { session, log, onChange } = this.#options;
+    try {
+      await (
+        await session()
+      ).catalog.loaded;
+      const isWhole = await this.#scanner.start();
+      if (!isWhole) return; // this machine stops
+      const { music, catalog } = await session();
+      await music.ownRegisters.reconcile();
+      await catalog.settled();
+      this.#scanned = true;
+      this.sample.start();
+      log('scanned', { songs: catalog.counts.ownSongs, problems: this.#scanner.progress.problems });
+      onChange('catalog');
+    } catch (error) {
+      this.#cannotRead(error);
+    }
+  }
+
+  /** Tells the network what this disk has of a file. Equal files under several names are one file, and the names that
+   *  say most describe it. */
+  async #share(described: FileDescription | null): Promise<void> {
+    if (!described) return;
+    const { ownRegisters } = (await this.#options.session()).music;
+    const here = fullestOf(await this.files.descriptionsOf(described.file));
+    if (here) ownRegisters.found(here);
+    else await ownRegisters.lost(described);
+  }
+
+  /** Looks again at a file that is not what the last scan saw. */
+  #fileChanged(path: string, change: FileChange): void {
+    this.#options.log('file-changed', { path });
+    const looked = change === 'unseen' ? this.#scanner.suspect(path) : this.#scanner.rescan();
+    looked.catch((error: unknown) => this.#cannotRead(error));
+  }
+
+  #cannotRead(error: unknown): void {
+    this.#options.log('trouble', { what: 'the music folders could not be read', why: messageOf(error) });
+  }
+}

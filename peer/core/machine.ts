@@ -1,0 +1,76 @@
+// Opens what a peer needs of its machine before it can meet anybody: the data folder with the settings in it, the
+// network to be in, and a port.
+import type { Unicast } from '../../discovery/unicast.ts';
+import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
+import { eachStep } from '../../lib/steps.ts';
+import { systemClock } from '../../lib/time.ts';
+import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
+import { type Database, openDatabase } from '../../storage/database.ts';
+import { FileStore } from '../../storage/file-store.ts';
+import { hashOf } from './networks/migration.ts';
+import { FormerNetworks } from './networks/former.ts';
+import { networkFromKeyFile, networkFromTypedKey } from './startup/key-input.ts';
+import { Known } from '../transport/known-peers.ts';
+import type { PeerOptions } from '../peer.ts';
+import { openPort } from '../transport/ports.ts';
+import { Settings } from './settings.ts';
+import { planStart, type StartPlan } from './startup/start-plan.ts';
+
+export interface Machine {
+  readonly database: Database;
+  readonly settings: Settings;
+  readonly known: Known;
+  readonly former: FormerNetworks;
+  readonly network: Network;
+  readonly unicast: Unicast;
+  readonly plan: StartPlan;
+  readonly cacheBytes: number;
+  close(): Promise<void>;
+}
+
+/** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
+export async function openMachine(options: PeerOptions): Promise<Machine> {
+  const { data, port, tagEncoding, clock = systemClock } = options;
+  const database = await openDatabase(data);
+  let close = (): Promise<void> => database.close();
+  try {
+    const settings = await Settings.open(data);
+    const plan = await planStart(options, settings.start, new FileStore(database));
+    const network = await chooseNetwork(options, settings);
+    const former = new FormerNetworks({ database, clock, self: () => settings.identity.peer });
+    if (!settings.lookedBack) await lookBack(settings, former);
+    await settings.saveNetwork(network);
+    const unicast = await openPort({ wanted: port, remembered: settings.port });
+    close = () => eachStep([() => unicast.close(), () => database.close()]);
+    if (port === undefined && settings.port !== unicast.port) await settings.savePort(unicast.port);
+    if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
+    const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
+    const known = await Known.open(database);
+    close = () => eachStep([() => unicast.close(), () => settings.close(), () => database.close()]);
+    return { database, settings, known, former, network, unicast, plan, cacheBytes, close };
+  } catch (error) {
+    await close().catch(() => undefined); // the first error is the one to tell
+    throw error;
+  }
+}
+
+/** The network that was asked for, else that of last time, else the open network `home`. */
+async function chooseNetwork({ network, networkKey, log }: PeerOptions, settings: Settings): Promise<Network> {
+  const last = settings.network;
+  if (networkKey !== undefined) {
+    const name = network ?? last?.name ?? DEFAULT_NETWORK_NAME;
+    const warn = (what: string): void => log('trouble', { what });
+    return typeof networkKey === 'string'
+      ? networkFromTypedKey(networkKey, { name, warn })
+      : networkFromKeyFile(networkKey, { name, warn, current: last });
+  }
+  if (network !== undefined && network !== last?.name) return openNetwork(network);
+  return last ?? openNetwork(DEFAULT_NETWORK_NAME);
+}
+
+/** Notes, once, what earlier versions left under other keys of the network. */
+async function lookBack(settings: Settings, former: FormerNetworks): Promise<void> {
+  const { network: last } = settings;
+  const keys = last && { here: hashOf(last), open: hashOf(openNetwork(last.name)) };
+  await settings.addMoves(keys ? await former.leftByEarlierVersions(keys) : [], { lookedBack: true });
+}

@@ -1,0 +1,113 @@
+// Tells the neighbours of a session each beat, and answers when they say something, come or go.
+import type { BootId, PeerId } from '../../lib/ids.ts';
+import { type Beat, heardName } from '../../lib/protocol/messages.ts';
+import type { DutyTraffic } from '../coordination/duty-traffic.ts';
+import type { Heard } from '../transport/transport.ts';
+import type { MemberChange, Said } from '../transport/presence.ts';
+import type { Settled } from '../replication/settled.ts';
+import type { Session } from './session.ts';
+
+export interface NeighbourTalkOptions {
+  readonly session: Session;
+  readonly bootId: BootId;
+  /** Port of this machine for other peers. */
+  readonly port: number;
+  readonly dutyTraffic: DutyTraffic;
+  readonly settled: Settled;
+  readonly onMembers: () => void;
+}
+
+export class NeighbourTalk {
+  readonly #options: NeighbourTalkOptions;
+
+  constructor(options: NeighbourTalkOptions) {
+    this.#options = options;
+  }
+
+  /** Call this before the session listens on the network. */
+  follow(): void {
+    const { session, bootId, onMembers } = this.#options;
+    const { neighbours, replica, music } = session;
+    neighbours.on('message', (heard) => this.#heard(heard));
+    neighbours.on('member', (change) => this.#memberChanged(change));
+    neighbours.on('linked', (peer) => {
+      replica.feed({ kind: 'linked', peer });
+      onMembers();
+    });
+    neighbours.on('reach', () => music.linksChanged());
+    neighbours.on('clone', (other) => replica.feed({ kind: 'cloned', yields: bootId < other }));
+  }
+
+  beat({ everyMs, hears, asks }: Said): Beat {
+    const { session, port } = this.#options;
+    const { replica, duties } = session;
+    return {
+      kind: 'beat',
+      port,
+      periodMs: everyMs,
+      lamport: replica.committedTime,
+      root: replica.root,
+      head: replica.head,
+      heard: hears.map(heardName),
+      network: replica.network,
+      asks,
+      user: replica.user,
+      pulse: duties.pulse(),
+      offer: duties.offer,
+    };
+  }
+
+  #heard({ peer, bootId, message }: Heard): void {
+    const { session, dutyTraffic } = this.#options;
+    const { replica, duties, neighbours } = session;
+    switch (message.kind) {
+      case 'beat':
+        replica.feed({ kind: 'beat', from: peer, beat: message });
+        this.#meet(peer, message);
+        dutyTraffic.pulsed(peer, bootId, message.pulse, message.offer);
+        return;
+      case 'operations':
+        replica.feed({ kind: 'operations', from: peer, network: message.network, operations: message.operations });
+        return;
+      case 'pulse':
+        dutyTraffic.pulsed(peer, bootId, message.pulse);
+        return;
+      case 'pong':
+        if (neighbours.presence.lives(peer)) duties.feed({ kind: 'answered', peer });
+        return;
+      default:
+        if (neighbours.presence.lives(peer)) duties.feed({ kind: 'message', from: peer, message });
+    }
+  }
+
+  /** Finds out from a beat whether its sender is in our network. */
+  #meet(peer: PeerId, beat: Beat): void {
+    const { settled, session } = this.#options;
+    const { otherNetworks, neighbours } = session;
+    const isOurs = otherNetworks.meet(peer, beat);
+    // New machines of one network know only after a while that it is one, and their pages are open already.
+    if (otherNetworks.of(peer) === undefined) neighbours.webPages.lives(peer);
+    else neighbours.webPages.isForeign(peer);
+    // Events of other networks never come here, nor do those of a process that has left.
+    if (isOurs && neighbours.presence.lives(peer)) settled.beat(peer, beat);
+    else settled.gone(peer);
+  }
+
+  #memberChanged(change: MemberChange): void {
+    const { session, dutyTraffic, settled, onMembers } = this.#options;
+    const { peer, from, to, reason } = change;
+    dutyTraffic.memberChanged(change);
+    // A suspect was here all the time, unless its process is a new one.
+    if (to === 'alive' && (from !== 'suspect' || reason === 'restarted')) settled.came(peer);
+    if (to === 'dead' || to === 'left') {
+      settled.gone(peer);
+      session.otherNetworks.gone(peer);
+      session.replica.feed({ kind: 'gone', peer });
+    }
+    session.suggestions.machinesChanged();
+    if (to === 'alive') session.music.came(peer);
+    else if (to === 'suspect') session.music.linksChanged();
+    else session.music.went(peer);
+    onMembers();
+  }
+}

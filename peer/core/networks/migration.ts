@@ -1,0 +1,99 @@
+// Moves a network's belongings on this disk to its present key: the cache, the pins, and everything replicated. The
+// move happens between two sessions. Otherwise other machines would meet one on which nobody seems to have made
+// anything.
+import { messageOf } from '../../../lib/errors.ts';
+import { hex } from '../../../lib/ids.ts';
+import type { Log } from '../../../lib/log.ts';
+import { type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
+import type { CurrentNetwork } from './current.ts';
+import type { FormerNetworks } from './former.ts';
+import { isAnything, type Made } from './user-data-counts.ts';
+import { type NetworkMove, takeAlong } from './pending-migrations.ts';
+import type { Settings } from '../settings.ts';
+
+export const hashOf = (network: Network): string => hex(networkHash(network));
+
+export interface BelongingsOptions {
+  readonly settings: Settings;
+  readonly former: FormerNetworks;
+  readonly caches: NetworkCacheOptions;
+  readonly log: Log;
+}
+
+export class Belongings {
+  readonly #options: BelongingsOptions;
+  /** How much that people made came along with the latest move. */
+  came: Made | undefined;
+  #looking: Promise<void> = Promise.resolve();
+
+  constructor(options: BelongingsOptions) {
+    this.#options = options;
+  }
+
+  /** Moves everything that belongs to `network`. Call this before a session begins there.
+   *  @param from the network that this machine leaves
+   *  @returns moves that are still to be done */
+  async gather(network: Network, from?: Network): Promise<readonly NetworkMove[]> {
+    const { settings, log } = this.#options;
+    const here = hashOf(network);
+    const before = from && hashOf(from);
+    const open = hashOf(openNetwork(network.name));
+    // a change of networks may have to be undone: the former network must then find its state in place
+    const found = before === undefined || before === here ? await this.ofOneNetwork(network) : [];
+    return takeAlong({
+      moves: [...settings.moves, ...found],
+      here,
+      move: async (move) => {
+        // the cache goes first: once the operations have moved, nothing tells any more whose cache it is
+        const isMoved = move.copy === true || (await moveNetworkCache(move, this.#options.caches));
+        try {
+          await this.#take(move, { open });
+          return isMoved;
+        } catch (error) {
+          if (move.from === before) throw error;
+          log('trouble', {
+            what: 'what people made in another network did not come along: tried again at the next start',
+            why: messageOf(error),
+          });
+          return false;
+        }
+      },
+    });
+  }
+
+  /** Moves from other keys of the same network, except those that are pending already. Nothing goes from a closed
+   *  network into the open one unless a person asks for it. */
+  async ofOneNetwork(network: Network): Promise<readonly NetworkMove[]> {
+    if (network.open) return [];
+    const { settings, former } = this.#options;
+    const pending = new Set(settings.moves.map(({ from }) => from));
+    return (await former.ofOneNetwork(hashOf(network))).filter(({ from }) => !pending.has(from));
+  }
+
+  /** Looks for more of the network that this machine is in, and takes that along too. The network's ids tell what
+   *  belongs to it, and this machine may learn of them late. */
+  lookForMore(current: Pick<CurrentNetwork, 'key' | 'takeAlong'>): void {
+    const look = async (): Promise<void> => {
+      if ((await this.ofOneNetwork(current.key)).length > 0) await current.takeAlong();
+    };
+    this.#looking = this.#looking.then(look).catch((error: unknown) => {
+      const what = 'what this machine has of its network under earlier keys did not come along';
+      this.#options.log('trouble', { what, why: messageOf(error) });
+    });
+  }
+
+  /** Resolves when everything that `lookForMore` found has come along. */
+  settled(): Promise<void> {
+    return this.#looking;
+  }
+
+  async #take(move: NetworkMove, keys: { readonly open: string }): Promise<void> {
+    const { former, log, settings } = this.#options;
+    const made = await (move.copy ? former.copy(move) : former.merge(move, keys));
+    if (!move.copy) await settings.saveHouse(move);
+    if (!made || !isAnything(made)) return;
+    this.came = made;
+    log('came-along', { ...made });
+  }
+}

@@ -1,0 +1,46 @@
+// How much people made, for the line that says what came along with a change of networks.
+import { openPeople, type People, type PeopleOptions } from '../../user-data/user-data.ts';
+
+export interface Made {
+  readonly playlists: number;
+  readonly stars: number;
+  readonly ratings: number;
+  /** Songs. */
+  readonly corrections: number;
+  readonly plays: number;
+  readonly people: number;
+}
+
+const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, number) => total + number, 0);
+
+export const isAnything = ({ people: _, ...things }: Made): boolean => Object.values(things).some((count) => count > 0);
+
+/** What lies in a state that nobody goes on with. */
+export async function madeIn(state: Pick<PeopleOptions, 'store' | 'summaries'>): Promise<Made> {
+  let failure: unknown;
+  const people = openPeople({
+    ...state,
+    knowsSong: async () => false,
+    write: () => Promise.reject(new Error('only read')),
+    lamport: () => 0,
+    wall: () => 0,
+    onError: (error) => (failure = error),
+    onChange: () => undefined,
+  });
+  people.load();
+  await people.settled();
+  if (failure !== undefined) throw failure;
+  return countMade(people);
+}
+
+export function countMade({ profiles, playlists, stars, ratings, corrections, plays }: People): Made {
+  const all = profiles.all().map(({ profile }) => profile);
+  return {
+    playlists: playlists.all().length,
+    stars: sum(all.map((profile) => stars.count(profile))),
+    ratings: sum(all.map((profile) => ratings.count(profile))),
+    corrections: corrections.all().size,
+    plays: sum(plays.ofAll().values()),
+    people: all.length,
+  };
+}

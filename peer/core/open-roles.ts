@@ -1,0 +1,66 @@
+// Connects the duties of this machine with the rest of its session: neighbours, music, and what people are told.
+import type { NetworkStores } from './stores.ts';
+import type { Session, SessionOptions } from './session.ts';
+import { Duties } from '../coordination/duties.ts';
+import { DutyTraffic } from '../coordination/duty-traffic.ts';
+import { CoordinationReports } from '../coordination/reports.ts';
+
+export interface OpenDutiesOptions {
+  /** Only its neighbours and its replica have to be there already. */
+  readonly session: Session;
+  readonly options: SessionOptions;
+  readonly stores: NetworkStores;
+  readonly trouble: (what: string) => (error: unknown) => void;
+}
+
+export function openDuties({ session, options, stores, trouble }: OpenDutiesOptions): {
+  readonly duties: Duties;
+  readonly dutyTraffic: DutyTraffic;
+} {
+  const { identity, name, known, clock, log, roles, programs, httpPort, httpUrl, onChange } = options;
+  const { bootId, random, claims, stored, written } = stores;
+  const { neighbours, replica } = session;
+  const { presence, paths } = neighbours;
+  const self = identity.peer;
+  const reports = new CoordinationReports({
+    self,
+    name,
+    nameOf: (peer) => known.nameOf(peer) ?? '',
+    wall: () => clock.wall(),
+    log,
+    written,
+    // A lone machine elects itself, and nobody needs to read that.
+    write: (change) => {
+      if (!presence.living().next().done) replica.write([change]).catch(trouble('cannot write the event log'));
+    },
+  });
+  const duties = new Duties({
+    self,
+    bootId,
+    random,
+    clock,
+    claims,
+    stored,
+    roles,
+    programs,
+    context: () => ({ httpPort, httpUrl }),
+    isSynced: () => session.behind === 0,
+    links: () => neighbours.linkCount,
+    lives: (peer) => presence.lives(peer),
+    ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
+    carryOut: (effect) => dutyTraffic.carryOut(effect),
+    tell: (news) => reports.tell(news),
+    onRole: (change) => {
+      reports.role(change);
+      if (change.role === 'music') session.music.copies.role(change.state === 'held' ? change.token : undefined);
+    },
+    onChange: () => {
+      dutyTraffic.nameRoles();
+      onChange('members');
+    },
+    onService: (failure) => log('service', failure),
+    trouble,
+  });
+  const dutyTraffic = new DutyTraffic({ duties, neighbours, clock, log, trouble });
+  return { duties, dutyTraffic };
+}

@@ -1,0 +1,111 @@
+// The contents of settings.json. People edit this file by hand, so mistakes are reported by file and field.
+import { isAbsolute } from 'node:path';
+import { messageOf, PeerError } from '../../lib/errors.ts';
+import { expandHome } from '../../lib/home-path.ts';
+import { parseNetworkName } from '../../lib/crypto/network-key.ts';
+import type { NetworkMove } from './networks/pending-migrations.ts';
+
+export interface StoredNetwork {
+  readonly name: string;
+  /** Hex; absent for an open network, whose key follows from its name. */
+  readonly key?: string | undefined;
+}
+
+/** The options that `start` remembers. An absent one has its default. */
+export interface StartSettings {
+  /** Absolute paths of the music folders. */
+  readonly folders?: readonly string[] | undefined;
+  /** The real paths of folders that are links or mapped drives. Their songs are recorded under these, and the link can't be
+   *  followed while its disk is unplugged. */
+  readonly realPaths?: Readonly<Record<string, string>> | undefined;
+  /** Default: the hostname. */
+  readonly name?: string | undefined;
+  /** Default: a tenth of the disk space that is free or holds cached music, at most 10 GB. */
+  readonly cacheBytes?: number | undefined;
+  readonly speaker?: boolean | undefined;
+  readonly soundCard?: string | undefined;
+  /** Whether online-only files are shared, which downloads them. */
+  readonly cloudFiles?: boolean | undefined;
+}
+
+export interface Stored {
+  readonly network?: StoredNetwork;
+  /** Where this machine was before. */
+  readonly networkBefore?: StoredNetwork;
+  /** Hashes of keys, together where this machine knows that they are of one house. */
+  readonly houses?: readonly (readonly string[])[];
+  /** What lies under one network key goes along to another, in this order. */
+  readonly moves?: readonly NetworkMove[];
+  /** What versions before had left under earlier keys was looked for. */
+  readonly lookedBack?: boolean;
+  /** The port of peer traffic that was free at the first start, so that others find this peer again. */
+  readonly port?: number;
+  /** The code page of old tags, where their folder does not show it. */
+  readonly tagEncoding?: string | undefined;
+  readonly start?: StartSettings;
+}
+
+type Test = (value: unknown) => boolean;
+
+const isText: Test = (value) => typeof value === 'string';
+const isBoolean: Test = (value) => typeof value === 'boolean';
+const isPath: Test = (value) => typeof value === 'string' && isAbsolute(expandHome(value));
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
+const listOf = (test: Test): Test => (value) => Array.isArray(value) && value.every(test);
+
+/** Each optional field, with its test and what it must be. A field comes after the object that holds it. */
+const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[] = [
+  ['network', isObject, 'an object such as { "name": "home" }'],
+  ['network.key', isText, 'a string'],
+  ['networkBefore', isObject, 'an object such as { "name": "home" }'],
+  ['networkBefore.key', isText, 'a string'],
+  ['houses', listOf(listOf(isText)), 'a list of lists of strings'],
+  ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
+  ['tagEncoding', isText, 'a string such as "windows-1251"'],
+  ['start', isObject, 'an object'],
+  ['start.folders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
+  ['start.realPaths', (value) => isObject(value) && Object.values(value).every(isPath), 'an object of paths'],
+  ['start.name', isText, 'a string'],
+  ['start.cacheBytes', isCount, 'a whole number of bytes'],
+  ['start.speaker', isBoolean, 'true or false'],
+  ['start.soundCard', isText, 'a string'],
+  ['start.cloudFiles', isBoolean, 'true or false'],
+];
+
+/** Unknown fields are kept, since a later version may have written them. @throws PeerError BAD_FILE */
+export function parseSettings(path: string, text: string): Stored {
+  const invalid = (problem: string): PeerError => new PeerError('BAD_FILE', `${path}: ${problem}; correct the file and start again`);
+  const stored = parseJson(path, text);
+  if (!isObject(stored)) throw invalid('the settings must be an object, in { }');
+  const valueOf = (field: string): unknown => field.split('.').reduce<unknown>((value, key) => (isObject(value) ? value[key] : undefined), stored);
+  for (const [field, test, expected] of FIELDS) {
+    const value = valueOf(field);
+    if (value !== undefined && !test(value)) throw invalid(`"${field}" must be ${expected}`);
+  }
+  for (const field of ['network', 'networkBefore'].filter(valueOf)) {
+    const name = valueOf(`${field}.name`);
+    if (typeof name !== 'string') throw invalid(`"${field}" has no "name"`);
+    try {
+      parseNetworkName(name);
+    } catch (error) {
+      throw invalid(`"${field}.name" is not valid (${messageOf(error)})`);
+    }
+  }
+  return stored;
+}
+
+function parseJson(path: string, text: string): unknown {
+  try {
+    // A field set to null counts as absent.
+    return JSON.parse(text, function (this: unknown, _key, value: unknown) {
+      return Array.isArray(this) ? value : (value ?? undefined);
+    });
+  } catch (cause) {
+    // The parser's own message may quote the file, which holds the network key.
+    const position = /position (\d+)/.exec(messageOf(cause))?.[1];
+    const where = position === undefined ? '' : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
+    const advice = "look for a stray comma or a single backslash. Deleting the file resets the folders and the network, and shares your Music folder openly";
+    throw new PeerError('BAD_FILE', `${path} is not valid JSON${where}; ${advice}`, { cause });
+  }
+}

@@ -1,0 +1,232 @@
+// The few things a peer keeps beside its database, as files that a person can read, copy and delete: who it is, the token
+// that manages it, and which network it belongs to. Written aside and renamed, so that a crash leaves the old or the new.
+import { randomBytes } from 'node:crypto';
+import { chmod, open, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import { hex } from '../../lib/ids.ts';
+import { generateIdentity, type Identity, identityFromPem } from '../../lib/crypto/identity.ts';
+import { KEY_BYTES, type Network, NETWORK_HASH_BYTES, networkHash, openNetwork, parseNetworkName } from '../../lib/crypto/network-key.ts';
+import type { Millis } from '../../lib/time.ts';
+import { makeFolder } from '../../storage/database.ts';
+import { type CodePage, codePageNamed } from '../../storage/scanner/tags/code-page.ts';
+import type { Move } from '../../storage/cache/network-cache.ts';
+import { rename } from '../../storage/rename.ts';
+import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
+import type { NetworkMove } from './networks/pending-migrations.ts';
+import { parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
+
+const IDENTITY = 'identity.pem';
+const TOKEN = 'token';
+const SETTINGS = 'settings.json';
+/** What has happened and could not be written down is tried again after so long. */
+const RETRY_MS: Millis = 10_000;
+/** Of a network's key; it becomes the name of a folder. */
+const HASH_PATTERN = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
+
+export class Settings {
+  #identity: Identity;
+  /** 32 random bytes in hex. */
+  readonly token: string;
+  readonly #folder: string;
+  #stored: Stored;
+  #saving: Promise<void> = Promise.resolve();
+  /** What is so, and is not written down. */
+  #unwritten = false;
+  readonly #retryMs: Millis;
+  #retry: NodeJS.Timeout | undefined;
+  #closed = false;
+
+  private constructor(folder: string, identity: Identity, token: string, stored: Stored, retryMs: Millis) {
+    this.#folder = folder;
+    this.#identity = identity;
+    this.token = token;
+    this.#stored = stored;
+    this.#retryMs = retryMs;
+  }
+
+  /** @param options.retryMs tests are quicker @throws PeerError DATA_FOLDER_UNUSABLE, BAD_FILE */
+  static async open(folder: string, { retryMs = RETRY_MS } = {}): Promise<Settings> {
+    try {
+      await makeFolder(folder);
+      const pem = await readOrMake(folder, IDENTITY, () => generateIdentity().toPem());
+      const token = await readOrMake(folder, TOKEN, () => randomBytes(32).toString('hex'));
+      const stored = parseSettings(join(folder, SETTINGS), await readOrMake(folder, SETTINGS, () => '{}\n'));
+      return new Settings(folder, identityFromPem(pem), token.trim(), stored, retryMs);
+    } catch (error) {
+      if (error instanceof PeerError) throw error;
+      throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot keep data in ${folder} (${messageOf(error)}); choose another folder with --data`, { cause: error });
+    }
+  }
+
+  get identity(): Identity {
+    return this.#identity;
+  }
+
+  /** A new key pair; the one before is gone. */
+  async renewIdentity(): Promise<void> {
+    const identity = generateIdentity();
+    await replace(this.#folder, IDENTITY, identity.toPem());
+    this.#identity = identity;
+  }
+
+  /** The network this peer was in, or undefined at its first start. */
+  get network(): Network | undefined {
+    return this.#networkFrom(this.#stored.network);
+  }
+
+  #networkFrom(stored: StoredNetwork | undefined): Network | undefined {
+    if (!stored) return undefined;
+    const name = parseNetworkName(stored.name);
+    if (stored.key === undefined) return openNetwork(name);
+    const key = Buffer.from(stored.key, 'hex');
+    if (key.byteLength !== KEY_BYTES) throw new PeerError('BAD_FILE', `the network key in ${join(this.#folder, SETTINGS)} is damaged; join the network again`);
+    return { name, key, open: false };
+  }
+
+  get port(): number | undefined {
+    return this.#stored.port;
+  }
+
+  /** What the last start used. */
+  get start(): StartSettings {
+    return this.#stored.start ?? {};
+  }
+
+  saveStart(start: StartSettings): Promise<void> {
+    return this.#save({ start });
+  }
+
+  get tagEncoding(): CodePage | undefined {
+    return codePageNamed(this.#stored.tagEncoding ?? '');
+  }
+
+  /** @param page undefined: they are read as what they look like */
+  saveTagEncoding(page: CodePage | undefined): Promise<void> {
+    return this.#save({ tagEncoding: page });
+  }
+
+  /** What has not come along yet, because the program was killed or the disk failed. */
+  get moves(): readonly NetworkMove[] {
+    const { moves } = this.#stored;
+    return Array.isArray(moves) ? moves.filter((move) => [move?.from, move?.to].every((hash) => typeof hash === 'string' && HASH_PATTERN.test(hash))) : [];
+  }
+
+  /** @param along the network that becomes this one, written down with it: one without the other would leave everything behind */
+  saveNetwork(network: Network, along?: Network): Promise<void> {
+    return this.#save(this.#changeTo(network, along));
+  }
+
+  /** As `saveNetwork`, of one that is returned to in any case. Never rejects. */
+  saveReturn(network: Network, along?: Network): Promise<void> {
+    return this.#record(this.#changeTo(network, along));
+  }
+
+  get lookedBack(): boolean {
+    return this.#stored.lookedBack === true;
+  }
+
+  /** Undefined for a machine that was in one network all the time. */
+  get networkBefore(): Network | undefined {
+    return this.#networkFrom(this.#stored.networkBefore);
+  }
+
+  areOneHouse(one: string, other: string): boolean {
+    return (this.#stored.houses ?? []).some((keys) => keys.includes(one) && keys.includes(other));
+  }
+
+  /** Both keys are of one house. Never rejects. */
+  saveHouse(move: Move): Promise<void> {
+    return this.areOneHouse(move.from, move.to) ? Promise.resolve() : this.#record({ houses: this.#housesWith([move]) });
+  }
+
+  /** More is to be moved before the next session opens. */
+  addMoves(moves: readonly NetworkMove[], { lookedBack = this.lookedBack } = {}): Promise<void> {
+    return this.#save({ moves: [...this.moves, ...moves], lookedBack });
+  }
+
+  /** What is still to be moved. Never rejects. */
+  saveMoves(moves: readonly NetworkMove[]): Promise<void> {
+    return this.#record({ moves });
+  }
+
+  savePort(port: number): Promise<void> {
+    return this.#save({ port });
+  }
+
+  /** Tries once more what could not be written down, and no more then. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    clearTimeout(this.#retry);
+    await this.#saving.catch(() => undefined);
+    if (this.#unwritten) await this.#record({});
+  }
+
+  #changeTo(network: Network, along: Network | undefined): Stored {
+    const { name, key, open } = network;
+    const moved = along ? [{ from: hex(networkHash(along)), to: hex(networkHash(network)) }] : [];
+    const stored = { name, key: open ? undefined : Buffer.from(key).toString('hex') };
+    const before = this.#stored.network;
+    const isOther = before !== undefined && (before.name !== stored.name || before.key !== stored.key);
+    return { network: stored, ...(isOther && { networkBefore: before }), moves: [...this.moves, ...moved], ...(along && { houses: this.#housesWith(moved) }) };
+  }
+
+  /** @param moves each joins the houses of both its keys */
+  #housesWith(moves: readonly Move[]): readonly (readonly string[])[] {
+    let houses = this.#stored.houses ?? [];
+    for (const { from, to } of moves) {
+      const isOf = (keys: readonly string[]): boolean => keys.includes(from) || keys.includes(to);
+      houses = [...houses.filter((keys) => !isOf(keys)), [...new Set([from, to, ...houses.filter(isOf).flat()])]];
+    }
+    return houses;
+  }
+
+  #save(changed: Stored): Promise<void> {
+    const save = async (): Promise<void> => {
+      const stored = { ...this.#stored, ...changed };
+      await replace(this.#folder, SETTINGS, `${JSON.stringify(stored, null, 2)}\n`);
+      // only now: the next save would write down what this one could not
+      this.#stored = stored;
+      this.#unwritten = false;
+      clearTimeout(this.#retry);
+    };
+    return (this.#saving = this.#saving.catch(() => undefined).then(save));
+  }
+
+  /** Of what has happened: it holds also where the disk takes nothing, and whatever is written next has it. Never rejects. */
+  async #record(changed: Stored): Promise<void> {
+    await this.#saving.catch(() => undefined);
+    this.#stored = { ...this.#stored, ...changed };
+    this.#unwritten = true;
+    await this.#save({}).catch(() => {
+      clearTimeout(this.#retry);
+      if (!this.#closed) this.#retry = setTimeout(() => void this.#record({}), this.#retryMs).unref();
+    });
+  }
+}
+
+async function readOrMake(folder: string, name: string, make: () => string): Promise<string> {
+  try {
+    // Windows editors may add a byte order mark, or save the file as UTF-16.
+    return readPlainText(await readFile(join(folder, name)));
+  } catch (error) {
+    if (codeOf(error) !== 'ENOENT') throw error;
+    const text = make();
+    await replace(folder, name, text);
+    return text;
+  }
+}
+
+/** Private to the user: both the identity and a closed network's key are secrets. */
+async function replace(folder: string, name: string, text: string): Promise<void> {
+  const aside = join(folder, `${name}.new`);
+  const file = await open(aside, 'w', 0o600);
+  try {
+    await file.writeFile(text);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  await chmod(aside, 0o600);
+  await rename(aside, join(folder, name));
+}

@@ -1,0 +1,121 @@
+// Decides which music folders a run shares. Leaving a folder out withdraws its songs from the whole house, so that only happens
+// when somebody asks for it, and never because of a typo, an unplugged disk or an upgrade.
+import { realpath, stat } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { expandHome } from '../../../lib/home-path.ts';
+import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import type { FileStore } from '../../../storage/file-store.ts';
+import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
+import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
+import type { StartSettings } from '../settings-format.ts';
+
+export type KnownPaths = Pick<FileStore, 'paths' | 'hasFilesIn'>;
+
+/** `inferred`: worked out from the files that an earlier version shared, which did not record its folders. */
+export type FolderSource = 'given' | 'remembered' | 'inferred' | 'default';
+
+export interface FolderRequest {
+  readonly given: readonly string[] | undefined;
+  /** Go back to the default folder, unless folders are given. */
+  readonly reset: boolean;
+  readonly last: StartSettings;
+  readonly known: KnownPaths;
+  readonly defaultFolder: () => Promise<string | undefined>;
+}
+
+export interface FolderChoice {
+  readonly source: FolderSource;
+  /** The paths to scan. */
+  readonly paths: readonly string[];
+  readonly remember: Pick<StartSettings, 'folders' | 'realPaths'>;
+  readonly warnings: readonly string[];
+}
+
+interface Folder {
+  readonly path: string;
+  /** Where it leads, or last led. */
+  readonly realPath: string;
+  readonly exists: boolean;
+  /** It doesn't exist and no song was ever found in it, so it is probably mistyped. */
+  readonly isUnknown: boolean;
+}
+
+export async function chooseFolders(request: FolderRequest): Promise<FolderChoice> {
+  const { given, reset, last } = request;
+  if (given !== undefined) return keepingSongs('given', await inspect(given, request), request);
+  if (reset) return choiceOf('default', await defaultFolders(request), []);
+  if (last.folders === undefined) return firstChoice(request);
+
+  const remembered = await inspect(last.folders, request);
+  const choice = await keepingSongs('remembered', remembered, request);
+  const typos = remembered.filter(({ isUnknown }) => isUnknown);
+  if (choice.warnings.length > 0 || typos.length === remembered.length) return choice;
+  const warnings = typos.map(({ path }) => `forgot the folder ${pathShown(path)}, which doesn't exist and has no songs in the library`);
+  return choiceOf('remembered', remembered.filter(({ isUnknown }) => !isUnknown), warnings);
+}
+
+/** If one of the folders looks mistyped, adds whatever was shared before. The doubtful one stays in the list, since it may be a
+ *  disk that will be plugged in later. */
+async function keepingSongs(source: FolderSource, folders: readonly Folder[], request: FolderRequest): Promise<FolderChoice> {
+  const unknown = folders.find(({ isUnknown }) => isUnknown);
+  if (unknown === undefined) return choiceOf(source, folders, []);
+  const previous = await inspect(request.last.folders ?? [], request);
+  const kept = previous.filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
+  kept.push(...(await inferOutside([...folders, ...kept], await foldersWithFiles(request), request)));
+  const warning = `can't find a folder at ${pathShown(unknown.path)}, so what was shared last time stays shared too`;
+  return choiceOf(source, [...folders, ...kept], kept.length > 0 ? [warning] : []);
+}
+
+/** For a plain start with nothing remembered: the very first one, or the first after an upgrade. */
+async function firstChoice(request: FolderRequest): Promise<FolderChoice> {
+  const withFiles = await foldersWithFiles(request);
+  const standard = await defaultFolders(request);
+  // Without a default folder nothing is remembered, so that the next start looks for it again.
+  if (withFiles.length === 0) return { ...choiceOf('default', standard, []), ...(standard.length === 0 && { remember: {} }) };
+  // A plain start has always shared the whole default folder.
+  const used = standard.filter((folder) => withFiles.some((path) => contains(folder, path)));
+  return choiceOf('inferred', [...used, ...(await inferOutside(used, withFiles, request))], []);
+}
+
+async function defaultFolders(request: FolderRequest): Promise<Folder[]> {
+  const folder = await request.defaultFolder();
+  return inspect(folder === undefined ? [] : [folder], request);
+}
+
+async function foldersWithFiles({ known }: FolderRequest): Promise<string[]> {
+  const folders = new Set<string>();
+  for await (const paths of known.paths()) for (const path of paths) folders.add(dirname(path));
+  return [...folders];
+}
+
+const contains = ({ realPath }: Folder, path: string): boolean => path === realPath || isBelow(path, realPath);
+
+/** Music folders for the known files that `folders` don't cover. */
+async function inferOutside(folders: readonly Folder[], withFiles: readonly string[], request: FolderRequest): Promise<Folder[]> {
+  return inspect(await inferRoots(withFiles.filter((path) => !folders.some((folder) => contains(folder, path)))), request);
+}
+
+function inspect(paths: readonly string[], { last, known }: FolderRequest): Promise<Folder[]> {
+  const absolute = new Set(paths.map((path) => resolve(expandHome(path))));
+  return Promise.all(
+    [...absolute].map(async (path) => {
+      const onDisk = pathOnDisk(path);
+      const exists = await stat(onDisk).then((stats) => stats.isDirectory(), () => false);
+      const realPath = await realpath(onDisk, { encoding: 'buffer' }).then(pathFromBytes, () => last.realPaths?.[path] ?? path);
+      return { path, realPath, exists, isUnknown: !exists && !(await known.hasFilesIn(realPath)) };
+    }),
+  );
+}
+
+function choiceOf(source: FolderSource, folders: readonly Folder[], warnings: readonly string[]): FolderChoice {
+  const linked = folders.filter(({ path, realPath }) => path !== realPath);
+  return {
+    source,
+    paths: folders.map(({ path, realPath, exists }) => (exists ? path : realPath)),
+    remember: {
+      folders: folders.map(({ path }) => path),
+      realPaths: linked.length > 0 ? Object.fromEntries(linked.map(({ path, realPath }) => [path, realPath])) : undefined,
+    },
+    warnings,
+  };
+}

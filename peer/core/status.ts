@@ -1,0 +1,72 @@
+// The state of a peer at one moment, as `status` shows it.
+import type { PeerId } from '../../lib/ids.ts';
+import type { Network } from '../../lib/crypto/network-key.ts';
+import { ROLES } from '../../lib/protocol/roles.ts';
+import type { Millis } from '../../lib/time.ts';
+import { coordinationShown } from '../coordination/shown.ts';
+import type { StatusJson } from '../http/schemas.ts';
+import type { OwnMusic } from './local-music.ts';
+import type { Session } from './session.ts';
+import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
+
+/** Facts that belong to the machine and not to its session. */
+export interface StatusFacts {
+  readonly self: { readonly id: PeerId; readonly name: string };
+  readonly uptimeMs: Millis;
+  readonly key: Network;
+  readonly appPassword: string | null;
+  readonly copies: StatusJson['copies'];
+  readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
+  /** Name of a machine; empty where it is not known. */
+  readonly nameOf: (peer: PeerId) => string;
+}
+
+export function statusOf(session: Session, facts: StatusFacts): StatusJson {
+  const { self, uptimeMs, key, appPassword, copies, music, nameOf } = facts;
+  const { catalog, duties, neighbours, otherNetworks, replica } = session;
+  const { scanning, problems, rereading, filesDone, filesTotal } = music.progress;
+  return {
+    peer: { ...self, uptimeMs: Math.round(uptimeMs), leaving: catalog.leaves(self.id) },
+    network: {
+      name: key.name,
+      id: replica.network ?? '',
+      open: key.open,
+      appPassword,
+      mode: neighbours.presence.mode,
+      apart: [...otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
+      version: PROTOCOL_VERSION,
+      otherVersions: [...neighbours.otherVersions],
+      dropped: { ...neighbours.dropped },
+      finding: session.selfCheck.finding ?? null,
+    },
+    members: session.members().map(({ peer, name, state, address, lastHeardMs, inSync, apart }) => ({
+      id: peer,
+      name,
+      state,
+      address: address ? `${address.host}:${address.port}` : '',
+      roles: ROLES.filter((role) => duties.holder(role)?.peer === peer),
+      lastHeardMs: Math.round(lastHeardMs),
+      inSync,
+      leaving: catalog.leaves(peer),
+      apart: apart ?? null,
+    })),
+    ...coordinationShown(duties, neighbours.names.gatewayNameHeard ?? null),
+    catalog: {
+      ...catalog.counts,
+      scanning: music.scanning(),
+      scan: scanning ? { done: filesDone, total: filesTotal } : null,
+      problems,
+      rereading,
+    },
+    sounds: session.suggestions.describedSoFar,
+    copies,
+    ...session.music.shown(nameOf),
+    replication: {
+      digest: replica.digest,
+      lamport: replica.clock.time,
+      behind: session.behind,
+      localOnly: replica.localOnly,
+    },
+    sample: music.sample.offered,
+  };
+}

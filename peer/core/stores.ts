@@ -1,0 +1,53 @@
+// Opens what this machine holds of one network: the replicated table, the cache, and the greatest term that it knows.
+import { type BootId, randomId } from '../../lib/ids.ts';
+import { Keyring } from '../../lib/crypto/keyring.ts';
+import { type Random, seededRandom } from '../../lib/random.ts';
+import type { Coordinatorship } from '../../lib/protocol/roles.ts';
+import { eachStep } from '../../lib/steps.ts';
+import { NetworkCache } from '../../storage/cache/network-cache.ts';
+import { ClaimStore } from '../../storage/claim-store.ts';
+import { stateOf } from '../../storage/network-states.ts';
+import { OperationStore } from '../../storage/operation-store.ts';
+import { type Written, writtenBefore } from '../coordination/reports.ts';
+import { type NetworkEffect, Replica } from '../replication/replica.ts';
+import type { SessionOptions } from './session.ts';
+
+export interface NetworkStores {
+  readonly keys: Keyring;
+  /** Id of this session, by which others tell a restart. */
+  readonly bootId: BootId;
+  readonly random: Random;
+  readonly cache: NetworkCache;
+  readonly store: OperationStore;
+  readonly replica: Replica;
+  readonly claims: ClaimStore;
+  /** Greatest term seen by earlier sessions. */
+  readonly stored: Coordinatorship;
+  /** Numbers of the events of coordination that earlier sessions wrote. */
+  readonly written: Written;
+  close(): Promise<void>;
+}
+
+/** @param carryOut receives what the replica cannot do itself */
+export async function openNetworkStores(
+  { identity: { peer: self }, network, clock, database, music }: SessionOptions,
+  carryOut: (effect: NetworkEffect) => void,
+): Promise<NetworkStores> {
+  const keys = new Keyring(network, { wall: () => clock.wall() });
+  const { hash } = keys.current;
+  const cache = await NetworkCache.open(hash, music.caches);
+  let close = (): Promise<void> => cache.close();
+  try {
+    const store = new OperationStore(database, await stateOf(database, hash));
+    const bootId = randomId<BootId>();
+    const random = seededRandom(Number.parseInt(bootId.slice(0, 12), 16));
+    const replica = await Replica.open({ self, store, clock, random, carryOut });
+    close = () => eachStep([() => replica.close(), () => cache.close()]);
+    const claims = new ClaimStore(database, hash);
+    const written = await writtenBefore(self, (prefix) => store.registers(prefix));
+    return { keys, bootId, random, cache, store, replica, claims, stored: await claims.load(), written, close };
+  } catch (error) {
+    await close().catch(() => undefined); // the first error is the one to tell
+    throw error;
+  }
+}

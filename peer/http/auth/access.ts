@@ -1,0 +1,188 @@
+// Decides who may do what over HTTP. A browser identifies itself with a cookie: a login link of the machine set it, or
+// a person's name and password. A program sends `Authorization: Bearer` and the machine's token, and a page of another
+// machine the login of its person. Requests from the machine itself are checked too: any web page can make a browser
+// call this server, from its own origin or under a name that it pointed here (DNS rebinding). So Host and Origin are
+// checked for everybody.
+import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import type { FastifyRequest } from 'fastify';
+import { LRUCache } from 'lru-cache';
+import { PeerError } from '../../../lib/errors.ts';
+import { hex } from '../../../lib/ids.ts';
+import { HTTP_ADDRESSES_MAX, HTTP_CHANGES_BURST, HTTP_CHANGES_PER_SECOND, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LIFE_MS, LOGIN_LINKS_MAX } from '../../../lib/limits.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import { type Rank, RANKS } from '../../user-data/accounts/account-records.ts';
+import { profileNamed } from '../../user-data/profile.ts';
+import { cookieIn, cookieSet } from './cookies.ts';
+import { addressOf, type Origins } from './origins.ts';
+import type { PersonLogins } from './login.ts';
+
+/** Clients that may use a route. Guests of the party have `party` alone. On an open network everybody is a listener and
+ *  a member, and `owner` takes the machine's token. */
+export type Audience = 'anybody' | 'listener' | 'member' | 'owner' | 'party';
+
+/** Who sends a request. */
+export type Visitor =
+  | { readonly kind: 'machine' }
+  | { readonly kind: 'person'; readonly account: Account; readonly login: string }
+  | { readonly kind: 'guest'; readonly name: string; readonly login: string }
+  | { readonly kind: 'stranger' };
+
+const MACHINE = '';
+
+export const GUESTS_LISTEN = 'guests listen, and change nothing';
+
+const STRANGER: Visitor = { kind: 'stranger' };
+
+/** Lowest rank of the people that may use a route. */
+const RANK = { anybody: 'guest', party: 'guest', listener: 'guest', member: 'member', owner: 'owner' } satisfies Record<Audience, Rank>;
+const hasRank = ({ rank }: Account, least: Rank): boolean => RANKS.indexOf(rank) >= RANKS.indexOf(least);
+
+const BEARER = /^Bearer +(\S+)$/i;
+const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
+
+/** Compares two secrets in constant time, whatever their lengths. */
+const same = (a: string, b: string): boolean =>
+  timingSafeEqual(createHash('sha256').update(a).digest(), createHash('sha256').update(b).digest());
+
+export interface AccessOptions {
+  readonly token: string;
+  readonly clock: Clock;
+  readonly persons: PersonLogins;
+  readonly origins: Origins;
+}
+
+export class Access {
+  readonly #token: string;
+  readonly #clock: Clock;
+  readonly #persons: PersonLogins;
+  readonly #origins: Origins;
+  readonly #cookieName: string;
+  /** Unused links: whose login each hands on, or MACHINE. */
+  readonly #links: LRUCache<string, string>;
+  readonly #changes = new LRUCache<string, { tokens: number; at: Millis }>({ max: HTTP_ADDRESSES_MAX });
+
+  constructor({ token, clock, persons, origins }: AccessOptions) {
+    this.#token = token;
+    this.#clock = clock;
+    this.#persons = persons;
+    this.#origins = origins;
+    // Cookies are shared by all ports of a host. Several peers on one machine must not log each other out.
+    this.#cookieName = `spotify-peer-${this.#sign('cookie').slice(0, 8)}`;
+    this.#links = new LRUCache({ max: LOGIN_LINKS_MAX, ttl: LOGIN_LINK_LIFE_MS, perf: clock, ttlResolution: 0 });
+  }
+
+  /** Throws FORBIDDEN if a stranger may have pointed the Host name here, or if another site asks for a change. */
+  async checkOrigin(request: FastifyRequest): Promise<void> {
+    if (!this.#origins.knowsHost(request)) {
+      throw new PeerError(
+        'FORBIDDEN',
+        'this host name is not known here; use the IP address, localhost or a name that ends in .local, or --advertise',
+      );
+    }
+    if (SAFE_METHODS.has(request.method)) return;
+    const page = await this.#origins.pageOf(request);
+    if (page === 'foreign') throw new PeerError('FORBIDDEN', 'another site may not change anything here');
+    if (page !== 'none' || this.#bearer(request) !== undefined) return;
+    // Browsers send the origin with every POST. A client that sends none is a program, and has no cookie to be abused.
+    if ((this.#cookie(request) ?? this.#persons.loginIn(request)) === undefined) return;
+    throw new PeerError('FORBIDDEN', 'a change with a login cookie needs an Origin header');
+  }
+
+  /** A person's login comes before that of the machine, which the browser may have had earlier. */
+  async visitorOf(request: FastifyRequest): Promise<Visitor> {
+    const cookie = this.#origins.isElsewhere(request) ? undefined : this.#persons.loginIn(request);
+    const login = this.#bearer(request) ?? cookie;
+    const account = await this.#persons.accountOf(login);
+    if (account && login) return { kind: 'person', account, login };
+    if (this.#isMachine(request)) return { kind: 'machine' };
+    const name = await this.#persons.guestOf(login);
+    return name !== undefined && login ? { kind: 'guest', name, login } : STRANGER;
+  }
+
+  #isMachine(request: FastifyRequest): boolean {
+    const bearer = this.#bearer(request);
+    if (bearer !== undefined) return same(bearer, this.#token);
+    const cookie = this.#origins.isElsewhere(request) ? undefined : this.#cookie(request);
+    if (cookie === undefined) return false;
+    const [expires, signature] = cookie.split('.') as [string, string | undefined];
+    return signature !== undefined && same(signature, this.#sign(`session ${expires}`)) && Number(expires) > this.#clock.wall();
+  }
+
+  /** Throws FORBIDDEN. */
+  async check(
+    request: FastifyRequest,
+    { audience, open }: { readonly audience: Audience; readonly open: boolean },
+  ): Promise<Visitor> {
+    if (audience === 'anybody' || (audience !== 'owner' && open)) return STRANGER;
+    const visitor = await this.visitorOf(request);
+    if (visitor.kind === 'machine' || (visitor.kind === 'guest' && audience === 'party')) return visitor;
+    if (visitor.kind === 'person') {
+      if (hasRank(visitor.account, RANK[audience])) return visitor;
+      throw new PeerError('FORBIDDEN', audience === 'owner' ? 'only owners may do this' : GUESTS_LISTEN);
+    }
+    throw new PeerError(
+      'FORBIDDEN',
+      audience === 'owner'
+        ? 'this takes the token of this machine: run `spotify-peer login` on it'
+        : 'this network is closed: log in on the web page, or run `spotify-peer login` on this machine',
+    );
+  }
+
+  /** Throws FORBIDDEN if a person changes something under the profile of somebody else. */
+  async checkProfile(request: FastifyRequest, profile: string): Promise<void> {
+    const visitor = await this.visitorOf(request);
+    if (visitor.kind !== 'person' && visitor.kind !== 'guest') return;
+    const { name } = visitor.kind === 'guest' ? visitor : visitor.account;
+    if (profileNamed(profile).profile === profileNamed(name).profile) return;
+    throw new PeerError('FORBIDDEN', `you are logged in as ${name}, and change nothing under another name`);
+  }
+
+  /** Counts a change of this address. Throws BUSY when there were too many. */
+  countChange(request: FastifyRequest): void {
+    const address = addressOf(request);
+    const now = this.#clock.now();
+    const last = this.#changes.get(address) ?? { tokens: HTTP_CHANGES_BURST, at: now };
+    const tokens = Math.min(HTTP_CHANGES_BURST, last.tokens + ((now - last.at) * HTTP_CHANGES_PER_SECOND) / 1000);
+    if (tokens < 1) throw new PeerError('BUSY', 'too many changes from your address; wait a few seconds');
+    this.#changes.set(address, { tokens: tokens - 1, at: now });
+  }
+
+  /** The path of a link that logs one browser in, once. A person hands on the own login, which ends with the account.
+   *  The machine's login has no end of that kind. */
+  createLoginLink(login = MACHINE): { readonly url: string; readonly expiresMs: Millis } {
+    const key = hex(randomBytes(24));
+    this.#links.set(key, login);
+    return { url: `/login?token=${key}`, expiresMs: LOGIN_LINK_LIFE_MS };
+  }
+
+  /** Logs a browser in; the link does not work again. @returns the cookies, one of which ends the login before. Throws
+   *  FORBIDDEN. */
+  login(key: string): string[] {
+    const login = this.#links.get(key);
+    if (login === undefined) throw new PeerError('FORBIDDEN', 'this login link was used or is too old: run `spotify-peer login` for a fresh one');
+    this.#links.delete(key);
+    if (login !== MACHINE) return [this.#persons.cookieOf(login), this.forget()];
+    const expires = String(Math.floor(this.#clock.wall() + HTTP_SESSION_LIFE_MS));
+    const value = `${expires}.${this.#sign(`session ${expires}`)}`;
+    return [cookieSet(this.#cookieName, value, HTTP_SESSION_LIFE_MS), this.#persons.forget()];
+  }
+
+  /** The cookie that ends the machine's login in a browser. */
+  forget(): string {
+    return cookieSet(this.#cookieName, '', 0);
+  }
+
+  /** Signs a text with the token. So sessions survive a restart, and a cookie does not reveal the token. */
+  #sign(text: string): string {
+    return createHmac('sha256', this.#token).update(`spotify-peer http ${text}`).digest('hex');
+  }
+
+  #bearer(request: FastifyRequest): string | undefined {
+    return BEARER.exec(request.headers.authorization ?? '')?.[1];
+  }
+
+  #cookie(request: FastifyRequest): string | undefined {
+    return cookieIn(request, this.#cookieName);
+  }
+}

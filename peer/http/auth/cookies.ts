@@ -1,0 +1,16 @@
+// Cookies that keep a browser logged in. Scripts cannot read them, and other sites cannot make a browser post with
+// them.
+import type { FastifyRequest } from 'fastify';
+import type { Millis } from '../../../lib/time.ts';
+
+export function cookieIn({ headers }: FastifyRequest, name: string): string | undefined {
+  const prefix = `${name}=`;
+  return headers.cookie
+    ?.split(/; */)
+    .find((pair) => pair.startsWith(prefix))
+    ?.slice(prefix.length);
+}
+
+/** @returns the value of a `Set-Cookie` header. A life of 0 removes the cookie. */
+export const cookieSet = (name: string, value: string, lifeMs: Millis): string =>
+  `${name}=${value}; Path=/; HttpOnly; SameSite=Lax; Max-Age=${Math.floor(lifeMs / 1000)}`;

@@ -1,0 +1,83 @@
+// People of a closed network who log in with a name and a password. The login is a cookie that every machine of the
+// network checks by itself.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { FastifyRequest } from 'fastify';
+import { PeerError } from '../../../lib/errors.ts';
+import { LOGIN_LIFE_MS, WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import { addressOf } from './origins.ts';
+import type { ApiPeer } from '../api-peer.ts';
+import { cookieIn, cookieSet } from './cookies.ts';
+import { PasswordChecks } from './password-checks.ts';
+import type { Running } from './open-responses.ts';
+
+export class PersonLogins {
+  readonly #peer: Pick<ApiPeer, 'logins' | 'open' | 'party' | 'people'>;
+  readonly #checks = new PasswordChecks();
+
+  constructor(peer: Pick<ApiPeer, 'logins' | 'open' | 'party' | 'people'>) {
+    this.#peer = peer;
+  }
+
+  /** The login that a browser sends, whether it counts or not. */
+  loginIn(request: FastifyRequest): string | undefined {
+    return cookieIn(request, this.#peer.logins.cookieName);
+  }
+
+  /** Whose login this is, as long as it counts. */
+  async accountOf(login: string | undefined): Promise<Account | undefined> {
+    if (login === undefined || this.#peer.open) return undefined;
+    return this.#peer.people((people) => this.#peer.logins.accountOf(people, login));
+  }
+
+  /** Name of the party's guest with this login. */
+  async guestOf(login: string | undefined): Promise<string | undefined> {
+    const pass = login === undefined || this.#peer.open ? undefined : this.#peer.logins.readPass(login);
+    return pass && (await this.#peer.party.isGuest(pass)) ? pass.name : undefined;
+  }
+
+  /** What ends an answer together with this login. Throws FORBIDDEN if the login is over. */
+  async runningOf(login: string): Promise<Running> {
+    const account = await this.accountOf(login);
+    // an open network plays for everybody
+    if (account === undefined && !this.#peer.open) throw new PeerError('FORBIDDEN', 'this login is over');
+    return {
+      endsAt: account?.endsAt ?? 0,
+      counts: async () => this.#peer.open || (await this.accountOf(login)) !== undefined,
+    };
+  }
+
+  /** Throws FORBIDDEN, a second late. */
+  async logIn(
+    request: FastifyRequest,
+    name: string,
+    password: string,
+  ): Promise<{ readonly login: string; readonly account: Account }> {
+    if (this.#peer.open) throw new PeerError('BAD_USAGE', 'this network is open: nobody needs a login');
+    try {
+      const { token, account } = await this.#checks.run(addressOf(request), async () => {
+        if (request.raw.socket.destroyed) throw new PeerError('CANCELLED', 'the browser has gone');
+        return this.#peer.people((people) => this.#peer.logins.logIn(people, name, password));
+      });
+      return { account, login: token };
+    } catch (error) {
+      await sleep(WRONG_PASSWORD_MS);
+      throw error;
+    }
+  }
+
+  /** Ends a login on all machines. @returns the cookie that ends it in the browser */
+  async logOut(login: string | undefined): Promise<string> {
+    if (login !== undefined) await this.#peer.people((people) => this.#peer.logins.logOut(people, login));
+    return this.forget();
+  }
+
+  cookieOf(login: string): string {
+    return cookieSet(this.#peer.logins.cookieName, login, LOGIN_LIFE_MS);
+  }
+
+  /** The cookie that ends a login in a browser, and nowhere else. */
+  forget(): string {
+    return cookieSet(this.#peer.logins.cookieName, '', 0);
+  }
+}

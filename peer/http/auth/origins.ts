@@ -1,0 +1,123 @@
+// Which names lead to this machine, and whose pages ask it. Browsers say both, in Host and Origin. A page may go on
+// here when the machine that served it has gone. So pages of other machines of this network may read the API, and
+// pages of all other sites read nothing.
+import { isIP } from 'node:net';
+import { hostname } from 'node:os';
+import type { FastifyRequest } from 'fastify';
+import { type Address, isLoopback, isPrivate } from '../../../discovery/address.ts';
+import { ownAddresses } from '../../../discovery/interfaces.ts';
+import type { ApiMachines } from '../api-machines.ts';
+
+/** Page that sends a request: `here` was served under the Host of the request, `house` by a machine of this network.
+ *  Programs name no page, nor do browsers when a page reads from its own machine. */
+export type Page = 'none' | 'here' | 'house' | 'foreign';
+
+/** Whether pages of other machines may use a path. Music apps have rules of their own, below /rest. */
+const isShared = (path: string): boolean => path.startsWith('/api/') || path.startsWith('/play/');
+
+/** Answer to a browser that asks before it sends a request from another machine's page. Chromium remembers the
+ *  answer for two hours at most, and checks each request all the same. */
+export const PREFLIGHT = {
+  'access-control-allow-methods': 'GET, POST',
+  'access-control-allow-headers': 'authorization, content-type, range, if-range',
+  'access-control-max-age': '7200',
+} as const;
+
+/** Host name or address of 'host:port' or '[v6]:port', in lower case; undefined if the text is neither. */
+export function hostnameOf(host: string): string | undefined {
+  const match = /^(?:\[([0-9a-f:.%]+)\]|([^:[\]/@\s]+))(?::\d{1,5})?$/i.exec(host);
+  return (match?.[1] ?? match?.[2])?.toLowerCase().replace(/\.$/, '');
+}
+
+export const addressOf = (request: FastifyRequest): string => (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
+
+/** Whether a request comes from a program on this machine. */
+export function isFromHere(request: FastifyRequest): boolean {
+  const address = addressOf(request);
+  return isLoopback(address) || address === (request.socket.localAddress ?? '').replace(/^::ffff:/, '');
+}
+
+/** Address of an http page; undefined for an origin that no browser would send for one. */
+function pageAddress(origin: string): Address | undefined {
+  const url = URL.canParse(origin) ? new URL(origin) : undefined;
+  if (url?.protocol !== 'http:' || url.origin !== origin) return undefined;
+  return { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port || 80) };
+}
+
+export interface OriginsOptions {
+  readonly machines: ApiMachines;
+  /** Names by which others reach this machine, beyond its own hostname. */
+  readonly names?: readonly string[];
+}
+
+export class Origins {
+  readonly #machines: ApiMachines;
+  readonly #names: ReadonlySet<string>;
+
+  constructor({ machines, names = [] }: OriginsOptions) {
+    const own = hostname().toLowerCase();
+    this.#machines = machines;
+    this.#names = new Set([own, own.split('.', 1)[0] as string, ...names.map((name) => name.toLowerCase())]);
+  }
+
+  /** Whether the Host of a request is safe: no stranger on the internet can make it point to this machine.
+   *
+   *  Names below `.local` are looked up by multicast on the local link and belong to nobody's DNS (RFC 6762, section 3;
+   *  RFC 6761). So a page from outside cannot use one for DNS rebinding. Every peer accepts the gateway's names
+   *  (`spotify-peer.local`, `spotify-peer-2.local`, `spotify-peer-<network>.local`), because a name moves to another
+   *  machine before its users know.
+   *
+   *  All other `.local` names have to be accepted too, because this machine does not choose its own: Avahi makes
+   *  `nas-2.local` of a hostname that is taken, and macOS has a name beside its hostname. Nothing is lost by that: an
+   *  attacker on the link who can claim any of these names can claim the gateway's too.
+   *
+   *  A private address may be that of a container's host, which forwards a port. A public one has to be this machine's
+   *  own, or the visitor comes from the internet as well, through a port that a router forwards. */
+  knowsHost(request: FastifyRequest): boolean {
+    const name = hostnameOf(request.headers.host ?? '');
+    if (name === undefined) return false;
+    if (this.#names.has(name) || /^localhost$|\.local(host)?$/.test(name)) return true;
+    if (isIP(name.split('%', 1)[0] as string) === 0) return false;
+    return isPrivate(name) || ownAddresses().includes(name) || !isPrivate(addressOf(request));
+  }
+
+  /** Whether another page than those of this machine sends the request. Cookies of the browser do not count then. */
+  isElsewhere({ headers: { host, origin } }: FastifyRequest): boolean {
+    if (origin === undefined) return false;
+    const own = `http://${host}`;
+    return !URL.canParse(origin) || !URL.canParse(own) || new URL(origin).host !== new URL(own).host;
+  }
+
+  async pageOf(request: FastifyRequest): Promise<Page> {
+    const { origin } = request.headers;
+    if (origin === undefined) return 'none';
+    if (!this.isElsewhere(request)) return 'here';
+    const page = pageAddress(origin);
+    return page && (await this.#isHouse(page, request)) ? 'house' : 'foreign';
+  }
+
+  /** Headers that let a page of another machine read the answer, and no other page. */
+  async headersFor(request: FastifyRequest): Promise<Readonly<Record<string, string>>> {
+    if (!isShared(request.url)) return {};
+    // Browsers keep answers, and must not show one page what another page was allowed.
+    const vary = { vary: 'Origin' };
+    if ((await this.pageOf(request)) !== 'house') return vary;
+    return {
+      ...vary,
+      'access-control-allow-origin': request.headers.origin as string,
+      'access-control-expose-headers': 'ETag, Content-Range, Accept-Ranges, Content-Length',
+      'cross-origin-resource-policy': 'cross-origin',
+    };
+  }
+
+  async #isHouse({ host, port }: Address, request: FastifyRequest): Promise<boolean> {
+    const own = ownAddresses();
+    const client = addressOf(request);
+    const isFromHere = isLoopback(client) || own.includes(client);
+    // `localhost` is the machine of the browser.
+    const hosts = !isLoopback(host) ? [host] : isFromHere ? ['127.0.0.1', ...own] : [client];
+    if (port === request.socket.localPort && hosts.some((one) => own.includes(one))) return true;
+    for (const one of hosts) if (await this.#machines.servePagesAt({ host: one, port })) return true;
+    return false;
+  }
+}

@@ -1,0 +1,39 @@
+// Temporary addresses at which one player can play one song. The address that a player opens shows in `ps` and in logs, so
+// it must not hold the machine's token. A player also opens it several times, to seek. So an address is random, plays one
+// song and nothing else, belongs to the first client that uses it, and expires.
+import { randomBytes } from 'node:crypto';
+import { LRUCache } from 'lru-cache';
+import { type FileId, hex, type SongId } from '../../../lib/ids.ts';
+import { PLAY_URL_LIFE_MS, PLAY_URLS_MAX } from '../../../lib/limits.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
+
+export interface Playable {
+  readonly song: SongId;
+  readonly file?: FileId;
+  readonly original: boolean;
+  readonly next?: SongId;
+  /** Login of the person who asked for the address, which ends with it. */
+  readonly login?: string;
+}
+
+export class PlayUrls {
+  readonly #entries: LRUCache<string, { readonly playable: Playable; client: string | undefined }>;
+
+  constructor(clock: Clock) {
+    this.#entries = new LRUCache({ max: PLAY_URLS_MAX, ttl: PLAY_URL_LIFE_MS, perf: clock, ttlResolution: 0 });
+  }
+
+  create(playable: Playable): { readonly url: string; readonly expiresMs: Millis } {
+    const key = hex(randomBytes(24));
+    this.#entries.set(key, { playable, client: undefined });
+    return { url: `/play/${key}`, expiresMs: PLAY_URL_LIFE_MS };
+  }
+
+  /** @returns undefined if the address is unknown, has expired or belongs to another client */
+  use(key: string, client: string): Playable | undefined {
+    const entry = this.#entries.get(key);
+    if (entry === undefined) return undefined;
+    entry.client ??= client;
+    return entry.client === client ? entry.playable : undefined;
+  }
+}

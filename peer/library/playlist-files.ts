@@ -1,0 +1,65 @@
+// Playlist files on this machine: lists those in the music folders, and finds the songs that their entries mean.
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { PeerError } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { ApiPlaylistFiles } from '../http/api-playlist-files.ts';
+import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+import { knownSongs } from '../user-data/playlists/files/known-songs.ts';
+import { matchEntries } from '../user-data/playlists/files/match.ts';
+
+export interface PlaylistFilesOptions {
+  /** Music folders. */
+  readonly folders: readonly string[];
+  readonly files: Pick<FileStore, 'get' | 'paths' | 'pathsOfFile'>;
+  readonly catalog: () => Promise<Pick<Catalog, 'library' | 'search' | 'song'>>;
+}
+
+const PLAYLIST = /\.(?:m3u8?|pls|xspf|nsp)$/i;
+
+export class PlaylistFiles implements ApiPlaylistFiles {
+  readonly #options: PlaylistFilesOptions;
+
+  constructor(options: PlaylistFilesOptions) {
+    this.#options = options;
+  }
+
+  async offered(): Promise<string[]> {
+    const found: string[] = [];
+    const folders = [...this.#options.folders];
+    for (const folder of folders) {
+      // a folder that cannot be read is skipped, since the scanner has reported it
+      for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+        const path = join(folder, entry.name);
+        if (entry.isDirectory()) folders.push(path);
+        else if (PLAYLIST.test(entry.name)) found.push(path);
+      }
+    }
+    return found.sort();
+  }
+
+  async read(path: string): Promise<Uint8Array> {
+    if (!(await this.offered()).includes(path)) throw new PeerError('NOT_FOUND', `there is no playlist ${path} in the music folders of this machine`);
+    const { size } = await stat(path);
+    if (size > PLAYLIST_FILE_BYTES_MAX) throw new PeerError('TOO_LARGE', `${path} is too large for a playlist`);
+    return readFile(path);
+  }
+
+  async match(entries: readonly PlaylistEntry[], folder?: string): Promise<readonly (SongId | undefined)[]> {
+    const songs = await knownSongs({ files: this.#options.files, catalog: await this.#options.catalog() });
+    return (await matchEntries(entries, { songs, ...(folder !== undefined && { folder }) })).map(({ song }) => song);
+  }
+
+  async pathOf(song: SongId): Promise<string | undefined> {
+    const known = await (await this.#options.catalog()).song(song);
+    for (const { description } of known?.files ?? []) {
+      const [file] = await this.#options.files.pathsOfFile(description.file);
+      if (file) return file.path;
+    }
+    return undefined;
+  }
+}
+

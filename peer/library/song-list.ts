@@ -1,0 +1,192 @@
+// Lists of all songs in every order that a page can show. A list is built when somebody asks for it, as one array of
+// 4 bytes for each song. Pages read the array until something changes that the list depends on. Lists go when nobody
+// has asked for them for some minutes.
+import { LRUCache } from 'lru-cache';
+import { PeerError } from '../../lib/errors.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import { lettersOf, reversed, type SongOrder, type SongOrders, type TextOrder } from '../../storage/library/song-orders.ts';
+import { SongSelection } from '../../storage/library/song-selection.ts';
+import type { Page } from '../http/api-library.ts';
+import type { ApiSongList, SongListQuery } from '../http/api-song-list.ts';
+import type { SongLettersJson, SongListJson } from '../http/song-list-schemas.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { Profile } from '../user-data/profile.ts';
+import { LoneSongs } from './lone-songs.ts';
+import { toSongJson } from './song-json.ts';
+
+export interface SongListOptions {
+  readonly catalog: Pick<Catalog, 'library' | 'orders' | 'songs' | 'walk'>;
+  readonly people: Pick<People, 'settled' | 'plays' | 'stars' | 'hidden'>;
+  /** Whether a machine is online. */
+  readonly lives: (peer: PeerId) => boolean;
+}
+
+interface List extends SongOrder {
+  readonly version: number;
+  readonly durationMs: Millis;
+  readonly orders: SongOrders;
+  /** Moment when its numbers stood for these songs. */
+  readonly moment: number;
+  /** The question that it answers, without a version. */
+  readonly asked: string;
+  /** State of everything that it depends on. */
+  readonly state: string;
+}
+
+/** Time after the last question for a list until it goes. */
+const KEPT_MS: Millis = 5 * 60_000;
+/** Songs of all kept lists together: 8 MB, or some twenty whole lists of a large library. */
+const KEPT_SONGS_MAX = 2 ** 21;
+/** Short lists of many searches. */
+const LISTS_MAX = 128;
+
+interface Sources {
+  readonly orders: SongOrders;
+  /** Whether only one online machine holds a song, by its number. Undefined for lists that want others too. */
+  readonly isLone: ((song: number) => boolean) | undefined;
+}
+
+export class SongList implements ApiSongList {
+  readonly #options: SongListOptions;
+  readonly #lone: LoneSongs;
+  /** Lists by their versions. */
+  readonly #lists = new LRUCache<number, List>({
+    max: LISTS_MAX,
+    maxSize: KEPT_SONGS_MAX,
+    sizeCalculation: ({ songs }) => songs.length + 1,
+    ttl: KEPT_MS,
+    ttlAutopurge: true,
+    updateAgeOnGet: true,
+  });
+  /** Lists that are being built, by question and state. */
+  readonly #building = new Map<string, Promise<List>>();
+  #versions = 0;
+  /** Counts changes of what people made. */
+  #userData = 0;
+
+  constructor(options: SongListOptions) {
+    this.#options = options;
+    this.#lone = new LoneSongs(options);
+  }
+
+  /** Call this after songs, or machines that hold them, have changed. */
+  catalogChanged(): void {
+    this.#lone.changed();
+  }
+
+  /** Call this after people changed something. */
+  userDataChanged(): void {
+    this.#userData += 1;
+  }
+
+  async page(query: SongListQuery, { limit, offset }: Page): Promise<SongListJson> {
+    const { catalog, people, lives } = this.#options;
+    const { songs, orders, version, durationMs } = await this.#list(query);
+    const ids = Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song));
+    const [found, library] = await Promise.all([catalog.songs(ids), catalog.library()]);
+    const shown = found.filter((song) => song !== undefined);
+    return {
+      total: songs.length,
+      durationMs,
+      version,
+      songs: shown.map((song) => ({
+        ...toSongJson(song, { library, lives }),
+        plays: people.plays.timesOf(song.id, query.profile),
+      })),
+    };
+  }
+
+  async letters(query: SongListQuery): Promise<SongLettersJson> {
+    const list = await this.#list(query);
+    return { version: list.version, letters: lettersOf(list, query) };
+  }
+
+  async #list(query: SongListQuery): Promise<List> {
+    const { words, order, descending, only, profile, version } = query;
+    const { catalog, people } = this.#options;
+    const orders = await catalog.orders();
+    await people.settled();
+    const asked = JSON.stringify([words, order, descending, only, profile]);
+    const earlier = version === undefined ? undefined : this.#lists.get(version);
+    if (earlier?.asked === asked && earlier.orders === orders && orders.areSame(earlier.moment)) return earlier;
+
+    const lone = only === 'alone' ? await this.#lone.find() : undefined;
+    const isPersonal = profile !== undefined || order === 'plays' || only === 'unplayed';
+    const state = `${orders.version} ${isPersonal ? this.#userData : ''} ${lone?.state ?? ''}`;
+    for (const [known, list] of this.#lists.entries())
+      if (list.asked === asked && list.state === state && list.orders === orders) return this.#lists.get(known) ?? list;
+    const key = `${asked} ${state}`;
+    const known = this.#building.get(key);
+    if (known !== undefined) return known;
+    const building = this.#build(query, { orders, isLone: lone?.isLone }).then((built) => {
+      const list = { ...built, version: ++this.#versions, orders, asked, state };
+      this.#lists.set(list.version, list);
+      return list;
+    });
+    this.#building.set(key, building);
+    return building.finally(() => this.#building.delete(key));
+  }
+
+  async #build(
+    query: SongListQuery,
+    sources: Sources,
+  ): Promise<Pick<List, 'songs' | 'letters' | 'durationMs' | 'moment'>> {
+    const { orders } = sources;
+    const { moment } = orders;
+    const selection = await this.#select(query, sources);
+    const all = await this.#ordered(query, orders);
+    const selected = selection?.of(all) ?? all;
+    const list = query.descending && isByText(query.order) ? reversed(selected) : selected;
+    let durationMs = 0;
+    for (const song of list.songs) durationMs += orders.durationOf(song);
+    return { ...list, durationMs, moment };
+  }
+
+  /** All songs in the order of a list. Orders by texts are ascending, and the list turns them around. */
+  async #ordered({ words, order, descending, only, profile }: SongListQuery, orders: SongOrders): Promise<SongOrder> {
+    if (order === 'plays') {
+      const times = new Uint32Array(orders.end);
+      for (const [id, count] of this.#options.people.plays.times(profile)) {
+        const song = orders.numberOf(id);
+        if (song !== undefined) times[song] = count;
+      }
+      return orders.byValue((song) => times[song] ?? 0, { descending });
+    }
+    const isWhole = words === '' && only === undefined && profile === undefined;
+    if (isByText(order)) {
+      if (isWhole && !descending) return orders.byText(order);
+      return this.#list({ words: '', order, descending: false });
+    }
+    if (!isWhole) return this.#list({ words: '', order, descending });
+    const valueOf = (song: number): number => (order === 'added' ? orders.addedAt(song) : orders.durationOf(song));
+    return orders.byValue(valueOf, { descending });
+  }
+
+  /** Songs that a list may show. Undefined for all. */
+  async #select({ words, only, profile }: SongListQuery, { orders, isLone }: Sources): Promise<SongSelection | undefined> {
+    const { catalog, people } = this.#options;
+    const hidden = profile === undefined ? [] : people.hidden.of(profile);
+    if (words === '' && only === undefined && hidden.length === 0) return undefined;
+    const selection = new SongSelection(orders, words);
+    if (isLone !== undefined) selection.onlyIf(isLone);
+    if (only === 'loved') selection.only(starredBy(people, profile));
+    if (only === 'unplayed') selection.without(people.plays.times(profile).keys());
+    if (hidden.length > 0) {
+      const library = await catalog.library();
+      const songsOf = ({ what, id }: (typeof hidden)[number]): readonly SongId[] =>
+        what === 'song' ? [id as SongId] : Array.from(library.artist(id)?.songs ?? [], (song) => song.id);
+      selection.without(hidden.flatMap(songsOf));
+    }
+    return selection;
+  }
+}
+
+const TEXT_ORDERS: ReadonlySet<string> = new Set<TextOrder>(['title', 'artist', 'album']);
+const isByText = (order: SongListQuery['order']): order is TextOrder => TEXT_ORDERS.has(order);
+
+function starredBy({ stars }: SongListOptions['people'], profile: Profile | undefined): readonly SongId[] {
+  if (profile === undefined) throw new PeerError('BAD_USAGE', 'say whose loved songs to list: a profile is missing');
+  return stars.of(profile).map(({ song }) => song);
+}

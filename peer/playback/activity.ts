@@ -1,0 +1,78 @@
+// Machines tell each other of their music at this moment: to whom each sends songs, who listens through it, and which
+// devices are connected to it. Earlier versions leave out the devices.
+// CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if the sound is there, ms since]…],
+// [[device, type, person, 1 if the sound is there, µs off its place or null]…]]
+import { checker } from '../../lib/check.ts';
+import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
+import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
+import type { Millis } from '../../lib/time.ts';
+import { DEVICE_TYPES, type OpenDevice } from './open-devices.ts';
+import type { Sending } from '../sharing/sent-bytes.ts';
+
+export interface Listener {
+  /** Tells this player from others. */
+  readonly player: string;
+  readonly person: string;
+  readonly song: SongId;
+  /** Whether the sound comes out of that machine, and not of a phone that asks it for music. */
+  readonly isHere: boolean;
+  /** Time since its player told what it does. */
+  readonly sinceMs: Millis;
+}
+
+export interface Activity {
+  readonly sends: readonly Sending[];
+  readonly listeners: readonly Listener[];
+  readonly devices: readonly OpenDevice[];
+}
+
+/** More than that nobody could tell apart on a page. */
+const LISTENERS_TOLD_MAX = 64;
+const DEVICES_TOLD_MAX = 64;
+const PLAYER_CHARACTERS_MAX = 200;
+
+const check = checker('BAD_MESSAGE');
+
+export const activityValue = ({ sends, listeners, devices }: Activity): unknown => [
+  sends.map(({ to, isCopy, bytesPerSecond }) => [idToBytes(to), Number(isCopy), bytesPerSecond]),
+  listeners
+    .slice(0, LISTENERS_TOLD_MAX)
+    .map(({ player, person, song, isHere, sinceMs }) => [player, person, idToBytes(song), Number(isHere), sinceMs]),
+  devices
+    .slice(0, DEVICES_TOLD_MAX)
+    .map(({ id, type, person, isHere, offMs }) => {
+      const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
+      return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros];
+    }),
+];
+
+/** @throws PeerError BAD_MESSAGE */
+export function parseActivity(value: unknown): Activity {
+  const [sends, listeners, devices = []] = check.list(value, 2);
+  return {
+    sends: check.list(sends).map((sending) => {
+      const [to, isCopy, bytesPerSecond] = check.list(sending, 3);
+      return { to: check.id<PeerId>(to), isCopy: isCopy === 1, bytesPerSecond: check.count(bytesPerSecond) };
+    }),
+    listeners: check.list(listeners).map((listener) => {
+      const [player, person, song, isHere, sinceMs] = check.list(listener, 5);
+      return {
+        player: check.text(player, PLAYER_CHARACTERS_MAX),
+        person: check.text(person, 4 * PROFILE_CHARACTERS_MAX),
+        song: check.id<SongId>(song),
+        isHere: isHere === 1,
+        sinceMs: check.count(sinceMs),
+      };
+    }),
+    devices: check.list(devices).map((device) => {
+      const [id, type, person, isHere, offMicros] = check.list(device, 4);
+      return {
+        id: check.id<DeviceId>(id),
+        type: DEVICE_TYPES[check.count(type)] ?? 'computer',
+        person: check.text(person, 4 * PROFILE_CHARACTERS_MAX),
+        isHere: isHere === 1,
+        offMs: typeof offMicros === 'number' ? offMicros / 1_000 : undefined,
+      };
+    }),
+  };
+}

@@ -1,0 +1,134 @@
+// The clock of the house: the same time on every machine, so that several rooms can play in step. No machine is the
+// master. Each one compares its clock with those of some others and moves towards their mean. If clocks are far apart,
+// the latest one counts, so that two houses that meet agree at once, and a machine that slept catches up.
+import { checker } from '../../lib/check.ts';
+import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { Alarms } from '../../lib/timers.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+import { Resting } from './resting.ts';
+
+const TIME_METHOD = 'time';
+/** Machines that are compared at a time. */
+const COMPARED = 3;
+/** A machine that met nobody for so long is a house by itself. */
+const ALONE_MS: Millis = 30_000;
+const PATIENCE_MS: Millis = 2_000;
+/** On a quiet network one question is this exact. */
+const EXACT_MS: Millis = 0.5;
+/** Times from here on, in the year 2248, would lose their microseconds. */
+const TIME_MAX: Millis = 2 ** 43;
+
+const check = checker('BAD_MESSAGE');
+
+/** Other machines of the network, as its session reaches them. */
+export interface Others {
+  /** Peers that are here. */
+  living(): Iterable<PeerId>;
+  ask(peer: PeerId, method: string, timeoutMs: Millis): Promise<unknown>;
+}
+
+export interface HouseClockOptions {
+  readonly session: () => Promise<Others>;
+  readonly alarms: Alarms;
+  /** First time that the clock shows. */
+  readonly wall: WallClock;
+}
+
+interface Compared extends Lead {
+  readonly isSettled: boolean;
+}
+
+export class HouseClock {
+  readonly #options: HouseClockOptions;
+  readonly #clock: FollowingClock;
+  readonly #startedAt: Millis;
+  /** True once this clock has the time of a house. Until then it changes no other clock that has. */
+  #isSettled = false;
+  readonly #resting = new Resting();
+  #turn = 0;
+  #stop: (() => void) | undefined;
+
+  constructor(options: HouseClockOptions) {
+    this.#options = options;
+    this.#clock = new FollowingClock(() => options.alarms.now(), options.wall);
+    this.#startedAt = options.alarms.now();
+  }
+
+  /** Time of the house with fractions of a millisecond. It begins as the time of day, and is not corrected by it. */
+  now(): Millis {
+    return this.#clock.now();
+  }
+
+  /** Answers to other machines. */
+  handlers(): ReadonlyMap<string, Handler> {
+    const tell: Handler = () => ({ kind: 'value', value: [this.now(), Number(this.#isSettled)] });
+    return new Map([[TIME_METHOD, tell]]);
+  }
+
+  start(): void {
+    this.#stop = this.#options.alarms.after(0, () => void this.#keep());
+  }
+
+  stop(): void {
+    this.#stop?.();
+    this.#stop = undefined;
+  }
+
+  async #keep(): Promise<void> {
+    // A session that ends has no answer. The next one is asked in a moment.
+    await this.#agree().catch(() => undefined);
+    if (this.#stop === undefined) return;
+    this.#stop = this.#options.alarms.after(this.#clock.pauseMs, () => void this.#keep());
+  }
+
+  /** Compares this clock with some others. Machines that only started count for each other, and not for a house. */
+  async #agree(): Promise<void> {
+    const session = await this.#options.session();
+    const all = await Promise.all(this.#chosen(session).map((peer) => this.#compare(session, peer)));
+    const others = all.filter((one) => one !== undefined);
+    const settled = others.filter(({ isSettled }) => isSettled);
+    const isNewcomer = !this.#isSettled && settled.length > 0;
+    const counted = this.#isSettled || isNewcomer ? settled : others;
+    if (counted.length > 0) this.#move(counted, isNewcomer);
+    this.#isSettled ||= counted.length > 0 || this.#options.alarms.now() - this.#startedAt > ALONE_MS;
+  }
+
+  /** Moves towards the mean of the clocks that are near the latest one.
+   *  @param isNewcomer its own time does not count */
+  #move(others: readonly Lead[], isNewcomer: boolean): void {
+    const own: Lead = { least: 0, most: 0 };
+    const clocks = isNewcomer ? others : [own, ...others];
+    const latest = clocks.reduce((one, other) => (other.least > one.least ? other : one));
+    const near = clocks.filter(({ most }) => most > latest.least - NEAR_MS);
+    if (near.includes(own)) this.#clock.follow(near.reduce((sum, one) => sum + middleOf(one), 0) / near.length);
+    else this.#clock.jump(middleOf(latest));
+  }
+
+  /** Takes other machines in turn. */
+  #chosen(session: Others): readonly PeerId[] {
+    const now = this.#options.alarms.now();
+    const others = this.#resting.without(session.living(), now);
+    const count = Math.min(COMPARED, others.length);
+    this.#turn += count;
+    return Array.from({ length: count }, (_, i) => others[(this.#turn + i) % others.length] as PeerId);
+  }
+
+  async #compare(session: Others, peer: PeerId): Promise<Compared | undefined> {
+    let isSettled = false;
+    const ask = async (): Promise<Millis> => {
+      const [time, settled] = check.list(await session.ask(peer, TIME_METHOD, PATIENCE_MS), 2);
+      if (typeof time !== 'number' || !(time >= 0 && time < TIME_MAX)) return check.fail('a time');
+      isSettled = settled === 1;
+      return time;
+    };
+    try {
+      const lead = await compare(() => this.now(), ask, EXACT_MS);
+      return lead && { ...lead, isSettled };
+    } catch (error) {
+      this.#resting.refused(peer, error, this.#options.alarms.now());
+      return undefined;
+    }
+  }
+}

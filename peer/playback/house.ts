@@ -1,0 +1,150 @@
+// What happens in the house at this moment: who listens where, and which machine sends music to which. Nothing is told
+// unless somebody asks: a page asks its machine, and that one asks the others, once a second at most.
+import type { DeviceId, PeerId } from '../../lib/ids.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { Succession } from '../coordination/assignment.ts';
+import type { ApiHouse } from '../http/api-house.ts';
+import type { People } from '../user-data/user-data.ts';
+import { type LengthOf, placeNow, queueOfEach } from './position.ts';
+import { systemAlarms } from '../../lib/timers.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+import { type Activity, activityValue, type Listener, parseActivity } from './activity.ts';
+import { HouseClock, type Others } from './house-clock.ts';
+import { OpenDevices } from './open-devices.ts';
+import { Players } from './players.ts';
+import { Resting } from './resting.ts';
+import type { SentBytes } from '../sharing/sent-bytes.ts';
+
+const ACTIVITY_METHOD = 'activity';
+/** Age up to which an answer counts for the next page, too. */
+const FRESH_MS: Millis = 900;
+/** A machine that is slower is left out this time. */
+const PATIENCE_MS: Millis = 700;
+
+/** The part of a session that is needed here. */
+export interface HouseSession extends Others {
+  readonly catalog: { library(): Promise<Library> };
+  readonly duties: { without(peer: PeerId): Succession };
+  readonly people: Pick<People, 'profiles' | 'queues' | 'settled'>;
+}
+
+export interface HouseOptions {
+  readonly self: () => PeerId;
+  /** Waits for one that still starts. */
+  readonly session: () => Promise<HouseSession>;
+  readonly sent: SentBytes;
+  readonly clock: Clock;
+  /** Devices came, or this one went. */
+  readonly onDevices: (gone?: DeviceId) => void;
+}
+
+export class House implements ApiHouse {
+  readonly players = new Players();
+  readonly devices: OpenDevices;
+  readonly time: HouseClock;
+  readonly #options: HouseOptions;
+  readonly #resting = new Resting();
+  #latest: { readonly at: Millis; readonly activities: Promise<ReadonlyMap<PeerId, Activity>> } | undefined;
+
+  constructor(options: HouseOptions) {
+    this.#options = options;
+    this.devices = new OpenDevices((gone) => {
+      this.#latest = undefined;
+      options.onDevices(gone);
+    });
+    this.time = new HouseClock({ session: options.session, alarms: systemAlarms, wall: options.clock.wall() });
+  }
+
+  /** True if sound comes out of this machine. */
+  isSounding(people: HouseSession['people']): boolean {
+    const players = this.players.sounding(this.#options.clock.wall(), () => 0);
+    return [...players, ...this.#listening(people, () => 0)].some(({ isHere }) => isHere);
+  }
+
+  /** What other machines may ask. */
+  handlers(): ReadonlyMap<string, Handler> {
+    return new Map<string, Handler>([
+      ...this.time.handlers(),
+      [ACTIVITY_METHOD, async () => ({ kind: 'value', value: activityValue(await this.#own()) })],
+    ]);
+  }
+
+  /** What each machine does that answers. */
+  activities(): Promise<ReadonlyMap<PeerId, Activity>> {
+    const now = this.#options.clock.now();
+    if (this.#latest === undefined || now - this.#latest.at > FRESH_MS) {
+      this.#latest = { at: now, activities: this.#ask(now) };
+    }
+    return this.#latest.activities;
+  }
+
+  async without(peer: PeerId): Promise<Succession> {
+    return (await this.#options.session()).duties.without(peer);
+  }
+
+  async #own(): Promise<Activity> {
+    const { session, sent, clock } = this.#options;
+    const { catalog, people } = await session();
+    const library = await catalog.library();
+    const lengthOf: LengthOf = (song) => library.song(song)?.durationMs ?? 0;
+    const wall = clock.wall();
+    const players = this.players.sounding(wall, lengthOf);
+    return {
+      sends: sent.at(clock.now()),
+      listeners: [
+        ...players.map(({ at, ...listener }) => ({ ...listener, sinceMs: Math.max(0, wall - at) })),
+        ...this.#listening(people, lengthOf),
+      ],
+      devices: this.devices.all(),
+    };
+  }
+
+  /** Devices here that make sound. */
+  #listening({ queues, profiles }: HouseSession['people'], lengthOf: LengthOf): readonly Listener[] {
+    const followed = queueOfEach(queues.all());
+    return this.devices.all().flatMap(({ id, person, isHere }) => {
+      const { profile, queue } = followed.get(id) ?? {};
+      if (profile === undefined || queue === undefined) return [];
+      const { index, playing } = placeNow(queue, this.time.now(), lengthOf);
+      const song = queue.songs[index];
+      if (!playing || song === undefined) return [];
+      const sinceMs = Math.max(0, this.#options.clock.wall() - queue.at);
+      return [{ player: id, person: person || profiles.nameOf(profile), song, isHere, sinceMs }];
+    });
+  }
+
+  async #ask(now: Millis): Promise<ReadonlyMap<PeerId, Activity>> {
+    const { self, session: open } = this.#options;
+    const session = await open();
+    const others = this.#resting.without(session.living(), now);
+    const told = await Promise.all(others.map(async (peer) => [peer, await this.#askOne(session, peer, now)] as const));
+    const known = told.filter((one): one is [PeerId, Activity] => one[1] !== undefined);
+    return withoutRepeats(new Map([[self(), await this.#own()], ...known]));
+  }
+
+  async #askOne(session: HouseSession, peer: PeerId, now: Millis): Promise<Activity | undefined> {
+    try {
+      return parseActivity(await session.ask(peer, ACTIVITY_METHOD, PATIENCE_MS));
+    } catch (error) {
+      this.#resting.refused(peer, error, now);
+      return undefined;
+    }
+  }
+}
+
+/** A page that went on from another machine told both of them what it plays. The later word counts. */
+function withoutRepeats(activities: ReadonlyMap<PeerId, Activity>): ReadonlyMap<PeerId, Activity> {
+  const latest = new Map<string, Listener>();
+  for (const { listeners } of activities.values()) {
+    for (const listener of listeners) {
+      const { player, sinceMs } = listener;
+      if (sinceMs <= (latest.get(player)?.sinceMs ?? Infinity)) latest.set(player, listener);
+    }
+  }
+  return new Map(
+    [...activities].map(([peer, { listeners, ...rest }]) => {
+      return [peer, { ...rest, listeners: listeners.filter((one) => latest.get(one.player) === one) }];
+    }),
+  );
+}

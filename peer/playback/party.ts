@@ -1,0 +1,239 @@
+// The party of the house: everybody adds songs and votes, and nobody is its host. Any machine can do all of this, so a
+// party goes on whoever leaves.
+import { PeerError } from '../../lib/errors.ts';
+import type { DeviceId, SongId } from '../../lib/ids.ts';
+import type { PartyPass } from '../../lib/crypto/login-token.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { ApiSuggestions } from '../http/api-suggestions.ts';
+import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
+import type { People } from '../user-data/user-data.ts';
+import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { Wish } from './remote-control.ts';
+import type { HouseQueue, Remote } from './remote.ts';
+
+export interface PartyOptions {
+  /** Waits until everything that was written so far is shown. */
+  readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
+  readonly library: () => Promise<Library>;
+  readonly remote: Pick<Remote, 'change' | 'devices' | 'queues'>;
+  readonly suggestions: Pick<ApiSuggestions, 'radio'>;
+}
+
+/** A party at which nobody has listened for so long is over. */
+const OVER_MS: Millis = 3_600_000;
+/** With fewer songs that wait, the house adds some. */
+const WAITING_LEAST = 2;
+const ADDED_AT_ONCE = 3;
+/** Songs that the house takes as examples. */
+const EXAMPLES = 5;
+/** 0 stays close to the examples, 1 goes far away. */
+const FAR = 0.35;
+
+/** Rest of a song that nobody misses. */
+const END_MS: Millis = 1_000;
+/** Songs of one guest that may wait at once, until an owner says otherwise. */
+const GUEST_SONGS_MAX = 5;
+const GUESTS_MAX = 200;
+
+export interface PartyNow {
+  /** Undefined while there is no party. */
+  readonly queue: HouseQueue | undefined;
+  readonly waiting: readonly WaitingSong[];
+  /** People who added songs, voted, or have devices there. */
+  readonly there: readonly Profile[];
+  readonly guests: readonly PartyGuest[];
+  readonly link: PartyLink | undefined;
+}
+
+export interface Beginning {
+  /** The first one begins, the others wait. */
+  readonly songs: readonly SongId[];
+  readonly positionMs?: Millis | undefined;
+  readonly devices: readonly DeviceId[];
+}
+
+const NONE: PartyNow = { queue: undefined, waiting: [], there: [], guests: [], link: undefined };
+
+export class Party {
+  readonly #options: PartyOptions;
+
+  constructor(options: PartyOptions) {
+    this.#options = options;
+  }
+
+  async now(): Promise<PartyNow> {
+    const { people, remote } = this.#options;
+    const queue = (await remote.queues()).find(isParty);
+    if (queue === undefined || isOver(queue)) return NONE;
+    const devices = (await remote.devices()).filter(({ id, person }) => person !== '' && queue.devices.includes(id));
+    return people(({ party }) => {
+      const waiting = party.waiting();
+      const guests = party.guests().filter(({ isOut }) => !isOut);
+      const names = [
+        ...guests.map(({ name }) => name),
+        ...waiting.map(({ by }) => by),
+        ...devices.map(({ person }) => person),
+      ].filter((name) => name !== '');
+      const voters = waiting.flatMap(({ votes }) => votes);
+      const there = [...new Set([...names.map((name) => profileNamed(name).profile), ...voters])];
+      return { queue, waiting, there, guests, link: party.link() };
+    });
+  }
+
+  /** Begins a party. One that is on gets the songs, and goes on. */
+  async begin(who: NamedProfile, { songs, positionMs, devices }: Beginning): Promise<Acknowledgement> {
+    const [first, ...others] = songs;
+    if (first === undefined) throw new PeerError('BAD_USAGE', 'a party begins with a song');
+    const { people } = this.#options;
+    const { queue } = await this.now();
+    if (queue !== undefined) return this.add(who, songs);
+    await this.#clear();
+    await this.#change({ songs: [], playing: false });
+    await this.#change({ songs: [first], index: 0, positionMs, playing: true, devices });
+    return people(({ party }) => party.add(who.name, others));
+  }
+
+  /** Adds songs. One that waits already gets a vote instead.
+   *  @throws PeerError BAD_USAGE, EXISTS, FORBIDDEN */
+  async add(who: NamedProfile, songs: readonly SongId[]): Promise<Acknowledgement> {
+    const { queue, waiting, there, guests } = await this.#here();
+    const guest = guests.find(({ name }) => profileNamed(name).profile === who.profile);
+    const own = waiting.filter(({ by }) => by === guest?.name).length;
+    if (guest && own + songs.length > guest.songsMax)
+      throw new PeerError(
+        'FORBIDDEN',
+        `${guest.songsMax} of your songs may wait at once; others want to hear theirs too`,
+      );
+    const playing = queue.queue.songs[queue.place.index];
+    const wanted = songs.filter((song) => song !== playing);
+    if (wanted.length === 0) throw new PeerError('EXISTS', 'this song plays right now');
+    const welcome = await this.#welcome(wanted, [...there, who.profile]);
+    if (welcome.length === 0) throw new PeerError('FORBIDDEN', 'somebody here never wants to hear this');
+    const known = welcome.filter((song) => waiting.some((one) => one.song === song));
+    const acknowledgement = await this.#options.people(async ({ party }) => {
+      for (const song of known) await party.vote(who, song, true);
+      return party.add(who.name, welcome);
+    });
+    const hasEnded = waiting.length === 0 && !queue.place.playing && (await this.#isAtEnd(queue));
+    if (hasEnded) await this.#change({ index: queue.queue.songs.length, playing: true });
+    return acknowledgement;
+  }
+
+  /** True if the last song was heard to its end, and not paused before. */
+  async #isAtEnd({ place, queue }: HouseQueue): Promise<boolean> {
+    const length = (await this.#options.library()).song(queue.songs[place.index] as SongId)?.durationMs ?? 0;
+    return place.positionMs === 0 || place.positionMs > length - END_MS;
+  }
+
+  /** Ends what was left of a party, and the passes of its guests. */
+  async #clear(): Promise<void> {
+    await this.#options.people(async ({ party }) => {
+      await party.take(party.waiting().map(({ song }) => song));
+      await party.newLink({ isNew: true });
+    });
+  }
+
+  #change(wish: Wish): Promise<Acknowledgement> {
+    return this.#options.remote.change({ who: PARTY, device: PARTY_QUEUE.device }, wish);
+  }
+
+  /** @throws PeerError NOT_FOUND for a song that does not wait, or not any more */
+  async vote(who: NamedProfile, song: SongId, isFor: boolean): Promise<Acknowledgement> {
+    const { waiting } = await this.#here();
+    if (!waiting.some((one) => one.song === song)) throw new PeerError('NOT_FOUND', 'this song waits no more');
+    return this.#options.people(({ party }) => party.vote(who, song, isFor));
+  }
+
+  async takeOut(songs: readonly SongId[]): Promise<Acknowledgement> {
+    await this.#here();
+    return this.#options.people(({ party }) => party.take(songs));
+  }
+
+  /** Lets somebody in who has the link, and no account.
+   *  @throws PeerError FORBIDDEN, EXISTS, TOO_LARGE */
+  async enter(typed: string, key: string): Promise<PartyPass> {
+    const { people } = this.#options;
+    const { queue, link } = await this.now();
+    if (queue === undefined || link?.key !== key)
+      throw new PeerError('FORBIDDEN', 'this link is over; ask somebody at the party for a new one');
+    const who = profileNamed(typed);
+    return people(async ({ party, accounts, profiles }) => {
+      const guests = party.guests();
+      const isTaken = guests.some(({ name }) => profileNamed(name).profile === who.profile);
+      const isKnown = accounts.hadAccount(who) || profiles.all().some(({ profile }) => profile === who.profile);
+      if (isTaken || isKnown) throw new PeerError('EXISTS', `there is a ${who.name} already; choose another name`);
+      if (guests.length >= GUESTS_MAX) throw new PeerError('TOO_LARGE', `a party has at most ${GUESTS_MAX} guests`);
+      await party.putGuest({ name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false });
+      return { party: link.party, name: who.name };
+    });
+  }
+
+  /** True if the party of this pass is on, and nobody has put the guest out. */
+  async isGuest({ party: id, name }: PartyPass): Promise<boolean> {
+    const { link, guests } = await this.now();
+    return link?.party === id && guests.some((guest) => guest.name === name);
+  }
+
+  /** Changes what a guest may do. Whoever is put out needs a new link, which they do not have.
+   *  @throws PeerError NOT_FOUND */
+  async changeGuest(name: string, change: Partial<Pick<PartyGuest, 'isOut' | 'songsMax'>>): Promise<Acknowledgement> {
+    const guest = (await this.now()).guests.find((one) => one.name === name);
+    if (guest === undefined) throw new PeerError('NOT_FOUND', `there is no guest ${name}`);
+    return this.#options.people(async ({ party }) => {
+      if (change.isOut) await party.newLink({ isNew: false });
+      return party.putGuest({ ...guest, ...change });
+    });
+  }
+
+  async end(): Promise<Acknowledgement> {
+    await this.#here();
+    await this.#clear();
+    return this.#change({ songs: [], playing: false });
+  }
+
+  /** Adds songs that fit, before the last one has had its turn. */
+  async goOn(): Promise<void> {
+    const { queue, waiting, there } = await this.now();
+    if (queue === undefined || waiting.length >= WAITING_LEAST) return;
+    const heard = queue.queue.songs;
+    const found = await this.#options.suggestions.radio({
+      from: heard.slice(-EXAMPLES),
+      heard,
+      liked: [],
+      skipped: [],
+      far: FAR,
+      limit: 2 * ADDED_AT_ONCE,
+    });
+    const songs = await this.#welcome(
+      found.map(({ song }) => song.id as SongId),
+      there,
+    );
+    await this.#options.people(({ party }) => party.add('', songs.slice(0, ADDED_AT_ONCE)));
+  }
+
+  /** @throws PeerError BAD_USAGE while there is no party */
+  async #here(): Promise<PartyNow & { readonly queue: HouseQueue }> {
+    const now = await this.now();
+    if (now.queue === undefined) throw new PeerError('BAD_USAGE', 'there is no party; somebody has to begin one');
+    return { ...now, queue: now.queue };
+  }
+
+  /** Leaves out what somebody there has hidden. */
+  async #welcome(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
+    const library = await this.#options.library();
+    return this.#options.people(({ hidden }) => {
+      const unwanted = there.flatMap((profile) => hidden.of(profile));
+      const hiddenSongs = new Set(
+        unwanted.flatMap(({ what, id }) =>
+          what === 'song' ? [id] : Array.from(library.artist(id)?.songs ?? [], (song): string => song.id),
+        ),
+      );
+      return songs.filter((song) => !hiddenSongs.has(song));
+    });
+  }
+}
+
+const isOver = ({ queue, place, now }: HouseQueue): boolean =>
+  queue.songs.length === 0 || (!place.playing && now - (queue.sounding?.placeAt ?? queue.at) > OVER_MS);

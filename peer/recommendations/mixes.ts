@@ -1,0 +1,215 @@
+// The mixes of one person for one day. The same day, person and history make the same mixes.
+import { setImmediate } from 'node:timers/promises';
+import type { SongId } from '../../lib/ids.ts';
+import { type Random, seededRandom } from '../../lib/random.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { Artist, LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import { VARIOUS_ARTISTS } from '../../storage/library/names.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Profile } from '../user-data/profile.ts';
+import { draw, loosened, shuffled } from './chance.ts';
+import { rank, type Sources } from './ranking.ts';
+import { type Reason, reasonFor } from './reasons.ts';
+import { varied } from './variety.ts';
+
+export interface Mix {
+  readonly kind: 'artist' | 'forgotten' | 'together' | 'new' | 'genre';
+  /** Artist, genre or profile of the person that it is about; otherwise empty. */
+  readonly about: string;
+  /** Plays of the artist in the last week; otherwise 0. */
+  readonly times: number;
+  readonly songs: readonly SongId[];
+  /** Songs that others were found for. */
+  readonly like: readonly SongId[];
+}
+
+export interface MixOptions {
+  readonly people: Pick<People, 'plays' | 'stars'>;
+  readonly sources: Sources;
+  readonly now: WallClock;
+  /** Number of the day, which chance depends on. */
+  readonly day: number;
+  /** Songs that the person never wants. */
+  readonly unwanted: ReadonlySet<SongId>;
+}
+
+const SONGS = 25;
+/** Shorter lists are no mix. */
+const SONGS_MIN = 8;
+const MIXES = 5;
+const ARTISTS = 2;
+const GENRES = 3;
+/** Songs of the artist themselves in a mix of songs like theirs. */
+const OWN = 3;
+/** Songs that a mix is chosen from, so that tomorrow's is another one. */
+const CHOICE = 150;
+const DAY_MS = 86_400_000;
+/** Songs that show somebody's taste, and how many of these speak for it on one day. */
+const TASTE = { all: 100, today: 15 } as const;
+const LONG_AGO_MS = 60 * DAY_MS;
+/** Plays that make an artist the one of the week, or a song a favourite. */
+const OFTEN = 3;
+
+/** Other work gets its turn between two mixes: in a large library each takes some 50 ms. */
+export async function mixesFor(profile: Profile, options: MixOptions): Promise<Mix[]> {
+  const { people, day } = options;
+  const times = people.plays.shared().get(profile) ?? new Map();
+  const letters = [...profile].map((letter) => letter.codePointAt(0) ?? 0);
+  const random = seededRandom(letters.reduce((sum, letter) => (sum * 31 + letter) % 2 ** 31, day));
+  const person = { ...options, profile, times, random };
+  const mixes: Mix[] = [];
+  const add = async (makers: Iterable<() => Mix | undefined>, most = MIXES): Promise<void> => {
+    const end = Math.min(MIXES, mixes.length + most);
+    for (const make of makers) {
+      if (mixes.length >= end) return;
+      const mix = make();
+      const isNew = !mixes.some(({ kind, about }) => kind === mix?.kind && about === mix.about);
+      if (mix && mix.songs.length >= SONGS_MIN && isNew) mixes.push(mix);
+      await setImmediate();
+    }
+  };
+  await add([...moreLikeArtists(person), () => forgotten(person), () => together(person), () => neverPlayed(person)]);
+  // a house without history has mixes too
+  await add(ofGenres(person), GENRES);
+  await add(likeSomeArtists(person));
+  return mixes;
+}
+
+/** Reason why a song is in a mix, by what is true now. */
+export function reasonIn(
+  { kind, about, like }: Mix,
+  song: SongId,
+  { profile, people, sources }: Pick<MixOptions, 'people' | 'sources'> & { readonly profile: Profile },
+): Reason {
+  if (kind === 'genre') return { kind: 'genre' };
+  if (kind === 'together') return { kind: 'both', person: about as Profile };
+  if (kind === 'forgotten') {
+    return { kind: 'favourite', person: profile, lastAt: people.plays.countOf(profile, song)?.lastAt ?? 0 };
+  }
+  return like.includes(song) ? { kind: 'artist', song } : reasonFor(song, like, sources);
+}
+
+interface Person extends MixOptions {
+  readonly profile: Profile;
+  readonly times: TimesOfSongs;
+  readonly random: Random;
+}
+
+const isWanted =
+  ({ unwanted, sources: { isHere } }: Person) =>
+  (song: LibrarySong): boolean =>
+    !unwanted.has(song.id) && isHere(song);
+
+const ordered = (songs: readonly LibrarySong[], { random }: Person, count = SONGS): SongId[] =>
+  varied(shuffled(songs, random), { count }).map(({ id }) => id);
+
+/** Songs that fit some others, with a few of these themselves. */
+function like(
+  songs: readonly SongId[],
+  person: Person,
+  { own = 0, without = new Set<SongId>() } = {},
+): Pick<Mix, 'songs' | 'like'> {
+  const { sources, unwanted, random } = person;
+  const { library } = sources;
+  const taste = draw(songs.slice(0, TASTE.all), TASTE.today, random);
+  const ranked = rank({ like: taste, without: new Set([...songs, ...unwanted, ...without]) }, sources);
+  const loose = loosened(ranked, { choice: CHOICE, spread: 0.1, random }).map(({ song }) => song);
+  const found = varied(loose, { count: SONGS - own });
+  const theirs = taste.flatMap((song) => library.song(song) ?? []).filter(isWanted(person));
+  return { songs: found.length === 0 ? [] : ordered([...found, ...theirs.slice(0, own)], person), like: taste };
+}
+
+/** Artists that the person plays this week. */
+function moreLikeArtists(person: Person): (() => Mix)[] {
+  const {
+    times,
+    now,
+    sources: { library },
+  } = person;
+  const artists = new Map<Artist, number>();
+  for (const [id, all] of times) {
+    const plays = all.filter((at) => at > now - 7 * DAY_MS).length;
+    const artist = library.song(id)?.artists[0]?.of;
+    if (plays > 0 && artist && artist.name !== VARIOUS_ARTISTS) artists.set(artist, (artists.get(artist) ?? 0) + plays);
+  }
+  const most = [...artists].filter(([, plays]) => plays >= OFTEN).sort((a, b) => b[1] - a[1]);
+  return most.slice(0, ARTISTS).map(
+    ([artist, plays]) =>
+      () =>
+        likeArtist(artist, plays, person),
+  );
+}
+
+const likeArtist = ({ name, songs }: Artist, times: number, person: Person): Mix => {
+  const own = Array.from(songs, ({ id }) => id);
+  return { kind: 'artist', about: name, times, ...like(own, person, { own: OWN }) };
+};
+
+/** Favourites that the person has not heard for long. */
+function forgotten(person: Person): Mix {
+  const {
+    profile,
+    people,
+    times,
+    now,
+    sources: { library },
+  } = person;
+  const loved = people.stars.of(profile).map(({ song }) => song);
+  const often = [...times].flatMap(([song, all]) => (all.length >= OFTEN ? [song] : []));
+  const lastAt = (song: SongId): WallClock => times.get(song)?.at(-1) ?? people.stars.at(profile, song) ?? now;
+  const old = [...new Set([...loved, ...often])].filter((song) => lastAt(song) < now - LONG_AGO_MS);
+  const songs = old.flatMap((id) => library.song(id) ?? []).filter(isWanted(person));
+  return { kind: 'forgotten', about: '', times: 0, songs: ordered(songs, person), like: [] };
+}
+
+/** Songs that the person and the one who listens most alike have both played. */
+function together(person: Person): Mix | undefined {
+  const {
+    profile,
+    people,
+    times,
+    sources: { library },
+  } = person;
+  const others = [...people.plays.shared()].filter(([other]) => other !== profile);
+  const common = others.map(([other, theirs]) => ({
+    other,
+    songs: [...times.keys()].filter((song) => theirs.has(song)),
+  }));
+  const [most] = common.sort((a, b) => b.songs.length - a.songs.length);
+  if (most === undefined) return undefined;
+  const songs = most.songs.flatMap((id) => library.song(id) ?? []).filter(isWanted(person));
+  return { kind: 'together', about: most.other, times: 0, songs: ordered(songs, person), like: [] };
+}
+
+/** Songs that the person never played, close to what they play most. */
+function neverPlayed(person: Person): Mix | undefined {
+  const { times, people, profile } = person;
+  const most = [...times].sort((a, b) => b[1].length - a[1].length).map(([song]) => song);
+  const loved = people.stars.of(profile).map(({ song }) => song);
+  const taste = [...new Set([...loved.slice(0, TASTE.all / 2), ...most])];
+  if (taste.length === 0) return undefined;
+  return { kind: 'new', about: '', times: 0, ...like(taste, person, { without: new Set(times.keys()) }) };
+}
+
+/** Artists by lot. */
+function likeSomeArtists(person: Person): (() => Mix)[] {
+  const artists = person.sources.library.artists.filter(
+    ({ name, songs }) => name !== VARIOUS_ARTISTS && songs.size > 0,
+  );
+  return draw(artists, 2 * MIXES, person.random).map((artist) => () => likeArtist(artist, 0, person));
+}
+
+/** Genres by lot. */
+function ofGenres(person: Person): (() => Mix)[] {
+  const {
+    sources: { library },
+    random,
+  } = person;
+  const genres = library.genres.filter(({ songs }) => songs >= SONGS_MIN);
+  return draw(genres, 2 * GENRES, random).map((genre) => () => {
+    const songs = [...library.songs].filter((song) => song.genres.some(({ of }) => of === genre));
+    const some = draw(songs.filter(isWanted(person)), CHOICE, random);
+    return { kind: 'genre', about: genre.name, times: 0, songs: ordered(some, person), like: [] };
+  });
+}

@@ -1,0 +1,85 @@
+// Suggestions and mixes as clients see them: whole songs, with reasons that people can read.
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { SongJson } from '../http/schemas.ts';
+import type { MixesJson, SuggestionJson } from '../http/suggestion-schemas.ts';
+import { toSongJson } from '../library/song-json.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { Mix } from './mixes.ts';
+import type { Suggested } from './radio.ts';
+import type { Sounds } from './sounds.ts';
+import { reasonJson, wordsFor } from './words.ts';
+
+const COVERS = 4;
+
+export interface ShownOptions {
+  readonly catalog: Pick<Catalog, 'library' | 'songs'>;
+  readonly people: Pick<People, 'profiles'>;
+  readonly sounds: Sounds;
+  readonly lives: (peer: PeerId) => boolean;
+}
+
+export class Shown {
+  readonly #options: ShownOptions;
+
+  constructor(options: ShownOptions) {
+    this.#options = options;
+  }
+
+  namesOfPeople(): (profile: Profile) => string {
+    const names = new Map(this.#options.people.profiles.all().map(({ profile, name }) => [profile, name]));
+    return (profile) => names.get(profile) ?? profile;
+  }
+
+  async songs(ids: Iterable<SongId>): Promise<ReadonlyMap<SongId, SongJson>> {
+    const { catalog, lives } = this.#options;
+    const [songs, library] = await Promise.all([catalog.songs([...new Set(ids)]), catalog.library()]);
+    return new Map(songs.flatMap((song) => (song ? [[song.id, toSongJson(song, { library, lives })]] : [])));
+  }
+
+  /** @param begin song that the others are compared with */
+  async suggestions(suggested: readonly Suggested[], begin?: SongId): Promise<SuggestionJson[]> {
+    const sound = begin && this.#options.sounds.of(begin);
+    const songs = await this.songs(
+      suggested.flatMap(({ song, reason }) => ('song' in reason ? [song, reason.song] : [song])),
+    );
+    const knownNames = { titleOf: (song: SongId) => songs.get(song)?.title ?? '', nameOf: this.namesOfPeople() };
+    return suggested.flatMap(({ song: id, reason }) => {
+      const song = songs.get(id);
+      if (song === undefined) return [];
+      const shown = reasonJson(reason, song, knownNames);
+      const likeness = (sound && this.#options.sounds.likeness(id, sound)) ?? null;
+      return [{ song, why: wordsFor(shown, song), reason: shown, likeness }];
+    });
+  }
+}
+
+const TITLES: Readonly<Record<Mix['kind'], (name: string) => string>> = {
+  artist: (name) => `More like ${name}`,
+  forgotten: () => 'Not heard for long',
+  together: (name) => `${name} and you`,
+  new: () => 'New to you',
+  genre: (name) => `Some ${name}`,
+};
+
+export function mixJson(
+  { kind, about, times, songs }: Mix,
+  number: number,
+  { library, nameOf }: { readonly library: Library; readonly nameOf: (profile: Profile) => string },
+): MixesJson['mixes'][number] {
+  const name = kind === 'together' ? nameOf(about as Profile) : about;
+  const here = songs.flatMap((song) => library.song(song) ?? []);
+  const covers = new Set(here.flatMap(({ cover, album }) => cover || album?.of.facts.cover || []));
+  return {
+    id: String(number),
+    kind,
+    name,
+    times,
+    title: TITLES[kind](name),
+    songs: here.length,
+    durationMs: here.reduce((sum, { durationMs }) => sum + durationMs, 0),
+    covers: [...covers].slice(0, COVERS),
+  };
+}

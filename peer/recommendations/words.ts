@@ -1,0 +1,55 @@
+// Reasons as people and programs read them.
+import type { SongId } from '../../lib/ids.ts';
+import type { ReasonJson } from '../http/suggestion-schemas.ts';
+import type { SongJson } from '../http/schemas.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { Reason } from './reasons.ts';
+
+export interface Known {
+  readonly titleOf: (song: SongId) => string;
+  readonly nameOf: (profile: Profile) => string;
+}
+
+/** @param song the suggested one */
+export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: Known): ReasonJson {
+  const { kind } = reason;
+  return {
+    kind,
+    ...('song' in reason && { song: reason.song, title: titleOf(reason.song) }),
+    ...('times' in reason && { times: reason.times }),
+    ...('person' in reason && { person: nameOf(reason.person) }),
+    ...('lastAt' in reason && { lastAtMs: reason.lastAt }),
+    ...(kind === 'genre' && { genre: song.genre[0] ?? '', year: song.year }),
+  };
+}
+
+const MONTH = new Intl.DateTimeFormat('en', { month: 'long', year: 'numeric' });
+
+/** The sentence, without a capital and a full stop. */
+export function wordsFor(
+  { kind, title = '', times = 0, person = '', genre = '', year = 0, lastAtMs = 0 }: ReasonJson,
+  song: SongJson,
+): string {
+  switch (kind) {
+    case 'start':
+      return 'you began with it';
+    case 'sound':
+      return `sounds like ${title}`;
+    case 'played':
+      return `played ${times === 2 ? 'twice' : `${times} times`} with ${title}`;
+    case 'playlists':
+      return times === 1 ? `in a playlist with ${title}` : `in ${times} playlists with ${title}`;
+    case 'loved':
+      return `${person} loves it, and ${title} too`;
+    case 'artist':
+      return `also by ${song.artist}`;
+    case 'genre':
+      return year > 0 ? `${genre} from ${year}` : genre;
+    case 'favourite':
+      return lastAtMs > 0 ? `${person} liked it, and last heard it in ${MONTH.format(lastAtMs)}` : `${person} loves it`;
+    case 'both':
+      return `${person} plays it too`;
+    case 'rest':
+      return 'nothing closer is left here';
+  }
+}

@@ -1,0 +1,126 @@
+// Songs in the format and bit rate that a music app asks for. A whole one is made once, whoever waits for it, and then
+// kept beside the cache. Where there is no room for it, each listener has an ffmpeg of its own.
+import type { SongId } from '../../../lib/ids.ts';
+import type { Millis } from '../../../lib/time.ts';
+import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
+import type { AudioSource } from '../../http/api-peer.ts';
+import { Ffmpeg } from './ffmpeg.ts';
+import {
+  estimatedBytes,
+  ffmpegArguments,
+  type FormatName,
+  FORMATS,
+  type Output,
+  type Target,
+  transcoded,
+} from './formats.ts';
+import { Making } from './making.ts';
+
+/** Where the original comes from. */
+export interface Original {
+  readonly song: SongId;
+  readonly durationMs: Millis;
+  /** Makes an http address that ffmpeg reads it from. It has to seek: some files have their index at the end. */
+  readonly url: () => string;
+}
+
+export class Transcoder {
+  readonly #kept: TranscodedSongs;
+  readonly #ffmpeg: Ffmpeg;
+  readonly #makings = new Map<string, Making>();
+
+  constructor(kept: TranscodedSongs, ffmpeg = new Ffmpeg()) {
+    this.#kept = kept;
+    this.#ffmpeg = ffmpeg;
+  }
+
+  /** Formats that this machine can make; none without ffmpeg. */
+  formats(): Promise<ReadonlySet<FormatName>> {
+    return this.#ffmpeg.formats();
+  }
+
+  /** A whole song as a file, if it is here. */
+  file(song: SongId, target: Target): AudioSource | undefined {
+    const name = nameOf(song, target);
+    const bytes = this.#kept.bytesOf(name);
+    if (bytes === undefined) return undefined;
+    return {
+      bytes,
+      contentType: FORMATS[target.format].contentType,
+      etag: name,
+      fileName: `${name}.${target.format}`,
+      read: (start, end) => this.#kept.read(name, start, end),
+    };
+  }
+
+  /** A whole song from its beginning, while it is made. @throws PeerError UNREADABLE */
+  async *stream(original: Original, target: Target, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
+    const making = await this.#making(original, target);
+    let given = 0;
+    if (making) {
+      for await (const part of making.read(signal)) {
+        given += part.byteLength;
+        yield part;
+      }
+      if (signal.aborted) return;
+      const outcome = await making.outcome;
+      const file = outcome === 'kept' ? this.file(original.song, target) : undefined;
+      if (file && given < file.bytes) yield* file.read(given, file.bytes, signal);
+      if (outcome !== 'noRoom') return;
+    }
+    // the same bytes again, of which the first ones were given
+    for await (const part of this.part(original, { fromSeconds: 0, output: transcoded(target) }, signal)) {
+      if (given < part.byteLength) yield part.subarray(given);
+      given = Math.max(0, given - part.byteLength);
+    }
+  }
+
+  /** A whole song as a file, made first if need be. @returns undefined where there is no room to keep it
+   *  @throws PeerError UNREADABLE */
+  async whole(original: Original, target: Target, signal: AbortSignal): Promise<AudioSource | undefined> {
+    const making = await this.#making(original, target);
+    for await (const _ of making?.read(signal) ?? []) signal.throwIfAborted();
+    await making?.outcome;
+    return this.file(original.song, target);
+  }
+
+  /** A song from somewhere on, for one listener. @throws PeerError UNREADABLE */
+  async *part(
+    { url }: Original,
+    from: { readonly fromSeconds: number; readonly output: Output },
+    signal: AbortSignal,
+  ): AsyncGenerator<Uint8Array, void> {
+    yield* this.#ffmpeg.run(ffmpegArguments({ input: url(), ...from }), signal);
+  }
+
+  /** @returns undefined where there is no room to keep the result */
+  async #making({ song, durationMs, url }: Original, target: Target): Promise<Making | undefined> {
+    const name = nameOf(song, target);
+    const expectedBytes = estimatedBytes(target, durationMs);
+    const open = (): Making | undefined => (this.#makings.get(name)?.isOpen ? this.#makings.get(name) : undefined);
+    const file = open() ? null : await this.#kept.create(name, expectedBytes);
+    const other = open();
+    if (other || file === null) {
+      await file?.close();
+      return other;
+    }
+    const run = (signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
+      this.#ffmpeg.run(ffmpegArguments({ input: url(), fromSeconds: 0, output: transcoded(target) }), signal);
+    const making = new Making({ file, durationMs, expectedBytes, run });
+    this.#makings.set(name, making);
+    const forget = (): void => {
+      if (this.#makings.get(name) === making) this.#makings.delete(name);
+    };
+    making.outcome.then(forget, forget);
+    return making;
+  }
+
+  /** Ends every ffmpeg. */
+  async close(): Promise<void> {
+    const makings = [...this.#makings.values()];
+    await this.#ffmpeg.close();
+    await Promise.all(makings.map((making) => making.close()));
+  }
+}
+
+const nameOf = (song: SongId, { format, kbps }: Target): string => `${song}.${format}-${kbps}`;

@@ -1,0 +1,120 @@
+// Addresses at which other machines of this network serve the web page. Their pages may ask this machine too, and no
+// others may. A page lives on in browsers after its machine has gone, so each address counts for another day.
+import { LRUCache } from 'lru-cache';
+import { type Address, formatAddress, isLoopback } from '../../discovery/address.ts';
+import { hostName } from '../../discovery/instance.ts';
+import { ownAddresses } from '../../discovery/interfaces.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import { GONE_PAGE_LIFE_MS, PEERS_REMEMBERED_MAX, WEB_HOSTS_MAX } from '../../lib/limits.ts';
+import type { Clock, Millis, WallClock } from '../../lib/time.ts';
+import { HTTP_PORT_DEFAULT } from '../http/listen.ts';
+import type { Hello } from './stream/hello.ts';
+
+/** Addresses of this machine that mean the same machine to others. */
+export const webHosts = (): readonly string[] =>
+  ownAddresses()
+    .filter((host) => !isLoopback(host) && !/^fe80:/i.test(host))
+    .slice(0, WEB_HOSTS_MAX);
+
+interface Place {
+  /** Address from which its stream comes. */
+  readonly host: string;
+  readonly hosts: readonly string[];
+  readonly port: number;
+}
+
+/** An address as 'host:port', and when it stops to count. */
+export type PageTuple = readonly [address: string, endsAt: WallClock];
+
+/** Longest time for which nothing is written down. A machine that is killed knows the pages of that time ago. */
+const REMEMBER_MS: Millis = 3_600_000;
+
+export interface WebPagesOptions {
+  readonly clock: Clock;
+  /** Writes them down for the next start. */
+  readonly onRemember?: (tuples: readonly PageTuple[]) => void;
+  /** Name of the network's gateway, which leads to one of its machines. */
+  readonly gatewayName: () => string | undefined;
+}
+
+export class WebPages {
+  readonly #clock: Clock;
+  readonly #gatewayName: () => string | undefined;
+  readonly #places = new LRUCache<PeerId, Place>({ max: PEERS_REMEMBERED_MAX });
+  /** Addresses as 'host:port', each for a day after its machine was last heard. */
+  readonly #addresses: LRUCache<string, true>;
+  /** Members that were heard. Their streams may come later, and only these say where their pages are. */
+  readonly #heard = new LRUCache<PeerId, true>({ max: PEERS_REMEMBERED_MAX });
+  readonly #onRemember: (tuples: readonly PageTuple[]) => void;
+  #rememberedAt: Millis = -Infinity;
+
+  constructor({ clock, gatewayName, onRemember = () => undefined }: WebPagesOptions) {
+    this.#onRemember = onRemember;
+    this.#clock = clock;
+    this.#gatewayName = gatewayName;
+    this.#addresses = new LRUCache({
+      max: 4 * PEERS_REMEMBERED_MAX,
+      ttl: GONE_PAGE_LIFE_MS,
+      perf: clock,
+      ttlResolution: 0,
+    });
+  }
+
+  /** A peer has proved who it is, and says where its page is. */
+  linked({ peer, httpPort: port, hosts = [] }: Hello, host: string): void {
+    if (port === 0) this.#places.delete(peer);
+    else this.#places.set(peer, { host, hosts: [...new Set([host, ...hosts, hostName(peer)])], port });
+    if (this.#heard.has(peer)) this.lives(peer);
+  }
+
+  /** A member of this network was heard. */
+  lives(peer: PeerId): void {
+    this.#heard.set(peer, true);
+    const { hosts = [], port = 0 } = this.#places.get(peer) ?? {};
+    const name = this.#gatewayName();
+    const addresses = [
+      ...hosts.map((host) => ({ host, port })),
+      ...(name === undefined ? [] : [{ host: name, port: HTTP_PORT_DEFAULT }]),
+    ].map(formatAddress);
+    const areKnown = addresses.every((address) => this.#addresses.has(address));
+    for (const address of addresses) this.#addresses.set(address, true);
+    const now = this.#clock.now();
+    if (areKnown && now - this.#rememberedAt < REMEMBER_MS) return;
+    this.#rememberedAt = now;
+    this.#onRemember(this.remember());
+  }
+
+  /** A peer turned out to be in another network of the same name. */
+  isForeign(peer: PeerId): void {
+    this.#heard.delete(peer);
+    const { hosts = [], port = 0 } = this.#places.get(peer) ?? {};
+    for (const host of hosts) this.#addresses.delete(formatAddress({ host, port }));
+  }
+
+  /** Addresses for the next start. A page may have nobody but this machine left. */
+  remember(): readonly PageTuple[] {
+    const now = this.#clock.wall();
+    return [...this.#addresses.keys()].map((address) => [address, now + this.#addresses.getRemainingTTL(address)]);
+  }
+
+  /** Takes over what an earlier run remembered. */
+  recall(tuples: unknown): void {
+    if (!Array.isArray(tuples)) return;
+    for (const tuple of tuples.slice(0, this.#addresses.max)) {
+      const [address, endsAt] = Array.isArray(tuple) ? (tuple as unknown[]) : [];
+      const ttl = Math.min(Number(endsAt) - this.#clock.wall(), GONE_PAGE_LIFE_MS);
+      if (typeof address === 'string' && ttl > 0 && !this.#addresses.has(address))
+        this.#addresses.set(address, true, { ttl });
+    }
+  }
+
+  /** Where browsers in the house find the page of a machine. */
+  addressOf(peer: PeerId): Address | undefined {
+    const place = this.#places.get(peer);
+    return place && { host: place.host, port: place.port };
+  }
+
+  has(address: Address): boolean {
+    return this.#addresses.has(formatAddress(address));
+  }
+}

@@ -1,0 +1,85 @@
+// How a peer is asked: for music over the bulk connection, for everything else over the control connection. TCP takes many
+// seconds to report a dead line, so silence is noticed here.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { ChunkLink } from '../sharing/requests.ts';
+import type { SyncLink } from '../replication/sync.ts';
+import type { Connection } from './stream/connection.ts';
+
+/** An answer is waited for until the connection has brought nothing for so long, not even the answer to a ping. */
+const SILENT_MS: Millis = 2_000;
+/** Looks within that time. One alone could come before what has arrived is read. */
+const LOOKS = 4;
+/** A connection that is being made is looked for this often. */
+const AGAIN_MS: Millis = 20;
+/** In place of one that has ended there is another within this time, or the machine has gone. */
+const ANEW_MS: Millis = 500;
+
+/** The connection has ended, and says nothing of what was asked. */
+const ENDED: ReadonlySet<string | undefined> = new Set(['CLOSED', 'CONNECTION_LOST']);
+
+export interface PathsOptions {
+  /** The connection for music, if there is one. Asking for it has one made. */
+  readonly bulkTo: (peer: PeerId) => Connection | undefined;
+  readonly controlTo: (peer: PeerId) => Connection | undefined;
+}
+
+export class Paths {
+  readonly #options: PathsOptions;
+
+  constructor(options: PathsOptions) {
+    this.#options = options;
+  }
+
+  /** For music; undefined while the peer is not connected. */
+  chunkLink(peer: PeerId): ChunkLink | undefined {
+    const connection = this.#options.bulkTo(peer);
+    return connection && { peer, requestBytes: (method, params, options) => unlessSilent(connection, connection.requestBytes(method, params, options)) };
+  }
+
+  /** Carries out `work` with the peer, a second time when its connection ends meanwhile: the work must bear that. Ends early when the
+   *  peer falls silent, because another may know the same.
+   *  @throws PeerError CONNECTION_LOST, TIMED_OUT, or what the work failed with */
+  async sync<T>(peer: PeerId, work: (link: SyncLink) => Promise<T>): Promise<T> {
+    const connection = await this.#connected(peer);
+    try {
+      return await unlessSilent(connection, work(connection));
+    } catch (error) {
+      // Two machines that dial each other close one of two connections.
+      if (!ENDED.has(codeOf(error))) throw error;
+      const next = await this.#connected(peer, { ended: connection, withinMs: ANEW_MS });
+      return unlessSilent(next, work(next));
+    }
+  }
+
+  /** Waits for a connection that is being made. @param ended one that does not count */
+  async #connected(peer: PeerId, { ended, withinMs = SILENT_MS }: { readonly ended?: Connection; readonly withinMs?: Millis } = {}): Promise<Connection> {
+    for (let waitedMs = 0; waitedMs < withinMs; waitedMs += AGAIN_MS) {
+      const connection = this.#options.controlTo(peer);
+      if (connection && connection !== ended) return connection;
+      await sleep(AGAIN_MS);
+    }
+    throw new PeerError('CONNECTION_LOST', 'there is no connection to that peer');
+  }
+}
+
+/** A bulk connection that falls silent is closed, so that a fresh one takes its place. Membership decides about the others. */
+function unlessSilent<T>(connection: Connection, answer: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    let { bytesIn } = connection;
+    let silentLooks = 0;
+    const watch = setInterval(() => {
+      silentLooks = connection.bytesIn === bytesIn ? silentLooks + 1 : 0;
+      bytesIn = connection.bytesIn;
+      if (silentLooks === 1) connection.probe();
+      if (silentLooks < LOOKS) return;
+      clearInterval(watch);
+      const error = new PeerError('TIMED_OUT', 'the other peer says nothing');
+      if (connection.purpose === 'bulk') connection.close(error);
+      reject(error);
+    }, SILENT_MS / LOOKS);
+    answer.then(resolve, reject).finally(() => clearInterval(watch));
+  });
+}

@@ -1,0 +1,350 @@
+// Accounts: the people of a closed network, with their passwords and those of their music apps. Every machine has all of
+// them, so every machine can let people in.
+//
+// Rules after a cut: a removed account stays out, whatever the other side changed. The latest password counts. Of two
+// accounts with one name the first keeps it, and the other one is shown with a number.
+import { PeerError } from '../../../lib/errors.ts';
+import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { hashOfPassword, isPassword } from '../../../lib/crypto/passwords.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import { comparable, typedName } from '../../../lib/typed-names.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
+import {
+  type AccountId,
+  accountKey,
+  type AccountRecord,
+  appDayKey,
+  type AppId,
+  appKey,
+  type AppRecord,
+  decodeAccount,
+  decodeApp,
+  decodeDay,
+  decodePassword,
+  decodeRemoval,
+  encodeAccount,
+  encodeApp,
+  encodeDay,
+  encodePassword,
+  encodeRemoval,
+  LABEL_CHARACTERS_MAX,
+  type LoginId,
+  logoutKey,
+  type OfAccount,
+  OVER,
+  parserOf,
+  passwordKey,
+  type Rank,
+  removedKey,
+} from './account-records.ts';
+import { defineKind, defineRegister, type Register } from '../kind.ts';
+import { isDeleted, newest, readable, setOrDelete, setWithin } from '../merge.ts';
+import { type NamedProfile, type Profile, profileNamed } from '../profile.ts';
+import type { Writer } from '../writer.ts';
+
+export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
+  readonly id: AccountId;
+  /** Unlike that of any other account. */
+  readonly name: string;
+  /** Under which the person's playlists and stars lie. */
+  readonly profile: Profile;
+  /** Name that the person wanted, if somebody else had it first. */
+  readonly wanted: string | undefined;
+  /** Machine on which the account was made. */
+  readonly madeOn: PeerId;
+  /** Time at which the account ends; 0 for one that does not. */
+  readonly endsAt: WallClock;
+}
+
+export interface App extends AppRecord {
+  readonly id: AppId;
+  /** In days since 1970; undefined for one that was never used. */
+  readonly lastDay: number | undefined;
+}
+
+export interface NewAccount {
+  readonly name: string;
+  readonly rank: Rank;
+  readonly password: string;
+  readonly endsAt?: WallClock | undefined;
+}
+
+const DAY_MS = 86_400_000;
+const APPS_MAX = 100;
+
+interface Made extends AccountRecord {
+  readonly madeOn: PeerId;
+}
+
+interface Shown {
+  /** Removed ones too: their names may still be those of playlists and stars. */
+  readonly accounts: Map<AccountId, Made>;
+  readonly passwords: Map<AccountId, Uint8Array>;
+  readonly apps: Map<AccountId, Map<AppId, AppRecord>>;
+  readonly days: Map<AccountId, Map<AppId, number>>;
+  readonly logouts: Map<AccountId, Map<LoginId, true>>;
+  /** Logical time of each removal. */
+  readonly removed: Map<AccountId, Lamport>;
+}
+
+/** `Anna-2`. A long name loses its last letters, so that the result is a name too. */
+function numbered(name: string, number: number): string {
+  const letters = [...name];
+  const withNumber = (): string => `${letters.join('')}-${number}`;
+  while (Math.max(withNumber().length, comparable(withNumber()).length) > PROFILE_CHARACTERS_MAX) letters.pop();
+  return withNumber();
+}
+
+class Accounts {
+  readonly #writer: Writer;
+  readonly #shown: () => Shown;
+
+  constructor(writer: Writer, shown: () => Shown) {
+    this.#writer = writer;
+    this.#shown = shown;
+  }
+
+  /** Accounts that have not ended, the first one first. */
+  all(): readonly Account[] {
+    const now = this.#writer.wall();
+    return this.#everybody().filter(({ endsAt }) => endsAt === 0 || endsAt > now);
+  }
+
+  /** Has anybody of this profile an account, or had one that ended or was removed? */
+  hadAccount({ profile }: Pick<NamedProfile, 'profile'>): boolean {
+    return [...this.#names().values()].some((name) => comparable(name) === profile);
+  }
+
+  /** Accounts that have ended too. */
+  #everybody(): readonly Account[] {
+    const { accounts: all, removed } = this.#shown();
+    return [...this.#names()].flatMap(([id, name]) => {
+      if (removed.has(id)) return [];
+      const { name: wanted, rank, createdAt, endsAt, madeOn } = all.get(id) as Made;
+      const { profile } = profileNamed(name);
+      return { id, name, profile, wanted: name === wanted ? undefined : wanted, rank, createdAt, endsAt, madeOn };
+    });
+  }
+
+  /** Names of all accounts that ever were, the first one first. An account keeps its name when a namesake is removed:
+   *  another name would lead to the playlists and stars of that person. Only a later account can have the free name. */
+  #names(): ReadonlyMap<AccountId, string> {
+    const { accounts: all, removed } = this.#shown();
+    const takenUntil = new Map<string, Lamport>();
+    const names = new Map<AccountId, string>();
+    const byBirth = [...all].sort(([a, one], [b, other]) => one.born - other.born || (a < b ? -1 : 1));
+    for (const [id, { name, born }] of byBirth) {
+      let free = name;
+      for (let n = 2; (takenUntil.get(comparable(free)) ?? 0) > born; n++) free = numbered(name, n);
+      takenUntil.set(comparable(free), removed.get(id) ?? Infinity);
+      names.set(id, free);
+    }
+    return names;
+  }
+
+  account(id: AccountId): Account | undefined {
+    return this.all().find((account) => account.id === id);
+  }
+
+  named(name: string): Account | undefined {
+    const wanted = comparable(name.trim());
+    return this.all().find((account) => comparable(account.name) === wanted);
+  }
+
+  /** People who may log in with a name: also whoever wanted it, and is shown with a number since a cut was healed. */
+  called(name: string): readonly Account[] {
+    const typed = comparable(name.trim());
+    return this.all().filter((account) => [account.name, account.wanted ?? ''].map(comparable).includes(typed));
+  }
+
+  /** Takes as long for a name that nobody has. */
+  async logIn(name: string, password: string): Promise<Account | undefined> {
+    const accounts = this.called(name);
+    if (accounts.length === 0) await isPassword(password);
+    for (const account of accounts) if (await isPassword(password, this.passwordOf(account.id))) return account;
+    return undefined;
+  }
+
+  /** What changes with the password, so that older logins end. */
+  passwordOf(id: AccountId): Uint8Array | undefined {
+    return this.#shown().passwords.get(id);
+  }
+
+  isOver(id: AccountId, login: LoginId): boolean {
+    return this.#shown().logouts.get(id)?.has(login) ?? false;
+  }
+
+  /** @throws PeerError BAD_USAGE, EXISTS */
+  async add({ name: typed, rank, password, endsAt = 0 }: NewAccount): Promise<Account> {
+    const { name } = profileNamed(typed);
+    const hash = await hashOfPassword(password);
+    const id = randomHalfId<AccountId>();
+    await this.#writer.inTurn('accounts', async () => {
+      const isTaken = this.named(name) || !this.#knows(await this.#writer.takeName(name, id), { new: id });
+      if (isTaken)
+        throw new PeerError('EXISTS', `there is an account ${name} already; choose another name, or remove it first`);
+      const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
+      return this.#writer.write([
+        ...this.#writer.introduce(profileNamed(name)),
+        ...this.#endedOf(name).map((ended) => this.#removal(ended, name)),
+        { key: accountKey(id), value: encodeAccount(record) },
+        { key: passwordKey(id), value: encodePassword({ hash, name }) },
+      ]);
+    });
+    await this.#writer.inTurn('accounts', async () => undefined);
+    return this.account(id) as Account;
+  }
+
+  /** Accounts of guests that ended, and would keep the name. */
+  #endedOf(name: string): readonly AccountId[] {
+    const now = this.#writer.wall();
+    return this.#everybody()
+      .filter(({ name: other, endsAt }) => endsAt !== 0 && endsAt <= now && comparable(other) === comparable(name))
+      .map(({ id }) => id);
+  }
+
+  /** An account that has the name and is unknown here was made on another machine a moment ago. */
+  #knows(account: string, { new: id }: { readonly new: AccountId }): boolean {
+    return account === id || this.#shown().accounts.has(account as AccountId);
+  }
+
+  /** Ends all logins too. @throws PeerError BAD_USAGE, NOT_FOUND */
+  async setPassword(id: AccountId, password: string): Promise<Acknowledgement> {
+    const hash = await hashOfPassword(password);
+    return this.#change(id, ({ name }) => [{ key: passwordKey(id), value: encodePassword({ hash, name }) }]);
+  }
+
+  /** What the person made stays. @throws PeerError NOT_FOUND */
+  remove(id: AccountId): Promise<Acknowledgement> {
+    return this.#change(id, ({ name }) => [this.#removal(id, name)]);
+  }
+
+  #removal(id: AccountId, name: string): Change {
+    return { key: removedKey(id), value: encodeRemoval({ name, at: this.#writer.lamport() }) };
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  logOut(id: AccountId, login: LoginId): Promise<Acknowledgement> {
+    return this.#change(id, () => [{ key: logoutKey(id, login), value: OVER }]);
+  }
+
+  // --- passwords of music apps
+
+  apps(id: AccountId): readonly App[] {
+    const { apps, days } = this.#shown();
+    return [...(apps.get(id) ?? [])]
+      .map(([app, record]) => ({ ...record, id: app, lastDay: days.get(id)?.get(app) }))
+      .sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
+  }
+
+  /** @param seal encrypts the password for this account and app
+   *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
+  async addApp(id: AccountId, typed: string, seal: (app: AppId) => Uint8Array): Promise<AppId> {
+    const label = typedName(typed, { what: 'the name of an app', charactersMax: LABEL_CHARACTERS_MAX });
+    if (this.apps(id).length >= APPS_MAX) throw new PeerError('TOO_LARGE', `a person has at most ${APPS_MAX} apps`);
+    const app = randomHalfId<AppId>();
+    const record = { label, sealed: seal(app), createdAt: this.#writer.wall() };
+    await this.#change(id, () => [{ key: appKey(id, app), value: encodeApp(record) }]);
+    return app;
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  removeApp(id: AccountId, app: AppId): Promise<Acknowledgement> {
+    return this.#change(id, () => [{ key: appKey(id, app), value: null }]);
+  }
+
+  /** Writes down that an app was used, once a day. */
+  async used(id: AccountId, app: AppId): Promise<void> {
+    const day = Math.floor(this.#writer.wall() / DAY_MS);
+    const isNew = (): boolean => this.#shown().days.get(id)?.get(app) !== day;
+    if (!isNew()) return;
+    // an app begins with many calls at once
+    await this.#writer.inTurn('accounts', async () => {
+      if (isNew()) await this.#writer.write([{ key: appDayKey(id, app), value: encodeDay(day) }]);
+    });
+  }
+
+  #change(id: AccountId, changes: (account: Account) => readonly Change[]): Promise<Acknowledgement> {
+    return this.#writer.inTurn('accounts', async () => {
+      const account = this.account(id);
+      if (account === undefined) throw new PeerError('NOT_FOUND', 'there is no such account, or not any more');
+      return this.#writer.write(changes(account));
+    });
+  }
+}
+
+// --- registers
+
+const register = (options: Register<Shown, OfAccount>): Register<Shown> => defineRegister<Shown, OfAccount>(options);
+
+export const accounts = defineKind({
+  registers: {
+    removed: register({
+      parts: parserOf('removed', 1),
+      // two sides of a cut may both remove a person: the first removal frees the name
+      put: ({ removed }, { account }, winners) => {
+        const times = winners.map(({ value, lamport }) => (value && readable(value, decodeRemoval)?.at) ?? lamport);
+        removed.set(account, Math.min(...times));
+      },
+      facts: (value) => ({ accountName: decodeRemoval(value).name }),
+      sentence: { needs: ['account'], words: ({ accountName = 'an account' }) => `removed ${accountName}` },
+    }),
+    account: register({
+      parts: parserOf('account', 1),
+      // the machine that made the account has written its only register
+      put: ({ accounts: all }, { account }, winners) => {
+        const record = newest(winners, decodeAccount)?.record;
+        setOrDelete(all, account, record && { ...record, madeOn: (winners[0] as Operation).origin });
+      },
+      facts: (value) => {
+        const { name, rank, createdAt } = decodeAccount(value);
+        return { accountName: name, rank, at: createdAt };
+      },
+      sentence: {
+        needs: ['account'],
+        words: ({ accountName = 'somebody', rank = 'person' }) =>
+          `made ${accountName} ${rank === 'owner' ? 'an' : 'a'} ${rank}`,
+      },
+    }),
+    password: register({
+      parts: parserOf('password', 1),
+      put: ({ passwords }, { account }, winners) =>
+        setOrDelete(passwords, account, newest(winners, decodePassword)?.record.hash),
+      facts: (value) => ({ accountName: decodePassword(value).name }),
+      sentence: { needs: ['account'], words: ({ accountName = 'an account' }) => `set the password of ${accountName}` },
+    }),
+    app: register({
+      parts: parserOf('app', 2),
+      put: ({ apps }, { account, part }, winners) =>
+        setWithin(apps, account, part as AppId, isDeleted(winners) ? undefined : newest(winners, decodeApp)?.record),
+      facts: (value) => ({ label: decodeApp(value).label }),
+      sentence: {
+        needs: ['account'],
+        words: ({ label = 'a music app' }, { deleted }) =>
+          deleted ? `took the password from ${label}` : `gave ${label} a password`,
+      },
+    }),
+    'app-day': register({
+      parts: parserOf('app-day', 2),
+      put: ({ days }, { account, part }, winners) =>
+        setWithin(days, account, part as AppId, newest(winners, decodeDay)?.record),
+    }),
+    logout: register({
+      parts: parserOf('logout', 2),
+      put: ({ logouts }, { account, part }) => setWithin(logouts, account, part as LoginId, true),
+    }),
+  },
+  empty: (): Shown => ({
+    accounts: new Map(),
+    passwords: new Map(),
+    apps: new Map(),
+    days: new Map(),
+    logouts: new Map(),
+    removed: new Map(),
+  }),
+  actions: (writer, shown) => new Accounts(writer, shown),
+});

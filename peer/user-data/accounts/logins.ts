@@ -1,0 +1,99 @@
+// Who is who on a closed network: logins of people on the web page, and of their music apps. Every machine decides by
+// itself, since all hold the network's key and everybody's accounts.
+import { randomBytes } from 'node:crypto';
+import { PeerError } from '../../../lib/errors.ts';
+import { hex, randomHalfId } from '../../../lib/ids.ts';
+import { LOGIN_LIFE_MS } from '../../../lib/limits.ts';
+import { openText, type PartyPass, readLogin, readPass, sealText, signLogin, signPass, traceOf } from '../../../lib/crypto/login-token.ts';
+import { deriveFrom, type Network } from '../../../lib/crypto/network-key.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import { wordsOf } from '../../../lib/crypto/proquint.ts';
+import type { Account } from './account.ts';
+import type { AccountId, AppId, LoginId } from './account-records.ts';
+import type { People } from '../user-data.ts';
+
+/** Six words: nobody types them twice. */
+const APP_PASSWORD_BYTES = 12;
+
+/** A password of one music app, with whose it is. */
+export interface AppLogin {
+  readonly account: Account;
+  readonly app: AppId;
+  readonly password: string;
+}
+
+export interface LoginsOptions {
+  readonly network: () => Network;
+  readonly wall: () => WallClock;
+}
+
+const placeOf = (account: AccountId, app: AppId): string => `${account}/${app}`;
+
+export class Logins {
+  readonly #options: LoginsOptions;
+
+  constructor(options: LoginsOptions) {
+    this.#options = options;
+  }
+
+  /** Name of the cookie that holds a token. All machines of a network have the same one, because names such as
+   *  `spotify-peer.local` move between them. Other networks on one host have others. */
+  get cookieName(): string {
+    return `spotify-peer-login-${hex(deriveFrom(this.#options.network(), 'sessions', 4, Buffer.from('cookie')))}`;
+  }
+
+  /** @returns a token that every machine of the network takes. Throws FORBIDDEN. */
+  async logIn({ accounts }: People, name: string, password: string): Promise<{ readonly token: string; readonly account: Account }> {
+    const account = await accounts.logIn(name, password);
+    const known = account && accounts.passwordOf(account.id);
+    if (!account || !known) throw new PeerError('FORBIDDEN', 'wrong name or password');
+    const endsAt = Math.min(this.#options.wall() + LOGIN_LIFE_MS, account.endsAt || Infinity);
+    const login = randomHalfId<LoginId>();
+    return { account, token: signLogin(this.#options.network(), { account: account.id, login, endsAt, trace: traceOf(known) }) };
+  }
+
+  /** Whose login this is, as long as it counts. */
+  accountOf({ accounts }: People, token: string): Account | undefined {
+    const login = readLogin(this.#options.network(), token);
+    if (login === undefined || login.endsAt <= this.#options.wall()) return undefined;
+    const id = login.account as AccountId;
+    const known = accounts.passwordOf(id);
+    if (known === undefined || traceOf(known) !== login.trace || accounts.isOver(id, login.login as LoginId)) return undefined;
+    return accounts.account(id);
+  }
+
+  /** Token for a guest of the party, which every machine of the network takes. */
+  passOf(guest: PartyPass): string {
+    return signPass(this.#options.network(), guest);
+  }
+
+  /** Undefined for what is no pass of this network. */
+  readPass(token: string): PartyPass | undefined {
+    return readPass(this.#options.network(), token);
+  }
+
+  async logOut({ accounts }: People, token: string): Promise<void> {
+    const login = readLogin(this.#options.network(), token);
+    if (login && accounts.account(login.account as AccountId)) await accounts.logOut(login.account as AccountId, login.login as LoginId);
+  }
+
+  /** Makes a password for one music app. It is shown once. */
+  async addApp({ accounts }: People, account: AccountId, label: string): Promise<string> {
+    const password = wordsOf(randomBytes(APP_PASSWORD_BYTES)).join('-');
+    const network = this.#options.network();
+    await accounts.addApp(account, label, (app) => sealText(network, placeOf(account, app), password));
+    return password;
+  }
+
+  /** Passwords of apps: of one person, or of everybody. Those made before the network got another key are over. */
+  apps({ accounts }: People, name?: string): readonly AppLogin[] {
+    const network = this.#options.network();
+    const people = name === undefined ? accounts.all() : accounts.called(name);
+    return people.flatMap((account) =>
+      accounts.apps(account.id).flatMap(({ id: app, sealed }) => {
+        const password = openText(network, placeOf(account.id, app), sealed);
+        return password === undefined ? [] : [{ account, app, password }];
+      }),
+    );
+  }
+}

@@ -1,0 +1,31 @@
+// The table of all kinds of data that people make. A new kind is a file in this folder and a line here.
+import type { Kind, Register } from './kind.ts';
+import { accounts } from './accounts/account.ts';
+import { corrections } from './correction.ts';
+import { devices } from './device.ts';
+import { hidden } from './hidden.ts';
+import { plays } from './play.ts';
+import { party } from './party.ts';
+import { playlists } from './playlists/playlist.ts';
+import { profiles } from './profile.ts';
+import { queues } from './queue.ts';
+import { ratings } from './rating.ts';
+import { stars } from './star.ts';
+
+export const KINDS = { profiles, playlists, stars, ratings, hidden, corrections, plays, queues, party, devices, accounts };
+
+export type KindName = keyof typeof KINDS;
+/** Commands and queries of every kind. */
+export type Actions = { readonly [Name in KindName]: ReturnType<(typeof KINDS)[Name]['actions']> };
+
+export interface Place {
+  readonly kind: KindName;
+  readonly register: Register<unknown>;
+}
+
+/** Registers of all kinds, by the first part of their keys. */
+export const REGISTERS: ReadonlyMap<string, Place> = new Map(
+  (Object.entries(KINDS) as [KindName, Kind<unknown, unknown>][]).flatMap(([kind, { registers }]) =>
+    Object.entries(registers).map(([first, register]) => [first, { kind, register }] as const),
+  ),
+);

@@ -1,0 +1,243 @@
+// The party of the house: songs that people added, and their votes. The house has one party, which nobody owns. Its
+// queue is played like any other one (queue.ts), and this file knows what comes next in it.
+//
+// `party-song/<song>`           -> [name of who added it, added-at wall ms, waits, Lamport time of its last turn, …]
+// `party-vote/<song>/<profile>` -> [voted-at wall ms, …]
+// `party-link/now`              -> [id of the party, key that lets guests in, …]
+// `party-guest/<profile>`       -> [name, id of the party, songs that may wait at once, is out, …]
+//
+// After a cut, everything that both sides added is there, and all votes count. Songs with more votes come first. Among
+// equals, the one that was added first does.
+import { checker } from '../../lib/check.ts';
+import { decode, encode } from '../../lib/codec.ts';
+import { contentId, type DeviceId, isId, randomHalfId, type SongId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
+import { PROFILE_CHARACTERS_MAX, QUEUE_SONGS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { defineKind, defineRegister } from './kind.ts';
+import { newest, setOrDelete, setWithin, type Stamped } from './merge.ts';
+import { type NamedProfile, PARTY, parseProfilePart, type Profile, profileNamed, profilePart } from './profile.ts';
+import type { Queue, QueueChange, QueueOwner } from './queue.ts';
+import type { Wish } from '../playback/remote-control.ts';
+
+const PARTY_DEVICE = contentId<DeviceId>('party');
+/** Names the party's queue. */
+export const PARTY_QUEUE: QueueOwner = { profile: PARTY.profile, device: PARTY_DEVICE };
+export const isParty = ({ profile, device }: QueueOwner): boolean =>
+  profile === PARTY.profile && device === PARTY_DEVICE;
+
+/** Songs of the party's queue that stay after their turn, for "back". */
+const BEGUN_KEPT = 20;
+
+/** The party's queue keeps the songs that have begun. */
+export function withBegun(
+  change: QueueChange,
+  queues: { of(profile: Profile): ReadonlyMap<DeviceId, Queue> },
+): QueueChange {
+  const { who, device, queue } = change;
+  if (!isParty({ profile: who.profile, device })) return change;
+  const begun = queues.of(who.profile).get(device)?.songs ?? [];
+  const song = queue.songs[queue.index];
+  if (song === undefined || begun[queue.index] === song) {
+    return { ...change, queue: { ...queue, songs: song === undefined ? [] : begun } };
+  }
+  const kept = begun.slice(-BEGUN_KEPT);
+  return { ...change, queue: { ...queue, songs: [...kept, song], index: kept.length } };
+}
+
+/** The party's queue as devices play it: what waits comes next. */
+export function withWaiting(queue: Queue, waiting: readonly WaitingSong[]): Queue {
+  const { songs, index } = queue;
+  if (songs.length === 0) return queue;
+  const next = waiting.map(({ song }) => song).filter((song) => song !== songs[index]);
+  return { ...queue, songs: [...songs, ...next].slice(0, QUEUE_SONGS_MAX) };
+}
+
+/** Index of the song that a device has begun. Votes may have moved it since the device looked. */
+export function indexAtParty({ songs, index: current }: Queue, { index, song }: Wish): number | undefined {
+  if (index === undefined || song === undefined || songs[index] === song) return index;
+  const ahead = songs.indexOf(song, current + 1);
+  return ahead < 0 ? index : ahead;
+}
+
+interface PartySong {
+  /** Name of the person who added it; empty if the house did. */
+  readonly by: string;
+  readonly addedAt: WallClock;
+  /** False once it had its turn, or was taken out. */
+  readonly waits: boolean;
+  /** Votes of before that time are used up. */
+  readonly turn: Lamport;
+}
+
+export interface WaitingSong extends Pick<PartySong, 'addedAt' | 'by'> {
+  readonly song: SongId;
+  readonly votes: readonly Profile[];
+}
+
+/** Link that lets guests in who have no account. */
+export interface PartyLink {
+  /** Id of the party. Passes of its guests end with it. */
+  readonly party: string;
+  /** Text that the link holds. Another one lets nobody new in by the old link. */
+  readonly key: string;
+}
+
+export interface PartyGuest {
+  readonly name: string;
+  readonly party: string;
+  /** Songs of this guest that may wait at once. */
+  readonly songsMax: number;
+  /** True if somebody has put this guest out. */
+  readonly isOut: boolean;
+}
+
+interface Shown {
+  readonly songs: Map<SongId, Stamped<PartySong>>;
+  readonly votes: Map<SongId, Map<Profile, Lamport>>;
+  readonly guests: Map<Profile, PartyGuest>;
+  link: PartyLink | undefined;
+}
+
+const check = checker('BAD_OPERATION');
+const listOf = (value: Value, least: number): unknown[] =>
+  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
+
+const songKey = (song: SongId): string => `party-song/${song}`;
+const voteKey = (song: SongId, profile: Profile): string => `party-vote/${song}/${profilePart(profile)}`;
+
+const encodeSong = ({ by, addedAt, waits, turn }: PartySong): Value => encode([by, addedAt, waits, turn]);
+
+/** @throws PeerError BAD_OPERATION */
+function decodeSong(value: Value): PartySong {
+  const [by, addedAt, waits, turn] = listOf(value, 4);
+  if (typeof waits !== 'boolean') check.fail('waits');
+  return {
+    by: by === '' ? '' : check.text(by, PROFILE_CHARACTERS_MAX),
+    addedAt: check.count(addedAt),
+    waits: waits as boolean,
+    turn: check.count(turn),
+  };
+}
+
+const LINK_KEY = 'party-link/now';
+const KEY_CHARACTERS_MAX = 64;
+
+/** @throws PeerError BAD_OPERATION */
+function decodeLink(value: Value): PartyLink {
+  const [id, key] = listOf(value, 2).map((text) => check.text(text, KEY_CHARACTERS_MAX));
+  return { party: id as string, key: key as string };
+}
+
+const encodeGuest = ({ name, party: id, songsMax, isOut }: PartyGuest): Value => encode([name, id, songsMax, isOut]);
+
+/** @throws PeerError BAD_OPERATION */
+function decodeGuest(value: Value): PartyGuest {
+  const [name, id, songsMax, isOut] = listOf(value, 4);
+  return {
+    name: check.text(name, PROFILE_CHARACTERS_MAX),
+    party: check.text(id, KEY_CHARACTERS_MAX),
+    songsMax: check.count(songsMax),
+    isOut: isOut === true,
+  };
+}
+
+function parseKey(key: string): { readonly song: SongId; readonly profile: Profile | undefined } | undefined {
+  const [, song, part, more] = key.split('/');
+  if (!isId(song) || more !== undefined) return undefined;
+  return { song: song as SongId, profile: part === undefined ? undefined : parseProfilePart(part) };
+}
+
+/** Songs that wait, in the order in which they will play. */
+function waiting({ songs, votes }: Shown): readonly WaitingSong[] {
+  const all = [...songs].flatMap(([song, { record, lamport }]) => {
+    if (!record.waits) return [];
+    const counted = [...(votes.get(song) ?? [])].filter(([, at]) => at > record.turn).map(([profile]) => profile);
+    return [{ song, by: record.by, addedAt: record.addedAt, votes: counted.sort(), lamport }];
+  });
+  const sorted = all.sort(
+    (a, b) => b.votes.length - a.votes.length || a.lamport - b.lamport || (a.song < b.song ? -1 : 1),
+  );
+  return sorted.map(({ lamport: _, ...song }) => song);
+}
+
+export const party = defineKind({
+  registers: {
+    'party-song': defineRegister<Shown, { readonly song: SongId }>({
+      parts: parseKey,
+      put: ({ songs }, { song }, winners) => setOrDelete(songs, song, newest(winners, decodeSong)),
+    }),
+    'party-vote': defineRegister<Shown, { readonly song: SongId; readonly profile: Profile }>({
+      parts: (key) => {
+        const { song, profile } = parseKey(key) ?? {};
+        return song && profile && { song, profile };
+      },
+      put: ({ votes }, { song, profile }, winners) =>
+        setWithin(votes, song, profile, newest(winners, (value) => listOf(value, 1))?.lamport),
+    }),
+    'party-link': defineRegister<Shown, object>({
+      parts: (key) => (key === LINK_KEY ? {} : undefined),
+      put: (shown, _parts, winners) => void (shown.link = newest(winners, decodeLink)?.record),
+    }),
+    'party-guest': defineRegister<Shown, { readonly profile: Profile }>({
+      parts: (key) => {
+        const [, part, more] = key.split('/');
+        const profile = more === undefined ? parseProfilePart(part) : undefined;
+        return profile && { profile };
+      },
+      put: ({ guests }, { profile }, winners) => setOrDelete(guests, profile, newest(winners, decodeGuest)?.record),
+    }),
+  },
+  empty: (): Shown => ({ songs: new Map(), votes: new Map(), guests: new Map(), link: undefined }),
+  actions: (writer, data) => {
+    const change = (song: SongId, waits: boolean, by?: string): { readonly key: string; readonly value: Value } => {
+      const before = data().songs.get(song)?.record;
+      const turn = waits ? (before?.turn ?? 0) : writer.lamport();
+      const addedAt = waits ? writer.wall() : (before?.addedAt ?? writer.wall());
+      return { key: songKey(song), value: encodeSong({ by: by ?? before?.by ?? '', addedAt, waits, turn }) };
+    };
+    const write = (songs: readonly SongId[], waits: boolean, by?: string): Promise<Acknowledgement> =>
+      writer.inTurn('party', () => {
+        const isWaiting = (song: SongId): boolean => data().songs.get(song)?.record.waits ?? false;
+        const changed = songs.filter((song) => isWaiting(song) !== waits);
+        return writer.write(changed.map((song) => change(song, waits, by)));
+      });
+    return {
+      /** Songs that wait, in the order in which they will play. */
+      waiting: () => waiting(data()),
+
+      /** Has songs wait for their turn. Those that wait already stay where they are. */
+      add: (by: string, songs: readonly SongId[]): Promise<Acknowledgement> => write(songs, true, by),
+
+      /** Songs that play now, or that somebody took out, wait no more. */
+      take: (songs: readonly SongId[]): Promise<Acknowledgement> => write(songs, false),
+
+      link: (): PartyLink | undefined => data().link,
+
+      /** Gives the party another link. @param isNew true for another party, which former guests are not let into */
+      newLink: ({ isNew }: { readonly isNew: boolean }): Promise<Acknowledgement> =>
+        writer.inTurn('party', () => {
+          const id = isNew ? randomHalfId() : (data().link?.party ?? randomHalfId());
+          return writer.write([{ key: LINK_KEY, value: encode([id, randomHalfId()]) }]);
+        }),
+
+      /** Guests of this party, also those who are out. */
+      guests: (): readonly PartyGuest[] =>
+        [...data().guests.values()].filter(({ party: id }) => id === data().link?.party),
+
+      putGuest: (guest: PartyGuest): Promise<Acknowledgement> =>
+        writer.inTurn('party', () => {
+          const key = `party-guest/${profilePart(profileNamed(guest.name).profile)}`;
+          return writer.write([{ key, value: encodeGuest(guest) }]);
+        }),
+
+      vote: (who: NamedProfile, song: SongId, isFor: boolean): Promise<Acknowledgement> =>
+        writer.inTurn('party', () => {
+          const value = isFor ? encode([writer.wall()]) : null;
+          return writer.write([...writer.introduce(who), { key: voteKey(song, who.profile), value }]);
+        }),
+    };
+  },
+});

@@ -1,0 +1,60 @@
+// The list of songs in a playlist file. The reader of each format adds them one by one.
+import { PeerError } from '../../../../lib/errors.ts';
+import { PLAYLIST_FILE_ENTRIES_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
+import { pathIn } from './location.ts';
+
+/** One song, as the file describes it. Fields that the file does not have are missing. */
+export interface PlaylistEntry {
+  /** Path of the song, absolute or relative to the playlist's folder. The separators are those of the computer that
+   *  wrote the file. */
+  readonly path?: string;
+  readonly title?: string;
+  readonly artist?: string;
+  readonly album?: string;
+  readonly track?: number;
+  readonly durationMs?: number;
+}
+
+/** An entry with its texts exactly as in the file. */
+export interface RawEntry extends Omit<PlaylistEntry, 'path'> {
+  /** Paths and web addresses of the song. The first path counts. */
+  readonly locations: readonly string[];
+}
+
+/** A text as one line, with single spaces and without control characters. */
+export const tidy = (text: string): string =>
+  text
+    .slice(0, 2 * TAG_CHARACTERS_MAX)
+    .toWellFormed()
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+    .slice(0, TAG_CHARACTERS_MAX);
+
+export class Entries {
+  readonly all: PlaylistEntry[] = [];
+  /** Number of web addresses, such as radio stations, that were left out. */
+  streams = 0;
+
+  /** @throws PeerError TOO_LARGE */
+  add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0 }: RawEntry): void {
+    const path = locations.map(pathIn).find((found) => found !== undefined);
+    const [tidyTitle, tidyArtist, tidyAlbum] = [title, artist, album].map(tidy);
+    if (path === undefined && locations.length > 0) {
+      this.streams += 1;
+      return;
+    }
+    if (!path && !tidyTitle && !tidyArtist) return;
+    if (this.all.length === PLAYLIST_FILE_ENTRIES_MAX) {
+      const most = PLAYLIST_FILE_ENTRIES_MAX.toLocaleString('en');
+      throw new PeerError('TOO_LARGE', `this file lists more than ${most} songs; divide it into several`);
+    }
+    this.all.push({
+      ...(path && { path }),
+      ...(tidyTitle && { title: tidyTitle }),
+      ...(tidyArtist && { artist: tidyArtist }),
+      ...(tidyAlbum && { album: tidyAlbum }),
+      ...(track > 0 && { track }),
+      ...(durationMs > 0 && { durationMs }),
+    });
+  }
+}

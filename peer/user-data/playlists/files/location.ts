@@ -1,0 +1,46 @@
+// Reads the location of a song in a playlist file. Programs write a plain path, a `file:` URL, or a path with the
+// escapes of a URL (VLC does). The result is always a plain path.
+import { isUtf8 } from 'node:buffer';
+import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
+import { readWindows1252 } from '../../../../lib/path-bytes.ts';
+
+const SCHEME = /^(file(?=:)|[a-z][a-z\d+.-]+(?=:\/\/))/i;
+/** Schemes of files on this computer or in the house. All other schemes are web addresses. */
+const FILE_SCHEMES = new Set(['file', 'smb', 'afp', 'nfs', 'sftp']);
+/** Characters that URLs escape, and a "%" that begins no escape. A path with one of them is a plain path. */
+const UNESCAPED = /[\s"<>\\^`{|}]|%(?![\da-f]{2})/i;
+
+/** The most that one character of a path takes when it is escaped: "%E5%A4%9C". */
+const ESCAPED_LETTER_CHARACTERS = 9;
+
+/** Decodes the escapes (%XX) in a text. Old programs escaped their code page, and not UTF-8. */
+export function unescaped(text: string): string {
+  if (!text.includes('%')) return text;
+  return text.replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
+    const bytes = Buffer.from(escapes.replaceAll('%', ''), 'hex');
+    return isUtf8(bytes) ? bytes.toString() : readWindows1252(bytes);
+  });
+}
+
+/** A text without its quotes. Windows copies paths in quotes, and some programs quote every value. */
+export const unquoted = (text: string): string => text.trim().replace(/^"(.*)"$/, '$1');
+
+/** The path in a URL, without the scheme. "///home/ann", "//localhost/home/ann" and "/home/ann" are the same path.
+ *  "//nas/music" lies on another computer, and keeps its slashes. */
+const pathOfUrl = (rest: string): string =>
+  unescaped(rest)
+    .replace(/^\/\/(?:localhost)?(?=\/)/i, '')
+    .replace(/^\/+(?=[a-z]:[\\/])/i, '');
+
+/** The path that a location means. @returns undefined for a web address */
+export function pathIn(location: string): string | undefined {
+  const text = unquoted(location.slice(0, ESCAPED_LETTER_CHARACTERS * PATH_CHARACTERS_MAX).replaceAll('\0', ''));
+  const scheme = SCHEME.exec(text)?.[1]?.toLowerCase();
+  if (scheme !== undefined && !FILE_SCHEMES.has(scheme)) return undefined;
+  const path =
+    scheme !== undefined ? pathOfUrl(text.slice(scheme.length + 1)) : UNESCAPED.test(text) ? text : unescaped(text);
+  return path
+    .replace(/^(?:\.[\\/]+)+/, '')
+    .slice(0, PATH_CHARACTERS_MAX)
+    .toWellFormed();
+}

@@ -1,0 +1,137 @@
+// Finds the songs that the entries of a playlist file mean. Files on this disk are compared first, by the ends of their
+// paths. All other songs are found by their tags, on any machine.
+import { normalize } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import type { SongId } from '../../../../lib/ids.ts';
+import { plainName, withoutGuests } from '../../../../storage/library/names.ts';
+import type { PlaylistEntry } from './entries.ts';
+import type { KnownSong, KnownSongs } from './known-songs.ts';
+import { hasLengthOf, isRecording, isSameArtist, isSameTitle, nearest } from './likeness.ts';
+import { PathEnds } from './path-ends.ts';
+import { PathGuesses } from './path-guesses.ts';
+import { type Meaning, meaningOf, readingsOf } from './readings.ts';
+
+export interface Match {
+  readonly entry: PlaylistEntry;
+  /** Undefined when no machine has the song. */
+  readonly song: SongId | undefined;
+}
+
+export interface MatchOptions {
+  readonly songs: KnownSongs;
+  /** Folder of the playlist file, if known. Relative paths begin there. */
+  readonly folder?: string;
+}
+
+/** Entries handled before the event loop gets its turn: a few milliseconds of work. */
+const ITEMS_PER_TURN = 64;
+
+async function* inTurns<T>(items: Iterable<T>): AsyncGenerator<T> {
+  let done = 0;
+  for (const item of items) {
+    yield item;
+    if (++done % ITEMS_PER_TURN === 0) await setImmediate();
+  }
+}
+
+const ABSOLUTE = /^(?:[\\/]|[a-z]:)/i;
+
+interface Wanted {
+  readonly entry: PlaylistEntry;
+  /** The entry with an absolute path, if the folder of the playlist is known. */
+  readonly whole: PlaylistEntry;
+  /** The song at exactly that path. */
+  readonly here: KnownSong | undefined;
+}
+
+/** @returns a match for each entry, in their order */
+export async function matchEntries(
+  entries: readonly PlaylistEntry[],
+  { songs, folder = '' }: MatchOptions,
+): Promise<Match[]> {
+  const files = new PathEnds();
+  const guesses = new PathGuesses();
+  const wanted: Wanted[] = [];
+  for await (const entry of inTurns(entries)) {
+    const isRelative = entry.path !== undefined && !ABSOLUTE.test(entry.path);
+    const whole = isRelative ? { ...entry, path: `${folder}/${entry.path}` } : entry;
+    // Most playlists come from this machine, so their paths are right. Nothing else has to be searched then.
+    const here = whole.path === undefined ? undefined : await songs.at(normalize(whole.path));
+    wanted.push({ entry, whole, here });
+    if (whole.path === undefined || here !== undefined) continue;
+    files.want(whole.path);
+    guesses.add(whole.path);
+  }
+  if (files.isWanted) for await (const some of songs.paths()) for (const path of some) files.add(path);
+
+  const matches: Match[] = [];
+  for await (const { entry, whole, here } of inTurns(wanted)) {
+    const found =
+      here ?? (await amongFiles(whole, { files, guesses, songs })) ?? (await byTags(meaningOf(whole, guesses), songs));
+    matches.push({ entry, song: found?.song });
+  }
+  return matches;
+}
+
+interface Paths {
+  readonly files: PathEnds;
+  readonly guesses: PathGuesses;
+  readonly songs: KnownSongs;
+}
+
+async function amongFiles(entry: PlaylistEntry, { files, guesses, songs }: Paths): Promise<KnownSong | undefined> {
+  if (entry.path === undefined) return undefined;
+  const { paths, isNameAlone } = files.alike(entry.path);
+  const known: KnownSong[] = [];
+  for (const path of paths) {
+    const song = await songs.at(path);
+    if (song !== undefined && !isOtherSong(entry, song) && (!isNameAlone || isSameArtist(certainArtist(entry, guesses), song.artist))) known.push(song);
+  }
+  return nearest(entry, known);
+}
+
+/** Whether a file with the right name holds another song, for example from another album. One difference alone may be a
+ *  corrected tag, or a wrong length in the playlist. */
+function isOtherSong(entry: PlaylistEntry, song: KnownSong): boolean {
+  const differs = [
+    entry.title !== undefined && !isSameTitle(entry.title, song.title),
+    entry.artist !== undefined && !isSameArtist(entry.artist, song.artist),
+    !hasLengthOf(entry, song),
+  ];
+  return differs.filter(Boolean).length > 1;
+}
+
+/** The artist of an entry, or an empty text when it is not certain. A single folder may be named after anything, but
+ *  two folders are an artist and an album. */
+function certainArtist({ artist, path = '' }: PlaylistEntry, guesses: PathGuesses): string {
+  const guess = guesses.of(path);
+  return artist ?? (guess.album === '' ? '' : guess.artist);
+}
+
+const byTags = async (meaning: Meaning, songs: KnownSongs): Promise<KnownSong | undefined> =>
+  byName(meaning, songs) ?? bySearch(meaning, songs);
+
+function byName(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {
+  for (const reading of readingsOf(meaning)) {
+    const found = nearest(
+      meaning.entry,
+      songs.titled(reading).filter((song) => isRecording(meaning.entry, song)),
+    );
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/** Searches for songs that `byName` misses. Tags write guests into titles in many ways, and some songs or entries have
+ *  no artist. */
+async function bySearch({ entry, artist, title }: Meaning, songs: KnownSongs): Promise<KnownSong | undefined> {
+  if (title === '') return undefined;
+  // A search that finds nothing never waits for the disk. Many of them in a row would block the event loop.
+  await setImmediate();
+  const found = await songs.search(`${withoutGuests(artist)} ${withoutGuests(title)}`);
+  const alike = found.filter(
+    (song) => isSameTitle(title, song.title) && isSameArtist(artist, song.artist) && isRecording(entry, song),
+  );
+  // Without an artist the title has to be unique: songs of several artists would leave a choice.
+  return new Set(alike.map((song) => plainName(song.artist))).size === 1 ? nearest(entry, alike) : undefined;
+}

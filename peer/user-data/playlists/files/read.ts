@@ -1,0 +1,64 @@
+// Reads playlist files: M3U, M3U8, PLS and XSPF, as programs for Windows, Mac and Linux save them. The contents decide
+// which format it is, since the name may be wrong.
+import { PeerError } from '../../../../lib/errors.ts';
+import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
+import { type Entries, type PlaylistEntry, tidy } from './entries.ts';
+import { textOf } from './file-text.ts';
+import { readM3u } from './m3u.ts';
+import { readPls } from './pls.ts';
+import { readXspf } from './xspf.ts';
+
+export interface PlaylistFile {
+  /** Name of the playlist in the file, or else the file's own name without the ending. */
+  readonly name: string;
+  /** Songs in the order of the file. A song that is listed twice is here twice. */
+  readonly entries: readonly PlaylistEntry[];
+  /** Number of web addresses, such as radio stations, that were left out. */
+  readonly streams: number;
+}
+
+/** The result of a reader of one format. */
+export interface Listing {
+  /** Name of the playlist. Empty when the file has none. */
+  readonly name: string;
+  readonly entries: Entries;
+}
+
+/** Characters at the beginning of a file that are checked to see whether it is text. */
+const LOOKED_AT_CHARACTERS = 4_096;
+/** Control characters that a text may have there. Damaged titles have a few, but pictures and music have hundreds. */
+const CONTROLS_MAX = 40;
+
+/** A line that ends like the name of a music file. */
+const FILE_NAME = /^[^#\r\n]*[^.\s]\.[a-z][a-z0-9]{1,3}[ \t]*$/im;
+
+const isText = (text: string): boolean =>
+  (text.slice(0, LOOKED_AT_CHARACTERS).match(/[\0-\x08\x0e-\x1f\ufffd]/g)?.length ?? 0) <= CONTROLS_MAX;
+
+function listingIn(text: string, ending: string): Listing | undefined {
+  if (/^\s*</.test(text)) return /<(?:[\w.-]+:)?playlist[\s>]/i.test(text) ? readXspf(text) : undefined;
+  const isPls = /^[ \t]*\[playlist\][ \t]*$/im.test(text) || (ending === 'pls' && /^[ \t]*File\d+[ \t]*=/im.test(text));
+  if (isPls) return readPls(text);
+  // The plainest M3U is a mere list of file names, so any text with a file name in it counts.
+  const isM3u = ending.startsWith('m3u') || /^#EXT/im.test(text) || FILE_NAME.test(text);
+  return isM3u ? readM3u(text) : undefined;
+}
+
+/** @throws PeerError BAD_USAGE, TOO_LARGE, UNSUPPORTED, each with a line for the person who brought the file */
+export function readPlaylistFile(bytes: Uint8Array, fileName: string): PlaylistFile {
+  const file = tidy(fileName.split(/[\\/]/).at(-1) as string);
+  if (bytes.byteLength > PLAYLIST_FILE_BYTES_MAX)
+    throw new PeerError('TOO_LARGE', `${file} is too large for a playlist`);
+  const text = textOf(bytes);
+  if (text.trim() === '') throw new PeerError('BAD_USAGE', `${file} is empty`);
+  const [, ownName = file, ending = ''] = /^(.+)\.([^.]*)$/.exec(file) ?? [];
+  const listing = isText(text) ? listingIn(text, ending.toLowerCase()) : undefined;
+  if (listing === undefined)
+    throw new PeerError('UNSUPPORTED', `${file} is no playlist; m3u, m3u8, pls and xspf can be read`);
+  const name = tidy(listing.name) || ownName;
+  return {
+    name: tidy(name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX)),
+    entries: listing.entries.all,
+    streams: listing.entries.streams,
+  };
+}

@@ -1,0 +1,371 @@
+// Playlists: their commands, and how the edits of several machines become one list. Anybody on the network may edit any
+// playlist. Commands name an item by its id, because its number may have changed since somebody saw it.
+//
+// A deletion wins for ever. Otherwise the newest edit counts. playlist-records.ts describes the registers.
+import { PeerError } from '../../../lib/errors.ts';
+import { type ItemId, type PlaylistId, randomHalfId, randomId, shortId, type SongId } from '../../../lib/ids.ts';
+import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
+import { comparable } from '../../../lib/typed-names.ts';
+import { findableWords, matching } from '../../../storage/library/matching.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { defineKind, defineRegister, type Event, type Said } from '../kind.ts';
+import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../merge.ts';
+import { arrange } from './reorder.ts';
+import { place } from './placing.ts';
+import { byBirth, shownNames } from './playlist-names.ts';
+import {
+  adderOf,
+  calledItem,
+  type CalledSong,
+  decodeItem,
+  decodePlaylist,
+  encodeItem,
+  encodePlaylist,
+  GONE,
+  goneKey,
+  itemKey,
+  type ItemRecord,
+  parseGoneKey,
+  parseItemKey,
+  parsePlaylistKey,
+  playlistKey,
+  playlistName,
+  type PlaylistRecord,
+  rulesIn,
+} from './playlist-records.ts';
+import { type NamedProfile, type Profile, profilePart } from '../profile.ts';
+import type { Writer } from '../writer.ts';
+
+export interface Playlist extends PlaylistRecord {
+  readonly id: PlaylistId;
+  /** The name that people see, unique within the profile. Two playlists may have the same `name`. */
+  readonly shownName: string;
+  /** The profile's name, as its owner typed it. */
+  readonly owner: string;
+  readonly songs: number;
+  /** Rules of a smart playlist; null for others. */
+  readonly rules: unknown;
+}
+
+export interface Item extends ItemRecord {
+  readonly id: ItemId;
+}
+
+export interface ShownItem extends Item {
+  /** Name of the profile that added it; null if unknown. */
+  readonly addedBy: string | null;
+}
+
+export interface NewPlaylist {
+  readonly name: string;
+  /** Ids of songs. A song that nobody has yet is given by artist and title. */
+  readonly songs?: readonly (SongId | CalledSong)[];
+  /** Rules that choose the songs of a smart playlist. */
+  readonly rules?: unknown;
+}
+
+export interface Created {
+  readonly id: PlaylistId;
+  readonly items: readonly ItemId[];
+  readonly acknowledged: Acknowledgement;
+}
+
+/** Merged data of all playlists. Items may arrive before their playlist. */
+interface Shown {
+  readonly playlists: Map<PlaylistId, PlaylistRecord>;
+  readonly items: Map<PlaylistId, Map<ItemId, ItemRecord>>;
+  /** Deleted playlists by id, and deleted items as `playlist/item`. */
+  readonly gone: Set<string>;
+}
+
+interface Insertion {
+  readonly changes: readonly Change[];
+  readonly added: readonly ItemId[];
+}
+
+export function mergePlaylist(winners: Winners): PlaylistRecord | undefined {
+  const current = isDeleted(winners) ? undefined : newest(winners, decodePlaylist)?.record;
+  if (!current) return undefined;
+  // all edits of a playlist should carry the same `born`; if they differ, every machine takes the earliest
+  const births = winners.flatMap(({ value }) => (value && readable(value, decodePlaylist)?.born) ?? []);
+  return { ...current, born: Math.min(...births) };
+}
+
+export const mergeItem = (winners: Winners): ItemRecord | undefined => (isDeleted(winners) ? undefined : newest(winners, decodeItem)?.record);
+
+const alphabetically = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+class Playlists {
+  readonly #writer: Writer;
+  readonly #shown: () => Shown;
+
+  constructor(writer: Writer, shown: () => Shown) {
+    this.#writer = writer;
+    this.#shown = shown;
+  }
+
+  /** Playlists of one profile or of all, sorted by owner and name. */
+  all(profile?: Profile): readonly Playlist[] {
+    const byProfile = new Map<Profile, (PlaylistRecord & { readonly id: PlaylistId })[]>();
+    for (const [id, record] of this.#shown().playlists) {
+      if (profile !== undefined && record.profile !== profile) continue;
+      const siblings = byProfile.get(record.profile);
+      if (siblings) siblings.push({ ...record, id });
+      else byProfile.set(record.profile, [{ ...record, id }]);
+    }
+    return [...byProfile.values()]
+      .flatMap((siblings) => {
+        const names = shownNames(siblings);
+        return siblings.map((playlist) => ({
+          ...playlist,
+          shownName: names.get(playlist.id) as string,
+          owner: this.#writer.nameOf(playlist.profile),
+          rules: rulesIn(playlist),
+          songs: this.#shown().items.get(playlist.id)?.size ?? 0,
+        }));
+      })
+      .sort((a, b) => alphabetically(a.profile, b.profile) || alphabetically(comparable(a.shownName), comparable(b.shownName)) || byBirth(a, b));
+  }
+
+  /** Playlists of everybody whose names match some words, as albums and artists are found. */
+  named(words: string): readonly Playlist[] {
+    const named = this.all().map((playlist) => ({ playlist, name: playlist.shownName, words: findableWords(playlist.shownName) }));
+    return matching(named, words, 0).map(({ playlist }) => playlist);
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  playlist(id: PlaylistId): Playlist {
+    const record = this.#shown().playlists.get(id);
+    const playlist = record && this.all(record.profile).find((other) => other.id === id);
+    if (!playlist) throw new PeerError('NOT_FOUND', 'there is no such playlist, or not any more');
+    return playlist;
+  }
+
+  /** Items in the order of the list. */
+  items(playlist: PlaylistId): readonly ShownItem[] {
+    const { playlists, items } = this.#shown();
+    if (!playlists.has(playlist)) return [];
+    return [...(items.get(playlist) ?? [])]
+      .map(([id, record]) => {
+        const adder = adderOf(record);
+        return { ...record, id, addedBy: adder === undefined ? null : this.#writer.nameOf(adder) };
+      })
+      .sort((a, b) => alphabetically(a.position, b.position) || alphabetically(a.id, b.id));
+  }
+
+  /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
+  async create(owner: NamedProfile, { name: typed, songs = [], rules = null }: NewPlaylist): Promise<Created> {
+    const name = playlistName(typed);
+    return this.#writer.inTurn(`playlists of ${profilePart(owner.profile)}`, async () => {
+      this.#refuseTaken(owner.profile, name);
+      await this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
+      const id = randomId<PlaylistId>();
+      const { changes, added } = this.#insert(id, [], { songs, at: 0, by: owner });
+      const record = { profile: owner.profile, name, born: this.#writer.lamport(), createdAt: this.#writer.wall(), rest: rules === null ? [] : [rules] };
+      const acknowledged = await this.#writer.write([...this.#writer.introduce(owner), { key: playlistKey(id), value: encodePlaylist(record) }, ...changes]);
+      return { id, items: added, acknowledged };
+    });
+  }
+
+  /** @param at index to insert at; default: the end
+   *  @param by who adds them, if that is known
+   *  @throws PeerError NOT_FOUND, TOO_LARGE */
+  add(
+    id: PlaylistId,
+    { songs, at, by }: { readonly songs: readonly (SongId | CalledSong)[]; readonly at?: number | undefined; readonly by?: NamedProfile | undefined },
+  ): Promise<Omit<Created, 'id'>> {
+    return this.#itemsInTurn(id, async () => {
+      await this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
+      const items = this.items(id);
+      const { changes, added } = this.#insert(id, items, { songs, at: at ?? items.length, by });
+      const introduced = by === undefined ? [] : this.#writer.introduce(by);
+      return { items: added, acknowledged: await this.#writer.write([...introduced, ...changes]) };
+    });
+  }
+
+  /** @returns how many of the items were still in the list
+   *  @throws PeerError NOT_FOUND when none was */
+  remove(id: PlaylistId, items: readonly ItemId[]): Promise<{ readonly removed: number; readonly acknowledged: Acknowledgement }> {
+    return this.#itemsInTurn(id, async () => {
+      const there = new Set(this.items(id).map((item) => item.id));
+      const removed = [...new Set(items)].filter((item) => there.has(item));
+      if (removed.length === 0) throw new PeerError('NOT_FOUND', 'this is not in the playlist any more');
+      const acknowledged = await this.#writer.write(removed.flatMap((item) => removal(id, item)));
+      return { removed: removed.length, acknowledged };
+    });
+  }
+
+  /** @param to index of the item afterwards
+   *  @throws PeerError NOT_FOUND */
+  move(id: PlaylistId, { item, to }: { readonly item: ItemId; readonly to: number }): Promise<Acknowledgement> {
+    return this.#itemsInTurn(id, async () => {
+      const items = this.items(id);
+      const moving = items.find((other) => other.id === item);
+      if (!moving) throw new PeerError('NOT_FOUND', 'this is not in the playlist any more');
+      const others = items.filter((other) => other.id !== item);
+      const { positions: [position = moving.position], moved } = place(others, to, { count: 1 });
+      return this.#writer.write([changeOf(id, { ...moving, position }), ...displaced(id, others, moved)]);
+    });
+  }
+
+  /** Makes the list hold exactly these songs, and those that were not shown.
+   *  @param shown items that the person saw
+   *  @throws PeerError NOT_FOUND, TOO_LARGE */
+  arrange(id: PlaylistId, songs: readonly SongId[], shown: ReadonlySet<ItemId>): Promise<Acknowledgement> {
+    return this.#itemsInTurn(id, async () => {
+      if (songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
+      const items = this.items(id).filter((item) => shown.has(item.id));
+      const { moved, added, removed } = arrange(items, songs);
+      await this.#writer.checkSongs(added.map(({ song }) => song));
+      const addedAt = this.#writer.wall();
+      const changes = [
+        ...removed.flatMap((item) => removal(id, item)),
+        ...displaced(id, items, moved),
+        ...added.map((item) => changeOf(id, { ...item, id: randomHalfId<ItemId>(), addedAt, rest: [] })),
+      ];
+      return this.#writer.write(changes);
+    });
+  }
+
+  /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
+  async rename(id: PlaylistId, typed: string): Promise<Acknowledgement> {
+    const name = playlistName(typed);
+    return this.#inTurn(id, (playlist) => {
+      this.#refuseTaken(playlist.profile, name, id);
+      return this.#writer.write([{ key: playlistKey(id), value: encodePlaylist({ ...playlist, name }) }]);
+    });
+  }
+
+  /** Gives a smart playlist other rules. Machines that know no rules pass them on unread.
+   *  @throws PeerError BAD_USAGE, NOT_FOUND */
+  changeRules(id: PlaylistId, rules: object): Promise<Acknowledgement> {
+    return this.#inTurn(id, (playlist) => {
+      if (playlist.rules === null) throw new PeerError('BAD_USAGE', `${playlist.shownName} has no rules; people choose its songs`);
+      const [, ...more] = playlist.rest;
+      return this.#writer.write([{ key: playlistKey(id), value: encodePlaylist({ ...playlist, rest: [rules, ...more] }) }]);
+    });
+  }
+
+  /** Deletes a playlist. The registers of its items stay, but are not shown any more.
+   *  @throws PeerError NOT_FOUND */
+  delete(id: PlaylistId): Promise<Acknowledgement> {
+    return this.#inTurn(id, () => this.#writer.write([{ key: playlistKey(id), value: null }, { key: goneKey(id), value: GONE }]));
+  }
+
+  #inTurn<T>(id: PlaylistId, command: (playlist: Playlist) => Promise<T>): Promise<T> {
+    return this.#writer.inTurn(playlistKey(id), async () => command(this.playlist(id)));
+  }
+
+  /** Runs a command that changes items. Smart playlists refuse it, because rules choose their songs. */
+  #itemsInTurn<T>(id: PlaylistId, command: (playlist: Playlist) => Promise<T>): Promise<T> {
+    return this.#inTurn(id, async (playlist) => {
+      if (playlist.rules !== null) throw new PeerError('BAD_USAGE', `${playlist.shownName} follows its rules; no song can be put in, moved or taken out`);
+      return command(playlist);
+    });
+  }
+
+  #insert(
+    id: PlaylistId,
+    items: readonly Item[],
+    { songs, at, by }: { readonly songs: readonly (SongId | CalledSong)[]; readonly at: number; readonly by: NamedProfile | undefined },
+  ): Insertion {
+    if (items.length + songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
+    const { positions, moved } = place(items, at, { count: songs.length });
+    const addedAt = this.#writer.wall();
+    const added = songs.map((song, i) => {
+      const { song: added, rest } = typeof song === 'string' ? { song, rest: [] } : calledItem(song);
+      return {
+        id: randomHalfId<ItemId>(),
+        song: added,
+        rest: by === undefined ? rest : [rest[0] ?? null, by.profile],
+        position: positions[i] as Item['position'],
+        addedAt,
+      };
+    });
+    return { changes: [...added.map((item) => changeOf(id, item)), ...displaced(id, items, moved)], added: added.map((item) => item.id) };
+  }
+
+  #refuseTaken(profile: Profile, name: string, except?: PlaylistId): void {
+    const taken = this.all(profile).find((other) => other.id !== except && comparable(other.shownName) === comparable(name));
+    if (taken) throw new PeerError('EXISTS', `${taken.owner} has a playlist ${taken.shownName} already; choose another name`);
+  }
+}
+
+const removal = (playlist: PlaylistId, item: ItemId): Change[] => [
+  { key: itemKey(playlist, item), value: null },
+  { key: goneKey(playlist, item), value: GONE },
+];
+
+function refuseSize(): never {
+  throw new PeerError('TOO_LARGE', `a playlist has at most ${PLAYLIST_ITEMS_MAX.toLocaleString('en')} songs`);
+}
+
+const changeOf = (playlist: PlaylistId, item: Item): Change => ({ key: itemKey(playlist, item.id), value: encodeItem(item) });
+
+const displaced = (playlist: PlaylistId, items: readonly Item[], moved: ReturnType<typeof place>['moved']): Change[] =>
+  items.flatMap((item) => {
+    const position = moved.get(item.id);
+    return position === undefined ? [] : [changeOf(playlist, { ...item, position })];
+  });
+
+export const playlists = defineKind({
+  registers: {
+    gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId | undefined }>({
+      parts: parseGoneKey,
+      put: ({ playlists: shown, items, gone }, { playlist, item }) => {
+        gone.add(item === undefined ? playlist : `${playlist}/${item}`);
+        if (item !== undefined) return setWithin(items, playlist, item, undefined);
+        shown.delete(playlist);
+        items.delete(playlist);
+      },
+    }),
+    playlist: defineRegister<Shown, { readonly playlist: PlaylistId }>({
+      parts: (key) => {
+        const playlist = parsePlaylistKey(key);
+        return playlist && { playlist };
+      },
+      put: ({ playlists: shown, gone }, { playlist }, winners) => setOrDelete(shown, playlist, gone.has(playlist) ? undefined : mergePlaylist(winners)),
+      facts: (value) => {
+        const { profile, name, born, createdAt } = decodePlaylist(value);
+        return { profile, playlistName: name, born, at: createdAt };
+      },
+      sentence: { needs: ['playlist'], words: playlistWords },
+    }),
+    item: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId }>({
+      parts: parseItemKey,
+      put: ({ items, gone }, { playlist, item }, winners) => {
+        const isGone = gone.has(playlist) || gone.has(`${playlist}/${item}`);
+        setWithin(items, playlist, item, isGone ? undefined : mergeItem(winners));
+      },
+      facts: (value) => {
+        const { song, position, addedAt } = decodeItem(value);
+        return { song, position, at: addedAt };
+      },
+      sentence: { needs: ['playlist'], words: itemWords },
+    }),
+  },
+  empty: (): Shown => ({ playlists: new Map(), items: new Map(), gone: new Set() }),
+  actions: (writer, shown) => new Playlists(writer, shown),
+});
+
+/** Whether an event created its playlist, and did not edit it. Between `born` and the first event there is at most one
+ *  other, which creates the owner's profile. A playlist renamed that soon looks as if it was created with the new
+ *  name. */
+export const isMaking = ({ born, lamport }: Event): boolean => typeof born === 'number' && lamport <= born + 2;
+
+function playlistWords({ playlist = '', profile, playlistName: name }: Readonly<Record<string, string>>, { event, before, deleted }: Said): string {
+  const formerly = typeof before?.['playlistName'] === 'string' ? before['playlistName'] : undefined;
+  if (deleted) return `deleted playlist ${formerly ?? shortId(playlist)}`;
+  if (name === undefined) return `wrote playlist ${shortId(playlist)}`;
+  if (formerly !== undefined && formerly !== name) return `renamed playlist ${formerly} to ${name}`;
+  if (formerly !== undefined) return `changed the rules of playlist ${name}`;
+  return isMaking(event) ? `${profile} made playlist ${name}` : `named playlist ${name}`;
+}
+
+async function itemWords({ playlist = '', song }: Readonly<Record<string, string>>, { before, deleted, names }: Said): Promise<string> {
+  const which = song ?? before?.['song'];
+  const [title, list] = await Promise.all([typeof which === 'string' ? names.song(which) : 'a song', names.playlist(playlist)]);
+  if (deleted) return `took ${title} out of ${list}`;
+  return before ? `moved ${title} in ${list}` : `put ${title} into ${list}`;
+}

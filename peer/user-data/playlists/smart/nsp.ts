@@ -1,0 +1,209 @@
+// Smart playlists of Navidrome: `.nsp` files, which are JSON with comments. Operators and defaults follow Navidrome's
+// documentation ("Smart Playlists") and its source of August 2026. Four things differ:
+//
+// - Days are in UTC.
+// - A range of days includes its whole last day.
+// - A song of unknown year is not older than any year.
+// - Playlists are named by their names or files, since Navidrome's ids mean nothing here.
+import { messageOf } from '../../../../lib/errors.ts';
+import { NSP_BYTES_MAX } from '../../../../lib/limits.ts';
+import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
+import { type FieldName, fieldOf } from './fields.ts';
+import { OPEN_END, OPERATORS, OURS, theirNameOf } from './navidrome-names.ts';
+import { decodeCondition, decodeRules, type Group, quoted, refuse, type Rule, type Rules } from './rules.ts';
+
+export interface SmartFile {
+  /** Name of the playlist. Empty when the file has none: its file name serves then. */
+  readonly name: string;
+  readonly comment: string;
+  readonly rules: Rules;
+}
+
+/** Operators that take true or false, with their meaning for `true`: `isNot true` means false. */
+const TRUTHS = new Map([
+  ['is', true],
+  ['ispresent', true],
+  ['isnot', false],
+  ['ismissing', false],
+]);
+
+type Fields = Readonly<Record<string, unknown>>;
+
+// --- reading
+
+/** Reads a smart playlist of Navidrome.
+ *  @throws PeerError BAD_USAGE that lists all unknown fields, or says what else is wrong */
+export function readNsp(bytes: Uint8Array): SmartFile {
+  if (bytes.byteLength > NSP_BYTES_MAX) refuse(`a smart playlist has at most ${NSP_BYTES_MAX / 1024} KiB`);
+  const file = fieldsOf(parseJson(readPlainText(bytes)), 'a smart playlist');
+  const { all, any, name, comment, offset } = file;
+  if (all !== undefined && any !== undefined)
+    refuse('all and any do not go together at the top; put one into the other');
+  const unknown = new Set<string>();
+  if (Number(offset ?? 0) !== 0) unknown.add('offset');
+  const group = all === undefined ? { any: readList(any, unknown) } : { all: readList(all, unknown) };
+  const order = readOrder(file, unknown);
+  if (unknown.size > 0) refuse(`this playlist asks for what songs here do not have: ${[...unknown].join(', ')}`);
+  const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+  return {
+    name: textOf(name),
+    comment: textOf(comment),
+    rules: decodeRules({ ...group, order, limit: readLimit(file) }),
+  };
+}
+
+const TEXT_OR_COMMENT = /"(?:[^"\\]|\\.)*"|\/\/[^\n\r]*|\/\*[^]*?(?:\*\/|$)/g;
+const TEXT_OR_LAST_COMMA = /"(?:[^"\\]|\\.)*"|,(?=\s*[\]}])/g;
+
+/** Reads JSON with comments and trailing commas. Spaces replace them, so that errors name the right line. */
+function parseJson(text: string): unknown {
+  const blank = (found: string): string => (found.startsWith('"') ? found : found.replace(/[^\n\r]/g, ' '));
+  const json = text.replace(TEXT_OR_COMMENT, blank).replace(TEXT_OR_LAST_COMMA, blank);
+  try {
+    return JSON.parse(json);
+  } catch (cause) {
+    const message = (cause as Error).message.replace(/\s+/g, ' ');
+    const position = / at position (\d+).*/.exec(message);
+    const where = position === null ? '' : ` in line ${json.slice(0, Number(position[1])).split(/\r\n?|\n/).length}`;
+    return refuse(`this is no smart playlist of Navidrome: ${message.replace(position?.[0] ?? '', '')}${where}`);
+  }
+}
+
+/** The fields of an object, with names in lower case, since Navidrome ignores case. */
+function fieldsOf(value: unknown, what: string): Fields {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return refuse(`${what} is a JSON object, and not ${quoted(value)}`);
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key.toLowerCase(), inner]));
+}
+
+/** Reads a list of rules. @returns the form that `decodeRules` reads; fields that are not known here go to `unknown` */
+function readList(value: unknown, unknown: Set<string>): unknown[] {
+  if (!Array.isArray(value) || value.length === 0)
+    return refuse('a list of rules, called all or any, is missing or empty');
+  return value.flatMap((rule) =>
+    Object.entries(fieldsOf(rule, 'a rule')).map(([operator, operand]) => readRule(operator, operand, unknown)),
+  );
+}
+
+function readRule(operator: string, operand: unknown, unknown: Set<string>): unknown {
+  if (operator === 'all' || operator === 'any') return { [operator]: readList(operand, unknown) };
+  const [[name, value] = ['', undefined], another] = Object.entries(fieldsOf(operand, operator));
+  if (name === '' || another !== undefined) return refuse(`${operator} takes one field, and not ${quoted(operand)}`);
+  if (operator.endsWith('inplaylist'))
+    return { field: 'playlist', op: operator === 'inplaylist' ? 'is' : 'isNot', value: playlistNamed(value) };
+  // songs without files are never shown here: 'missing' fits none of them, and 'not missing' fits all
+  if (name === 'missing')
+    return { field: 'plays', op: readTruth(name, operator, value) ? 'lessThan' : 'atLeast', value: 0 };
+  const field = OURS.get(name);
+  if (field === undefined) {
+    unknown.add(name);
+    return undefined;
+  }
+  const condition = readCondition(field, { name, operator, value });
+  try {
+    return decodeCondition(condition);
+  } catch (cause) {
+    return refuse(`${operator} ${name}: ${messageOf(cause)}`);
+  }
+}
+
+function readCondition(
+  field: FieldName,
+  { name, operator, value }: { readonly name: string; readonly operator: string; readonly value: unknown },
+): Fields {
+  const { kind, optional } = fieldOf(field);
+  if (kind === 'flag') return { field, op: 'is', value: readTruth(name, operator, value) };
+  if (optional && (operator === 'ispresent' || operator === 'ismissing'))
+    return { field, op: 'exists', value: readTruth(name, operator, value) };
+  if (optional && value === '' && (operator === 'is' || operator === 'isnot'))
+    return { field, op: 'exists', value: operator === 'isnot' };
+  if (kind === 'date' && operator === 'is') return { field, op: 'between', value: [value, value] };
+  const op = Object.entries(OPERATORS[kind]).find(([theirs]) => theirs.toLowerCase() === operator)?.[1];
+  if (op === undefined)
+    return refuse(`${operator} does not go with ${name}; ${Object.keys(OPERATORS[kind]).join(', ')} do`);
+  if (kind === 'text') return { field, op, value: typeof value === 'number' ? String(value) : value };
+  const wanted = Array.isArray(value) ? value.map(readNumber) : readNumber(value);
+  if (op === 'between' && Array.isArray(wanted)) {
+    if (wanted[1] === OPEN_END) return { field, op: 'atLeast', value: wanted[0] };
+    if (wanted[0] === -OPEN_END) return { field, op: 'atMost', value: wanted[1] };
+  }
+  return { field, op, value: wanted };
+}
+
+/** Reads a number, which may be written as a text. Other values come back unchanged. */
+const readNumber = (value: unknown): unknown =>
+  typeof value === 'string' && value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : value;
+
+function readTruth(name: string, operator: string, value: unknown): boolean {
+  const truth = TRUTHS.get(operator) ?? refuse(`${operator} does not go with ${name}`);
+  const text = String(value).toLowerCase();
+  if (['true', 't', '1'].includes(text)) return truth;
+  if (['false', 'f', '0'].includes(text)) return !truth;
+  return refuse(`${name} is true or false, and not ${quoted(value)}`);
+}
+
+const PLAYLIST_FILE = /([^/\\]+)\.(?:m3u8?|nsp)$/i;
+
+function playlistNamed(value: unknown): string {
+  const found = typeof value === 'string' ? PLAYLIST_FILE.exec(value)?.[1] : undefined;
+  if (found === undefined)
+    return refuse(
+      `${quoted(value)} is an id that only Navidrome knows; write { "path": "NAME.m3u" } with the name of the playlist`,
+    );
+  return found.replace(/%(?:2F|5C|25)/g, decodeURIComponent);
+}
+
+function readOrder({ sort, order }: Fields, unknown: Set<string>): unknown {
+  const direction = String(order || 'asc')
+    .trim()
+    .toLowerCase();
+  if (direction !== 'asc' && direction !== 'desc') refuse(`order is asc or desc, and not ${quoted(order)}`);
+  const names = String(sort || 'title')
+    .toLowerCase()
+    .split(',')
+    .map((name) => name.trim());
+  return names
+    .filter((name) => name !== '')
+    .map((name) => {
+      const plain = name.replace(/^[+-]\s*/, '');
+      const by = plain === 'random' ? plain : OURS.get(plain);
+      if (by === undefined) unknown.add(plain);
+      return { by, descending: name.startsWith('-') !== (direction === 'desc') };
+    });
+}
+
+/** Reads the limit. Zero and negative numbers mean no limit. */
+function readLimit({ limit, limitpercent }: Fields): unknown {
+  const [songs, percent] = [limit, limitpercent].map((value) => readNumber(value ?? 0) as number) as [number, number];
+  if (!(songs <= 0)) return { songs };
+  return percent <= 0 ? null : { percent: Math.min(100, percent) };
+}
+
+// --- writing
+
+/** Writes a file for Navidrome. `readNsp` reads the same rules from it.
+ *  @throws PeerError BAD_USAGE for rules that Navidrome has no words for */
+export function toNsp({ order, limit, ...group }: Rules, name: string): string {
+  const sort = order
+    .map(({ by, descending }) => `${descending ? '-' : ''}${by === 'random' ? by : theirNameOf(by)}`)
+    .join(',');
+  const limited = limit === null ? {} : 'songs' in limit ? { limit: limit.songs } : { limitPercent: limit.percent };
+  return `${JSON.stringify({ name, ...writeGroup(group), sort, ...limited }, null, 2)}\n`;
+}
+
+const writeGroup = (group: Group): Fields =>
+  'all' in group ? { all: group.all.map(writeRule) } : { any: group.any.map(writeRule) };
+
+function writeRule(rule: Rule): Fields {
+  if (!('field' in rule)) return writeGroup(rule);
+  const { field, op, value } = rule;
+  const { kind } = fieldOf(field);
+  const operator = Object.entries(OPERATORS[kind]).find(([, ours]) => ours === op)?.[0] ?? 'inTheRange';
+  if (kind === 'playlist')
+    return { [operator]: { path: `${String(value).replace(/[/\\%]/g, encodeURIComponent)}.m3u` } };
+  const name = theirNameOf(field);
+  if (op === 'exists' || field === 'lyrics') return { isPresent: { [name]: value } };
+  if (op === 'atLeast') return { inTheRange: { [name]: [value, OPEN_END] } };
+  if (op === 'atMost') return { inTheRange: { [name]: [-OPEN_END, value] } };
+  return { [operator]: { [name]: value } };
+}

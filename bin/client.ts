@@ -11,7 +11,7 @@ import type { EventJson, LogJson } from '../peer/http/log-schemas.ts';
 import type { SearchJson, SongJson, StatusJson } from '../peer/http/schemas.ts';
 import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
 import { program } from './program.ts';
-import { printable } from './text.ts';
+import { printable } from './output/text.ts';
 
 const BROWSE_MS = 1_500;
 /** A peer that lives says so at once. */

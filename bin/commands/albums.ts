@@ -2,12 +2,12 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { AlbumPageJson } from '../../peer/http/library-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF } from '../find-albums.ts';
-import { type Look, lookOf } from '../print.ts';
-import { albumTable, albumText, artistTable, genreTable } from '../print-library.ts';
-import { printable } from '../text.ts';
-import { wholeNumber } from '../whole-number.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF } from '../resolve/albums.ts';
+import { type Look, lookOf } from '../output/table.ts';
+import { albumTable, albumText, artistTable, genreTable } from '../output/library.ts';
+import { printable } from '../output/text.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 
 export interface ListOptions extends DataOptions {
   readonly limit?: string;

@@ -2,12 +2,12 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { QueueJson, WholeQueueJson } from '../../peer/http/remote-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { devicesHere, findDevice, type NamedDevice } from '../find-device.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
 import { program } from '../program.ts';
-import { queuePath } from '../queue-path.ts';
-import { printable } from '../text.ts';
-import { wholeNumber } from '../whole-number.ts';
+import { queuePath } from '../player/queue-path.ts';
+import { printable } from '../output/text.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];

@@ -6,13 +6,13 @@ import type { CorrectionsJson, UndoneJson } from '../../peer/http/routes/correct
 import type { WrittenJson } from '../../peer/http/routes/fields.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
-import { dataFolder } from '../data-folder.ts';
-import { tellWritten, titleOf, titleOrId } from '../print-user-data.ts';
-import { type ProfileOptions, profileOf } from '../profile.ts';
+import { dataFolder } from '../options/data-folder.ts';
+import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { type ProfileOptions, profileOf } from '../options/profile.ts';
 import { program } from '../program.ts';
-import { songsMeant } from '../songs-meant.ts';
-import { plural, printable } from '../text.ts';
-import { wholeNumber } from '../whole-number.ts';
+import { songsMeant } from '../resolve/selection.ts';
+import { plural, printable } from '../output/text.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 
 export interface CorrectOptions extends ProfileOptions {
   readonly title?: readonly string[];

@@ -13,7 +13,7 @@ import { DEMO_ALBUMS, DEMO_SONGS, MACHINES, type Machine } from '../demo/albums.
 import { livenUp, PEOPLE } from '../demo/people.ts';
 import { writeMusic } from '../demo/write-music.ts';
 import { program } from '../program.ts';
-import { plural } from '../text.ts';
+import { plural } from '../output/text.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 const MEET_MS = 15_000;

@@ -2,10 +2,10 @@
 import type { QueueJson } from '../../peer/http/remote-schemas.ts';
 import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { devicesHere, findDevice } from '../find-device.ts';
-import { lookOf, table } from '../print.ts';
-import { titleOf } from '../print-user-data.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { devicesHere, findDevice } from '../resolve/device.ts';
+import { lookOf, table } from '../output/table.ts';
+import { titleOf } from '../output/user-data.ts';
 
 export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;

@@ -7,12 +7,12 @@ import { examine, type KnownMachine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { type ListenOptions, listeningOf, settingsHere } from '../listening-here.ts';
-import { lookOf } from '../print.ts';
-import { findingLines, healthLine, meshTable } from '../print-doctor.ts';
-import { rememberedMachines } from '../remembered-machines.ts';
-import { plural } from '../text.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { type ListenOptions, listeningOf, settingsHere } from '../options/network.ts';
+import { lookOf } from '../output/table.ts';
+import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
+import { rememberedMachines } from './remembered-machines.ts';
+import { plural } from '../output/text.ts';
 
 export interface DoctorOptions extends DataOptions, ListenOptions {
   readonly json?: boolean;

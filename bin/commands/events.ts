@@ -2,11 +2,11 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { EventJson } from '../../peer/http/log-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { eventLine } from '../event-line.ts';
-import { EventNames } from '../event-names.ts';
-import { colorsFor } from '../print.ts';
-import { wholeNumber } from '../whole-number.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { eventLine } from '../output/event-line.ts';
+import { EventNames } from '../output/event-names.ts';
+import { colorsFor } from '../output/table.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 export interface EventsOptions extends DataOptions {

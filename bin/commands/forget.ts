@@ -1,9 +1,9 @@
 // Drops the songs of a machine that will not return.
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { findPeer, isMeant } from '../find-peer.ts';
-import { printable } from '../text.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { findPeer, isMeant } from '../resolve/peer.ts';
+import { printable } from '../output/text.ts';
 
 /** A machine that was set up anew has the name of its predecessor. Only one of the two is gone, and that one is meant. */
 export async function forget(words: readonly string[], options: DataOptions): Promise<void> {

@@ -5,14 +5,14 @@ import { comparable } from '../../lib/typed-names.ts';
 import type { WrittenJson } from '../../peer/http/routes/fields.ts';
 import type { HiddenJson } from '../../peer/http/routes/hidden.ts';
 import { Client } from '../client.ts';
-import { dataFolder } from '../data-folder.ts';
-import { findOne } from '../find-albums.ts';
-import { chooseSongs } from '../find-songs.ts';
-import { lookOf, table } from '../print.ts';
-import { tellWritten, titleOf } from '../print-user-data.ts';
-import { type ProfileOptions, profileOf } from '../profile.ts';
+import { dataFolder } from '../options/data-folder.ts';
+import { findOne } from '../resolve/albums.ts';
+import { chooseSongs } from '../resolve/songs.ts';
+import { lookOf, table } from '../output/table.ts';
+import { tellWritten, titleOf } from '../output/user-data.ts';
+import { type ProfileOptions, profileOf } from '../options/profile.ts';
 import { program } from '../program.ts';
-import { printable } from '../text.ts';
+import { printable } from '../output/text.ts';
 
 type Hidden = HiddenJson['hidden'][number];
 

@@ -3,10 +3,10 @@ import { setTimeout } from 'node:timers/promises';
 import type { LeavingJson } from '../../peer/http/copy-schemas.ts';
 import type { NetworkJson } from '../../peer/http/api-peer.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { FAILED } from '../exit.ts';
-import { LeaveWait } from '../leave-wait.ts';
-import { leavingText, stuckText, withdrawnText } from '../print-copies.ts';
+import { LeaveWait } from './leave-wait.ts';
+import { leavingText, stuckText, withdrawnText } from '../output/copies.ts';
 import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
 

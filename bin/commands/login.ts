@@ -1,5 +1,5 @@
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 
 export async function login(options: DataOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));

@@ -4,13 +4,13 @@ import type { WrittenJson } from '../../peer/http/routes/fields.ts';
 import type { RatingJson } from '../../peer/http/routes/ratings.ts';
 import type { StarJson } from '../../peer/http/routes/stars.ts';
 import { Client } from '../client.ts';
-import { dataFolder } from '../data-folder.ts';
-import { chooseSongs, looksLikeSongId, songNamed } from '../find-songs.ts';
-import { lookOf } from '../print.ts';
-import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../print-user-data.ts';
-import { type ProfileOptions, profileOf } from '../profile.ts';
+import { dataFolder } from '../options/data-folder.ts';
+import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
+import { lookOf } from '../output/table.ts';
+import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { type ProfileOptions, profileOf } from '../options/profile.ts';
 import { program } from '../program.ts';
-import { printable } from '../text.ts';
+import { printable } from '../output/text.ts';
 
 /** Marks by their address below /api. */
 interface Marks {

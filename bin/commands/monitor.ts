@@ -4,8 +4,8 @@ import { type PeerId, randomId } from '../../lib/ids.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { type ListenOptions, listeningOf, settingsHere } from '../listening-here.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { type ListenOptions, listeningOf, settingsHere } from '../options/network.ts';
 import { type FilterOptions, filterOf } from '../monitor/filter.ts';
 import { Heard } from '../monitor/heard.ts';
 import { jsonLine, linesFor } from '../monitor/lines.ts';
@@ -14,7 +14,7 @@ import { Reader } from '../monitor/reading.ts';
 import { replay } from '../monitor/replay.ts';
 import { View } from '../monitor/view.ts';
 import { watch } from '../monitor/watch.ts';
-import { rememberedMachines } from '../remembered-machines.ts';
+import { rememberedMachines } from './remembered-machines.ts';
 
 export interface MonitorOptions extends DataOptions, FilterOptions, ListenOptions {
   readonly json?: boolean;

@@ -5,13 +5,13 @@ import { passphraseWarning } from '../../lib/crypto/network-key.ts';
 import type { SettingJson } from '../../peer/http/copy-schemas.ts';
 import type { NetworkJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { shortId } from '../../lib/ids.ts';
-import { madeText } from '../made-text.ts';
-import { tellWritten } from '../print-user-data.ts';
-import { profileOf } from '../profile.ts';
+import { madeText } from '../output/user-data-counts.ts';
+import { tellWritten } from '../output/user-data.ts';
+import { profileOf } from '../options/profile.ts';
 import { program, startLine } from '../program.ts';
-import { plural, printable } from '../text.ts';
+import { plural, printable } from '../output/text.ts';
 import { makeFirstOwner } from './user.ts';
 
 const MEET_MS = 4_000;

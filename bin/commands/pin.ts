@@ -4,13 +4,13 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PinJson, PinnedJson } from '../../peer/http/copy-schemas.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { chooseSongs, looksLikeSongId, songNamed } from '../find-songs.ts';
-import { lookOf } from '../print.ts';
-import { pinsText } from '../print-copies.ts';
-import { titleOf } from '../print-user-data.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
+import { lookOf } from '../output/table.ts';
+import { pinsText } from '../output/copies.ts';
+import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { printable } from '../text.ts';
+import { printable } from '../output/text.ts';
 
 export interface PinOptions extends DataOptions {
   readonly json?: boolean;

@@ -4,13 +4,13 @@ import { pipeline } from 'node:stream/promises';
 import { NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { listen } from '../listen.ts';
-import { writeOutput } from '../output-file.ts';
-import { playOn, takeTo } from '../play-on.ts';
-import { titleOf } from '../print-user-data.ts';
-import { profileOf } from '../profile.ts';
-import { songsMeant } from '../songs-meant.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { listen } from '../player/listen.ts';
+import { writeOutput } from '../output/file.ts';
+import { playOn, takeTo } from '../player/play-on.ts';
+import { titleOf } from '../output/user-data.ts';
+import { profileOf } from '../options/profile.ts';
+import { songsMeant } from '../resolve/selection.ts';
 
 export interface PlayOptions extends DataOptions {
   readonly profile?: string;

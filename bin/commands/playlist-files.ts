@@ -10,13 +10,13 @@ import { writeM3u8 } from '../../peer/user-data/playlists/files/write.ts';
 import { toNsp } from '../../peer/user-data/playlists/smart/nsp.ts';
 import { decodeRules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { Client } from '../client.ts';
-import { dataFolder } from '../data-folder.ts';
+import { dataFolder } from '../options/data-folder.ts';
 import { FAILED } from '../exit.ts';
-import { findPlaylist, readPlaylist } from '../find-playlist.ts';
-import { writeOutput } from '../output-file.ts';
-import { type ProfileOptions, profileOf } from '../profile.ts';
+import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
+import { writeOutput } from '../output/file.ts';
+import { type ProfileOptions, profileOf } from '../options/profile.ts';
 import { program } from '../program.ts';
-import { plural, printable } from '../text.ts';
+import { plural, printable } from '../output/text.ts';
 
 /** Songs that are named when nobody has them. */
 const NAMED_MAX = 10;

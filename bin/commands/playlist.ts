@@ -5,16 +5,16 @@ import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts
 import type { WrittenJson } from '../../peer/http/routes/fields.ts';
 import type { AddedJson, CreatedJson, PlaylistJson, RemovedJson } from '../../peer/http/routes/playlists.ts';
 import { Client } from '../client.ts';
-import { dataFolder } from '../data-folder.ts';
-import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../find-playlist.ts';
-import { listen } from '../listen.ts';
-import { lookOf } from '../print.ts';
-import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../print-user-data.ts';
-import { type ProfileOptions, profileOf } from '../profile.ts';
-import { type RuleOptions, rulesFrom } from '../playlist-rules.ts';
+import { dataFolder } from '../options/data-folder.ts';
+import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../resolve/playlist.ts';
+import { listen } from '../player/listen.ts';
+import { lookOf } from '../output/table.ts';
+import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { type ProfileOptions, profileOf } from '../options/profile.ts';
+import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
 import { program } from '../program.ts';
-import { songsMeant } from '../songs-meant.ts';
-import { plural, printable, quoted } from '../text.ts';
+import { songsMeant } from '../resolve/selection.ts';
+import { plural, printable, quoted } from '../output/text.ts';
 
 type All = { readonly all?: boolean };
 

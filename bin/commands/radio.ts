@@ -4,16 +4,16 @@ import { PeerError } from '../../lib/errors.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';
 import type { SuggestionJson } from '../../peer/http/suggestion-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { findOne, isIdOf } from '../find-albums.ts';
-import { findPlaylist } from '../find-playlist.ts';
-import { chooseSongs } from '../find-songs.ts';
-import { playSongs } from '../play-songs.ts';
-import { lookOf } from '../print.ts';
-import { suggestionTable } from '../print-suggestions.ts';
-import { profileOf } from '../profile.ts';
-import { PlayRecorder } from '../record-plays.ts';
-import { wholeNumber } from '../whole-number.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { findOne, isIdOf } from '../resolve/albums.ts';
+import { findPlaylist } from '../resolve/playlist.ts';
+import { chooseSongs } from '../resolve/songs.ts';
+import { playSongs } from '../player/play-songs.ts';
+import { lookOf } from '../output/table.ts';
+import { suggestionTable } from '../output/recommendations.ts';
+import { profileOf } from '../options/profile.ts';
+import { PlayRecorder } from '../player/record-plays.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 
 export interface RadioOptions extends DataOptions {
   readonly profile?: string;

@@ -1,8 +1,8 @@
 import type { RoleJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { lookOf } from '../print.ts';
-import { roleTable } from '../print-status.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { lookOf } from '../output/table.ts';
+import { roleTable } from '../output/status.ts';
 
 export interface RolesOptions extends DataOptions {
   readonly json?: boolean;

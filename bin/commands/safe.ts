@@ -2,10 +2,10 @@
 import type { SafeJson } from '../../peer/http/copy-schemas.ts';
 import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { FAILED } from '../exit.ts';
-import { findPeer } from '../find-peer.ts';
-import { isSafe, safeText } from '../print-copies.ts';
+import { findPeer } from '../resolve/peer.ts';
+import { isSafe, safeText } from '../output/copies.ts';
 
 export interface SafeOptions extends DataOptions {
   readonly json?: boolean;

@@ -1,9 +1,9 @@
 // Songs that words find.
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { machinesHere } from '../machines-here.ts';
-import { lookOf, songTable } from '../print.ts';
-import { wholeNumber } from '../whole-number.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { machinesHere } from '../output/availability.ts';
+import { lookOf, songTable } from '../output/table.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 
 export interface SearchOptions extends DataOptions {
   readonly limit?: string;

@@ -10,17 +10,17 @@ import { parseHttpAddress } from '../../peer/http/listen.ts';
 import { Peer, type PeerOptions } from '../../peer/peer.ts';
 import type { SettingName } from '../../peer/core/startup/start-plan.ts';
 import { type CodePage, codePageNamed } from '../../storage/scanner/tags/code-page.ts';
-import { onAppPassword } from '../app-login.ts';
-import { parseGroup, parsePeer, parsePort } from '../addresses.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { missingInterfaces } from '../missing-interfaces.ts';
-import { musicFolder } from '../music-folder.ts';
+import { onAppPassword } from '../start/app-login.ts';
+import { parseGroup, parsePeer, parsePort } from '../options/addresses.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { missingInterfaces } from '../options/missing-interfaces.ts';
+import { musicFolder } from '../start/music-folder.ts';
 import { version } from '../program.ts';
-import { parseRoles } from '../roles.ts';
-import { parseSize } from '../sizes.ts';
+import { parseRoles } from '../options/roles.ts';
+import { parseSize } from '../options/sizes.ts';
 import { preferSize } from '../small-heap.ts';
-import { type Console, jsonConsole, peopleConsole } from '../start-console.ts';
-import { RESET_WORDS } from '../start-plan-lines.ts';
+import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
+import { RESET_WORDS } from '../start/plan-lines.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 export interface StartOptions extends DataOptions {

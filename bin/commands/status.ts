@@ -1,9 +1,9 @@
 import type { FileProblem } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { lookOf } from '../print.ts';
-import { statusText } from '../print-status.ts';
-import { printable } from '../text.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { lookOf } from '../output/table.ts';
+import { statusText } from '../output/status.ts';
+import { printable } from '../output/text.ts';
 
 export interface StatusOptions extends DataOptions {
   readonly files?: boolean;

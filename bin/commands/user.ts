@@ -3,12 +3,12 @@ import { PeerError } from '../../lib/errors.ts';
 import type { WrittenJson } from '../../peer/http/routes/fields.ts';
 import type { AppPasswordJson, UserJson } from '../../peer/http/routes/users.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../data-folder.ts';
-import { Passwords } from '../passwords.ts';
-import { lookOf, table } from '../print.ts';
-import { tellWritten } from '../print-user-data.ts';
+import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { Passwords } from '../options/passwords.ts';
+import { lookOf, table } from '../output/table.ts';
+import { tellWritten } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { printable } from '../text.ts';
+import { printable } from '../output/text.ts';
 
 export interface UserOptions extends DataOptions {
   readonly json?: boolean;

@@ -3,7 +3,7 @@ import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Message } from '../../lib/protocol/messages.ts';
 import { type Role, tokenText } from '../../lib/protocol/roles.ts';
-import { listed } from '../coordination-words.ts';
+import { listed } from '../output/coordination-words.ts';
 
 /** Name of a machine by its id or short id: its nick where that is known. */
 export type NameOf = (peer: string) => string;

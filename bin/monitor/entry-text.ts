@@ -1,6 +1,6 @@
 // Datagrams as lines for people, and as objects for programs.
-import { passedWords } from '../coordination-words.ts';
-import { plural } from '../text.ts';
+import { passedWords } from '../output/coordination-words.ts';
+import { plural } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
 import type { Entry } from './heard.ts';
 import type { News } from './machines.ts';

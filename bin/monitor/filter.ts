@@ -1,7 +1,7 @@
 // Choice of datagrams, by machine, place and kind.
 import { PeerError } from '../../lib/errors.ts';
 import type { Message } from '../../lib/protocol/messages.ts';
-import { isMeant } from '../find-peer.ts';
+import { isMeant } from '../resolve/peer.ts';
 import type { MachineNames } from './machine-names.ts';
 import { type NamesPacket, namesText } from './names-text.ts';
 import { kindOfReading, LIVE_PLACES, PLACES, type Reading, type Said } from './reading.ts';

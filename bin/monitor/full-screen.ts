@@ -1,6 +1,6 @@
 // The monitor on a whole terminal: paints some times a second, and takes keys until somebody quits.
 import type { Millis, WallClock } from '../../lib/time.ts';
-import { colorsFor } from '../print.ts';
+import { colorsFor } from '../output/table.ts';
 import type { Heard } from './heard.ts';
 import { screenLines } from './screen.ts';
 import { Terminal } from './terminal.ts';

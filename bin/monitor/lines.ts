@@ -1,6 +1,6 @@
 // Plain lines for pipes, files and simple terminals, and JSON for programs.
 import type { Writable } from 'node:stream';
-import { plural, printable } from '../text.ts';
+import { plural, printable } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
 import { clockText, entryFacts, entryText, newsText, whoOf } from './entry-text.ts';
 import type { Entry } from './heard.ts';

@@ -1,6 +1,6 @@
 // The lower half of the screen: one of four lists, the newest at its end.
-import { type Look, table } from '../print.ts';
-import { fit } from '../text.ts';
+import { type Look, table } from '../output/table.ts';
+import { fit } from '../output/text.ts';
 import { clockText, entryText, newsText, whoOf } from './entry-text.ts';
 import type { Entry, Heard } from './heard.ts';
 import { operationText } from './message-text.ts';

@@ -5,7 +5,7 @@ import { isEvent, kindOf } from '../../lib/protocol/kinds.ts';
 import type { Beat, Message } from '../../lib/protocol/messages.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { describeEvent } from '../../peer/user-data/describe-event.ts';
-import { electionWords, handOverWords, listed, passedWords } from '../coordination-words.ts';
+import { electionWords, handOverWords, listed, passedWords } from '../output/coordination-words.ts';
 import { coordinationText, type NameOf, pulseText } from './coordination-text.ts';
 
 export type Facts = Record<string, unknown>;

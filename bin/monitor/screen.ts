@@ -1,7 +1,7 @@
 // The full-screen view as lines of text: machines above, one list below. Pure, so tests read it as a person does.
 import type { WallClock } from '../../lib/time.ts';
-import { type Column, type Look, table } from '../print.ts';
-import { fit, formatAge, formatSpan, plural, widthOf } from '../text.ts';
+import { type Column, type Look, table } from '../output/table.ts';
+import { fit, formatAge, formatSpan, plural, widthOf } from '../output/text.ts';
 import type { Heard } from './heard.ts';
 import { listLines } from './list-lines.ts';
 import type { Machine } from './machines.ts';

@@ -1,7 +1,7 @@
 // Live datagrams, on the whole terminal or as lines, and into a recording if somebody wants one.
 import type { Address } from '../../discovery/address.ts';
-import { mayWrite } from '../output-file.ts';
-import { plural, printable } from '../text.ts';
+import { mayWrite } from '../output/file.ts';
+import { plural, printable } from '../output/text.ts';
 import { FullScreen, isScreen } from './full-screen.ts';
 import type { Heard } from './heard.ts';
 import { clockText } from './entry-text.ts';

@@ -1,5 +1,5 @@
 // Breaks a text into lines of a terminal, between words where there are some.
-import { fit, printable, widthOf } from '../text.ts';
+import { fit, printable, widthOf } from '../output/text.ts';
 
 /** @returns at most `most` lines; the last one ends with an ellipsis if the text goes on */
 export function wrap(

@@ -10,8 +10,8 @@ import type { SongJson } from '../../peer/http/schemas.ts';
 import { PARTY } from '../../peer/user-data/profile.ts';
 import { indexAfter } from '../../peer/playback/position.ts';
 import type { Client } from '../client.ts';
-import { Listening, TICK_MS } from '../listening.ts';
-import { queuePath } from '../queue-path.ts';
+import { Listening, TICK_MS } from '../player/play-time.ts';
+import { queuePath } from '../player/queue-path.ts';
 import { KeepInStep } from './keep-in-step.ts';
 import { Mpv, type MpvEvent, type Place, type Track } from './mpv.ts';
 

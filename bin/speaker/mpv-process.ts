@@ -6,8 +6,8 @@ import { createInterface } from 'node:readline';
 import type { Duplex, Readable } from 'node:stream';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
-import { connectToMpv, placeForSocket } from '../mpv.ts';
-import { printable } from '../text.ts';
+import { connectToMpv, placeForSocket } from '../player/mpv.ts';
+import { printable } from '../output/text.ts';
 import { type MpvNews, MpvSocket } from './mpv-socket.ts';
 
 /** Print errors and nothing else. With `--no-terminal`, mpv would fail without saying why. */

@@ -1,6 +1,6 @@
 // Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
 import { type Millis, systemClock } from '../../lib/time.ts';
-import { supportedOptions } from '../mpv-options.ts';
+import { supportedOptions } from '../player/mpv-options.ts';
 import { type MpvProcess, startMpv } from './mpv-process.ts';
 import type { MpvNews, MpvSocket } from './mpv-socket.ts';
 

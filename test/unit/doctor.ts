@@ -13,7 +13,7 @@ import type { Examination } from '../../peer/doctor/examine.ts';
 import type { Evidence } from '../../peer/doctor/evidence.ts';
 import type { FindingId } from '../../peer/doctor/finding-ids.ts';
 import { type Finding, findingsOf } from '../../peer/doctor/findings.ts';
-import { findingLines, healthLine, meshTable } from '../../bin/print-doctor.ts';
+import { findingLines, healthLine, meshTable } from '../../bin/output/doctor.ts';
 import { meshRow } from '../../peer/doctor/mesh.ts';
 import { jitterOf, MachineSeen, median, percentLost } from '../../peer/doctor/machine-seen.ts';
 import { SelfCheck } from '../../peer/doctor/self-check.ts';

@@ -1,6 +1,6 @@
 // Machines that can play a song now.
 import t from 'tap';
-import { machinesHere } from '../../bin/machines-here.ts';
+import { machinesHere } from '../../bin/output/availability.ts';
 import { fakePeer } from '../fixtures/fake-peer.ts';
 
 t.test('a song counts the machines that are on, and those that have it in their cache if no other is', async (t) => {

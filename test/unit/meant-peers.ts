@@ -1,7 +1,7 @@
 // Machines that a command talks to, and those that people name.
 import t from 'tap';
 import { Client } from '../../bin/client.ts';
-import { isMeant } from '../../bin/find-peer.ts';
+import { isMeant } from '../../bin/resolve/peer.ts';
 import { quickly } from '../fixtures/command.ts';
 import { serveHere } from '../fixtures/fake-here.ts';
 import { fakePeer } from '../fixtures/fake-peer.ts';

@@ -1,6 +1,6 @@
 // The song that words name: the same for every command.
 import t from 'tap';
-import { bestSong } from '../../bin/find-songs.ts';
+import { bestSong } from '../../bin/resolve/songs.ts';
 import type { SongJson } from '../../peer/http/schemas.ts';
 import { quickly, run } from '../fixtures/command.ts';
 import { serveHere } from '../fixtures/fake-here.ts';

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import t from 'tap';
-import { missingInterfaces } from '../../bin/missing-interfaces.ts';
+import { missingInterfaces } from '../../bin/options/missing-interfaces.ts';
 import { PROGRAM } from '../fixtures/command.ts';
 import { Music } from '../../peer/core/music.ts';
 import { home, networkOf, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';

@@ -12,7 +12,7 @@ import { type Datagram, Reader } from '../../bin/monitor/reading.ts';
 import { Recording, recorded, recordingHead } from '../../bin/monitor/recording.ts';
 import { screenLines } from '../../bin/monitor/screen.ts';
 import { View } from '../../bin/monitor/view.ts';
-import { colorsFor } from '../../bin/print.ts';
+import { colorsFor } from '../../bin/output/table.ts';
 import { GROUP_BASE, GROUP_PORT } from '../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { codeOf } from '../../lib/errors.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { musicFolder } from '../../bin/music-folder.ts';
+import { musicFolder } from '../../bin/start/music-folder.ts';
 
 /** A home folder with the folders Music and Musik, and with what the desktop says of its music folder. */
 function homeOf(t: Test, named?: string): string {

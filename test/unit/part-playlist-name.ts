@@ -1,6 +1,6 @@
 // Where a playlist's name ends, for people who type no quotes.
 import t from 'tap';
-import { partPlaylistName } from '../../bin/part-playlist-name.ts';
+import { partPlaylistName } from '../../bin/resolve/playlist-name.ts';
 
 const PLAYLISTS = ['Rain', 'Road trip', 'Road trip home', 'Sunday', 'Sunday morning', "Ben's mix"];
 

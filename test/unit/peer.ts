@@ -6,7 +6,7 @@ import { mkdir, open, readdir, readFile, rename, rm, stat, unlink, utimes, write
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import t, { type Test } from 'tap';
-import { musicOfOthers } from '../../bin/music-of-others.ts';
+import { musicOfOthers } from '../../bin/start/music-of-others.ts';
 import { generateIdentity } from '../../lib/crypto/identity.ts';
 import { type BootId, hex, type ItemId, randomId, type SongId } from '../../lib/ids.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';

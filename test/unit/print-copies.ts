@@ -1,10 +1,10 @@
 // Copies in words: what people read of how safe their music is.
 import pc from 'picocolors';
 import t from 'tap';
-import { findPeer } from '../../bin/find-peer.ts';
-import { copiesLines, isSafe, leavingText, pinsText, safeText, stuckText } from '../../bin/print-copies.ts';
-import { LeaveWait, SLOW_MS, STUCK_MS } from '../../bin/leave-wait.ts';
-import { eventLine } from '../../bin/event-line.ts';
+import { findPeer } from '../../bin/resolve/peer.ts';
+import { copiesLines, isSafe, leavingText, pinsText, safeText, stuckText } from '../../bin/output/copies.ts';
+import { LeaveWait, SLOW_MS, STUCK_MS } from '../../bin/commands/leave-wait.ts';
+import { eventLine } from '../../bin/output/event-line.ts';
 import type { LeavingJson, SafeJson } from '../../peer/http/copy-schemas.ts';
 
 const colors = pc.createColors(false);

@@ -4,24 +4,24 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import t from 'tap';
-import { appLogin, onAppPassword, passwordForLogs } from '../../bin/app-login.ts';
+import { appLogin, onAppPassword, passwordForLogs } from '../../bin/start/app-login.ts';
 import { factsOf, textOf } from '../../bin/monitor/message-text.ts';
-import { DutyLines, type Lines } from '../../bin/duty-lines.ts';
-import { type MemberFacts, MemberLines } from '../../bin/member-lines.ts';
-import { eventLine } from '../../bin/event-line.ts';
-import { EventNames } from '../../bin/event-names.ts';
+import { DutyLines, type Lines } from '../../bin/start/role-lines.ts';
+import { type MemberFacts, MemberLines } from '../../bin/start/member-lines.ts';
+import { eventLine } from '../../bin/output/event-line.ts';
+import { EventNames } from '../../bin/output/event-names.ts';
 import { firewallAdvice } from '../../peer/doctor/firewall.ts';
-import { Listening } from '../../bin/listening.ts';
-import { QUIET } from '../../bin/mpv.ts';
-import { choosePlayer, play, playerArguments } from '../../bin/player.ts';
-import { colorsFor, columnsOf, songTable } from '../../bin/print.ts';
-import { roleTable, statusText } from '../../bin/print-status.ts';
-import { playlistTable, playlistText } from '../../bin/print-user-data.ts';
+import { Listening } from '../../bin/player/play-time.ts';
+import { QUIET } from '../../bin/player/mpv.ts';
+import { choosePlayer, play, playerArguments } from '../../bin/player/player.ts';
+import { colorsFor, columnsOf, songTable } from '../../bin/output/table.ts';
+import { roleTable, statusText } from '../../bin/output/status.ts';
+import { playlistTable, playlistText } from '../../bin/output/user-data.ts';
 import { installLine, type System } from '../../lib/programs.ts';
-import { parseRoles } from '../../bin/roles.ts';
-import { parseSize } from '../../bin/sizes.ts';
+import { parseRoles } from '../../bin/options/roles.ts';
+import { parseSize } from '../../bin/options/sizes.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
-import { fit, formatAge, formatBytes, formatSpan, printable, widthOf } from '../../bin/text.ts';
+import { fit, formatAge, formatBytes, formatSpan, printable, widthOf } from '../../bin/output/text.ts';
 import type { ElectionReason } from '../../peer/coordination/election.ts';
 import type { HandOverReason } from '../../peer/coordination/grants.ts';
 import { describeEvent } from '../../peer/user-data/describe-event.ts';
@@ -684,7 +684,7 @@ t.test('we end as the player does', { skip: process.platform === 'win32' && 'the
 
   // Ctrl-C goes to the whole group of the terminal; a process group of its own stands in for it.
   const waits = player("trap 'exit 4' INT TERM; echo ready; while :; do sleep 0.05; done");
-  const script = `import { play } from ${JSON.stringify(new URL('../../bin/player.js', import.meta.url).href)};
+  const script = `import { play } from ${JSON.stringify(new URL('../../bin/player/player.js', import.meta.url).href)};
     const listening = { tick() {} };
     process.exit(await play(${JSON.stringify(waits)}, ${JSON.stringify(song)}, listening));`;
   for (const [signal, code, whole] of [['SIGINT', 130, true], ['SIGTERM', 143, false]] as const) {

@@ -1,0 +1,88 @@
+// Passwords that people type, without showing them, or that scripts send by stdin. Arguments never hold one: `ps`
+// shows these to everybody on the machine.
+import { createInterface, type Interface } from 'node:readline';
+import { Writable } from 'node:stream';
+import { PeerError } from '../../lib/errors.ts';
+import { PASSWORD_CHARACTERS_MIN } from '../../lib/crypto/passwords.ts';
+import { printable } from '../output/text.ts';
+
+export interface PasswordsOptions {
+  /** Takes one password from each line of stdin. */
+  readonly fromStdin: boolean;
+}
+
+interface Reader {
+  readonly terminal: Interface;
+  readonly lines: AsyncIterator<string>;
+}
+
+export class Passwords {
+  readonly #fromStdin: boolean;
+  #reader: Reader | undefined;
+  #isHidden = false;
+
+  constructor({ fromStdin }: PasswordsOptions) {
+    this.#fromStdin = fromStdin;
+  }
+
+  /** A password that somebody has already. */
+  async known(name: string): Promise<string> {
+    return this.#fromStdin ? this.#next() : this.#ask(`Password of ${printable(name)}: `, { isHidden: true });
+  }
+
+  /** A new password, which people type twice. */
+  async fresh(name: string): Promise<string> {
+    if (this.#fromStdin) return this.#next();
+    for (;;) {
+      const password = await this.#ask(`New password of ${printable(name)}: `, { isHidden: true });
+      if (password.length < PASSWORD_CHARACTERS_MIN)
+        process.stderr.write(`a password has at least ${PASSWORD_CHARACTERS_MIN} characters\n`);
+      else if ((await this.#ask('The same again: ', { isHidden: true })) === password) return password;
+      else process.stderr.write('these were two different passwords\n');
+    }
+  }
+
+  /** Something that is no secret. */
+  text(question: string): Promise<string> {
+    return this.#ask(question, { isHidden: false });
+  }
+
+  close(): void {
+    this.#reader?.terminal.close();
+  }
+
+  async #ask(question: string, { isHidden }: { readonly isHidden: boolean }): Promise<string> {
+    if (!process.stdin.isTTY)
+      throw new PeerError('BAD_USAGE', 'a password is typed in a terminal; scripts add --password-stdin');
+    const { terminal } = this.#open();
+    terminal.setPrompt(question);
+    terminal.prompt();
+    this.#isHidden = isHidden;
+    try {
+      return await this.#next();
+    } finally {
+      this.#isHidden = false;
+      if (isHidden) process.stderr.write('\n');
+    }
+  }
+
+  async #next(): Promise<string> {
+    const { value, done } = await this.#open().lines.next();
+    if (done) throw new PeerError('BAD_USAGE', 'a password is missing');
+    return value;
+  }
+
+  /** One reader for all questions, since it may have read more than one line. */
+  #open(): Reader {
+    if (this.#reader) return this.#reader;
+    const output = new Writable({
+      write: (text, _encoding, done) => {
+        if (!this.#isHidden) process.stderr.write(text);
+        done();
+      },
+    });
+    const terminal = createInterface({ input: process.stdin, output, terminal: !this.#fromStdin, historySize: 0 });
+    this.#reader = { terminal, lines: terminal[Symbol.asyncIterator]() };
+    return this.#reader;
+  }
+}

@@ -1,0 +1,44 @@
+// Rules of a smart playlist as people type them, and as they read them.
+import { PeerError } from '../../lib/errors.ts';
+import { decodeRules, type Rule, type Rules } from '../../peer/user-data/playlists/smart/rules.ts';
+import { conditionWords, orderWords, parseCondition, parseOrder } from '../../peer/user-data/playlists/smart/words.ts';
+import { wholeNumber } from './whole-number.ts';
+
+export interface RuleOptions {
+  readonly rule?: readonly string[] | undefined;
+  /** One rule is enough. */
+  readonly any?: boolean | undefined;
+  readonly order?: string | undefined;
+  readonly limit?: string | undefined;
+}
+
+/** @returns undefined for a playlist without rules
+ *  @throws PeerError BAD_USAGE */
+export function rulesFrom({ rule, any = false, order, limit }: RuleOptions): Rules | undefined {
+  if (rule === undefined) {
+    if (any || order !== undefined || limit !== undefined) throw new PeerError('BAD_USAGE', '--any, --order and --limit go with --rule');
+    return undefined;
+  }
+  return decodeRules({
+    [any ? 'any' : 'all']: rule.map(parseCondition),
+    ...(order !== undefined && { order: parseOrder(order) }),
+    ...(limit !== undefined && { limit: { songs: wholeNumber('--limit', limit, 1) } }),
+  });
+}
+
+/** One line: 'genre is jazz, and starred or rating at least 4; most plays; at most 50 songs'. */
+export function rulesLine(value: unknown): string {
+  try {
+    const rules = decodeRules(value);
+    const { limit } = rules;
+    const most = limit === null ? [] : [`at most ${'songs' in limit ? `${limit.songs} songs` : `${limit.percent}%`}`];
+    return [ruleWords(rules), orderWords(rules.order), ...most].join('; ');
+  } catch {
+    return 'rules of a newer version, which this one cannot follow';
+  }
+}
+
+function ruleWords(rule: Rule): string {
+  if ('all' in rule) return rule.all.map(ruleWords).join(', and ');
+  return 'any' in rule ? rule.any.map(ruleWords).join(' or ') : conditionWords(rule);
+}

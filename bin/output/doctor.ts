@@ -1,0 +1,77 @@
+// Findings of `doctor`, for people.
+import type { Finding } from '../../peer/doctor/findings.ts';
+import type { MeshJson } from '../../peer/doctor/mesh.ts';
+import { shortId } from '../../lib/ids.ts';
+import { type Look, table } from './table.ts';
+import { printable, widthOf } from './text.ts';
+
+const percent = (value: number | null): string => (value === null ? '-' : `${value}%`);
+const millis = (value: number | null): string => (value === null ? '-' : `${value.toFixed(1)} ms`);
+
+/** A line for each machine; nothing where there is none. */
+export function meshTable(mesh: readonly MeshJson[], look: Look): string[] {
+  if (mesh.length === 0) return [];
+  const isWide = look.width >= 80;
+  const columns = [
+    { name: 'MACHINE', share: 1, paint: look.colors.bold },
+    { name: 'ADDRESS', share: 0 },
+    { name: 'ANSWER', share: 0, align: 'right' as const },
+    { name: 'LOST', share: 0, align: 'right' as const },
+    ...(isWide
+      ? [
+          { name: 'MULTICAST LOST: THERE', share: 0, align: 'right' as const },
+          { name: 'HERE', share: 0, align: 'right' as const },
+        ]
+      : []),
+  ];
+  const rows = mesh.map(
+    ({ id, name, address, answers, roundTripMs, lossPercent, multicastLossPercent: { there, here } }) => [
+      name || shortId(id),
+      address || '-',
+      answers ? (roundTripMs === null ? 'yes' : millis(roundTripMs)) : 'none',
+      percent(lossPercent),
+      ...(isWide ? [percent(there), percent(here)] : []),
+    ],
+  );
+  return [...table(columns, rows, look), ''];
+}
+
+const INDENT = 2;
+const WIDTH_MAX = 100;
+
+/** The line where no cause was found. */
+export function healthLine(mesh: readonly MeshJson[]): string {
+  const silent = mesh.filter(({ answers }) => !answers).map(({ id, name }) => printable(name || shortId(id)));
+  if (silent.length === 0) return 'Nothing is wrong: all machines hear each other.';
+  const they = silent.length === 1 ? `${silent[0]} does not answer` : `${silent.join(', ')} do not answer`;
+  return `The network is well. ${they}: switched off, or without spotify-peer running.`;
+}
+
+/** Each cause with its evidence and what to do, the first to mend in front. */
+export function findingLines(findings: readonly Finding[], { width, colors }: Look): string[] {
+  const columns = Math.min(width, WIDTH_MAX);
+  return findings.flatMap(({ id, cause, evidence, advice }, i) => [
+    ...(i === 1 ? ['Also:', ''] : []),
+    ...wrapped(cause, columns).map((line) => colors.yellow(line)),
+    ...wrapped(evidence, columns - INDENT).map((line) => `  ${colors.dim(line)}`),
+    ...wrapped(advice, columns - INDENT).map((line) => `  ${line}`),
+    `  ${colors.dim(`more: docs/TROUBLESHOOTING.md#${id}`)}`,
+    ...(i < findings.length - 1 ? [''] : []),
+  ]);
+}
+
+/** Lines of whole words. A command has a line of its own, however long it is. */
+const wrapped = (text: string, columns: number): string[] =>
+  text
+    .split('\n')
+    .flatMap((line) => (line.startsWith(' ') ? [printable(line)] : wrappedLine(printable(line), columns)));
+
+function wrappedLine(text: string, columns: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const line = lines.at(-1);
+    if (line !== undefined && widthOf(line) + 1 + widthOf(word) <= columns) lines[lines.length - 1] = `${line} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}

@@ -1,0 +1,81 @@
+// One event of the log as a person reads it: Lamport time, wall time where it is known, the machine, and what was done in words.
+//
+// The log has the newest word of each machine on each key, so it does not tell by itself whether a song was put into a playlist or
+// moved in it. That is told where the reader has seen the word before (`before`); else the commoner of the two is said.
+import { shortId } from '../../lib/ids.ts';
+import type { EventJson } from '../../peer/http/log-schemas.ts';
+import type { Event, Names, Said, Sentence } from '../../peer/user-data/kind.ts';
+import { REGISTERS } from '../../peer/user-data/kinds.ts';
+import { isMaking } from '../../peer/user-data/playlists/playlist.ts';
+import { electionWords, handOverWords, passedWords } from './coordination-words.ts';
+import type { Colors } from './table.ts';
+import { fit, plural, printable } from './text.ts';
+
+/** What machines did, and what people decided for a whole network. What people made says its sentence itself. */
+const OF_MACHINES: Readonly<Record<string, Sentence>> = {
+  forget: { needs: ['peer'], words: ({ peer = '' }, { deleted, names }) => `${deleted ? 'remembered' : 'forgot'} ${names.peer(peer)}` },
+  election: {
+    needs: ['coordinator', 'reason'],
+    words: ({ coordinator = '', reason = '' }, { event, names }) =>
+      `${names.peer(coordinator)} coordinates now, term ${String(event['term'])}: ${electionWords(reason, peerIn(event, 'before', names))}`,
+  },
+  handover: {
+    needs: ['role', 'to', 'why'],
+    words: ({ role = '', to = '', why = '' }, { event, names }) => {
+      const from = peerIn(event, 'from', names);
+      return `${passedWords([role], { from, to: names.peer(to), again: event['from'] === to })}: ${handOverWords(why, from)}`;
+    },
+  },
+  setting: {
+    needs: ['setting'],
+    words: (_parts, { event, deleted }) => (deleted ? 'took back how many copies are made' : `wants each song on ${plural(Number(event['copies']), 'machine')}`),
+  },
+};
+
+const peerIn = (event: Event, part: string, names: Names): string | undefined => {
+  const id = event[part];
+  return typeof id === 'string' ? names.peer(id) : undefined;
+};
+
+/** What machines did by themselves stands back behind what people did. */
+const isQuiet = ({ kind }: EventJson): boolean => kind === 'election' || kind === 'handover';
+
+async function wordsOf(said: Said): Promise<string> {
+  const { event, deleted } = said;
+  const kind = event['kind'] as string;
+  const sentence = REGISTERS.get(kind)?.register.sentence ?? (Object.hasOwn(OF_MACHINES, kind) ? OF_MACHINES[kind] : undefined);
+  if (!sentence?.needs.every((name) => typeof event[name] === 'string')) return `${deleted ? 'deleted' : 'wrote'} ${String(event['key'])}`;
+  return sentence.words(event as unknown as Record<string, string>, said);
+}
+
+/** Playlists and their items carry the time of their making along. It does not say when they were changed. */
+const isDated = (event: EventJson, { before }: Said): boolean => (event.kind === 'playlist' ? isMaking(event) : event.kind !== 'item' || before === undefined);
+
+const LAMPORT_COLUMNS = 8;
+const NAME_COLUMNS = 14;
+
+/** '2026-03-05 20:15:09' by the clock of this machine's zone. */
+function formatTime(at: string | null): string {
+  if (at === null) return fit('-', 19);
+  const date = new Date(at);
+  return fit(new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' '), 19);
+}
+
+export interface EventLineOptions {
+  readonly names: Names;
+  readonly colors: Colors;
+  /** What was said of the same key before, if the reader knows. */
+  readonly before?: EventJson | undefined;
+}
+
+export async function eventLine(event: EventJson, { names, colors, before }: EventLineOptions): Promise<string> {
+  const said: Said = { event, before: before?.deleted === true ? undefined : before, deleted: event.deleted === true, names };
+  const words = printable(await wordsOf(said));
+  const columns = [
+    colors.dim(fit(String(event.lamport), LAMPORT_COLUMNS, 'right')),
+    colors.dim(formatTime(isDated(event, said) ? event.at : null)),
+    colors.bold(fit(event.name || shortId(event.origin), NAME_COLUMNS)),
+    `${isQuiet(event) ? colors.dim(words) : words}${event.settled ? '' : colors.yellow(' ~')}`,
+  ];
+  return columns.join('  ');
+}

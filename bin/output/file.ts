@@ -1,0 +1,82 @@
+// Files that a command writes for a person: whole or not at all, and none is lost without a question.
+import { createWriteStream } from 'node:fs';
+import { realpath, stat, unlink } from 'node:fs/promises';
+import { constants } from 'node:os';
+import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
+import { rename } from '../../storage/rename.ts';
+import { FAILED } from '../exit.ts';
+import { printable } from './text.ts';
+
+export interface OutputOptions {
+  /** What is to be written. */
+  readonly open: () => Promise<Readable>;
+  /** Name that the file could have, for somebody who names a folder only. */
+  readonly suggest: () => Promise<string>;
+}
+
+/** Signals on which a half of a file is removed. */
+const ENDING = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** A new file is written aside first, so that no half of one bears its name. Devices and pipes are written as they are.
+ *  @returns whether it was written: people may say no, or end this process, which then has its exit code
+ *  @throws PeerError BAD_USAGE, BAD_FILE */
+export async function writeOutput(path: string, { open, suggest }: OutputOptions): Promise<boolean> {
+  if (!(await mayWrite(path, suggest))) return false;
+  const before = await stat(path).catch(() => undefined);
+  const target = before ? await realpath(path) : path;
+  const aside = !before || before.isFile() ? `${target}.part` : undefined;
+  const stop = new AbortController();
+  const end = (signal: NodeJS.Signals): void => {
+    process.exitCode = 128 + constants.signals[signal];
+    stop.abort();
+  };
+  for (const signal of ENDING) process.on(signal, end);
+  try {
+    const body = await open();
+    await pipeline(body, createWriteStream(aside ?? target), { signal: stop.signal });
+    if (aside) await rename(aside, target);
+    if (process.stderr.isTTY) process.stderr.write(`saved ${printable(path)}\n`);
+    return true;
+  } catch (cause) {
+    if (aside) await unlink(aside).catch(() => undefined);
+    if (stop.signal.aborted) return false;
+    if (cause instanceof PeerError) throw cause;
+    // the operating system's refusals concern the file, and all else what was to be written
+    if (/^E(?!CONNRESET)[A-Z]+$/.test(codeOf(cause) ?? '')) throw new PeerError('BAD_FILE', `cannot write ${path}: ${messageOf(cause)}`, { cause });
+    throw cause;
+  } finally {
+    for (const signal of ENDING) process.off(signal, end);
+  }
+}
+
+const isFolder = (path: string): Promise<boolean> => stat(path).then((found) => found.isDirectory(), () => false);
+
+/** @param suggest name that the file could have, for somebody who names a folder only
+ *  @returns false if a person wants to keep the file that is there
+ *  @throws PeerError BAD_USAGE */
+export async function mayWrite(path: string, suggest: () => Promise<string>): Promise<boolean> {
+  const before = await stat(path).catch(() => undefined);
+  if (before?.isDirectory()) throw new PeerError('BAD_USAGE', `${path} is a folder; name a file in it, as ${join(path, await suggest())}`);
+  const folder = path.endsWith('/') ? path : dirname(path);
+  if (!before && !(await isFolder(folder))) throw new PeerError('BAD_USAGE', `there is no folder ${folder}; make it first, or name another file`);
+  return !before?.isFile() || mayOverwrite(path);
+}
+
+/** Asks in a terminal only: scripts overwrite, as they always did. */
+async function mayOverwrite(path: string): Promise<boolean> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return true;
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const answer = await new Promise<string>((resolve) => {
+    terminal.once('close', () => resolve(''));
+    terminal.question(`${path} exists; overwrite it? (y/N) `, resolve);
+  });
+  terminal.close();
+  if (/^y(es)?$/i.test(answer.trim())) return true;
+  process.stderr.write('nothing was written\n');
+  process.exitCode = FAILED;
+  return false;
+}

@@ -1,0 +1,10 @@
+// What people made, as one line for people: '3 playlists, 12 stars and 240 plays of 2 people'.
+import type { NetworkJson } from '../../peer/http/schemas.ts';
+import { plural } from './text.ts';
+
+export function madeText({ playlists, stars, ratings, corrections, plays, people }: NonNullable<NetworkJson['came']>): string {
+  const counts = [[playlists, 'playlist'], [stars, 'star'], [ratings, 'rating'], [corrections, 'corrected song'], [plays, 'play']] as const;
+  const parts = counts.flatMap(([count, what]) => (count > 0 ? plural(count, what) : []));
+  const last = parts.pop();
+  return `${parts.length > 0 ? `${parts.join(', ')} and ` : ''}${last} of ${plural(people, 'person', 'people')}`;
+}

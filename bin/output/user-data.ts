@@ -1,0 +1,95 @@
+// Playlists, stars and ratings as they look in a terminal.
+import { shortId } from '../../lib/ids.ts';
+import type { WrittenJson } from '../../peer/http/routes/fields.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
+import type { RatingJson } from '../../peer/http/routes/ratings.ts';
+import type { StarJson } from '../../peer/http/routes/stars.ts';
+import type { SongJson } from '../../peer/http/schemas.ts';
+import { rulesLine } from '../options/playlist-rules.ts';
+import { type Column, type Look, table } from './table.ts';
+import { formatDuration } from '../../lib/duration-text.ts';
+import { plural, printable } from './text.ts';
+
+export const titleOf = ({ artist, title }: Pick<SongJson, 'artist' | 'title'>): string =>
+  printable(artist ? `${artist} - ${title}` : title);
+
+/** Title of a song, or its id if no machine has it any more. */
+export const titleOrId = (song: SongJson | null, id: string): string => (song ? titleOf(song) : `song ${shortId(id)}`);
+
+/** Tells that a change is written: one JSON document for programs, one line for people. A second line warns if no other
+ *  machine has the change yet. */
+export function tellWritten<T extends WrittenJson>(
+  { json }: { readonly json?: boolean },
+  answer: T,
+  line: string,
+): void {
+  const where = answer.acknowledged === 'local only' ? '(saved on this machine only; no other is reachable)\n' : '';
+  process.stdout.write(json ? `${JSON.stringify(answer)}\n` : `${line}\n${where}`);
+}
+
+export function playlistTable(
+  playlists: readonly PlaylistJson[],
+  { width, colors, owners }: Look & { readonly owners: boolean },
+): string {
+  const columns: Column[] = [
+    { name: 'PLAYLIST', share: 3, paint: colors.bold },
+    ...(owners ? [{ name: 'OWNER', share: 2 }] : []),
+    { name: 'SONGS', share: 0, align: 'right' },
+    { name: 'ID', share: 0, paint: colors.dim },
+  ];
+  const rows = playlists.map(({ id, name, owner, songs }) => [
+    name,
+    ...(owners ? [owner] : []),
+    songs.toLocaleString('en'),
+    shortId(id),
+  ]);
+  return table(columns, rows, { width, colors }).join('\n');
+}
+
+export function playlistText({ name, owner, items, rules }: PlaylistPageJson, { width, colors }: Look): string {
+  const title = `${colors.bold(printable(name))}, ${plural(items.length, 'song')}, by ${printable(owner)}`;
+  const head = rules ? `${title}\n${colors.dim(printable(rulesLine(rules)))}` : title;
+  return items.length === 0 ? head : [head, numberedSongs(items, { width, colors })].join('\n');
+}
+
+export const starTable = (stars: readonly StarJson[], look: Look): string => numberedSongs(stars, look);
+
+export const ratingTable = (ratings: readonly RatingJson[], look: Look): string =>
+  numberedSongs(ratings, look, { name: 'RATING', cells: ratings.map(({ rating }) => String(rating)) });
+
+/** Stands for the title of a song that nobody has now. An imported playlist knows the title, which follows MISSING. */
+const GONE = 'not on any machine now';
+const MISSING = 'nobody has';
+
+type Place = { readonly songId: string; readonly song: SongJson | null; readonly called?: ItemJson['called'] };
+
+/** @param first column before the titles. Default: place in the list */
+function numberedSongs(
+  places: readonly Place[],
+  { width, colors }: Look,
+  first = { name: '#', cells: places.map((_, i) => String(i + 1)) },
+): string {
+  const wide = width >= 70;
+  const columns: Column[] = [
+    { name: first.name, share: 0, align: 'right', paint: colors.dim },
+    {
+      name: 'TITLE',
+      share: 4,
+      paint: (text) =>
+        (text.trim().startsWith(GONE) || text.trim().startsWith(MISSING) ? colors.dim : colors.bold)(text),
+    },
+    { name: 'ARTIST', share: 3 },
+    ...(wide ? [{ name: 'ALBUM', share: 3 }] : []),
+    { name: 'TIME', share: 0, align: 'right' },
+    { name: 'ID', share: 0, paint: colors.dim },
+  ];
+  const rows = places.map(({ songId, song, called }, i) => [
+    first.cells[i] as string,
+    song ? song.title : called ? `${MISSING} ${called.title}` : GONE,
+    song?.artist || called?.artist || '-',
+    ...(wide ? [song?.album || '-'] : []),
+    song ? formatDuration(song.durationMs) : '-',
+    shortId(songId),
+  ]);
+  return table(columns, rows, { width, colors }).join('\n');
+}

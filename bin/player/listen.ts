@@ -1,0 +1,70 @@
+// Plays songs for a person: without those that they hide, in order or shuffled, and what they hear is recorded.
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import type { HiddenJson } from '../../peer/http/routes/hidden.ts';
+import type { SongJson } from '../../peer/http/schemas.ts';
+import type { Client } from '../client.ts';
+import { playSongs } from './play-songs.ts';
+import { titleOf } from '../output/user-data.ts';
+import { program } from '../program.ts';
+import { PlayRecorder } from './record-plays.ts';
+import { plural, printable } from '../output/text.ts';
+
+export interface ListenOptions {
+  readonly profile: string;
+  readonly shuffle: boolean;
+  /** Name of the player. */
+  readonly player?: string | undefined;
+  /** One file of a single song. */
+  readonly file?: string | undefined;
+}
+
+export async function listen(client: Client, songs: readonly SongJson[], options: ListenOptions): Promise<void> {
+  const { profile, player, file } = options;
+  const wanted = await heardSongs(client, songs, options);
+  const recorder = new PlayRecorder(client, profile);
+  try {
+    await playSongs(client, wanted, { player, file, recorder });
+  } finally {
+    await recorder.end();
+  }
+}
+
+/** The songs that a person does not hide, in the order in which they play.
+ *  @throws PeerError NOT_FOUND when nothing is left to play */
+export async function heardSongs(
+  client: Client,
+  songs: readonly SongJson[],
+  { profile, shuffle }: Pick<ListenOptions, 'profile' | 'shuffle'>,
+): Promise<readonly SongJson[]> {
+  const hidden = await hiddenSongs(client, profile);
+  const wanted = songs.filter(({ id }) => !hidden.has(id));
+  const left = songs.length - wanted.length;
+  const [only] = songs;
+  if (!only) throw new PeerError('NOT_FOUND', 'there is no song to play');
+  if (wanted.length === 0) {
+    const what = songs.length === 1 ? titleOf(only) : 'all of these songs';
+    throw new PeerError('NOT_FOUND', printable(`${profile} hides ${what}, or the artist; see: ${program} hide --profile ${profile}`));
+  }
+  if (left > 0) process.stderr.write(printable(`left out ${plural(left, 'song')} that ${profile} hides`).concat('\n'));
+  return shuffle ? shuffled(wanted) : wanted;
+}
+
+async function hiddenSongs(client: Client, profile: string): Promise<ReadonlySet<string>> {
+  try {
+    return new Set((await client.get<HiddenJson>(`/api/hidden?profile=${encodeURIComponent(profile)}`)).songs);
+  } catch (error) {
+    // a peer of an earlier version hides nothing
+    if (codeOf(error) === 'NOT_FOUND') return new Set();
+    throw error;
+  }
+}
+
+/** Fisher and Yates. */
+function shuffled<T>(items: readonly T[]): T[] {
+  const all = [...items];
+  for (let i = all.length - 1; i > 0; i--) {
+    const j = Math.floor(Math.random() * (i + 1));
+    [all[i], all[j]] = [all[j] as T, all[i] as T];
+  }
+  return all;
+}

@@ -1,0 +1,89 @@
+// mpv prints its progress and its errors. A socket tells what it plays, in one JSON text a line. The manual of mpv
+// describes it under "JSON IPC".
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { createConnection, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Millis } from '../../lib/time.ts';
+import type { Listening } from './play-time.ts';
+
+/** Hides mpv's lines about tags and sound cards. Our own line says what is played. */
+export const QUIET = '--msg-level=all=error,statusline=status';
+
+/** Removes the progress line, which mpv leaves behind at its end. */
+export function clearProgress(): void {
+  if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
+}
+
+export interface MpvSocket {
+  readonly path: string;
+  remove(): Promise<void>;
+}
+
+/** Time between two tries to connect. mpv opens its socket a tenth of a second after its start. */
+const RETRY_MS: Millis = 50;
+/** Tries before we give up. An mpv in a sandbox has a /tmp of its own, and its socket is never seen here. */
+const RETRIES_MAX = 100;
+
+/** Makes a folder for mpv's socket. The folder is private, since the socket lets anybody run programs through mpv.
+ *  @returns undefined if no folder can be made. The song plays all the same. */
+export async function placeForSocket(): Promise<MpvSocket | undefined> {
+  if (process.platform === 'win32')
+    return { path: `\\\\.\\pipe\\spotify-peer-${randomUUID()}`, remove: async () => undefined };
+  try {
+    const folder = await mkdtemp(join(tmpdir(), 'spotify-peer-mpv-'));
+    return { path: join(folder, 'socket'), remove: () => rm(folder, { recursive: true, force: true }) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Tells `listening` what mpv does, until mpv closes the socket.
+ *  @param ended aborts when mpv has ended, which may never have opened its socket */
+export async function followMpv(
+  path: string,
+  listening: Pick<Listening, 'playsAt' | 'ended'>,
+  ended: AbortSignal,
+): Promise<void> {
+  const socket = await connectToMpv(path, ended);
+  if (!socket) return;
+  socket.unref(); // our process may end before the socket closes
+  socket.on('error', () => undefined); // mpv may close the socket before it has read everything
+  ['core-idle', 'speed'].forEach((name, id) =>
+    socket.write(`${JSON.stringify({ command: ['observe_property', id + 1, name] })}\n`),
+  );
+  let isIdle = true;
+  let speed = 1;
+  for await (const line of createInterface(socket)) {
+    const { event, name, data, reason } = JSON.parse(line) as {
+      event?: string;
+      name?: string;
+      data?: unknown;
+      reason?: string;
+    };
+    if (event === 'end-file' && reason !== 'quit' && reason !== 'stop') listening.ended();
+    if (event !== 'property-change') continue;
+    // mpv is idle in a pause, while it seeks, and while it waits for the network
+    if (name === 'core-idle') isIdle = data === true;
+    else speed = Number(data);
+    listening.playsAt(isIdle ? 0 : speed);
+  }
+}
+
+/** Waits for mpv to open its socket. @returns undefined if it never does */
+export async function connectToMpv(path: string, ended: AbortSignal): Promise<Socket | undefined> {
+  for (let tries = 0; tries < RETRIES_MAX && !ended.aborted; tries++) {
+    const socket = createConnection(path);
+    try {
+      await once(socket, 'connect');
+      return socket;
+    } catch {
+      await pause(RETRY_MS);
+    }
+  }
+  return undefined;
+}

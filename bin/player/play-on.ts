@@ -1,0 +1,43 @@
+// Plays songs on another device of the house, or takes the music there that somebody hears now.
+import { PeerError } from '../../lib/errors.ts';
+import { QUEUE_SONGS_MAX } from '../../lib/limits.ts';
+import type { QueueJson } from '../../peer/http/remote-schemas.ts';
+import type { SongJson } from '../../peer/http/schemas.ts';
+import type { Client } from '../client.ts';
+import { devicesHere, findDevice } from '../resolve/device.ts';
+import { heardSongs } from './listen.ts';
+import { titleOf } from '../output/user-data.ts';
+import { queuePath } from './queue-path.ts';
+import { plural, printable } from '../output/text.ts';
+
+export interface PlayOnOptions {
+  /** Name of the device. */
+  readonly on: string;
+  readonly profile: string;
+  readonly shuffle: boolean;
+}
+
+export async function playOn(
+  client: Client,
+  songs: readonly SongJson[],
+  { on, profile, shuffle }: PlayOnOptions,
+): Promise<void> {
+  const device = findDevice(await devicesHere(client), on);
+  const wanted = (await heardSongs(client, songs, { profile, shuffle })).slice(0, QUEUE_SONGS_MAX);
+  const wish = { songs: wanted.map(({ id }) => id), index: 0, positionMs: 0, playing: true, devices: [device.id] };
+  await client.post(queuePath({ person: profile, id: device.id }), wish);
+  const what = wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song');
+  process.stdout.write(printable(`${device.called} plays ${what}`).concat('\n'));
+}
+
+/** Takes the music that a person heard last to a device. It goes on at the same second.
+ *  @throws PeerError NOT_FOUND */
+export async function takeTo(client: Client, { on, profile }: Omit<PlayOnOptions, 'shuffle'>): Promise<void> {
+  const device = findDevice(await devicesHere(client), on);
+  const queues = await client.get<readonly QueueJson[]>('/api/queues');
+  const own = queues.filter(({ person, song }) => person.toLowerCase() === profile.toLowerCase() && song !== null);
+  const queue = own.find(({ playing }) => playing) ?? own[0];
+  if (!queue?.song) throw new PeerError('NOT_FOUND', printable(`${profile} has not played anything yet; name a song`));
+  await client.post(queuePath(queue), { playing: true, devices: [device.id] });
+  process.stdout.write(printable(`${device.called} plays ${titleOf(queue.song)}`).concat('\n'));
+}

@@ -1,0 +1,138 @@
+// Plays an address with a program that the listener has. The player runs in our terminal, takes its keys and shows its
+// progress. This process waits and ends with it.
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { constants } from 'node:os';
+import { setTimeout as pause } from 'node:timers/promises';
+import { PeerError } from '../../lib/errors.ts';
+import type { Millis } from '../../lib/time.ts';
+import { hasFfplayFailed } from './ffplay.ts';
+import { followPlayer } from './follow-player.ts';
+import type { Listening } from './play-time.ts';
+import { clearProgress, QUIET } from './mpv.ts';
+import { supportedOptions } from './mpv-options.ts';
+import { findProgram, installLine, type System, thisSystem } from '../../lib/programs.ts';
+import { printable } from '../output/text.ts';
+
+export type PlayerName = 'mpv' | 'ffplay' | 'mpg123';
+
+/** Players in order of preference. mpv knows every format and shows progress best, mpg123 knows MP3 only. */
+export const PLAYERS: readonly PlayerName[] = ['mpv', 'ffplay', 'mpg123'];
+
+export interface Player {
+  readonly name: PlayerName;
+  readonly program: string;
+  /** Options that only some builds of the player have, and this one does. */
+  readonly options?: readonly string[];
+}
+
+/** Each mpv is asked only once, so that the question does not lengthen the gap between songs. */
+const mpvOptions = new Map<string, readonly string[]>();
+
+async function mpvAt(program: string): Promise<Player> {
+  const options = mpvOptions.get(program) ?? (await supportedOptions(program, ['--ytdl=no']));
+  mpvOptions.set(program, options);
+  return { name: 'mpv', program, options };
+}
+
+/** Finds a player that is installed and knows the format.
+ *  @param asked name after `--player`
+ *  @throws PeerError BAD_USAGE, NO_PLAYER with the line that installs one */
+export async function choosePlayer(
+  { asked, codec }: { readonly asked?: string | undefined; readonly codec: string },
+  system: System = thisSystem,
+): Promise<Player> {
+  if (asked !== undefined && !PLAYERS.includes(asked as PlayerName))
+    throw new PeerError('BAD_USAGE', `--player knows ${PLAYERS.join(', ')}`);
+  if (asked === 'mpg123' && codec !== 'mp3')
+    throw new PeerError('NO_PLAYER', `mpg123 plays MP3 only, and this song is ${codec}; choose mpv or ffplay`);
+  for (const name of asked === undefined ? PLAYERS : [asked as PlayerName]) {
+    if (name === 'mpg123' && codec !== 'mp3') continue;
+    const program = await findProgram(name, system);
+    if (program !== undefined) return name === 'mpv' ? mpvAt(program) : { name, program };
+  }
+  const line = await installLine(system);
+  const missing = asked === undefined ? 'no player found' : `${asked} is not installed`;
+  const install = line === undefined ? 'install mpv, ffplay (ffmpeg) or mpg123' : `install one with: ${line}`;
+  throw new PeerError('NO_PLAYER', `${missing}; ${install}, or open the web page, or write the song with --output`);
+}
+
+export interface PlayerOrder {
+  readonly url: string;
+  /** Title that the player shows. A title with dashes in front is no option. */
+  readonly title: string;
+  /** Path of the socket that mpv opens. */
+  readonly socket?: string | undefined;
+}
+
+export function playerArguments(name: PlayerName, { url, title, socket }: PlayerOrder): readonly string[] {
+  switch (name) {
+    case 'mpv': {
+      const ipc = socket === undefined ? [] : [`--input-ipc-server=${socket}`];
+      return ['--no-video', QUIET, ...ipc, `--force-media-title=${printable(title)}`, '--', url];
+    }
+    case 'ffplay':
+      return ['-nodisp', '-autoexit', '-hide_banner', '-loglevel', 'error', '-stats', '-i', url];
+    case 'mpg123':
+      return ['--verbose', url];
+  }
+}
+
+const PROXY = /^(http|all|mp3_http)_proxy$/i;
+
+/** Environment of a player. The peer is in this house, where no proxy leads. */
+export const playerEnvironment = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+  Object.fromEntries(Object.entries(env).filter(([name]) => !PROXY.test(name)));
+
+/** Wait for a signal that has ended the player, and reaches this process a little later. */
+const SIGNAL_MS: Millis = 50;
+
+/** Plays to the end, while `listening` measures how long.
+ *  @returns what our process should exit with: 0 played or quit by key, 130 after Ctrl-C
+ *  @throws PeerError NO_PLAYER when it cannot run, SONG_UNAVAILABLE when it says that it failed */
+export async function play(player: Player, song: Omit<PlayerOrder, 'socket'>, listening: Listening): Promise<number> {
+  const following = await followPlayer(player.name, listening);
+  let child: ChildProcess | undefined;
+  let stoppedBy: NodeJS.Signals | undefined;
+  // A terminal sends Ctrl-C to both processes. This one stays until the player has put the terminal back in order.
+  let stop = (): void => {};
+  const stopped = new Promise<void>((resolve) => (stop = resolve));
+  const interrupted = (signal: NodeJS.Signals): void => {
+    stoppedBy ??= signal;
+    stop();
+  };
+  const terminated = (signal: NodeJS.Signals): void => {
+    interrupted(signal);
+    child?.kill(signal);
+  };
+  // Listen before the player exists. A signal during its start would leave it behind.
+  process.on('SIGINT', interrupted);
+  for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, terminated);
+  try {
+    const order = playerArguments(player.name, { ...song, socket: following.socket });
+    child = spawn(player.program, [...(player.options ?? []), ...order], {
+      stdio: ['inherit', 'inherit', player.name === 'ffplay' ? 'pipe' : 'inherit'],
+      env: playerEnvironment(process.env),
+    });
+    const failed = child.stderr ? hasFfplayFailed(child.stderr) : false;
+    const [code] = (await once(child, 'exit')) as [number | null];
+    // Ctrl-C may have ended the player before the signal comes here.
+    if (code !== 0) await Promise.race([stopped, pause(SIGNAL_MS)]);
+    if (stoppedBy !== undefined) return 128 + constants.signals[stoppedBy];
+    if (code !== 0)
+      throw new PeerError(
+        'SONG_UNAVAILABLE',
+        `${player.name} could not play this (it ended with ${code ?? 'a signal'}); \`spotify-peer play --output FILE\` saves a song instead`,
+      );
+    if (await failed) throw new PeerError('SONG_UNAVAILABLE', `${player.name} could not play this, or not to its end`);
+    return 0;
+  } catch (cause) {
+    if (cause instanceof PeerError) throw cause;
+    throw new PeerError('NO_PLAYER', `${player.program} does not run`, { cause });
+  } finally {
+    if (player.name === 'mpv') clearProgress();
+    await following.end();
+    process.off('SIGINT', interrupted);
+    for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.off(signal, terminated);
+  }
+}

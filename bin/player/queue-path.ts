@@ -1,0 +1,5 @@
+// Address of a queue in the API.
+import type { QueueJson } from '../../peer/http/remote-schemas.ts';
+
+export const queuePath = ({ person, id }: Pick<QueueJson, 'id' | 'person'>): string =>
+  `/api/queues/${encodeURIComponent(person)}/${id}`;

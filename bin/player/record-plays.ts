@@ -1,0 +1,43 @@
+// Has the peer record what was played and skipped. Music comes first: nothing waits for this, and what fails is told in one
+// line when the music is over.
+import { randomUUID } from 'node:crypto';
+import { messageOf } from '../../lib/errors.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Client } from '../client.ts';
+import type { Listened } from './play-time.ts';
+
+/** A peer answers within half a second; one that does not is frozen, and must not keep the command from its end. */
+const ANSWER_MS_MAX: Millis = 3_000;
+
+export class PlayRecorder {
+  readonly #client: Client;
+  readonly #profile: string;
+  /** Tells this command from others that play. */
+  readonly #player = randomUUID();
+  readonly #asked: Promise<void>[] = [];
+  #failure: unknown;
+
+  constructor(client: Client, profile: string) {
+    this.#client = client;
+    this.#profile = profile;
+  }
+
+  record(kind: 'plays' | 'skips', song: string, listened: Listened): void {
+    const body = { profile: this.#profile, song, ...listened };
+    const answer = this.#client.post(`/api/${kind}`, body, { signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+    this.#asked.push(answer.then(() => undefined, (error) => void (this.#failure ??= error)));
+  }
+
+  /** Shows the house who listens. A peer of an earlier version does not know that question. */
+  tell(song: string, state: 'playing' | 'stopped'): void {
+    const body = { player: this.#player, profile: this.#profile, song, state, positionMs: 0 };
+    const answer = this.#client.post('/api/playing', body, { signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+    this.#asked.push(answer.then(() => undefined, () => undefined));
+  }
+
+  /** Waits for the last answers. */
+  async end(): Promise<void> {
+    await Promise.all(this.#asked);
+    if (this.#failure) process.stderr.write(`spotify-peer: not everything that you heard was recorded: ${messageOf(this.#failure)}\n`);
+  }
+}

@@ -1,0 +1,78 @@
+// Albums, artists and genres of the peer: lists of them, and the one that somebody means who types words or an id.
+import { PeerError } from '../../lib/errors.ts';
+import type { AlbumJson, ArtistJson, GenreJson } from '../../peer/http/library-schemas.ts';
+import { plainName } from '../../storage/library/names.ts';
+import type { Client } from '../client.ts';
+import { printable } from '../output/text.ts';
+
+/** Lists by their address below /api, with what each consists of. */
+export interface Lists {
+  readonly albums: AlbumJson;
+  readonly artists: ArtistJson;
+  readonly genres: GenreJson;
+}
+
+export type Query = Readonly<Record<string, string>>;
+
+export const ONE_OF = { albums: 'album', artists: 'artist', genres: 'genre' } as const;
+
+const IDS = { albums: /^al-[0-9a-f]{32}$/, artists: /^ar-[0-9a-f]{32}$/, genres: /^ge-[0-9a-f]{32}$/ } as const;
+const PAGE = 1_000;
+/** Hits among which the best name is looked for. */
+const CANDIDATES = 100;
+/** Others of the same rank that are named. */
+const OTHERS_NAMED = 5;
+
+export interface Listed<T> {
+  /** How many there are, whatever the limit. */
+  readonly total: number;
+  readonly items: readonly T[];
+}
+
+/** List in the peer's order, read page by page. */
+export async function list<Kind extends keyof Lists>(client: Client, kind: Kind, query: Query, limit: number): Promise<Listed<Lists[Kind]>> {
+  const items: Lists[Kind][] = [];
+  for (;;) {
+    const asked = Math.min(PAGE, limit - items.length);
+    const parameters = new URLSearchParams({ ...query, limit: String(asked), offset: String(items.length) });
+    const answer = await client.get<{ total: number } & Record<Kind, Lists[Kind][]>>(`/api/${kind}?${parameters}`);
+    const { total, [kind]: page } = answer;
+    items.push(...page);
+    if (page.length < asked || items.length >= limit) return { total, items };
+  }
+}
+
+/** Album, artist or genre of this id, or else the one whose name fits the words best. Others that fit as well are named on
+ *  stderr.
+ *  @param query narrows the list
+ *  @throws PeerError NOT_FOUND, BAD_USAGE */
+export async function findOne<Kind extends keyof Lists>(client: Client, kind: Kind, words: string, query: Query = {}): Promise<Lists[Kind]> {
+  const one = ONE_OF[kind];
+  if (isIdOf(kind, words)) return (await client.get<Record<typeof one, Lists[Kind]>>(`/api/${kind}/${words}`))[one];
+  if (words.trim() === '') throw new PeerError('BAD_USAGE', `the name of the ${one} is empty`);
+  const { best, others } = bestNamed((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
+  if (best === undefined) throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'`));
+  if (others.length > 0) {
+    const named = others.slice(0, OTHERS_NAMED).map(nameAndArtist);
+    const more = others.length > named.length ? ` and ${others.length - named.length} more` : '';
+    process.stderr.write(`${printable(`took ${nameAndArtist(best)}; '${words}' also fits ${named.join(', ')}${more}`)}\n`);
+  }
+  return best;
+}
+
+export const isIdOf = (kind: keyof Lists, word: string): boolean => IDS[kind].test(word);
+
+const nameAndArtist = (thing: Lists[keyof Lists]): string =>
+  'artist' in thing && thing.artist ? `${thing.name} (${thing.artist})` : thing.name;
+
+/** Very name first, then a name that begins with the words, then any hit. The list's order decides between equals. */
+export function bestNamed<T extends { readonly name: string }>(found: readonly T[], words: string): { best: T | undefined; others: readonly T[] } {
+  const typed = plainName(words);
+  const ranks = found.map(({ name }) => {
+    const plain = plainName(name);
+    return plain === typed ? 0 : plain.startsWith(typed) ? 1 : 2;
+  });
+  const least = Math.min(...ranks);
+  const [best, ...others] = found.filter((_, i) => ranks[i] === least);
+  return { best, others };
+}

@@ -1,0 +1,45 @@
+// The device of the house that somebody means by a name or the start of an id, as `devices` lists them.
+import { PeerError } from '../../lib/errors.ts';
+import { shortId } from '../../lib/ids.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import type { DeviceJson } from '../../peer/http/remote-schemas.ts';
+import type { Client } from '../client.ts';
+import { program } from '../program.ts';
+import { printable } from '../output/text.ts';
+
+const ID_CHARACTERS_LEAST = 4;
+
+export interface NamedDevice extends DeviceJson {
+  /** The name that people gave it, else one that tells it from others. */
+  readonly called: string;
+}
+
+/** Devices that are on. */
+export async function devicesHere(client: Client): Promise<readonly NamedDevice[]> {
+  const [devices, { peer, members }] = await Promise.all([
+    client.get<readonly DeviceJson[]>('/api/devices'),
+    client.status(),
+  ]);
+  const machineOf = ({ machine }: DeviceJson): string =>
+    [peer, ...members].find(({ id }) => id === machine)?.name ?? shortId(machine);
+  return devices.map((device) => ({
+    ...device,
+    called: device.name ?? (device.type === 'speaker' ? machineOf(device) : `${device.person}'s ${device.type}`),
+  }));
+}
+
+/** @throws PeerError NOT_FOUND, BAD_USAGE with the ids of all that are called so */
+export function findDevice(devices: readonly NamedDevice[], asked: string): NamedDevice {
+  const named = devices.filter(({ called }) => comparable(called) === comparable(asked));
+  const isMeant = ({ id }: NamedDevice): boolean =>
+    asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase());
+  const found = named.length > 0 ? named : devices.filter(isMeant);
+  const [device, another] = found;
+  if (device === undefined)
+    throw new PeerError('NOT_FOUND', printable(`no device called '${asked}' is on; see: ${program} devices`));
+  if (another) {
+    const ids = found.map(({ id }) => shortId(id)).join(', ');
+    throw new PeerError('BAD_USAGE', printable(`several devices are called '${asked}'; give an id instead: ${ids}`));
+  }
+  return device;
+}

@@ -1,0 +1,31 @@
+// The machine that somebody means by a name or the start of an id, as status prints them.
+import { PeerError } from '../../lib/errors.ts';
+import { shortId } from '../../lib/ids.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import type { StatusJson } from '../../peer/http/schemas.ts';
+import { printable } from '../output/text.ts';
+
+type Found = Pick<StatusJson['members'][number], 'id' | 'name' | 'state'>;
+
+/** What status puts at the end of a name that its table has no room for. */
+const CUT = '…';
+const ID_CHARACTERS_LEAST = 4;
+
+/** @throws PeerError NOT_FOUND, BAD_USAGE with the ids of all that are called so */
+export function findPeer<Peer extends Found>(peers: readonly Peer[], asked: string): Peer {
+  const found = peers.filter((peer) => isMeant(peer, asked));
+  const [peer, another] = found;
+  if (!peer) throw new PeerError('NOT_FOUND', printable(`no machine is called '${asked}'; status lists them`));
+  if (another) {
+    const each = found.map(({ id, name, state }) => `${shortId(id)} (${name}, ${state})`);
+    throw new PeerError('BAD_USAGE', printable(`several machines are called '${asked}'; give an id instead: ${each.join(', ')}`));
+  }
+  return peer;
+}
+
+/** Is this its name, or the start of its id? */
+export function isMeant({ id, name }: Found, asked: string): boolean {
+  if (asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase())) return true;
+  const typed = comparable(asked);
+  return typed.endsWith(CUT) && typed !== CUT ? comparable(name).startsWith(typed.slice(0, -CUT.length)) : comparable(name) === typed;
+}

@@ -1,0 +1,37 @@
+// What `start` says on a machine that has no music itself: what the others have, or that nobody has any.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ApiPeer, StatusJson } from '../../peer/http/api-peer.ts';
+import { plural } from '../output/text.ts';
+
+export interface MusicOfOthersOptions {
+  readonly folders: readonly string[];
+  readonly tell: (text: string) => void;
+}
+
+/** The other machine may have started just now, and still find its songs. */
+const COUNTING_MS = 1_000;
+
+/** Tells it once, when the others' songs are known here. */
+export function musicOfOthers(peer: Pick<ApiPeer, 'status' | 'onEvent'>, { folders, tell }: MusicOfOthersOptions): void {
+  let isCounting = false;
+  const text = async (): Promise<string | undefined> =>
+    musicOfOthersText(await peer.status({ copies: false }), folders);
+  const look = async (): Promise<void> => {
+    const first = await text();
+    if (first === undefined || isCounting) return;
+    isCounting = true;
+    stop();
+    await sleep(COUNTING_MS, undefined, { ref: false });
+    tell((await text()) ?? first);
+  };
+  // a status is refused while the peer stops
+  const stop = peer.onEvent(() => void look().catch(() => undefined));
+  void look().catch(() => undefined);
+}
+
+/** @returns undefined while songs of others may still come */
+export function musicOfOthersText({ catalog, replication, sample }: Pick<StatusJson, 'catalog' | 'replication' | 'sample'>, folders: readonly string[]): string | undefined {
+  const none = folders.length > 0 ? 'no songs in these folders yet' : 'no songs here yet';
+  if (catalog.songs > 0) return replication.behind > 0 ? undefined : `${none}; here is what the others have: ${plural(catalog.songs, 'song')}`;
+  return sample === null ? undefined : `${none}; a generated sample plays on the web page meanwhile`;
+}

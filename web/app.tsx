@@ -2,14 +2,14 @@
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
-import { Side, Tabs } from './frame/side.tsx';
-import { frame as words } from './frame/words.ts';
-import { isConnected } from './house/live.ts';
-import { needsLogin, session } from './house/session.ts';
-import { later } from './parts/later.ts';
-import { MenuPlace } from './parts/menu.tsx';
-import { SheetPlace } from './parts/sheet.tsx';
-import { tellTrouble } from './parts/toast.tsx';
+import { Side, Tabs } from './layout/side.tsx';
+import { frame as words } from './layout/words.ts';
+import { isConnected } from './api/live.ts';
+import { needsLogin, session } from './api/session.ts';
+import { later } from './components/later.ts';
+import { MenuPlace } from './components/menu.tsx';
+import { SheetPlace } from './components/sheet.tsx';
+import { tellTrouble } from './components/toast.tsx';
 import { PlayerBar } from './player/player-bar.tsx';
 import './app.css';
 
@@ -36,10 +36,10 @@ const PartyPage = page(() => import('./party/party-page.tsx'), 'PartyPage');
 const PartyScreen = page(() => import('./party/screen.tsx'), 'PartyScreen');
 const GuestParty = page(() => import('./party/guest-party.tsx'), 'GuestParty');
 const House = page(() => import('./house-page/house.tsx'), 'House');
-const Radio = page(() => import('./next/radio-page.tsx'), 'RadioPage');
-const Mix = page(() => import('./next/mix.tsx'), 'Mix');
-const Charts = page(() => import('./next/charts.tsx'), 'Charts');
-const Similar = page(() => import('./next/similar.tsx'), 'Similar');
+const Radio = page(() => import('./recommendations/radio-page.tsx'), 'RadioPage');
+const Mix = page(() => import('./recommendations/mix.tsx'), 'Mix');
+const Charts = page(() => import('./recommendations/charts.tsx'), 'Charts');
+const Similar = page(() => import('./recommendations/similar.tsx'), 'Similar');
 const Settings = page(() => import('./settings/settings.tsx'), 'Settings');
 const MusicApp = page(() => import('./settings/music-app.tsx'), 'MusicApp');
 

@@ -1,14 +1,14 @@
 // Starts the web app.
 import { render } from 'preact';
 import { App } from './app.tsx';
-import { followKeys } from './frame/keys.tsx';
-import './house/look.ts';
-import { listen } from './house/live.ts';
-import { entered, openSession } from './house/session.ts';
+import { followKeys } from './layout/keys.tsx';
+import './api/look.ts';
+import { listen } from './api/live.ts';
+import { entered, openSession } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './player/media-keys.ts';
-import { loadParts } from './parts/later.ts';
+import { loadParts } from './components/later.ts';
 import { restorePlace } from './player/now.ts';
-import { language } from './words/language.ts';
+import { language } from './i18n/language.ts';
 import './style/tokens.css';
 import './style/base.css';
 import './style/controls.css';

@@ -1,15 +1,15 @@
 // The devices of the house: what they are called, and how loud they are.
 import { computed, effect, signal } from '@preact/signals';
-import type { Device } from '../house/answers.ts';
-import { get, post } from '../house/api.ts';
-import { changes, returns } from '../house/live.ts';
-import { oneAtATime } from '../house/one-at-a-time.ts';
-import { isGuest, isIn } from '../house/session.ts';
-import { device as here, lateMs } from '../house/this-device.ts';
-import { nameOf } from '../house/status.ts';
+import type { Device } from '../api/answers.ts';
+import { get, post } from '../api/client.ts';
+import { changes, returns } from '../api/live.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { isGuest, isIn } from '../api/session.ts';
+import { device as here, lateMs } from '../api/this-device.ts';
+import { nameOf } from '../api/status.ts';
 import { volume } from '../player/now.ts';
 import { devicesOn, isHere, sounding } from '../player/shared-queue.ts';
-import { number } from '../words/language.ts';
+import { number } from '../i18n/language.ts';
 import { devices as words } from './words.ts';
 
 /** Devices that are on. */

@@ -1,6 +1,6 @@
 // Says in a line what others did with the music of this page.
 import { effect } from '@preact/signals';
-import { tell } from '../parts/toast.tsx';
+import { tell } from '../components/toast.tsx';
 import { isPlaying } from '../player/now.ts';
 import { isHere, isSame, queues, shown, sounding } from '../player/shared-queue.ts';
 import { namesOf } from './devices.ts';

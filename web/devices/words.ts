@@ -1,5 +1,5 @@
 // Texts about devices: what they are called, and where the music sounds.
-import { inLanguage } from '../words/language.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 const en = {
   title: 'Where does it sound?',

@@ -1,10 +1,10 @@
 // The first visit, while there is no music yet.
 import { useSignal } from '@preact/signals';
-import { Mark } from '../frame/mark.tsx';
-import { beCalled, session } from '../house/session.ts';
-import { computers, status } from '../house/status.ts';
-import { Button } from '../parts/controls.tsx';
-import { number } from '../words/language.ts';
+import { Mark } from '../layout/mark.tsx';
+import { beCalled, session } from '../api/session.ts';
+import { computers, status } from '../api/status.ts';
+import { Button } from '../components/controls.tsx';
+import { number } from '../i18n/language.ts';
 import './first.css';
 import { NameField } from './name-field.tsx';
 import { first as words } from './words.ts';

@@ -2,14 +2,14 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { namesOf } from '../devices/devices.ts';
-import type { HouseQueue, Song, WholeQueue } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { hasName, profile } from '../house/session.ts';
-import { device } from '../house/this-device.ts';
+import type { HouseQueue, Song, WholeQueue } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { hasName, profile } from '../api/session.ts';
+import { device } from '../api/this-device.ts';
 import { artistOf, titleOf } from '../library/song-row.tsx';
-import { Button, Lamp } from '../parts/controls.tsx';
-import { Cover } from '../parts/cover.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
+import { Button, Lamp } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
+import { tellTrouble } from '../components/toast.tsx';
 import { current, isPlaying, position, queue } from '../player/now.ts';
 import { seek, soundOn, toggle } from '../player/player.ts';
 import { playHere } from '../player/play-there.ts';
@@ -23,8 +23,8 @@ import {
   shown,
   sounding,
 } from '../player/shared-queue.ts';
-import { common } from '../words/common.ts';
-import { clock, day } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { clock, day } from '../i18n/language.ts';
 import './go-on.css';
 import { home as words } from './words.ts';
 

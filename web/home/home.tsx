@@ -1,16 +1,16 @@
 // The first page: where somebody stopped, what is new, and what the house plays most.
 import { useRef } from 'preact/hooks';
-import type { Albums } from '../house/answers.ts';
-import { pathOf } from '../house/api.ts';
-import { useAnswer } from '../house/answer.ts';
-import { profile } from '../house/session.ts';
-import { status } from '../house/status.ts';
+import type { Albums } from '../api/answers.ts';
+import { pathOf } from '../api/client.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { profile } from '../api/session.ts';
+import { status } from '../api/status.ts';
 import { AlbumTile } from '../library/album-tile.tsx';
-import { Favourites } from '../next/favourites.tsx';
-import { MixesShelf } from '../next/mixes-shelf.tsx';
-import { useRowKeys } from '../parts/row-keys.ts';
-import { WaitingTile } from '../parts/tile.tsx';
-import { common } from '../words/common.ts';
+import { Favourites } from '../recommendations/favourites.tsx';
+import { MixesShelf } from '../recommendations/mixes-shelf.tsx';
+import { useRowKeys } from '../components/row-keys.ts';
+import { WaitingTile } from '../components/tile.tsx';
+import { common } from '../i18n/common.ts';
 import { First } from './first.tsx';
 import { GoOn } from './go-on.tsx';
 import './home.css';

@@ -1,10 +1,10 @@
 // The door of a closed house. It shows only names that were used on this device: nobody else sees who lives here.
 import { useSignal } from '@preact/signals';
-import { reasonOf } from '../house/api.ts';
-import { namesHere, rememberName } from '../house/names-here.ts';
-import { logIn } from '../house/session.ts';
-import { Icon } from '../parts/icon.tsx';
-import { hueOf } from '../parts/hue.ts';
+import { reasonOf } from '../api/client.ts';
+import { namesHere, rememberName } from '../api/names-here.ts';
+import { logIn } from '../api/session.ts';
+import { Icon } from '../components/icon.tsx';
+import { hueOf } from '../components/hue.ts';
 import './login.css';
 import { login as words } from './words.ts';
 

@@ -1,6 +1,6 @@
 // Asks for a name, on a network without logins.
-import { hasName, profile } from '../house/session.ts';
-import { IconButton } from '../parts/controls.tsx';
+import { hasName, profile } from '../api/session.ts';
+import { IconButton } from '../components/controls.tsx';
 import { first as words } from './words.ts';
 
 const CHARACTERS_MAX = 32;

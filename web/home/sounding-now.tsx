@@ -1,17 +1,17 @@
 // What others in the house listen to right now, and where.
 import { computed } from '@preact/signals';
-import { type Listener, type Room, rooms } from '../house/rooms.ts';
-import type { HouseQueue, Song } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { isGuest } from '../house/session.ts';
-import { device } from '../house/this-device.ts';
-import { Button } from '../parts/controls.tsx';
-import { Cover } from '../parts/cover.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
+import { type Listener, type Room, rooms } from '../api/rooms.ts';
+import type { HouseQueue, Song } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { isGuest } from '../api/session.ts';
+import { device } from '../api/this-device.ts';
+import { Button } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
+import { tellTrouble } from '../components/toast.tsx';
 import { playWhenHere } from '../player/player.ts';
 import { listenAlong } from '../player/play-there.ts';
 import { queues, sounding } from '../player/shared-queue.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import './sounding-now.css';
 import { home as words } from './words.ts';
 

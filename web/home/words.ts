@@ -1,5 +1,5 @@
 // Texts of the first page, the login and the house.
-import { inLanguage } from '../words/language.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 const homeEn = {
   stopped: (when: string): string => `You stopped here ${when}`,

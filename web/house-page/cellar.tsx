@@ -1,14 +1,14 @@
 // Below the house: on how many computers the music is, who does what for all, and what happened.
-import type { Room } from '../house/rooms.ts';
-import { JOBS } from '../house/rooms.ts';
-import { status } from '../house/status.ts';
+import type { Room } from '../api/rooms.ts';
+import { JOBS } from '../api/rooms.ts';
+import { status } from '../api/status.ts';
 import { LatestEvents } from '../log/latest-events.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { Panes } from '../parts/panes.tsx';
-import { common } from '../words/common.ts';
-import { number } from '../words/language.ts';
+import { Icon } from '../components/icon.tsx';
+import { Panes } from '../components/panes.tsx';
+import { common } from '../i18n/common.ts';
+import { number } from '../i18n/language.ts';
 import { JOB_ICONS } from './window.tsx';
-import { jobs as jobNames } from '../words/jobs.ts';
+import { jobs as jobNames } from '../i18n/jobs.ts';
 import { words } from './words.ts';
 
 function Keeps() {

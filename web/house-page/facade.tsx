@@ -1,6 +1,6 @@
 // The house from outside: a window for each computer, and wires between them.
-import type { Room, Wire } from '../house/rooms.ts';
-import { status } from '../house/status.ts';
+import type { Room, Wire } from '../api/rooms.ts';
+import { status } from '../api/status.ts';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
 import type { Picture } from './rehearsal.ts';

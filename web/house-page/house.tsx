@@ -1,10 +1,10 @@
 // The page about the house: which computers are on, who listens where, and what would happen without one of them.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { status } from '../house/status.ts';
-import { type Room, rooms, wires } from '../house/rooms.ts';
-import { Person } from '../parts/person.tsx';
-import { common } from '../words/common.ts';
+import { status } from '../api/status.ts';
+import { type Room, rooms, wires } from '../api/rooms.ts';
+import { Person } from '../components/person.tsx';
+import { common } from '../i18n/common.ts';
 import { Cellar } from './cellar.tsx';
 import { Facade } from './facade.tsx';
 import './house.css';

@@ -1,6 +1,6 @@
 // What the house would look like without one computer: the same picture with other facts. Nothing is switched off.
-import type { Off } from '../house/answers.ts';
-import type { Job, Room, Wire } from '../house/rooms.ts';
+import type { Off } from '../api/answers.ts';
+import type { Job, Room, Wire } from '../api/rooms.ts';
 
 export interface Picture {
   readonly rooms: readonly Room[];

@@ -1,7 +1,7 @@
 // The cause that keeps this page's computer from the others, as `spotify-peer doctor` names it.
 import type { FindingId } from '../../peer/doctor/finding-ids.ts';
-import { status } from '../house/status.ts';
-import { inLanguage } from '../words/language.ts';
+import { status } from '../api/status.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 /** Causes that a machine finds by itself. */
 type Causes = Readonly<Record<Exclude<FindingId, 'no-network' | 'nobody-answers'>, string>>;

@@ -1,17 +1,17 @@
 // The question about one computer: may it be switched off, and what would happen then?
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { activity } from '../house/activity.ts';
-import type { Off } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { changes } from '../house/live.ts';
-import type { Room } from '../house/rooms.ts';
-import { profile } from '../house/session.ts';
-import { computers, nameOf, status } from '../house/status.ts';
-import { Button } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { common } from '../words/common.ts';
+import { activity } from '../api/activity.ts';
+import type { Off } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { changes } from '../api/live.ts';
+import type { Room } from '../api/rooms.ts';
+import { profile } from '../api/session.ts';
+import { computers, nameOf, status } from '../api/status.ts';
+import { Button } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { common } from '../i18n/common.ts';
 import { jobsAfter } from './rehearsal.ts';
-import { jobs as jobNames } from '../words/jobs.ts';
+import { jobs as jobNames } from '../i18n/jobs.ts';
 import { words } from './words.ts';
 
 /** What would happen without this computer, asked again whenever the house changes. */

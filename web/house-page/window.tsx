@@ -1,14 +1,14 @@
 // One window of the house: a computer, what plays there, what it holds and what it does for the others.
-import type { Listener, Room, Wire } from '../house/rooms.ts';
-import { sounds } from '../house/rooms.ts';
-import { nameOf, status } from '../house/status.ts';
-import { Cover } from '../parts/cover.tsx';
-import { Icon, type IconName } from '../parts/icon.tsx';
-import { Panes } from '../parts/panes.tsx';
-import { Person } from '../parts/person.tsx';
-import { common } from '../words/common.ts';
-import { number, timeOfDay } from '../words/language.ts';
-import { jobs as jobNames } from '../words/jobs.ts';
+import type { Listener, Room, Wire } from '../api/rooms.ts';
+import { sounds } from '../api/rooms.ts';
+import { nameOf, status } from '../api/status.ts';
+import { Cover } from '../components/cover.tsx';
+import { Icon, type IconName } from '../components/icon.tsx';
+import { Panes } from '../components/panes.tsx';
+import { Person } from '../components/person.tsx';
+import { common } from '../i18n/common.ts';
+import { number, timeOfDay } from '../i18n/language.ts';
+import { jobs as jobNames } from '../i18n/jobs.ts';
 import { words } from './words.ts';
 
 export const JOB_ICONS = {

@@ -1,6 +1,6 @@
 // Wires between the windows. Each leaves its window, takes a lane of the shaft, and enters the other one. Dots are songs,
 // squares are copies.
-import type { Room, Wire } from '../house/rooms.ts';
+import type { Room, Wire } from '../api/rooms.ts';
 import { words } from './words.ts';
 
 /** More lines than that nobody can follow. */

@@ -1,6 +1,6 @@
 // Texts of the page about the house.
-import { common } from '../words/common.ts';
-import { inLanguage, number } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { inLanguage, number } from '../i18n/language.ts';
 
 const rate = (bytesPerSecond: number): string => {
   const [value, unit] = bytesPerSecond < 999_500 ? [bytesPerSecond / 1e3, 'kB/s'] : [bytesPerSecond / 1e6, 'MB/s'];

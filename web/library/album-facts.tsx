@@ -1,8 +1,8 @@
 // Where an album is kept, who brought it, and how it sounds.
-import type { AlbumPage, Track } from '../house/answers.ts';
-import { computers, nameOf } from '../house/status.ts';
-import { Panes } from '../parts/panes.tsx';
-import { day, number } from '../words/language.ts';
+import type { AlbumPage, Track } from '../api/answers.ts';
+import { computers, nameOf } from '../api/status.ts';
+import { Panes } from '../components/panes.tsx';
+import { day, number } from '../i18n/language.ts';
 import { albumPage as words } from './words.ts';
 
 /** Names of the computers that are on and have every song. */

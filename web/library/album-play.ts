@@ -1,14 +1,14 @@
 // Actions for a whole album.
-import type { Album, AlbumPage, Track } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { isGuest } from '../house/session.ts';
-import { startRadio } from '../next/radio.ts';
-import { radio } from '../next/words.ts';
-import type { MenuItem } from '../parts/menu.tsx';
-import { navigate } from '../parts/navigate.ts';
+import type { Album, AlbumPage, Track } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { isGuest } from '../api/session.ts';
+import { startRadio } from '../recommendations/radio.ts';
+import { radio } from '../recommendations/words.ts';
+import type { MenuItem } from '../components/menu.tsx';
+import { navigate } from '../components/navigate.ts';
 import { playWhenHere } from '../player/player.ts';
 import type { Source } from '../player/queue.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { isLoved, toggleLove, withoutHidden } from './marks.ts';
 import { addToPlaylist, addToQueue, correct, playNext } from './song-menu.ts';
 import { songMenu as words } from './words.ts';

@@ -1,7 +1,7 @@
 // An album as a tile, with a way to play it on its cover.
-import type { Album } from '../house/answers.ts';
-import { Tile } from '../parts/tile.tsx';
-import { common } from '../words/common.ts';
+import type { Album } from '../api/answers.ts';
+import { Tile } from '../components/tile.tsx';
+import { common } from '../i18n/common.ts';
 import { playAlbum, sourceOf } from './album-play.ts';
 import { PlayLamp } from './play-lamp.tsx';
 

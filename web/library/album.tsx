@@ -1,17 +1,17 @@
 // One album: its cover, what is known about it, and its songs.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
-import type { Album as AlbumJson, AlbumPage, Albums, Song, Track } from '../house/answers.ts';
-import { useAnswer } from '../house/answer.ts';
-import { get, isGone, pathOf } from '../house/api.ts';
-import { isGuest } from '../house/session.ts';
-import { IconButton } from '../parts/controls.tsx';
-import { Cover } from '../parts/cover.tsx';
-import { openMenu } from '../parts/menu.tsx';
-import { Missing } from '../parts/nothing.tsx';
-import { Tiles } from '../parts/tile.tsx';
+import type { Album as AlbumJson, AlbumPage, Albums, Song, Track } from '../api/answers.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { get, isGone, pathOf } from '../api/client.ts';
+import { isGuest } from '../api/session.ts';
+import { IconButton } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
+import { openMenu } from '../components/menu.tsx';
+import { Missing } from '../components/nothing.tsx';
+import { Tiles } from '../components/tile.tsx';
 import { playSongs } from '../player/player.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { AlbumFacts } from './album-facts.tsx';
 import { albumMenuOf, sourceOf } from './album-play.ts';
 import { AlbumTile } from './album-tile.tsx';

@@ -1,7 +1,7 @@
 // All albums of the house.
-import type { Albums as Answer } from '../house/answers.ts';
-import { Nothing } from '../parts/nothing.tsx';
-import { common } from '../words/common.ts';
+import type { Albums as Answer } from '../api/answers.ts';
+import { Nothing } from '../components/nothing.tsx';
+import { common } from '../i18n/common.ts';
 import { AlbumTile } from './album-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage, NoneWith } from './list-page.tsx';

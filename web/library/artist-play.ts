@@ -1,6 +1,6 @@
 // Plays what an artist made: their own albums by year, then their other songs.
-import type { Artist, Tracks } from '../house/answers.ts';
-import { get } from '../house/api.ts';
+import type { Artist, Tracks } from '../api/answers.ts';
+import { get } from '../api/client.ts';
 import { playWhenHere } from '../player/player.ts';
 import { withoutHidden } from './marks.ts';
 

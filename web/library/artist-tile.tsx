@@ -1,7 +1,7 @@
 // An artist as a tile: people are doors.
-import type { Artist } from '../house/answers.ts';
-import { Tile } from '../parts/tile.tsx';
-import { common } from '../words/common.ts';
+import type { Artist } from '../api/answers.ts';
+import { Tile } from '../components/tile.tsx';
+import { common } from '../i18n/common.ts';
 
 export const ArtistTile = ({ artist: { id, name, albums, songs, cover } }: { readonly artist: Artist }) => (
   <Tile

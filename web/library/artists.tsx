@@ -1,7 +1,7 @@
 // All artists of the house, by name.
-import type { Artists as Answer } from '../house/answers.ts';
-import { Nothing } from '../parts/nothing.tsx';
-import { common } from '../words/common.ts';
+import type { Artists as Answer } from '../api/answers.ts';
+import { Nothing } from '../components/nothing.tsx';
+import { common } from '../i18n/common.ts';
 import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage, NoneWith } from './list-page.tsx';

@@ -1,9 +1,9 @@
 // Order and filters of a long list. The address of the page keeps them, so that "back" finds them again.
 import { useLocation } from 'preact-iso';
-import { useAnswer } from '../house/answer.ts';
-import { get, pathOf } from '../house/api.ts';
-import { allOf, type Items } from '../parts/long-tiles.tsx';
-import { usePages } from '../parts/use-pages.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { get, pathOf } from '../api/client.ts';
+import { allOf, type Items } from '../components/long-tiles.tsx';
+import { usePages } from '../components/use-pages.ts';
 import { isLoved } from './marks.ts';
 
 export interface Choice {

@@ -2,13 +2,13 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { AlbumPage, Song, Track } from '../house/answers.ts';
-import { useAnswer } from '../house/answer.ts';
-import { base64Of, reasonOf, Refusal } from '../house/api.ts';
-import { Button } from '../parts/controls.tsx';
-import { closeSheet, Sheet } from '../parts/sheet.tsx';
-import { tell } from '../parts/toast.tsx';
-import { common } from '../words/common.ts';
+import type { AlbumPage, Song, Track } from '../api/answers.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { base64Of, reasonOf, Refusal } from '../api/client.ts';
+import { Button } from '../components/controls.tsx';
+import { closeSheet, Sheet } from '../components/sheet.tsx';
+import { tell } from '../components/toast.tsx';
+import { common } from '../i18n/common.ts';
 import './correct-sheet.css';
 import { CorrectedBefore } from './corrected-before.tsx';
 import {

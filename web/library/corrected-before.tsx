@@ -1,10 +1,10 @@
 // Corrections that some songs had before, by person. Each person can take back their own.
-import { useAnswer } from '../house/answer.ts';
-import { profile } from '../house/session.ts';
-import { Button } from '../parts/controls.tsx';
-import { Person } from '../parts/person.tsx';
-import { common } from '../words/common.ts';
-import { day } from '../words/language.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { profile } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { Person } from '../components/person.tsx';
+import { common } from '../i18n/common.ts';
+import { day } from '../i18n/language.ts';
 import type { Correction, Tags } from './corrections.ts';
 import { correctPage as words } from './words.ts';
 

@@ -1,8 +1,8 @@
 // Corrections of tags, and the way back from them.
-import type { Song, Track } from '../house/answers.ts';
-import { base64Of, inGroups, post } from '../house/api.ts';
-import { ask } from '../house/machines.ts';
-import { profile } from '../house/session.ts';
+import type { Song, Track } from '../api/answers.ts';
+import { base64Of, inGroups, post } from '../api/client.ts';
+import { ask } from '../api/machines.ts';
+import { profile } from '../api/session.ts';
 
 /** Corrected tags. Numbers are 0 for none. */
 export interface Tags {

@@ -1,9 +1,9 @@
 // The cover in a form, and a way to choose another picture.
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Song } from '../house/answers.ts';
-import { Button } from '../parts/controls.tsx';
-import { Cover } from '../parts/cover.tsx';
+import type { Song } from '../api/answers.ts';
+import { Button } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
 import { correctPage as words } from './words.ts';
 
 interface CoverFieldProps {

@@ -1,17 +1,17 @@
 // One genre: its years, its albums, and the genres that stand next to it.
 import { useSignal } from '@preact/signals';
 import { useRoute } from 'preact-iso';
-import type { Album, Genre as GenreJson, GenrePage, Genres, Tracks } from '../house/answers.ts';
-import { useAnswer } from '../house/answer.ts';
-import { get, isGone } from '../house/api.ts';
-import { RadioButton } from '../next/radio-button.tsx';
-import { hueOf } from '../parts/hue.ts';
-import { allOf, LongTiles } from '../parts/long-tiles.tsx';
-import { Missing } from '../parts/nothing.tsx';
+import type { Album, Genre as GenreJson, GenrePage, Genres, Tracks } from '../api/answers.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { get, isGone } from '../api/client.ts';
+import { RadioButton } from '../recommendations/radio-button.tsx';
+import { hueOf } from '../components/hue.ts';
+import { allOf, LongTiles } from '../components/long-tiles.tsx';
+import { Missing } from '../components/nothing.tsx';
 import { playWhenHere } from '../player/player.ts';
 import type { Source } from '../player/queue.ts';
-import { common } from '../words/common.ts';
-import { number } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { number } from '../i18n/language.ts';
 import { AlbumTile } from './album-tile.tsx';
 import { withoutHidden } from './marks.ts';
 import { PlayLamp } from './play-lamp.tsx';

@@ -1,12 +1,12 @@
 // All genres, on shelves. The wider a shelf is, the more songs stand on it.
 import { useSignal } from '@preact/signals';
-import { Shelves } from '../frame/side.tsx';
-import type { Albums, Genre, Genres as Answer } from '../house/answers.ts';
-import { useAnswer } from '../house/answer.ts';
-import { Cover } from '../parts/cover.tsx';
-import { hueOf } from '../parts/hue.ts';
-import { Nothing, Trouble } from '../parts/nothing.tsx';
-import { common } from '../words/common.ts';
+import { Shelves } from '../layout/side.tsx';
+import type { Albums, Genre, Genres as Answer } from '../api/answers.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { Cover } from '../components/cover.tsx';
+import { hueOf } from '../components/hue.ts';
+import { Nothing, Trouble } from '../components/nothing.tsx';
+import { common } from '../i18n/common.ts';
 import './shelf.css';
 import { genrePages as words } from './words.ts';
 

@@ -1,11 +1,11 @@
 // A page of albums or artists: its name, how many there are, what to leave out, and a tile for each.
 import type { ComponentChildren, VNode } from 'preact';
-import { Shelves } from '../frame/side.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { LongTiles } from '../parts/long-tiles.tsx';
-import { Nothing, Trouble } from '../parts/nothing.tsx';
-import { common } from '../words/common.ts';
-import { number } from '../words/language.ts';
+import { Shelves } from '../layout/side.tsx';
+import { Icon } from '../components/icon.tsx';
+import { LongTiles } from '../components/long-tiles.tsx';
+import { Nothing, Trouble } from '../components/nothing.tsx';
+import { common } from '../i18n/common.ts';
+import { number } from '../i18n/language.ts';
 import { type Chosen, useChoice } from './choice.ts';
 import './list-page.css';
 import { lists as words } from './words.ts';

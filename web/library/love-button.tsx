@@ -1,6 +1,6 @@
 // The heart of a song, an album or an artist. Guests have none, since they change nothing.
-import { isGuest } from '../house/session.ts';
-import { IconButton } from '../parts/controls.tsx';
+import { isGuest } from '../api/session.ts';
+import { IconButton } from '../components/controls.tsx';
 import { isLoved, type Lovable, toggleLove } from './marks.ts';
 
 interface LoveButtonProps {

@@ -1,11 +1,11 @@
 // Songs, albums and artists that this person loves, or never wants to hear again.
 import { computed, effect, signal } from '@preact/signals';
-import type { Song } from '../house/answers.ts';
-import { get, inGroups, post } from '../house/api.ts';
-import { changes } from '../house/live.ts';
-import { oneAtATime } from '../house/one-at-a-time.ts';
-import { isIn, profile } from '../house/session.ts';
-import { tell, tellTrouble } from '../parts/toast.tsx';
+import type { Song } from '../api/answers.ts';
+import { get, inGroups, post } from '../api/client.ts';
+import { changes } from '../api/live.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { isIn, profile } from '../api/session.ts';
+import { tell, tellTrouble } from '../components/toast.tsx';
 import { marks as words } from './words.ts';
 
 const STARS_PAGE = 500;

@@ -1,10 +1,10 @@
 // The yellow button of an album, an artist, a genre or a playlist. While their songs play, it pauses them.
-import { Button, Lamp } from '../parts/controls.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
+import { Button, Lamp } from '../components/controls.tsx';
+import { tellTrouble } from '../components/toast.tsx';
 import { isPlaying, queue } from '../player/now.ts';
 import { toggle } from '../player/player.ts';
 import type { Source } from '../player/queue.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { songMenu as words } from './words.ts';
 
 /** Does what may fail, and tells it then. */

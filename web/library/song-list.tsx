@@ -1,8 +1,8 @@
 // Songs below each other. A press plays the list from there on.
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { Song } from '../house/answers.ts';
-import { useRowKeys } from '../parts/row-keys.ts';
+import type { Song } from '../api/answers.ts';
+import { useRowKeys } from '../components/row-keys.ts';
 import { playSongs } from '../player/player.ts';
 import type { Source } from '../player/queue.ts';
 import { withoutHidden } from './marks.ts';

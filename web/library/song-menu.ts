@@ -1,17 +1,17 @@
 // Actions for songs, in the menu of each song and of a selection.
-import type { Song } from '../house/answers.ts';
-import { isGuest } from '../house/session.ts';
-import { startSongRadio } from '../next/radio.ts';
-import { near, radio } from '../next/words.ts';
-import { later } from '../parts/later.ts';
-import type { MenuItem } from '../parts/menu.tsx';
-import { navigate } from '../parts/navigate.ts';
-import { openSheet } from '../parts/sheet.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
+import type { Song } from '../api/answers.ts';
+import { isGuest } from '../api/session.ts';
+import { startSongRadio } from '../recommendations/radio.ts';
+import { near, radio } from '../recommendations/words.ts';
+import { later } from '../components/later.ts';
+import type { MenuItem } from '../components/menu.tsx';
+import { navigate } from '../components/navigate.ts';
+import { openSheet } from '../components/sheet.tsx';
+import { tellTrouble } from '../components/toast.tsx';
 import { changeQueue } from '../player/player.ts';
 import { withAdded, withNext, withoutSongs } from '../player/queue.ts';
 import { addTo, lastUsed } from '../playlists/last-used.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { hide, isHidden, isLoved, love, unhide } from './marks.ts';
 import { songMenu as words } from './words.ts';
 

@@ -1,15 +1,15 @@
 // One song in a list. The line under it is as long as the song, so that an album shows its shape.
 import type { ComponentChildren } from 'preact';
-import type { Song } from '../house/answers.ts';
-import { Cover } from '../parts/cover.tsx';
-import { IconButton } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { Marked } from '../parts/marked.tsx';
-import { openMenu } from '../parts/menu.tsx';
+import type { Song } from '../api/answers.ts';
+import { Cover } from '../components/cover.tsx';
+import { IconButton } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { Marked } from '../components/marked.tsx';
+import { openMenu } from '../components/menu.tsx';
 import { current, isPlaying, position } from '../player/now.ts';
 import { toggle } from '../player/player.ts';
-import { common } from '../words/common.ts';
-import { clock } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { clock } from '../i18n/language.ts';
 import { isHidden, isLoved } from './marks.ts';
 import { songKeys, songMenuOf } from './song-menu.ts';
 import './song-row.css';

@@ -1,6 +1,6 @@
 // Texts of the library.
-import { common } from '../words/common.ts';
-import { inLanguage } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 export const marks = inLanguage({
   en: {

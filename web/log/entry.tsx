@@ -1,8 +1,8 @@
 // One line of the log: when, who or what, and a sentence.
 import type { VNode } from 'preact';
-import { Icon } from '../parts/icon.tsx';
-import { Person } from '../parts/person.tsx';
-import { day, timeOfDay } from '../words/language.ts';
+import { Icon } from '../components/icon.tsx';
+import { Person } from '../components/person.tsx';
+import { day, timeOfDay } from '../i18n/language.ts';
 import './entry.css';
 import type { Part, Sentence } from './sentence.ts';
 import type { Entry } from './tale.ts';

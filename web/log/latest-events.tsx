@@ -1,7 +1,7 @@
 // The latest of what happened, for the page of the house.
 import { useMemo } from 'preact/hooks';
-import { useAnswer } from '../house/answer.ts';
-import { pathOf } from '../house/api.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { pathOf } from '../api/client.ts';
 import type { LogAnswer } from './answers.ts';
 import { EntryLine } from './entry.tsx';
 import { kindsOf } from './kinds.ts';

@@ -1,5 +1,5 @@
 // Sentences about events, and the names that stand in them.
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import type { LogEvent } from './answers.ts';
 import { log as words } from './words.ts';
 

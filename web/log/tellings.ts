@@ -1,6 +1,6 @@
 // How each kind of event is told. A kind without an entry is one of a newer version, and is left out.
-import { common } from '../words/common.ts';
-import type { IconName } from '../parts/icon.tsx';
+import { common } from '../i18n/common.ts';
+import type { IconName } from '../components/icon.tsx';
 import type { LogEvent } from './answers.ts';
 import {
   type Group,
@@ -19,8 +19,8 @@ import {
   thingsIn,
   who,
 } from './sentence.ts';
-import type { Job } from '../house/rooms.ts';
-import { jobs } from '../words/jobs.ts';
+import type { Job } from '../api/rooms.ts';
+import { jobs } from '../i18n/jobs.ts';
 import { log as words } from './words.ts';
 
 export interface Telling {

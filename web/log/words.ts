@@ -1,5 +1,5 @@
 // Texts of the log. Sentences have places in braces, which names and links fill.
-import { inLanguage, number } from '../words/language.ts';
+import { inLanguage, number } from '../i18n/language.ts';
 
 const en = {
   title: 'What happened',

@@ -1,7 +1,7 @@
 // Which notices somebody wants, in this browser.
 import { signal } from '@preact/signals';
-import { profile } from '../house/session.ts';
-import { store, storedJson } from '../house/stored.ts';
+import { profile } from '../api/session.ts';
+import { store, storedJson } from '../api/stored.ts';
 
 export type Notice = 'alone' | 'folder' | 'mixes' | 'music';
 

@@ -1,13 +1,13 @@
 // Tells of the new mixes, once a day for each person in this browser.
 import { effect } from '@preact/signals';
-import { get } from '../house/api.ts';
-import { returns } from '../house/live.ts';
-import { oneAtATime } from '../house/one-at-a-time.ts';
-import { isIn, profile } from '../house/session.ts';
-import { store, storedJson } from '../house/stored.ts';
-import type { Mixes } from '../next/answers.ts';
-import { nameOf } from '../next/mixes-shelf.tsx';
-import { tellLater } from '../parts/toast.tsx';
+import { get } from '../api/client.ts';
+import { returns } from '../api/live.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { isIn, profile } from '../api/session.ts';
+import { store, storedJson } from '../api/stored.ts';
+import type { Mixes } from '../recommendations/answers.ts';
+import { nameOf } from '../recommendations/mixes-shelf.tsx';
+import { tellLater } from '../components/toast.tsx';
 import { isWanted } from './choice.ts';
 import { notices as words } from './words.ts';
 

@@ -1,14 +1,14 @@
 // Notices of what changed in the house while somebody was busy with music.
 import { effect } from '@preact/signals';
 import type { SafeJson } from '../../peer/http/copy-schemas.ts';
-import type { Album, Albums } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { changes, type Kind } from '../house/live.ts';
-import { oneAtATime } from '../house/one-at-a-time.ts';
-import { isIn, profile } from '../house/session.ts';
-import { nameOf } from '../house/status.ts';
-import { store, storedJson } from '../house/stored.ts';
-import { tellLater } from '../parts/toast.tsx';
+import type { Album, Albums } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { changes, type Kind } from '../api/live.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { isIn, profile } from '../api/session.ts';
+import { nameOf } from '../api/status.ts';
+import { store, storedJson } from '../api/stored.ts';
+import { tellLater } from '../components/toast.tsx';
 import { isWanted } from './choice.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
 import { notices as words } from './words.ts';

@@ -1,6 +1,6 @@
 // Texts of notices, and of the choice between them.
-import { common } from '../words/common.ts';
-import { inLanguage } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 const listed = (names: readonly string[], and: string): string =>
   names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} ${and} ${names.at(-1)}`;

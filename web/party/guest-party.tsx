@@ -1,9 +1,9 @@
 // The party for guests without an account. A link and a name let them in.
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { get, post, Refusal } from '../house/api.ts';
-import type { Party } from '../house/answers.ts';
-import { beCalled, lookAround, profile } from '../house/session.ts';
+import { get, post, Refusal } from '../api/client.ts';
+import type { Party } from '../api/answers.ts';
+import { beCalled, lookAround, profile } from '../api/session.ts';
 import { PartyPage } from './party-page.tsx';
 import { party } from './party.ts';
 import { Porch } from './porch.tsx';

@@ -1,12 +1,12 @@
 // The party of the house, as this page knows it. Its queue is shown and played like any other one. Votes decide what
 // comes next in it, so songs are added here, and not put into the queue.
 import { computed, effect, signal } from '@preact/signals';
-import type { Party, Song } from '../house/answers.ts';
-import { get, post } from '../house/api.ts';
-import { changes, returns } from '../house/live.ts';
-import { oneAtATime } from '../house/one-at-a-time.ts';
-import { isGuest, isIn, profile } from '../house/session.ts';
-import { tell, tellTrouble } from '../parts/toast.tsx';
+import type { Party, Song } from '../api/answers.ts';
+import { get, post } from '../api/client.ts';
+import { changes, returns } from '../api/live.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { isGuest, isIn, profile } from '../api/session.ts';
+import { tell, tellTrouble } from '../components/toast.tsx';
 import { isSame, showOwn, shown } from '../player/shared-queue.ts';
 import { party as words } from './words.ts';
 

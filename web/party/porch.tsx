@@ -1,6 +1,6 @@
 // Asks somebody for a name who has just come to the party.
 import { useSignal } from '@preact/signals';
-import { reasonOf } from '../house/api.ts';
+import { reasonOf } from '../api/client.ts';
 import { party as words } from './words.ts';
 
 /** @param props.onEnter takes the name, and throws if somebody else has it */

@@ -1,5 +1,5 @@
 // Texts of the party.
-import { inLanguage, number } from '../words/language.ts';
+import { inLanguage, number } from '../i18n/language.ts';
 
 const en = {
   title: 'Party',

@@ -1,9 +1,9 @@
 // The play button while nothing is chosen: it begins with any music of the house.
-import type { Song } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { profile } from '../house/session.ts';
-import { status } from '../house/status.ts';
-import { tellTrouble } from '../parts/toast.tsx';
+import type { Song } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { profile } from '../api/session.ts';
+import { status } from '../api/status.ts';
+import { tellTrouble } from '../components/toast.tsx';
 import { current } from './now.ts';
 import { playWhenHere, toggle } from './player.ts';
 import { shuffle } from './queue.ts';

@@ -1,8 +1,8 @@
 // The colour that a cover has on the whole, for the light behind it.
 import { signal } from '@preact/signals';
-import type { Song } from '../house/answers.ts';
-import { ask } from '../house/machines.ts';
-import { hueOf } from '../parts/hue.ts';
+import type { Song } from '../api/answers.ts';
+import { ask } from '../api/machines.ts';
+import { hueOf } from '../components/hue.ts';
 
 const lights = signal<ReadonlyMap<string, string>>(new Map());
 

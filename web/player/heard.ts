@@ -2,9 +2,9 @@
 import { signal } from '@preact/signals';
 import { HeardSong } from '../../lib/music/play-rule.ts';
 import { Listened } from '../../lib/music/listened.ts';
-import type { Song } from '../house/answers.ts';
-import { post } from '../house/api.ts';
-import { profile } from '../house/session.ts';
+import type { Song } from '../api/answers.ts';
+import { post } from '../api/client.ts';
+import { profile } from '../api/session.ts';
 
 /** The song that its listener skipped last. */
 export const skipped = signal<Song | null>(null);

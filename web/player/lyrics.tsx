@@ -1,9 +1,9 @@
 // The words of a song. With times they follow the music, and a press on a line goes there.
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Song } from '../house/answers.ts';
-import { useAnswer } from '../house/answer.ts';
-import { useRowKeys } from '../parts/row-keys.ts';
+import type { Song } from '../api/answers.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { useRowKeys } from '../components/row-keys.ts';
 import './lyrics.css';
 import { position } from './now.ts';
 import { seek } from './player.ts';

@@ -1,14 +1,14 @@
 // Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
 import { batch, computed, effect, signal } from '@preact/signals';
 import { gainOf } from '../../lib/music/loudness.ts';
-import type { Song } from '../house/answers.ts';
-import { handover } from '../house/machines.ts';
-import { needsLogin } from '../house/session.ts';
-import { device } from '../house/this-device.ts';
-import { store, stored } from '../house/stored.ts';
-import { keepTime } from '../house/time.ts';
+import type { Song } from '../api/answers.ts';
+import { handover } from '../api/machines.ts';
+import { needsLogin } from '../api/session.ts';
+import { device } from '../api/this-device.ts';
+import { store, stored } from '../api/stored.ts';
+import { keepTime } from '../api/time.ts';
 import { isAtParty } from '../party/party.ts';
-import { tell } from '../parts/toast.tsx';
+import { tell } from '../components/toast.tsx';
 import { openEngine, type Playable, type PlayOptions, type State } from './engine/engine.ts';
 import { Heard } from './heard.ts';
 import { around, keepPlace, keptPlace } from './place.ts';

@@ -1,6 +1,6 @@
 // The place of this browser in its queue, kept here for a reload.
-import { session } from '../house/session.ts';
-import { store, storedJson } from '../house/stored.ts';
+import { session } from '../api/session.ts';
+import { store, storedJson } from '../api/stored.ts';
 import type { Entry, Queue, Source } from './queue.ts';
 
 const STORED = 'place';

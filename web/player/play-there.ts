@@ -1,6 +1,6 @@
 // Takes music from one device to another, and listens along.
-import type { HouseQueue } from '../house/answers.ts';
-import { device } from '../house/this-device.ts';
+import type { HouseQueue } from '../api/answers.ts';
+import { device } from '../api/this-device.ts';
 import { isPlaying } from './now.ts';
 import { seek, soundOn, toggle } from './player.ts';
 import { control } from './shared-queue.ts';

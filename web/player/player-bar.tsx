@@ -1,17 +1,17 @@
 // The player at the foot of every page.
 import { useLocation } from 'preact-iso';
-import type { Song } from '../house/answers.ts';
+import type { Song } from '../api/answers.ts';
 import { elsewhere, loudest, setVolume, volumeOf } from '../devices/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
 import { VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices } from '../devices/words.ts';
-import { isGuest } from '../house/session.ts';
+import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
 import { addToPlaylist } from '../library/song-menu.ts';
 import { artistOf, titleOf } from '../library/song-row.tsx';
-import { IconButton } from '../parts/controls.tsx';
-import { Cover } from '../parts/cover.tsx';
-import { goBack, navigate } from '../parts/navigate.ts';
+import { IconButton } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
+import { goBack, navigate } from '../components/navigate.ts';
 import { hasMusic } from './any-music.ts';
 import './player-bar.css';
 import { Controls } from './player-controls.tsx';

@@ -1,7 +1,7 @@
 // Play, back, next, shuffle and repeat.
-import { IconButton, Lamp } from '../parts/controls.tsx';
-import { common } from '../words/common.ts';
-import { clock } from '../words/language.ts';
+import { IconButton, Lamp } from '../components/controls.tsx';
+import { common } from '../i18n/common.ts';
+import { clock } from '../i18n/language.ts';
 import { hasMusic, pressPlay } from './any-music.ts';
 import './player-controls.css';
 import { current, isPlaying, queue, repeat, state } from './now.ts';

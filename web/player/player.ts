@@ -1,8 +1,8 @@
 // Buttons of the player. Pages call these functions, and show the signals of now.ts.
-import type { Song } from '../house/answers.ts';
-import { device, soundInThisTab } from '../house/this-device.ts';
+import type { Song } from '../api/answers.ts';
+import { device, soundInThisTab } from '../api/this-device.ts';
 import { changeParty, isAtParty } from '../party/party.ts';
-import { tell } from '../parts/toast.tsx';
+import { tell } from '../components/toast.tsx';
 import { begin, current, engine, heard, isPlaying, keep, position, queue, repeat, standAt, state } from './now.ts';
 import * as queues from './queue.ts';
 import { devicesOn, showOwn, sounding } from './shared-queue.ts';

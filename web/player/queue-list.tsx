@@ -2,11 +2,11 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { Entry } from './queue.ts';
-import { Cover } from '../parts/cover.tsx';
-import { IconButton } from '../parts/controls.tsx';
-import { useRowKeys } from '../parts/row-keys.ts';
+import { Cover } from '../components/cover.tsx';
+import { IconButton } from '../components/controls.tsx';
+import { useRowKeys } from '../components/row-keys.ts';
 import { SongNames, titleOf } from '../library/song-row.tsx';
-import { clock } from '../words/language.ts';
+import { clock } from '../i18n/language.ts';
 import { queue } from './now.ts';
 import { changeQueue, jump } from './player.ts';
 import { cleared, moved, without } from './queue.ts';

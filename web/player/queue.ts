@@ -1,7 +1,7 @@
 // The queue as plain data: what is playing, what follows, and what was. Each change makes a new queue, so that undo
 // only has to take the one before. What a listener added stands before the rest of the list that playing began from.
-import type { Song } from '../house/answers.ts';
-import type { Radio } from '../next/radio-state.ts';
+import type { Song } from '../api/answers.ts';
+import type { Radio } from '../recommendations/radio-state.ts';
 
 export interface Entry {
   /** Tells this entry from others with the same song. */

@@ -1,6 +1,6 @@
 // The line of the song: what was heard, what is ready, and the rest. In the player it runs out of the house.
 import { useSignal } from '@preact/signals';
-import { clock } from '../words/language.ts';
+import { clock } from '../i18n/language.ts';
 import { buffered, current, position } from './now.ts';
 import { seek } from './player.ts';
 import './seek-line.css';

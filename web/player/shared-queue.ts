@@ -1,14 +1,14 @@
 // The queue of this page, as the whole house knows it. Any device can show it, control it and take it over. What the
 // listener of this page does is told to the house, and what others did is told to the player.
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { HouseQueue, Song, WholeQueue } from '../house/answers.ts';
-import { get, isGone, post, reasonOf } from '../house/api.ts';
-import { tell } from '../parts/toast.tsx';
-import { changes, returns } from '../house/live.ts';
-import { oneAtATime } from '../house/one-at-a-time.ts';
-import { isIn, profile } from '../house/session.ts';
-import { device, isPlayerTab, lateMs, tabsAsked } from '../house/this-device.ts';
-import { hearTime, houseNow, isTimed, learnTime } from '../house/time.ts';
+import type { HouseQueue, Song, WholeQueue } from '../api/answers.ts';
+import { get, isGone, post, reasonOf } from '../api/client.ts';
+import { tell } from '../components/toast.tsx';
+import { changes, returns } from '../api/live.ts';
+import { oneAtATime } from '../api/one-at-a-time.ts';
+import { isIn, profile } from '../api/session.ts';
+import { device, isPlayerTab, lateMs, tabsAsked } from '../api/this-device.ts';
+import { hearTime, houseNow, isTimed, learnTime } from '../api/time.ts';
 import type { Repeat } from './queue.ts';
 
 /** A person and the device that began the queue. Together they name it. */

@@ -1,8 +1,8 @@
 // The moon: stops the music later.
-import { IconButton } from '../parts/controls.tsx';
-import { type MenuItem, openMenu } from '../parts/menu.tsx';
-import { tell } from '../parts/toast.tsx';
-import { number, timeOfDay } from '../words/language.ts';
+import { IconButton } from '../components/controls.tsx';
+import { type MenuItem, openMenu } from '../components/menu.tsx';
+import { tell } from '../components/toast.tsx';
+import { number, timeOfDay } from '../i18n/language.ts';
 import { sleep, sleepAfter, sleepAfterSong, stayAwake } from './sleep.ts';
 import { player as words } from './words.ts';
 

@@ -2,7 +2,7 @@
 import { effect, signal } from '@preact/signals';
 import { elsewhere } from '../devices/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
-import { type Handover, handover, machines } from '../house/machines.ts';
+import { type Handover, handover, machines } from '../api/machines.ts';
 import './source.css';
 import { player as words } from './words.ts';
 

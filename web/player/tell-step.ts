@@ -1,6 +1,6 @@
 // Tells the house how far this page is from its place in the music, while several devices play together.
-import { post } from '../house/api.ts';
-import { device } from '../house/this-device.ts';
+import { post } from '../api/client.ts';
+import { device } from '../api/this-device.ts';
 
 const EVERY_MS = 2_000;
 const NEVER = -Infinity;

@@ -1,5 +1,5 @@
 // Texts of the player.
-import { inLanguage } from '../words/language.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 const en = {
   player: 'Player',

@@ -1,5 +1,5 @@
 // A playlist as people see it: four covers behind an arched window.
-import { Cover } from '../parts/cover.tsx';
+import { Cover } from '../components/cover.tsx';
 import './arched-window.css';
 
 interface ArchedWindowProps {

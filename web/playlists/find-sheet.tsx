@@ -1,13 +1,13 @@
 // The dialog that finds songs for a playlist. It stays open, so that several can be added.
 import { useSignal } from '@preact/signals';
-import { useAnswer } from '../house/answer.ts';
-import type { Song } from '../house/answers.ts';
-import { pathOf } from '../house/api.ts';
+import { useAnswer } from '../api/use-query.ts';
+import type { Song } from '../api/answers.ts';
+import { pathOf } from '../api/client.ts';
 import { SongNames } from '../library/song-row.tsx';
-import { Cover } from '../parts/cover.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { closeSheet, Sheet } from '../parts/sheet.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
+import { Cover } from '../components/cover.tsx';
+import { Icon } from '../components/icon.tsx';
+import { closeSheet, Sheet } from '../components/sheet.tsx';
+import { tellTrouble } from '../components/toast.tsx';
 import type { Playlist } from './answers.ts';
 import { addTo, use } from './last-used.ts';
 import { addSongs, takeOut } from './making.ts';

@@ -2,16 +2,16 @@
 import type { TargetedPointerEvent } from 'preact';
 import { artistOf, Bars, lineOf, titleOf } from '../library/song-row.tsx';
 import { isHidden, isLoved } from '../library/marks.ts';
-import { IconButton } from '../parts/controls.tsx';
-import { Cover } from '../parts/cover.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { hueOf } from '../parts/hue.ts';
-import { type MenuItem, openMenu } from '../parts/menu.tsx';
-import { Person } from '../parts/person.tsx';
+import { IconButton } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
+import { Icon } from '../components/icon.tsx';
+import { hueOf } from '../components/hue.ts';
+import { type MenuItem, openMenu } from '../components/menu.tsx';
+import { Person } from '../components/person.tsx';
 import { current, isPlaying } from '../player/now.ts';
 import { toggle } from '../player/player.ts';
-import { common } from '../words/common.ts';
-import { clock } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { clock } from '../i18n/language.ts';
 import type { Item } from './answers.ts';
 import { playlists as words } from './words.ts';
 

@@ -1,7 +1,7 @@
 // The playlist to which this browser added songs last. Dialogs and menus offer it first.
 import { signal } from '@preact/signals';
-import { store, storedJson } from '../house/stored.ts';
-import { inLanguage } from '../words/language.ts';
+import { store, storedJson } from '../api/stored.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 const STORED = 'playlist';
 

@@ -1,7 +1,7 @@
 // Making playlists, filling them, and taking that back.
-import { inGroups, isGone, post, SONGS_MAX } from '../house/api.ts';
-import { profile } from '../house/session.ts';
-import { tell } from '../parts/toast.tsx';
+import { inGroups, isGone, post, SONGS_MAX } from '../api/client.ts';
+import { profile } from '../api/session.ts';
+import { tell } from '../components/toast.tsx';
 import type { Added, Created, Item, Playlist } from './answers.ts';
 import { lastUsed, use } from './last-used.ts';
 import { playlists as words } from './words.ts';

@@ -1,12 +1,12 @@
 // The dialog that makes a playlist: empty, smart, or from a file of another program.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { base64Of, post, reasonOf } from '../house/api.ts';
-import { profile } from '../house/session.ts';
-import { Button } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { navigate } from '../parts/navigate.ts';
-import { closeSheet, Sheet } from '../parts/sheet.tsx';
+import { base64Of, post, reasonOf } from '../api/client.ts';
+import { profile } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { navigate } from '../components/navigate.ts';
+import { closeSheet, Sheet } from '../components/sheet.tsx';
 import type { Imported } from './answers.ts';
 import { makePlaylist } from './making.ts';
 import './sheets.css';

@@ -2,9 +2,9 @@
 // others come in without moving the reader's place.
 import { signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
-import { get, post } from '../house/api.ts';
-import { changes } from '../house/live.ts';
-import { profile } from '../house/session.ts';
+import { get, post } from '../api/client.ts';
+import { changes } from '../api/live.ts';
+import { profile } from '../api/session.ts';
 import type { Item, Playlist, PlaylistPage } from './answers.ts';
 import { addable, addSongs, takeOut } from './making.ts';
 

@@ -1,6 +1,6 @@
 // Plays a playlist of any length: the first songs at once, and the others as they come.
-import type { Song } from '../house/answers.ts';
-import { get } from '../house/api.ts';
+import type { Song } from '../api/answers.ts';
+import { get } from '../api/client.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { queue } from '../player/now.ts';
 import { extendQueue, playWhenHere, type Wish } from '../player/player.ts';

@@ -1,13 +1,13 @@
 // Actions for a whole playlist.
-import { post } from '../house/api.ts';
-import { isGuest } from '../house/session.ts';
+import { post } from '../api/client.ts';
+import { isGuest } from '../api/session.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { addToQueue, playNext } from '../library/song-menu.ts';
-import { startRadio } from '../next/radio.ts';
-import { radio } from '../next/words.ts';
-import type { MenuItem } from '../parts/menu.tsx';
-import { navigate } from '../parts/navigate.ts';
-import { tell, tellTrouble } from '../parts/toast.tsx';
+import { startRadio } from '../recommendations/radio.ts';
+import { radio } from '../recommendations/words.ts';
+import type { MenuItem } from '../components/menu.tsx';
+import { navigate } from '../components/navigate.ts';
+import { tell, tellTrouble } from '../components/toast.tsx';
 import type { Playlist } from './answers.ts';
 import { lastUsed, use } from './last-used.ts';
 import { addable, makePlaylist, removePlaylist } from './making.ts';

@@ -1,15 +1,15 @@
 // One playlist: what it is called, what can be done with it, and its songs.
 import { lazy, useLocation, useRoute } from 'preact-iso';
-import { isGone } from '../house/api.ts';
-import { isGuest, profile } from '../house/session.ts';
+import { isGone } from '../api/client.ts';
+import { isGuest, profile } from '../api/session.ts';
 import { PlayButtons } from '../library/play-lamp.tsx';
-import { Button, IconButton } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { later } from '../parts/later.ts';
-import { openMenu } from '../parts/menu.tsx';
-import { Nothing } from '../parts/nothing.tsx';
-import { openSheet } from '../parts/sheet.tsx';
-import { common } from '../words/common.ts';
+import { Button, IconButton } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { later } from '../components/later.ts';
+import { openMenu } from '../components/menu.tsx';
+import { Nothing } from '../components/nothing.tsx';
+import { openSheet } from '../components/sheet.tsx';
+import { common } from '../i18n/common.ts';
 import type { Playlist as About } from './answers.ts';
 import { ArchedWindow } from './arched-window.tsx';
 import { FindSheet } from './find-sheet.tsx';

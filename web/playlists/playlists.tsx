@@ -1,13 +1,13 @@
 // All playlists of the house.
-import { Shelves } from '../frame/side.tsx';
-import { useAnswer } from '../house/answer.ts';
-import { isGuest, profile } from '../house/session.ts';
-import { Button } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { Nothing, Trouble } from '../parts/nothing.tsx';
-import { Person } from '../parts/person.tsx';
-import { openSheet } from '../parts/sheet.tsx';
-import { common } from '../words/common.ts';
+import { Shelves } from '../layout/side.tsx';
+import { useAnswer } from '../api/use-query.ts';
+import { isGuest, profile } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { Nothing, Trouble } from '../components/nothing.tsx';
+import { Person } from '../components/person.tsx';
+import { openSheet } from '../components/sheet.tsx';
+import { common } from '../i18n/common.ts';
 import type { Playlist } from './answers.ts';
 import { ArchedTile } from './arched-tile.tsx';
 import { ArchedWindow } from './arched-window.tsx';

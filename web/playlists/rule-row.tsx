@@ -1,8 +1,8 @@
 // One condition of a smart playlist, and groups of them.
-import { useAnswer } from '../house/answer.ts';
-import type { Genres } from '../house/answers.ts';
-import { Button, IconButton } from '../parts/controls.tsx';
-import { number } from '../words/language.ts';
+import { useAnswer } from '../api/use-query.ts';
+import type { Genres } from '../api/answers.ts';
+import { Button, IconButton } from '../components/controls.tsx';
+import { number } from '../i18n/language.ts';
 import type { Playlist } from './answers.ts';
 import { ruleWords } from './rule-words.tsx';
 import {

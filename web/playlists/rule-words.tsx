@@ -1,6 +1,6 @@
 // The rules of a smart playlist in plain words: 'Songs that I love, and that I have not heard for 60 days.'
 import type { VNode } from 'preact';
-import { inLanguage, language, number } from '../words/language.ts';
+import { inLanguage, language, number } from '../i18n/language.ts';
 import type { Condition, FieldName, Operator, OrderName, Rule, Rules } from './rules.ts';
 import { isCondition, jointOf, orderName, rulesIn } from './rules.ts';
 

@@ -1,6 +1,6 @@
 // Saves a playlist as an M3U8 file, which other players read.
-import { inGroups, post } from '../house/api.ts';
-import { session } from '../house/session.ts';
+import { inGroups, post } from '../api/client.ts';
+import { session } from '../api/session.ts';
 import type { Item, Playlist } from './answers.ts';
 import { allItems } from './play.ts';
 

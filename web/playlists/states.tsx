@@ -1,6 +1,6 @@
 // Page of a playlist that is on its way, or cannot come.
-import { Missing } from '../parts/nothing.tsx';
-import { common } from '../words/common.ts';
+import { Missing } from '../components/nothing.tsx';
+import { common } from '../i18n/common.ts';
 import { ArchedWindow } from './arched-window.tsx';
 import './playlist.css';
 import './states.css';

@@ -1,6 +1,6 @@
 // Texts of playlists.
-import { common } from '../words/common.ts';
-import { inLanguage, number } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { inLanguage, number } from '../i18n/language.ts';
 
 const playlistsEn = {
   // All playlists

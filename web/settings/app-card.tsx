@@ -1,5 +1,5 @@
 // A password for music apps, with all that an app asks for, and a QR code that takes it to a phone.
-import { Button } from '../parts/controls.tsx';
+import { Button } from '../components/controls.tsx';
 import { linkOf, server } from './app-login.ts';
 import { CopyButton } from './copy-button.tsx';
 import { QrCode } from './qr-code.tsx';

@@ -1,9 +1,9 @@
 // Music apps of a person, each with its own password, which can be taken back.
-import { post } from '../house/api.ts';
-import { Button } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { tell } from '../parts/toast.tsx';
-import { day } from '../words/language.ts';
+import { post } from '../api/client.ts';
+import { Button } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { tell } from '../components/toast.tsx';
+import { day } from '../i18n/language.ts';
 import type { User } from './answers.ts';
 import { askFirst } from './ask-sheet.tsx';
 import { apps as words } from './words.ts';

@@ -2,8 +2,8 @@
 // reads such codes, but every phone's camera opens a link. So the code is a link to a page that shows the three, ready to
 // copy. The password stands behind the #, which browsers send to nobody.
 import { computed } from '@preact/signals';
-import { machines } from '../house/machines.ts';
-import { status } from '../house/status.ts';
+import { machines } from '../api/machines.ts';
+import { status } from '../api/status.ts';
 
 export interface AppLogin {
   readonly server: string;

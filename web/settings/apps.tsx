@@ -1,6 +1,6 @@
 // Music apps on phones and elsewhere, with their passwords.
-import { profile, session } from '../house/session.ts';
-import { status } from '../house/status.ts';
+import { profile, session } from '../api/session.ts';
+import { status } from '../api/status.ts';
 import { AppCard } from './app-card.tsx';
 import { LINKED_PAGE } from './app-login.ts';
 import { AppList } from './app-list.tsx';

@@ -1,7 +1,7 @@
 // Asks before something that cannot be undone.
 import type { VNode } from 'preact';
-import { Button } from '../parts/controls.tsx';
-import { closeSheet, openSheet, Sheet } from '../parts/sheet.tsx';
+import { Button } from '../components/controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { useAttempt } from './attempt.tsx';
 import { page as words } from './words.ts';
 

@@ -1,7 +1,7 @@
 // Changes that may be refused. The reason stands beside the control, where it can be mended.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { reasonOf, Refusal } from '../house/api.ts';
+import { reasonOf, Refusal } from '../api/client.ts';
 
 /** Better sentences for some refusals, by their codes. */
 type Reasons = Readonly<Record<string, string>>;

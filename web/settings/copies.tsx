@@ -1,11 +1,11 @@
 // Space for songs of other computers, and on how many of them each song is kept.
 import { useSignal } from '@preact/signals';
-import type { Status } from '../house/answers.ts';
-import { get, post } from '../house/api.ts';
-import { session } from '../house/session.ts';
-import { computers, status } from '../house/status.ts';
-import { common } from '../words/common.ts';
-import { size } from '../words/language.ts';
+import type { Status } from '../api/answers.ts';
+import { get, post } from '../api/client.ts';
+import { session } from '../api/session.ts';
+import { computers, status } from '../api/status.ts';
+import { common } from '../i18n/common.ts';
+import { size } from '../i18n/language.ts';
 import { useAttempt } from './attempt.tsx';
 import { Meter } from './meter.tsx';
 import { Part } from './part.tsx';

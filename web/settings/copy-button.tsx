@@ -1,6 +1,6 @@
 // Puts a text on the clipboard. Browsers keep their newer way for pages with a certificate, which a house has not.
-import { Button, IconButton } from '../parts/controls.tsx';
-import { tell } from '../parts/toast.tsx';
+import { Button, IconButton } from '../components/controls.tsx';
+import { tell } from '../components/toast.tsx';
 import { page as words } from './words.ts';
 
 function copyBeside(button: HTMLElement, text: string): void {

@@ -1,10 +1,10 @@
 // Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
-import { useAnswer } from '../house/answer.ts';
-import type { Status } from '../house/answers.ts';
-import { session } from '../house/session.ts';
-import { status } from '../house/status.ts';
-import { Trouble } from '../parts/nothing.tsx';
-import { number } from '../words/language.ts';
+import { useAnswer } from '../api/use-query.ts';
+import type { Status } from '../api/answers.ts';
+import { session } from '../api/session.ts';
+import { status } from '../api/status.ts';
+import { Trouble } from '../components/nothing.tsx';
+import { number } from '../i18n/language.ts';
 import type { FileProblem } from './answers.ts';
 import { Meter } from './meter.tsx';
 import { Part } from './part.tsx';

@@ -1,7 +1,7 @@
 // Light or dark, and the keys.
-import { showKeys } from '../frame/keys.tsx';
-import { type Look as Choice, look } from '../house/look.ts';
-import { Button } from '../parts/controls.tsx';
+import { showKeys } from '../layout/keys.tsx';
+import { type Look as Choice, look } from '../api/look.ts';
+import { Button } from '../components/controls.tsx';
 import { Part } from './part.tsx';
 import { page as words } from './words.ts';
 

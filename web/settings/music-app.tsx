@@ -1,12 +1,12 @@
 // Tells how to set up a music app. QR codes lead phones here too, also those without a login.
 import { useState } from 'preact/hooks';
-import { profile, session } from '../house/session.ts';
-import { status } from '../house/status.ts';
+import { profile, session } from '../api/session.ts';
+import { status } from '../api/status.ts';
 import { type AppLogin, linkedLogin, linkOf, numbers, server } from './app-login.ts';
 import { CopyButton } from './copy-button.tsx';
 import { QrCode } from './qr-code.tsx';
 import './music-app.css';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { apps as words } from './words.ts';
 
 /** On an open network, all apps have one password. */

@@ -1,12 +1,12 @@
 // Dialogs that change the network of this computer. Each says first what it means.
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { get, post } from '../house/api.ts';
-import { changes, returns } from '../house/live.ts';
-import { beCalled, openSession, session } from '../house/session.ts';
-import { computers } from '../house/status.ts';
-import { Button } from '../parts/controls.tsx';
-import { closeSheet, openSheet, Sheet } from '../parts/sheet.tsx';
+import { get, post } from '../api/client.ts';
+import { changes, returns } from '../api/live.ts';
+import { beCalled, openSession, session } from '../api/session.ts';
+import { computers } from '../api/status.ts';
+import { Button } from '../components/controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import type { Network, User } from './answers.ts';
 import { useAttempt } from './attempt.tsx';
 import { openFirstOwner } from './person-sheets.tsx';

@@ -1,11 +1,11 @@
 // The network of this computer: open or closed, its code, and the way into another one.
-import { useAnswer } from '../house/answer.ts';
-import { post } from '../house/api.ts';
-import { changes } from '../house/live.ts';
-import { session } from '../house/session.ts';
-import { Button } from '../parts/controls.tsx';
-import { Trouble } from '../parts/nothing.tsx';
-import { tell } from '../parts/toast.tsx';
+import { useAnswer } from '../api/use-query.ts';
+import { post } from '../api/client.ts';
+import { changes } from '../api/live.ts';
+import { session } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { Trouble } from '../components/nothing.tsx';
+import { tell } from '../components/toast.tsx';
 import type { Network as NetworkAnswer } from './answers.ts';
 import { useAttempt } from './attempt.tsx';
 import { CopyButton } from './copy-button.tsx';

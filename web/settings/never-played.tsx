@@ -1,10 +1,10 @@
 // Songs and artists that somebody never wants to hear, and the way back.
-import { useAnswer } from '../house/answer.ts';
-import { pathOf, post } from '../house/api.ts';
-import { profile } from '../house/session.ts';
-import { Button } from '../parts/controls.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
-import { common } from '../words/common.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { pathOf, post } from '../api/client.ts';
+import { profile } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { tellTrouble } from '../components/toast.tsx';
+import { common } from '../i18n/common.ts';
 import { Part } from './part.tsx';
 import { page as words } from './words.ts';
 

@@ -1,8 +1,8 @@
 // Makes a password for one music app of a person, and shows it once.
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { post } from '../house/api.ts';
-import { Button } from '../parts/controls.tsx';
+import { post } from '../api/client.ts';
+import { Button } from '../components/controls.tsx';
 import type { AppPassword } from './answers.ts';
 import { AppCard } from './app-card.tsx';
 import { useAttempt } from './attempt.tsx';

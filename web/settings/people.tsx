@@ -1,14 +1,14 @@
 // People of a closed network. Owners see and manage everybody, and all others themselves.
 import { useSignal } from '@preact/signals';
-import { useAnswer } from '../house/answer.ts';
-import { post } from '../house/api.ts';
-import { isGuest, logOut, NOBODY, session } from '../house/session.ts';
-import { Button, IconButton } from '../parts/controls.tsx';
-import { Trouble } from '../parts/nothing.tsx';
-import { Person } from '../parts/person.tsx';
-import { tell, tellTrouble } from '../parts/toast.tsx';
-import { common } from '../words/common.ts';
-import { date } from '../words/language.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { post } from '../api/client.ts';
+import { isGuest, logOut, NOBODY, session } from '../api/session.ts';
+import { Button, IconButton } from '../components/controls.tsx';
+import { Trouble } from '../components/nothing.tsx';
+import { Person } from '../components/person.tsx';
+import { tell, tellTrouble } from '../components/toast.tsx';
+import { common } from '../i18n/common.ts';
+import { date } from '../i18n/language.ts';
 import type { User } from './answers.ts';
 import { AppList } from './app-list.tsx';
 import { askFirst } from './ask-sheet.tsx';

@@ -1,13 +1,13 @@
 // Dialogs that give people names and passwords.
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { post } from '../house/api.ts';
-import { changes, returns } from '../house/live.ts';
-import { rememberName } from '../house/names-here.ts';
-import { hasName, logIn, openSession, profile, session } from '../house/session.ts';
-import { Button } from '../parts/controls.tsx';
-import { closeSheet, openSheet, Sheet } from '../parts/sheet.tsx';
-import { tell } from '../parts/toast.tsx';
+import { post } from '../api/client.ts';
+import { changes, returns } from '../api/live.ts';
+import { rememberName } from '../api/names-here.ts';
+import { hasName, logIn, openSession, profile, session } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
+import { tell } from '../components/toast.tsx';
 import type { User } from './answers.ts';
 import { useAttempt } from './attempt.tsx';
 import { NewApp } from './new-app.tsx';

@@ -1,12 +1,12 @@
 // Settings of this browser, of the people, and of the computer that serves this page. Nobody sees a control that would
 // be refused.
 import { useRef } from 'preact/hooks';
-import { isGuest, session } from '../house/session.ts';
-import { HistoryChoice } from '../next/history-choice.tsx';
-import { history } from '../next/words.ts';
+import { isGuest, session } from '../api/session.ts';
+import { HistoryChoice } from '../recommendations/history-choice.tsx';
+import { history } from '../recommendations/words.ts';
 import { NoticeChoices } from '../notices/notice-choices.tsx';
 import { notices } from '../notices/words.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { Apps } from './apps.tsx';
 import { Copies } from './copies.tsx';
 import { Folders } from './folders.tsx';

@@ -1,6 +1,6 @@
 // People of a closed network, and what this browser may do with them.
-import { useAnswer } from '../house/answer.ts';
-import { session } from '../house/session.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { session } from '../api/session.ts';
 import type { User } from './answers.ts';
 
 export interface Users {

@@ -1,6 +1,6 @@
 // Texts of the settings.
-import { common } from '../words/common.ts';
-import { inLanguage, number } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { inLanguage, number } from '../i18n/language.ts';
 
 const pageEn = {
   onThisPage: 'On this page',

@@ -1,9 +1,9 @@
 // The name of this browser on an open network, where nobody logs in.
-import { useAnswer } from '../house/answer.ts';
-import { beCalled, profile } from '../house/session.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { beCalled, profile } from '../api/session.ts';
 import { NameField } from '../home/name-field.tsx';
-import { Person } from '../parts/person.tsx';
-import { tell } from '../parts/toast.tsx';
+import { Person } from '../components/person.tsx';
+import { tell } from '../components/toast.tsx';
 import { Part } from './part.tsx';
 import { people as words } from './words.ts';
 

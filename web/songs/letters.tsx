@@ -1,7 +1,7 @@
 // The first letters of the list, at the edge of the screen. A press jumps there.
 import { useEffect, useRef } from 'preact/hooks';
-import { pathOf } from '../house/api.ts';
-import { useAnswer } from '../house/answer.ts';
+import { pathOf } from '../api/client.ts';
+import { useAnswer } from '../api/use-query.ts';
 import './letters.css';
 import { order, query } from './list.ts';
 import { songs as words } from './words.ts';

@@ -1,9 +1,9 @@
 // The long list of songs: its order, its filters, and which songs are selected.
 import { computed, signal } from '@preact/signals';
-import type { Song } from '../house/answers.ts';
-import { get } from '../house/api.ts';
-import { profile } from '../house/session.ts';
-import { Pages } from '../parts/pages.ts';
+import type { Song } from '../api/answers.ts';
+import { get } from '../api/client.ts';
+import { profile } from '../api/session.ts';
+import { Pages } from '../components/pages.ts';
 
 export type Order = 'added' | 'album' | 'artist' | 'length' | 'plays' | 'title';
 export type Only = 'alone' | 'loved' | 'unplayed';

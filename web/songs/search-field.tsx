@@ -1,8 +1,8 @@
 // The field that searches everything, as somebody types.
-import { get, pathOf } from '../house/api.ts';
-import { common } from '../words/common.ts';
-import { Icon } from '../parts/icon.tsx';
-import { goBack } from '../parts/navigate.ts';
+import { get, pathOf } from '../api/client.ts';
+import { common } from '../i18n/common.ts';
+import { Icon } from '../components/icon.tsx';
+import { goBack } from '../components/navigate.ts';
 import { isFirstWanted, searched, searchFor } from './searched.ts';
 import { search as words } from './words.ts';
 

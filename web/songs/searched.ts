@@ -1,6 +1,6 @@
 // The words that somebody searches for. The field at the side and the one on the page show the same.
 import { signal } from '@preact/signals';
-import { navigate } from '../parts/navigate.ts';
+import { navigate } from '../components/navigate.ts';
 
 /** Whether to play what is found first, as soon as it is there. */
 export const isFirstWanted = signal(false);

@@ -1,11 +1,11 @@
 // Actions for the selected songs, at the foot of the list.
-import { isGuest } from '../house/session.ts';
+import { isGuest } from '../api/session.ts';
 import { isLoved, love } from '../library/marks.ts';
 import { addToPlaylist, playNext, songMenuOf } from '../library/song-menu.ts';
-import { Button, IconButton } from '../parts/controls.tsx';
-import { openMenu } from '../parts/menu.tsx';
+import { Button, IconButton } from '../components/controls.tsx';
+import { openMenu } from '../components/menu.tsx';
 import { playSongs } from '../player/player.ts';
-import { common } from '../words/common.ts';
+import { common } from '../i18n/common.ts';
 import { songMenu } from '../library/words.ts';
 import { clearSelection, selectedSongs } from './list.ts';
 import './selection-bar.css';

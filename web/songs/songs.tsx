@@ -2,19 +2,19 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import { Shelves } from '../frame/side.tsx';
-import { changes } from '../house/live.ts';
+import { Shelves } from '../layout/side.tsx';
+import { changes } from '../api/live.ts';
 import { hiddenCount, withoutHidden } from '../library/marks.ts';
-import { Lamp } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { LongList } from '../parts/long-list.tsx';
-import { Trouble } from '../parts/nothing.tsx';
-import { tellTrouble } from '../parts/toast.tsx';
+import { Lamp } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { LongList } from '../components/long-list.tsx';
+import { Trouble } from '../components/nothing.tsx';
+import { tellTrouble } from '../components/toast.tsx';
 import { hasMusic } from '../player/any-music.ts';
 import { queue } from '../player/now.ts';
 import { extendQueue, playSongs, playWhenHere } from '../player/player.ts';
-import { common } from '../words/common.ts';
-import { number } from '../words/language.ts';
+import { common } from '../i18n/common.ts';
+import { number } from '../i18n/language.ts';
 import { LetterRail } from './letters.tsx';
 import {
   clearSelection,

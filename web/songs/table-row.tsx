@@ -2,13 +2,13 @@
 import { Bars, artistOf, titleOf } from '../library/song-row.tsx';
 import { songKeys, songMenuOf } from '../library/song-menu.ts';
 import { songMenu } from '../library/words.ts';
-import { IconButton } from '../parts/controls.tsx';
-import { Icon } from '../parts/icon.tsx';
-import { openMenu } from '../parts/menu.tsx';
-import { Panes } from '../parts/panes.tsx';
+import { IconButton } from '../components/controls.tsx';
+import { Icon } from '../components/icon.tsx';
+import { openMenu } from '../components/menu.tsx';
+import { Panes } from '../components/panes.tsx';
 import { current } from '../player/now.ts';
 import { toggle } from '../player/player.ts';
-import { clock, day, number } from '../words/language.ts';
+import { clock, day, number } from '../i18n/language.ts';
 import {
   clearSelection,
   type ListedSong,

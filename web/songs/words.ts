@@ -1,5 +1,5 @@
 // Texts of the list of songs, and of the search.
-import { inLanguage } from '../words/language.ts';
+import { inLanguage } from '../i18n/language.ts';
 
 const songsEn = {
   playFor: (length: string): string => `that play for ${length}`,

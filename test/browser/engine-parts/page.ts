@@ -2,7 +2,7 @@
 // and its samples are compared. Pages of the loopback interface are a secure context, so the recorder may be a
 // worklet, which misses nothing on a busy machine.
 import { seededRandom } from '../../../lib/random.ts';
-import { type Machine, learnMachines, machines } from '../../../web/house/machines.ts';
+import { type Machine, learnMachines, machines } from '../../../web/api/machines.ts';
 import { SongBytes } from '../../../web/player/engine/bytes.ts';
 import { NotCut } from '../../../web/player/engine/cutters/cutter.ts';
 import { type Engine, openEngine } from '../../../web/player/engine/engine.ts';

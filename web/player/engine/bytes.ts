@@ -1,7 +1,7 @@
 // Reads the bytes of a song from whatever machine answers, as fast as the engine needs them. If a machine dies or
 // falls silent, the next one goes on at the byte reached.
-import { Refusal, refusalOf } from '../../house/api.ts';
-import { ask, machines, passOver } from '../../house/machines.ts';
+import { Refusal, refusalOf } from '../../api/client.ts';
+import { ask, machines, passOver } from '../../api/machines.ts';
 
 /** A file from which cutters read. */
 export interface Bytes {

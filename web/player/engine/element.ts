@@ -1,7 +1,7 @@
 // Plays a song through an <audio> element: for formats that slices cannot play, and for phones that stop Web Audio
 // when they are locked. Songs follow each other with a short gap.
-import { Refusal, post } from '../../house/api.ts';
-import { machines, passOver } from '../../house/machines.ts';
+import { Refusal, post } from '../../api/client.ts';
+import { machines, passOver } from '../../api/machines.ts';
 import type { Wanted } from './in-step.ts';
 import type { Emit, Playable, PlayOptions, State, Way } from './engine.ts';
 

@@ -1,6 +1,6 @@
 // Plays songs as slices through Web Audio. Enough of them is scheduled ahead that a machine may die without being
 // missed.
-import { Refusal } from '../../house/api.ts';
+import { Refusal } from '../../api/client.ts';
 import { OtherFile, SongBytes } from './bytes.ts';
 import type { Emit, Playable, PlayOptions, State, Way } from './engine.ts';
 import type { Wanted } from './in-step.ts';

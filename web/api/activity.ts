@@ -1,0 +1,26 @@
+// Who listens where, and what is on its way between the machines. Asked for once a second while somebody sees the page.
+import { effect, signal } from '@preact/signals';
+import type { HouseNow } from './answers.ts';
+import { get } from './client.ts';
+import { isIn } from './session.ts';
+
+const EVERY_MS = 1_000;
+
+export const activity = signal<HouseNow>([]);
+
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+async function look(): Promise<void> {
+  clearTimeout(timer);
+  if (document.hidden || !isIn.peek()) return;
+  const now = await get<HouseNow>('/api/house').catch((): HouseNow => []);
+  // Most seconds nothing happens, and nothing has to be drawn.
+  if (JSON.stringify(now) !== JSON.stringify(activity.peek())) activity.value = now;
+  clearTimeout(timer);
+  timer = setTimeout(() => void look(), EVERY_MS);
+}
+
+document.addEventListener('visibilitychange', () => void look());
+effect(() => {
+  if (isIn.value) void look();
+});

@@ -1,0 +1,136 @@
+// The machines that can serve this page. The first one is where the page came from. If it stops answering, the next
+// one takes over, and a listener hears nothing of it.
+import { signal } from '@preact/signals';
+import { Questions } from './requests.ts';
+import { store, storedJson } from './stored.ts';
+
+export interface Machine {
+  readonly name: string;
+  /** Address of its HTTP server, without a slash at the end. */
+  readonly url: string;
+}
+
+/** The page went on from another machine, because the one before was off. */
+export interface Handover {
+  readonly from: Machine;
+  readonly to: Machine;
+}
+
+/** Machines that are remembered after they went off: they may be the only ones that are on later. */
+const REMEMBERED = 16;
+/** Machines that are asked for what the one in use cannot get. */
+const HELPERS = 2;
+const UNAVAILABLE = 503;
+
+const STORED = 'machines';
+
+const here: Machine = { name: location.hostname, url: location.origin };
+const known = storedJson<readonly Machine[]>(STORED, 'sessionStorage') ?? [];
+const others = known.filter(({ url }) => url !== here.url);
+
+/** All machines that may answer, the one in use first. */
+export const machines = signal<readonly Machine[]>([known.find(({ url }) => url === here.url) ?? here, ...others]);
+
+/** Login that other machines take from a page that they did not serve; null on an open network. */
+export const pass = signal<string | null>(null);
+
+export const handover = signal<Handover | null>(null);
+
+/** Addresses of machines that did not answer last time, the latest at the end. They are asked after all others. */
+const silent = new Set<string>();
+
+const questions = new Questions();
+
+/** Takes over what the house says of its machines, and keeps the one in use in front. */
+export function learnMachines(known: readonly Machine[]): void {
+  const [current = here, ...before] = machines.peek();
+  const isNew = ({ url }: Machine): boolean => url !== current.url && known.every((machine) => machine.url !== url);
+  const rest = known.filter(({ url }) => url !== current.url);
+  machines.value = [
+    known.find(({ url }) => url === current.url) ?? current,
+    ...rest,
+    ...before.filter(isNew).slice(0, REMEMBERED),
+  ];
+  for (const { url } of rest) silent.delete(url);
+  store(STORED, JSON.stringify(machines.peek()), 'sessionStorage');
+}
+
+/** Has all others asked before this machine, because it fell silent. */
+export function passOver(url: string): void {
+  silent.delete(url);
+  silent.add(url);
+}
+
+/** Notes that a machine answers. It is used from now on if the one in use does not answer. */
+function answered(machine: Machine): void {
+  silent.delete(machine.url);
+  const [current = here] = machines.peek();
+  if (current.url === machine.url || !silent.has(current.url)) return;
+  machines.value = [machine, ...machines.peek().filter(({ url }) => url !== machine.url)];
+  handover.value = { from: current, to: machine };
+}
+
+/** No machine of the house answered. */
+export class NoAnswer extends Error {
+  constructor(cause: unknown) {
+    super('no machine of the house answers', { cause });
+  }
+}
+
+/** Request as fetch() takes it. Paths begin with a slash. */
+export interface Question extends Omit<RequestInit, 'headers' | 'signal'> {
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal | undefined;
+  /** Whether the answer is read while it comes. All others are whole before ask() returns them. */
+  readonly isStream?: boolean;
+}
+
+function askOne(
+  { url }: Machine,
+  path: string,
+  { headers, ...question }: Question & { readonly isLast: boolean },
+): Promise<Response> {
+  const isElsewhere = url !== location.origin;
+  const login: Record<string, string> =
+    isElsewhere && pass.peek() !== null ? { authorization: `Bearer ${pass.peek()}` } : {};
+  return questions.ask(url, path, { ...question, headers: { ...headers, ...login } });
+}
+
+const isSilence = (error: unknown): boolean => error instanceof DOMException && error.name === 'TimeoutError';
+
+/** The machine whose turn it is, after these were asked. */
+function nextAfter(asked: ReadonlySet<string>): Machine | undefined {
+  const left = machines.peek().filter(({ url }) => !asked.has(url));
+  // The machine that has been silent the longest may be back by now.
+  const since = [...silent];
+  left.sort((a, b) => since.indexOf(a.url) - since.indexOf(b.url));
+  return left[0];
+}
+
+/** Asks the machine in use, and the others in turn if it does not answer. Throws NoAnswer if all are silent. A
+ *  change is not repeated after silence, since it may have been made. */
+export async function ask(path: string, question: Question = {}): Promise<Response> {
+  const asked = new Set<string>();
+  let refusal: Response | undefined;
+  let failure: unknown;
+  for (let machine = nextAfter(asked); machine !== undefined; machine = nextAfter(asked)) {
+    asked.add(machine.url);
+    try {
+      const isLast = machines.peek().every(({ url }) => asked.has(url) || silent.has(url));
+      const answer = await askOne(machine, path, { ...question, isLast });
+      answered(machine);
+      if (answer.status !== UNAVAILABLE || question.method === 'POST') return answer;
+      refusal = answer;
+      if (asked.size > HELPERS) break;
+    } catch (error) {
+      if (question.signal?.aborted) throw error;
+      failure = error;
+      passOver(machine.url);
+      if (question.method === 'POST' && isSilence(error)) throw new NoAnswer(error);
+    }
+  }
+  if (refusal !== undefined) return refusal;
+  // Without the network of the house nobody answers. The machine in use is the first to be asked again.
+  silent.clear();
+  throw new NoAnswer(failure);
+}

@@ -1,0 +1,55 @@
+// Status of all machines, for the parts of the page that show them.
+import { computed, effect, signal } from '@preact/signals';
+import type { Status } from './answers.ts';
+import { get } from './client.ts';
+import { changes } from './live.ts';
+import { oneAtATime } from './one-at-a-time.ts';
+import { isIn, lookAround, openSession } from './session.ts';
+
+export const status = signal<Status | undefined>(undefined);
+
+export interface Computer {
+  readonly id: string;
+  readonly name: string;
+  readonly isOn: boolean;
+  /** Whether this page came from it. */
+  readonly isHere: boolean;
+}
+
+/** All computers of the house, always in the same order. */
+export const computers = computed<readonly Computer[]>(() => {
+  if (status.value === undefined) return [];
+  const { peer, members } = status.value;
+  const others = members
+    .filter(({ state, apart }) => state !== 'left' && apart == null)
+    .map(({ id, name, state }) => ({ id, name, isOn: state !== 'dead', isHere: false }));
+  return [{ id: peer.id, name: peer.name, isOn: true, isHere: true }, ...others].sort((a, b) => (a.id < b.id ? -1 : 1));
+});
+
+/** Name of a computer by its id. */
+export const nameOf = (id: string): string | undefined => computers.value.find((computer) => computer.id === id)?.name;
+
+/** When the status came, for the ages in it. */
+export let statusAt = 0;
+
+const askStatus = oneAtATime(async () => {
+  const now = await get<Status>('/api/status');
+  statusAt = Date.now();
+  status.value = now;
+});
+const askMachines = oneAtATime(lookAround);
+
+effect(() => {
+  for (const kind of ['members', 'network', 'scan', 'catalog'] as const) void changes[kind].value;
+  if (isIn.value) askStatus();
+});
+
+/** Shows the door when somebody closes the house. */
+effect(() => {
+  if (changes.network.value > 0) openSession().catch(console.warn);
+});
+
+effect(() => {
+  void changes.members.value;
+  if (isIn.value) askMachines();
+});

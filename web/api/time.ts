@@ -1,0 +1,64 @@
+// The clock that all machines and pages of the house share. Rooms that play in step start by it.
+import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
+import type { HouseTime } from './answers.ts';
+import { get } from './client.ts';
+
+const clock = new FollowingClock(() => performance.now(), Date.now());
+
+/** Time of the house in milliseconds. It counts once `isTimed()`. */
+export const houseNow = (): number => clock.now();
+
+/** Clocks of computers drift apart by less than this part of the time. */
+const DRIFT = 0.000_1;
+
+/** Greatest error of the clock when it was set, and the time since then. */
+let set = { errorMs: Infinity, at: 0 };
+const errorNow = (): number => set.errorMs + DRIFT * (performance.now() - set.at);
+
+export const isTimed = (): boolean => set.errorMs < Infinity;
+
+function correct({ least, most }: Lead, isSmooth = false): void {
+  const ms = middleOf({ least, most });
+  if (isSmooth && Math.abs(ms) < NEAR_MS) clock.follow(ms);
+  else clock.jump(ms);
+  set = { errorMs: Math.abs(most - least) / 2, at: performance.now() };
+}
+
+/** Sets the clock by an answer that tells the time, if the answer came quickly enough to be more exact. */
+export function hearTime(houseMs: number, askedAt: number): void {
+  const least = houseMs - houseNow();
+  const most = least + performance.now() - askedAt;
+  if (!isKept && (most - least) / 2 < errorNow()) correct({ least, most });
+}
+
+const askHouse = async (): Promise<number> => (await get<HouseTime>('/api/time')).houseMs;
+
+/** Asks for the time once, where no other answer tells it. */
+export async function learnTime(): Promise<void> {
+  const askedAt = performance.now();
+  hearTime(await askHouse(), askedAt);
+}
+
+let isKept = false;
+/** Counts the calls of keepTime(). Only the last one goes on. */
+let turns = 0;
+let dueAt = 0;
+/** Error from which on the clock jumps to the first comparison. */
+const FAR_MS = 3;
+
+/** Has the clock compared with the house again and again, or no longer. */
+export function keepTime(isWanted: boolean): void {
+  isKept = isWanted;
+  turns += 1;
+  if (isWanted) void keep(turns);
+}
+
+async function keep(turn: number): Promise<void> {
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, dueAt - performance.now()));
+    const lead = turn === turns ? await compare(houseNow, askHouse).catch(() => undefined) : undefined;
+    if (turn !== turns) return;
+    if (lead) correct(lead, errorNow() < FAR_MS);
+    dueAt = performance.now() + clock.pauseMs;
+  }
+}

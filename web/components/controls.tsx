@@ -1,0 +1,49 @@
+// Buttons that consist of a drawing.
+import type { ButtonHTMLAttributes, ComponentChildren } from 'preact';
+import { common } from '../i18n/common.ts';
+import { Icon, type IconName } from './icon.tsx';
+
+type ButtonProps = Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'children' | 'icon' | 'label'>;
+
+/** A button without words. Its label is read out, and shown under the pointer. */
+export const IconButton = ({
+  icon,
+  label,
+  class: more = '',
+  ...props
+}: ButtonProps & { readonly icon: IconName; readonly label: string }) => (
+  <button type="button" class={`icon-button ${more}`} aria-label={label} title={label} {...props}>
+    <Icon name={icon} />
+  </button>
+);
+
+/** The round yellow button, which starts sound. One on each page is enough. */
+export const Lamp = ({
+  isPlaying = false,
+  icon = isPlaying ? 'pause' : 'play',
+  children,
+  class: more = '',
+  ...props
+}: ButtonProps & { readonly isPlaying?: boolean; readonly icon?: IconName; readonly children?: ComponentChildren }) => (
+  <button
+    type="button"
+    class={`lamp ${children === undefined ? '' : 'named'} ${more}`}
+    aria-label={children === undefined ? (isPlaying ? common.pause : common.play) : undefined}
+    {...props}
+  >
+    <Icon name={icon} />
+    {children}
+  </button>
+);
+
+export const Button = ({
+  icon,
+  children,
+  class: more = '',
+  ...props
+}: ButtonProps & { readonly icon?: IconName; readonly children: ComponentChildren }) => (
+  <button type="button" class={`button ${more}`} {...props}>
+    {icon !== undefined && <Icon name={icon} />}
+    {children}
+  </button>
+);

@@ -1,0 +1,88 @@
+// The cover of a song or an album. Music without one gets a drawn window, coloured by its name.
+import { computed, useSignal, useSignalEffect } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import { returns } from '../api/live.ts';
+import { ask, machines } from '../api/machines.ts';
+import './cover.css';
+import { hueOf } from './hue.ts';
+
+/** Sizes that the pages use, in pixels. Few sizes mean that a cover is seldom made anew. */
+export type CoverPixels = 96 | 320 | 800;
+
+interface CoverProps {
+  /** Id of the picture; null without one. */
+  readonly id: string | null | undefined;
+  /** Name of the album, for the colour of the drawn window. */
+  readonly name: string;
+  readonly pixels?: CoverPixels;
+}
+
+/** Distance from the screen at which a picture is asked for. */
+const NEAR = '600px';
+
+/** A picture of another machine than the page came from. An `<img>` could not log in there. */
+function PictureElsewhere({ path }: { readonly path: string }) {
+  const place = useRef<HTMLSpanElement>(null);
+  const source = useSignal<string | null>(null);
+  useSignalEffect(() => {
+    void returns.value;
+    if (source.peek() !== null || place.current === null) return;
+    const gone = new AbortController();
+    const load = async (): Promise<void> => {
+      const answer = await ask(path, { signal: gone.signal }).catch(() => undefined);
+      if (answer?.ok && !gone.signal.aborted) source.value = URL.createObjectURL(await answer.blob());
+    };
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+        observer.disconnect();
+        void load();
+      },
+      { rootMargin: NEAR },
+    );
+    observer.observe(place.current);
+    return () => {
+      observer.disconnect();
+      gone.abort();
+    };
+  });
+  useEffect(() => () => URL.revokeObjectURL(source.peek() ?? ''), []);
+  return (
+    <span ref={place}>
+      {source.value !== null && <img src={source.value} alt="" decoding="async" draggable={false} />}
+    </span>
+  );
+}
+
+/** Whether another machine took over. Covers follow this alone, since the list of machines changes often. */
+const isElsewhere = computed(() => machines.value[0]?.url !== location.origin);
+
+function Picture({ path }: { readonly path: string }) {
+  const image = useRef<HTMLImageElement>(null);
+  const isMissing = useSignal(isElsewhere.value);
+  useSignalEffect(() => {
+    // A machine that fell silent never sends the rest.
+    if (isElsewhere.value && image.current?.naturalWidth === 0) isMissing.value = true;
+  });
+  if (isMissing.value) return <PictureElsewhere path={path} />;
+  return (
+    <img
+      ref={image}
+      src={path}
+      alt=""
+      loading="lazy"
+      decoding="async"
+      draggable={false}
+      onError={() => (isMissing.value = true)}
+    />
+  );
+}
+
+export function Cover({ id, name, pixels = 320 }: CoverProps) {
+  const path = `/api/covers/${id}?size=${pixels}`;
+  return (
+    <span class="cover" style={{ '--hue': hueOf(name) }}>
+      {id != null && <Picture key={path} path={path} />}
+    </span>
+  );
+}

@@ -1,0 +1,55 @@
+// A dialog over the page: in the middle, and on a phone at the lower edge.
+import { signal } from '@preact/signals';
+import type { ComponentChildren, VNode } from 'preact';
+import { useEffect, useId, useRef } from 'preact/hooks';
+import { common } from '../i18n/common.ts';
+import { IconButton } from './controls.tsx';
+import './sheet.css';
+import { ToastPlace } from './toast.tsx';
+
+interface SheetProps {
+  readonly title: string;
+  readonly isWide?: boolean;
+  readonly onClose: () => void;
+  readonly children: ComponentChildren;
+}
+
+/** The browser keeps the focus inside, closes it with Escape, and gives the focus back. */
+export function Sheet({ title, isWide = false, onClose, children }: SheetProps) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const titleId = useId();
+  useEffect(() => dialog.current?.showModal(), []);
+  return (
+    <dialog
+      class={`sheet ${isWide ? 'wide-sheet' : ''}`}
+      ref={dialog}
+      aria-labelledby={titleId}
+      onClose={() => dialog.current !== null && onClose()}
+      onClick={({ target }) => target === dialog.current && dialog.current?.close()}
+      onKeyDown={(event) => event.stopPropagation()}
+    >
+      <div class="sheet-body">
+        <div class="line">
+          <h2 id={titleId}>{title}</h2>
+          <IconButton icon="close" label={common.close} class="push" onClick={() => dialog.current?.close()} />
+        </div>
+        {children}
+      </div>
+      <ToastPlace />
+    </dialog>
+  );
+}
+
+/** The one dialog that is open. */
+const shown = signal<VNode | null>(null);
+
+/** Opens a dialog from anywhere: a part that draws a Sheet, and calls `closeSheet` as its onClose. */
+export const openSheet = (sheet: VNode): void => void (shown.value = sheet);
+export function closeSheet(): void {
+  // Only this gives the focus back.
+  document.querySelector<HTMLDialogElement>('.sheet[open]')?.close();
+  shown.value = null;
+}
+
+/** The dialog, or the place of messages: an open dialog covers all else, and shows them itself. */
+export const SheetPlace = () => shown.value ?? <ToastPlace />;

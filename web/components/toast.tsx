@@ -1,0 +1,66 @@
+// One short message at a time, with a way to undo what it tells.
+import { signal } from '@preact/signals';
+import { common } from '../i18n/common.ts';
+import { reasonOf, Refusal } from '../api/client.ts';
+import { NoAnswer } from '../api/machines.ts';
+import { Button } from './controls.tsx';
+import './toast.css';
+
+interface Toast {
+  readonly text: string;
+  readonly undo?: () => unknown;
+}
+
+const SHOWN_MS = 6_000;
+
+const toast = signal<Toast | null>(null);
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** Messages that wait until nothing else is shown. */
+const waiting: string[] = [];
+
+export function tell(text: string, undo?: () => unknown): void {
+  clearTimeout(timer);
+  toast.value = undo === undefined ? { text } : { text, undo };
+  timer = setTimeout(end, SHOWN_MS);
+}
+
+function end(): void {
+  toast.value = null;
+  const next = waiting.shift();
+  if (next !== undefined) tell(next);
+}
+
+/** Tells what nobody has asked for. It takes no other message away, which may be the only way to undo something. */
+export function tellLater(text: string): void {
+  waiting.push(text);
+  if (toast.value === null) end();
+}
+
+/** Tells what went wrong. */
+export function tellTrouble(error: unknown): void {
+  if (!(error instanceof Refusal || error instanceof NoAnswer)) console.error(error);
+  tell(reasonOf(error));
+}
+
+/** Undoes what the message tells, if there is one. */
+export function undoTold(): void {
+  const undo = toast.value?.undo;
+  toast.value = null;
+  if (undo !== undefined) void Promise.resolve(undo()).catch(tellTrouble);
+}
+
+export const ToastPlace = () => (
+  <div role="status">
+    {toast.value !== null && (
+      <div class="toast night">
+        <span>{toast.value.text}</span>
+        {toast.value.undo !== undefined && (
+          <Button onClick={undoTold}>
+            {common.undo} <kbd>Ctrl Z</kbd>
+          </Button>
+        )}
+      </div>
+    )}
+  </div>
+);

@@ -1,0 +1,42 @@
+// Whether suggestions may use what somebody hears, and the way to have it forgotten.
+import { useAnswer } from '../api/use-query.ts';
+import { pathOf, post } from '../api/client.ts';
+import { profile } from '../api/session.ts';
+import { Button } from '../components/controls.tsx';
+import { tell, tellTrouble } from '../components/toast.tsx';
+import { askFirst } from '../settings/ask-sheet.tsx';
+import type { History } from './answers.ts';
+import { history as words } from './words.ts';
+
+export function HistoryChoice() {
+  const name = profile.value;
+  const known = useAnswer<History>(pathOf('/api/history', { profile: name }), ['userData']).value.value;
+  const forget = async (): Promise<void> => {
+    await post('/api/history/forget', { profile: name });
+    tell(words.forgotten);
+  };
+  const ask = (): void => {
+    const text = words.forgetMore(known?.plays ?? 0);
+    askFirst({ title: words.forget, text, action: words.forget, act: forget });
+  };
+  return (
+    <div class="line wrap">
+      <label class="line">
+        <input
+          type="checkbox"
+          role="switch"
+          class="switch"
+          checked={known?.counts ?? true}
+          disabled={known === undefined}
+          onChange={({ currentTarget }) =>
+            void post('/api/history', { profile: name, counts: currentTarget.checked }).catch(tellTrouble)
+          }
+        />
+        {words.counts}
+      </label>
+      <Button class="bad" disabled={!known?.plays} onClick={ask}>
+        {words.forget}
+      </Button>
+    </div>
+  );
+}

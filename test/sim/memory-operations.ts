@@ -1,5 +1,5 @@
 // The in-memory twin of storage/operation-store.ts, for simulated disks: the same three sections and the same answers, at once
-// instead of by promises. test/unit/operation-stores.ts holds both to one suite of claims.
+// instead of by promises. test/unit/storage/operation-stores.ts holds both to one suite of claims.
 import type { EpochId, NetworkId, PeerId } from '../../lib/ids.ts';
 import { isDecided, kindOf, LISTENING_KINDS, unitedNetwork } from '../../lib/protocol/kinds.ts';
 import type { Lamport } from '../../lib/lamport.ts';

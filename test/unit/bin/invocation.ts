@@ -1,0 +1,49 @@
+// The commands that hints tell the user to type.
+import { chmodSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { type Installation, invocationOf } from '../../../bin/invocation.ts';
+
+const SCRIPT = 'node_modules/spotify-peer/build/program/spotify-peer.js';
+const installed = { 'spotify-peer': { build: { program: { 'spotify-peer.js': '' } } } };
+
+function hints(installation: Installation): [program: string, isClone: boolean, startLine: string] {
+  const { program, isClone, startLine } = invocationOf(installation);
+  return [program, isClone, startLine('--network attic')];
+}
+
+t.test('a clone is started through npm, in a form that PowerShell 5 accepts on Windows', async (t) => {
+  t.same(hints({ platform: 'linux', script: '/src/build/program/spotify-peer.js', pathFolders: [] }), [
+    'npx spotify-peer',
+    true,
+    'npm install && npm start -- --network attic',
+  ]);
+  t.same(hints({ platform: 'win32', script: 'C:\\src\\build\\program\\spotify-peer.js', pathFolders: [] }), [
+    'npx.cmd spotify-peer',
+    true,
+    'cmd /c "npm install && npm start -- --network attic"',
+  ]);
+});
+
+t.test("a global install on Windows is recognised by npm's batch file", async (t) => {
+  const prefix = realpathSync(t.testdir({ 'spotify-peer.cmd': '', node_modules: installed }));
+  chmodSync(join(prefix, 'spotify-peer.cmd'), 0o755);
+  const global = { platform: 'win32', script: join(prefix, SCRIPT), pathFolders: [prefix] } as const;
+  t.same(hints(global), ['spotify-peer.cmd', false, 'spotify-peer.cmd start --network attic']);
+  const local = ['npx.cmd spotify-peer', false, 'npx.cmd spotify-peer start --network attic'];
+  t.same(hints({ ...global, pathFolders: [] }), local, 'not when it is missing from the PATH');
+  t.same(hints({ ...global, script: join(prefix, 'other', SCRIPT) }), local, 'not when another copy is running');
+});
+
+t.test('a symlink on the PATH counts as a global install, unless npm put it there for a script', { skip: process.platform === 'win32' && 'npm makes no symlinks on Windows' }, async (t) => {
+  const folder = realpathSync(
+    t.testdir({
+      bin: { 'spotify-peer': t.fixture('symlink', `../${SCRIPT}`) },
+      node_modules: { ...installed, '.bin': { 'spotify-peer': t.fixture('symlink', `../../${SCRIPT}`) } },
+    }),
+  );
+  const script = join(folder, SCRIPT);
+  chmodSync(script, 0o755);
+  t.equal(invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'bin')] }).program, 'spotify-peer');
+  t.equal(invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'node_modules/.bin')] }).program, 'npx spotify-peer');
+});

@@ -1,0 +1,58 @@
+// The song that words name: the same for every command.
+import t from 'tap';
+import { bestSong } from '../../../bin/resolve/songs.ts';
+import type { SongJson } from '../../../peer/http/schemas.ts';
+import { quickly, run } from '../../fixtures/command.ts';
+import { serveHere } from '../../fixtures/fake-here.ts';
+import { fakePeer } from '../../fixtures/fake-peer.ts';
+
+t.setTimeout(60_000);
+
+const song = (title: string, artist = 'Nora'): SongJson => ({ title, artist }) as SongJson;
+
+t.test('a title that is typed in full wins, then the best hit', async (t) => {
+  const found = (words: string, ...songs: readonly SongJson[]): unknown => {
+    const { best, others } = bestSong(songs, words);
+    return [best?.title, ...others.map(({ title }) => title)];
+  };
+  t.same(found('rain', song('Rain dance'), song('Rain'), song('More rain')), ['Rain']);
+  t.same(found('RÁIN!', song('Rain dance'), song('Rain'), song('Rain', 'Ben')), ['Rain', 'Rain'], 'whatever its signs');
+  t.same(found('Ben - Rain', song('Rain'), song('Rain', 'Ben')), ['Rain'], 'with the artist, as commands print it');
+  t.same(found('1', song('1999'), song('Room 1')), ['1999', 'Room 1']);
+  t.same(found('rain'), [undefined]);
+});
+
+t.test('a pipe gets whole titles', async (t) => {
+  const peer = fakePeer({ songs: 1 });
+  const title = 'Rain '.repeat(40).trim();
+  const [one] = (await peer.search('', { limit: 1, offset: 0 })).songs;
+  peer.search = async () => ({ total: 1, songs: [{ ...(one as SongJson), title }] });
+  const { data } = await serveHere(t, peer);
+  t.ok((await run('search', '--data', data)).stdout.includes(title));
+});
+
+t.test('every command takes the same song, and lists the other hits on stderr', async (t) => {
+  const peer = fakePeer({ songs: 4 });
+  const [first, , exactly] = peer.ids;
+  const songs = (await peer.search('', { limit: 9, offset: 0 })).songs.map((one, i) => ({ ...one, artist: 'Nora', album: 'Blue Hour', title: ['Rain dance', 'Rain song', 'Rain', 'Sun'][i] as string }));
+  peer.search = async (words, { limit }) => {
+    const matches = songs.filter(({ title }) => title.toLowerCase().includes(words.toLowerCase()));
+    return { total: matches.length, songs: matches.slice(0, limit) };
+  };
+  const { data } = await serveHere(t, peer);
+  const does = (...args: string[]): ReturnType<typeof quickly> => quickly(...args, '--data', data, '--profile', 'Eva');
+  for (const command of ['star', 'hide']) {
+    const exact = await does(command, 'rain');
+    t.match(exact, { code: 0, stdout: /Nora - Rain( is |\n)/, stderr: '' }, `${command}: nothing to choose`);
+    const { code, stdout, stderr } = await does(command, 'rain ', '--json');
+    t.same([code, stderr, JSON.parse(stdout).songs], [0, '', [exactly]], `${command}: the title in full, though it is the last hit`);
+    const best = await does(command, 'ra', '--json');
+    t.equal(best.code, 0);
+    t.same(JSON.parse(best.stdout).songs, [first]);
+    t.match(best.stderr, /^took Nora - Rain dance \(Blue Hour\); 'ra' also finds:\n  [0-9a-f]{8}  Nora - Rain song \(Blue Hour\)\n  [0-9a-f]{8}  Nora - Rain \(Blue Hour\)\n$/);
+    t.match(await does(command, 'nothing'), { code: 4, stderr: /no song matches 'nothing'/ });
+  }
+  t.match(await does('star', ''), { code: 2, stderr: /say words of the song, or its id/ }, 'a search for nothing finds everything');
+  t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Nora - Rain is / });
+  t.match(await does('unstar', 'ra'), { code: 0, stdout: /^removed the star from / });
+});

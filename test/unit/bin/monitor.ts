@@ -1,0 +1,324 @@
+// Views of the monitor on datagrams: machines, order, changes and troubles, on a screen and in lines.
+import { type Answer, encode } from 'dns-packet';
+import fc from 'fast-check';
+import t from 'tap';
+import { filterOf } from '../../../bin/monitor/filter.ts';
+import { type Entry, Heard } from '../../../bin/monitor/heard.ts';
+import { jsonLine, LineWriter, linesFor } from '../../../bin/monitor/lines.ts';
+import { MachineNames } from '../../../bin/monitor/machine-names.ts';
+import type { Datagram, Reading } from '../../../bin/monitor/reading.ts';
+import { Reader } from '../../../bin/monitor/reading.ts';
+import { screenLines } from '../../../bin/monitor/screen.ts';
+import { View } from '../../../bin/monitor/view.ts';
+import { wrap } from '../../../bin/monitor/wrap.ts';
+import { colorsFor } from '../../../bin/output/table.ts';
+import { widthOf } from '../../../bin/output/text.ts';
+import { GROUP_BASE, GROUP_PORT, groupAddress } from '../../../discovery/group.ts';
+import { MDNS_ADDRESS, MDNS_PORT } from '../../../discovery/mdns-socket.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import { openNetwork } from '../../../lib/crypto/network-key.ts';
+import { encodeMark } from '../../../peer/user-data/marks.ts';
+import { keysOf, Talker } from '../../fixtures/talker.ts';
+
+const BEGIN = Date.UTC(2026, 2, 5, 20);
+const [kitchen, study] = ['aa', 'bb'].map((byte) => byte.repeat(16) as PeerId) as [PeerId, PeerId];
+const names = (): MachineNames =>
+  new MachineNames([
+    [kitchen, 'kitchen'],
+    [study, 'study'],
+  ]);
+
+function listener(isWanted: (reading: Reading) => boolean = () => true): Heard {
+  const reader = new Reader({ keys: keysOf(), group: { host: GROUP_BASE, port: GROUP_PORT } });
+  return new Heard({ reader, names: names(), isWanted });
+}
+
+const to = (name: 'members' | 'catalog' | 'names'): Pick<Datagram, 'to' | 'toPort'> =>
+  name === 'names'
+    ? { to: MDNS_ADDRESS, toPort: MDNS_PORT }
+    : { to: groupAddress(GROUP_BASE, name), toPort: GROUP_PORT };
+const datagram = (bytes: Uint8Array, ms = 0, name: 'members' | 'catalog' | 'names' = 'members'): Datagram => ({
+  at: BEGIN + ms,
+  from: '10.99.0.1',
+  fromPort: 4_000,
+  ...to(name),
+  bytes,
+});
+
+const plain = colorsFor({ isTTY: false });
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+const paint = (heard: Heard, view: View, size: Size = { width: 80, height: 24 }): readonly string[] =>
+  screenLines(heard, view, { ...size, colors: plain, now: heard.at, title: 'home', status: '1/s' });
+
+t.test('a lost pulse counts as loss, and one that went to a single machine does not', async (t) => {
+  const heard = listener();
+  const talker = new Talker();
+  const machine = () => heard.machines.all[0];
+  heard.hear(datagram(talker.beat()));
+  t.equal(machine()?.loss, undefined);
+  heard.hear(datagram(talker.beat(), 1_000));
+  talker.pulse(); // by unicast, just before the next beat
+  heard.hear(datagram(talker.beat(), 2_050));
+  t.equal(machine()?.loss, 0);
+  talker.beat();
+  heard.hear(datagram(talker.beat(), 4_000));
+  t.equal(machine()?.loss, 1 / 4);
+  t.equal(machine()?.jitterMs, 0, 'the interval around a gap says nothing of lateness');
+  heard.hear(datagram(talker.beat(), 5_400));
+  t.equal(Math.round(machine()?.jitterMs ?? 0), 300, 'a tenth of a period is drift on purpose');
+});
+
+t.test('an election and a hand-over are news once, and not for who has just begun to listen', async (t) => {
+  const heard = listener();
+  const [first, second] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];
+  const newsOf = (bytes: Uint8Array): unknown => heard.hear(datagram(bytes))?.news;
+  const claims = [{ role: 'music', number: 1 }] as const;
+  t.same(newsOf(first.beat({ coordinator: kitchen, term: 4, claims })), []);
+  t.same(newsOf(second.beat({ coordinator: kitchen, term: 4 })), []);
+  t.same(newsOf(second.beat({ coordinator: study, term: 5, claims })), [
+    { kind: 'coordinates', peer: study, term: 5 },
+    { kind: 'holds', role: 'music', peer: study, from: kitchen },
+  ]);
+  t.same(newsOf(second.beat({ coordinator: study, term: 5, claims })), []);
+  const screen = paint(heard, new View(heard, { all: false })).join('\n');
+  t.match(screen, /study coordinates now, term 5; music passed from kitchen\s+to study/);
+  t.match(screen, /study .* coordinates, music/);
+});
+
+t.test('operations stand in the order of all machines, and a late one says so', async (t) => {
+  const heard = listener();
+  const [one, other] = [new Talker({ peer: kitchen }), new Talker({ peer: study })];
+  const late = other.operation(3, 'playlist/x', null);
+  const star = one.operation(8, `star/anna/song/${kitchen}`, encodeMark({ number: 0, rest: [] }));
+  t.match(heard.hear(datagram(star, 0, 'catalog')), { overtaken: 0, isRepeated: false });
+  t.match(heard.hear(datagram(late, 0, 'catalog')), { overtaken: 1 });
+  t.same(
+    heard.arrivals.inOrder.map(({ number, operation }) => [number, operation.lamport]),
+    [
+      [2, 3],
+      [1, 8],
+    ],
+  );
+  const view = new View(heard, { all: false });
+  view.press({ sequence: '2' }, 10);
+  const [, first, second] = paint(heard, view).filter((line) => /playlist|star|ARRIVED/.test(line));
+  t.match(first, /^ +3 +late 2 +study +playlist\/x deleted$/);
+  t.match(second, /^ +8 +1 +kitchen +star\/anna\/song\/aaaaaaaa \(/);
+});
+
+t.test('what cannot be read is told with reason and sender', async (t) => {
+  const heard = listener();
+  const talker = new Talker();
+  const [sealed, altered] = [talker.beat(), talker.beat()];
+  altered[60] = (altered[60] as number) ^ 1;
+  const strange = new Talker({ network: openNetwork('next door') }).beat();
+  for (const bytes of [
+    sealed,
+    sealed,
+    altered,
+    strange,
+    Buffer.from('hello'),
+    Buffer.from('SP\x09'),
+    new Uint8Array(5_000),
+  ])
+    heard.hear(datagram(bytes));
+  heard.hear(datagram(Buffer.from('no dns'), 0, 'names'));
+  const why = heard.troubles.all.map(({ from, why }) => `${from} ${why}`).toReversed();
+  t.match(why, [
+    '10.99.0.1 altered, or written without the key',
+    /^10\.99\.0\.1 from another network \([0-9a-f]{8}\), by machine [0-9a-f]{8}$/,
+    '10.99.0.1 not from a spotify-peer',
+    '10.99.0.1 another version of the protocol: 9',
+    '10.99.0.1 longer than any of ours',
+    /malformed/,
+  ]);
+  t.equal(why.length, 6, 'a copy by another interface is no trouble');
+  const [, copy] = heard.lists().everything as readonly [Entry, Entry];
+  t.equal(linesFor(heard.names.of)(copy, 0), '', 'and no line for people');
+});
+
+t.test('names of machines come from mDNS, and its records are told in words', async (t) => {
+  const heard = listener();
+  const id = 'cc'.repeat(16);
+  const instance = 'attic-cccccccc._spotify-peer._tcp.local';
+  const answers: Answer[] = [
+    { type: 'PTR', name: '_spotify-peer._tcp.local', ttl: 10, data: instance },
+    { type: 'SRV', name: instance, ttl: 10, data: { port: 17_784, target: 'sp-cccccccc.local' } },
+    { type: 'TXT', name: instance, ttl: 10, data: [`id=${id}`, 'v=3'] },
+    { type: 'A', name: 'sp-cccccccc.local', ttl: 0, data: '10.99.0.3' },
+  ];
+  const entry = heard.hear(datagram(encode({ type: 'response', answers }), 0, 'names'));
+  t.equal(heard.names.of(id), 'attic');
+  const line = linesFor(heard.names.of)(entry as NonNullable<typeof entry>, 0);
+  t.match(
+    line,
+    /attic-cccccccc offers _spotify-peer\._tcp; attic-cccccccc is at sp-cccccccc:17784; sp-cccccccc is 10\.99\.0\.3 no more\n$/,
+  );
+});
+
+t.test('JSON keeps its fields, and tells what the monitor missed', async (t) => {
+  const heard = listener();
+  const written: string[] = [];
+  const output = { writableLength: 0, write: (text: string) => written.push(text) > 0 };
+  const lines = new LineWriter(output, jsonLine);
+  const bytes = new Talker({ peer: kitchen }).beat();
+  lines.missed(3);
+  for (const one of [bytes, Buffer.from('SP\x09')])
+    lines.write(heard.hear(datagram(one)) as NonNullable<ReturnType<Heard['hear']>>);
+  output.writableLength = 1e9;
+  lines.write(heard.hear(datagram(bytes)) as NonNullable<ReturnType<Heard['hear']>>);
+  await new Promise(setImmediate);
+  const [beat, dropped, ...more] = written
+    .join('')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  t.match(beat, {
+    at: BEGIN,
+    group: 'members',
+    from: '10.99.0.1',
+    bytes: bytes.byteLength,
+    peer: kitchen,
+    counter: 1,
+    kind: 'beat',
+    periodMs: 1_000,
+    pulse: { number: 1 },
+    missed: 3,
+  });
+  t.same(dropped, { at: BEGIN, group: 'members', from: '10.99.0.1', bytes: 3, dropped: 'version', version: 9 });
+  t.same(more, [], 'nothing piles up for a reader that is too slow');
+});
+
+t.test('messages are chosen by machine, place and kind', async (t) => {
+  const bytes = new Talker({ peer: kitchen }).beat();
+  const shows = (options: Parameters<typeof filterOf>[0]): boolean =>
+    listener(filterOf(options, names())).hear(datagram(bytes)) !== undefined;
+  for (const options of [
+    {},
+    { machine: ['Kitchen'] },
+    { machine: ['aaaa'] },
+    { machine: ['10.99.0.1'] },
+    { in: ['members'], kind: ['pulse', 'beat'] },
+  ])
+    t.ok(shows(options), JSON.stringify(options));
+  for (const options of [{ machine: ['study'] }, { in: ['names'] }, { in: ['members'], kind: ['pulse'] }])
+    t.notOk(shows(options), JSON.stringify(options));
+  t.throws(() => filterOf({ kind: ['beet'] }, names()), { code: 'BAD_USAGE', message: /'beet', only beat, pulse/ });
+  t.throws(() => filterOf({ in: ['member'] }, names()), { code: 'BAD_USAGE' });
+  t.throws(() => filterOf({ in: ['unicast'] }, names()), { code: 'BAD_USAGE' }, 'live, nobody else is heard there');
+  t.doesNotThrow(() => filterOf({ in: ['unicast'], replay: 'evening.pcapng' }, names()));
+
+  const record = {
+    type: 'PTR' as const,
+    name: '_spotify-peer._tcp.local',
+    data: 'kitchen-aaaaaaaa._spotify-peer._tcp.local',
+  };
+  const response = encode({ type: 'response', answers: [record] });
+  const finds = (machine: string): boolean =>
+    listener(filterOf({ machine: [machine] }, names())).hear(datagram(response, 0, 'names')) !== undefined;
+  t.same([finds('kitchen'), finds('study')], [true, false], 'mDNS names machines in its text');
+});
+
+t.test('a network of the neighbours is counted among troubles, and fills no list', async (t) => {
+  const heard = listener();
+  heard.hear(datagram(new Talker({ network: openNetwork('cottage') }).beat()));
+  const { everything, messages, troubles } = heard.lists();
+  t.same([everything.length, messages.length, troubles.length], [1, 0, 1]);
+});
+
+t.test('a machine that said goodbye has left', async (t) => {
+  const heard = listener();
+  const talker = new Talker({ peer: kitchen });
+  heard.hear(datagram(talker.beat()));
+  heard.hear(datagram(talker.say({ kind: 'goodbye' }), 10));
+  t.match(paint(heard, new View(heard, { all: false })).join('\n'), /kitchen .* left/);
+});
+
+t.test('a narrow screen names the list that it shows, and numbers the others', async (t) => {
+  const heard = listener();
+  const view = new View(heard, { all: false });
+  view.press({ sequence: '3' }, 10);
+  t.ok(paint(heard, view, { width: 30, height: 10 }).includes('1 2 3 elections 4'));
+});
+
+t.test('the screen is full at any size, no line is too wide, and text of others is only text', async (t) => {
+  const heard = listener();
+  const talkers = Array.from({ length: 12 }, () => new Talker());
+  for (const [i, talker] of talkers.entries()) {
+    heard.hear(datagram(talker.beat({ coordinator: talker.peer, term: i }), i));
+    heard.hear(datagram(talker.beat({ coordinator: talker.peer, term: i + 1 }), 1_000 + i));
+    heard.hear(datagram(talker.operation(i + 1, `playlist/\x1b[2J雨の街${i}`, null), i, 'catalog'));
+  }
+  heard.hear(
+    datagram(
+      encode({ type: 'query', questions: [{ type: 'PTR', name: '\x1b]0;owned\x07._spotify-peer._tcp.local' }] }),
+      0,
+      'names',
+    ),
+  );
+  const view = new View(heard, { all: true });
+  const sizes = [
+    [80, 24],
+    [120, 40],
+    [40, 20],
+    [40, 8],
+    [20, 6],
+    [10, 3],
+    [1, 1],
+  ] as const;
+  for (const [width, height] of sizes) {
+    for (const sequence of ['1', 'a', '2', '3', '4']) {
+      view.press({ sequence, name: sequence }, 10);
+      const lines = paint(heard, view, { width, height });
+      t.equal(lines.length, height, `${width}x${height}`);
+      const wide = lines.filter((line) => widthOf(line) > Math.max(40, width) || /[\x00-\x1f]/.test(line));
+      t.same(wide, [], `${width}x${height} ${sequence}`);
+    }
+  }
+});
+
+t.test('keys pause, scroll, search and turn pages', async (t) => {
+  const heard = listener();
+  const talker = new Talker();
+  const say = (number: number): unknown =>
+    heard.hear(datagram(talker.operation(number, `playlist/number${number}.`, null), 0, 'catalog'));
+  for (let number = 1; number <= 50; number++) say(number);
+  const view = new View(heard, { all: false });
+  const shown = (): string => paint(heard, view).join('\n');
+  t.match(shown(), /number50\./);
+  view.press({ name: 'up' }, 10);
+  say(51);
+  t.notMatch(shown(), /number5[01]\./, 'the list stands still for who reads it');
+  for (let i = 0; i < 20; i++) view.press({ name: 'pageup' }, 10);
+  t.match(shown(), /number1\./);
+  view.press({ name: 'pagedown' }, 10);
+  t.notMatch(shown(), /number1\./, 'it did not scroll beyond the first line');
+  view.press({ name: 'space' }, 10);
+  t.match(shown(), /number51\./);
+  for (const sequence of '/number7q') view.press({ sequence, name: sequence }, 10);
+  view.press({ name: 'backspace' }, 10);
+  view.press({ name: 'return' }, 10);
+  t.match(shown(), /with 'number7'[^]*number7\./);
+  t.notMatch(shown(), /number8\./);
+  view.press({ name: 'escape' }, 10);
+  t.match(shown(), /number51\./);
+});
+
+t.test('text is broken between words, and never wider than its place', async (t) => {
+  t.same(wrap('one two three', { width: 8, most: 3 }), ['one two', 'three']);
+  t.same(wrap('one two three four', { width: 8, most: 2 }), ['one two', 'three f…']);
+  fc.assert(
+    fc.property(
+      fc.string({ unit: 'grapheme', maxLength: 60 }),
+      fc.integer({ min: 2, max: 30 }),
+      fc.integer({ min: 1, max: 4 }),
+      (text, width, most) => {
+        const lines = wrap(text, { width, most });
+        return lines.length <= most && lines.every((line) => widthOf(line) <= width);
+      },
+    ),
+  );
+});

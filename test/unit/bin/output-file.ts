@@ -1,0 +1,74 @@
+// Files that commands write.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import { findProgram } from '../../../lib/programs.ts';
+import { PROGRAM, run } from '../../fixtures/command.ts';
+import { serveHere } from '../../fixtures/fake-here.ts';
+import { fakePeer, memorySource } from '../../fixtures/fake-peer.ts';
+import { SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+t.setTimeout(100_000);
+
+const SONG = Buffer.from('a whole song');
+
+t.test('an output that is a folder is explained, and scripts overwrite files without a question', async (t) => {
+  const peer = fakePeer();
+  peer.source = memorySource(SONG);
+  const { data } = await serveHere(t, peer);
+  const folder = join(data, '..');
+  const writes = (path: string): ReturnType<typeof run> => run('play', peer.ids[0] as string, '--data', data, '--output', path);
+  t.match(await writes(folder), { code: 2, stderr: `spotify-peer: ${folder} is a folder; name a file in it, as ${join(folder, 'Sigur Rós – "Svefn-g-englar".mp3')}\n` });
+  t.match(await writes(join(folder, 'nowhere', 'x.mp3')), { code: 2, stderr: /there is no folder .*nowhere; make it first/ });
+  t.match(await writes(`${folder}/new/`), { code: 2, stderr: /there is no folder .*\/new\/; make it first/ });
+  t.match(await run('playlist', 'export', 'Road trip', '--profile', 'Anna', '--data', data, '--output', folder), { code: 2, stderr: /is a folder; name a file in it, as .*\.m3u8\n$/ });
+  await writeFile(join(folder, 'old'), 'old');
+  await symlink('old', join(folder, 'link'));
+  t.match(await writes(join(folder, 'link')), { code: 0, stdout: '', stderr: '' });
+  t.same(await readFile(join(folder, 'old')), SONG, 'a link stays one');
+  t.same(await readdir(folder), ['data', 'link', 'old']);
+});
+
+t.test('Ctrl-C leaves nothing of a song that was being written', async (t) => {
+  const peer = fakePeer();
+  const endless = { ...memorySource(SONG), bytes: 2 * SONG.length };
+  peer.source = {
+    ...endless,
+    async *read(_start, _end, signal) {
+      yield SONG;
+      await once(signal, 'abort');
+    },
+  };
+  const { data } = await serveHere(t, peer);
+  const output = join(data, 'song.mp3');
+  const child = spawn(process.execPath, [PROGRAM, 'play', peer.ids[0] as string, '--data', data, '--output', output], { stdio: 'inherit' });
+  const exit = once(child, 'exit');
+  await until('it writes', SOON_MS, () => readdir(data), (names) => names.includes('song.mp3.part'));
+  child.kill('SIGINT');
+  t.same((await exit)[0], 130);
+  t.same((await readdir(data)).filter((name) => name.startsWith('song')), []);
+});
+
+const script = await findProgram('script');
+t.test('in a terminal a file is overwritten only by a yes', { skip: (script === undefined || process.platform !== 'linux') && 'no util-linux here, which makes terminals' }, async (t) => {
+  const peer = fakePeer();
+  peer.source = memorySource(SONG);
+  const { data } = await serveHere(t, peer);
+  const output = join(data, 'song.mp3');
+  const answers = async (answer: string): Promise<number> => {
+    const command = [process.execPath, PROGRAM, 'play', peer.ids[0], '--data', data, '--output', output].map((word) => `'${word}'`).join(' ');
+    const child = spawn(script as string, ['-qec', command, '/dev/null'], { stdio: ['pipe', 'pipe', 'inherit'] });
+    for await (const text of child.stdout) if (String(text).includes('exists; overwrite it?')) child.stdin.write(answer);
+    if (child.exitCode === null) await once(child, 'exit');
+    return child.exitCode as number;
+  };
+  await writeFile(output, 'old');
+  t.equal(await answers('\r'), 1);
+  t.equal(await answers('\x03'), 1, 'Ctrl-C');
+  t.equal(await readFile(output, 'utf8'), 'old');
+  t.equal(await answers('y\r'), 0);
+  t.same(await readFile(output), SONG);
+});

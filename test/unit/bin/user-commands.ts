@@ -1,0 +1,101 @@
+// What people type to manage who has an account. Passwords come from stdin, or from a terminal that does not show them.
+import { spawn, spawnSync } from 'node:child_process';
+import t from 'tap';
+import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { carryOut, type Ended, PROGRAM, quickly } from '../../fixtures/command.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+t.setTimeout(120_000);
+
+t.test('scripts make the first owner, who then decides', async (t) => {
+  const where = await home(t);
+  const peer = await startPeerOf(t, where);
+  const user = (args: readonly string[], ...passwords: readonly string[]): Promise<Ended> =>
+    carryOut({
+      args: ['user', ...args, '--data', where.data, ...(passwords.length > 0 ? ['--password-stdin'] : [])],
+      input: `${passwords.join('\n')}\n`,
+    });
+  t.match((await user([])).stdout, /this network is open, .* network close$/m);
+  t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 2, stderr: /closed networks only/ });
+  const closed = await quickly('network', 'close', '--data', where.data);
+  t.match(closed, { code: 0, stdout: /user add NAME --owner$/m, stderr: /^$/ });
+
+  t.match(
+    await user(['add', 'Anna', '--owner']),
+    { code: 2, stderr: /--password-stdin/ },
+    'nothing is asked without a terminal',
+  );
+  t.match(await user(['add', 'Anna', '--owner'], 'short'), { code: 2, stderr: /at least 8 characters/ });
+  t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 0, stdout: /^Anna is an owner now/ });
+  t.match(await user(['add', 'Gil', '--guest', '--days', '3'], PASSWORD), {
+    code: 1,
+    stderr: /only owners.*--as 'Anna'/,
+  });
+  t.match(await user(['add', 'Gil', '--as', 'Anna'], 'a wrong one', PASSWORD), {
+    code: 1,
+    stderr: /wrong name or password/,
+  });
+  const gil = await user(
+    ['add', 'Gil', '--guest', '--days', '3', '--as', 'anna', '--json'],
+    PASSWORD,
+    'six green boats',
+  );
+  t.match(JSON.parse(gil.stdout), { name: 'Gil', rank: 'guest' });
+  t.match(await user(['password', 'Anna', '--as', 'Anna'], PASSWORD, 'eight blue boats'), { code: 0 });
+  const made = await user(['app-password', 'anna', 'Phone', '--as', 'Anna', '--json'], 'eight blue boats');
+  const { password, ...rest } = JSON.parse(made.stdout);
+  t.same(rest, { user: 'Anna', label: 'Phone' });
+  t.equal(
+    ((await fetch(`${peer.httpUrl}/rest/ping?f=json&apiKey=${password}`).then((answer) => answer.json())) as any)[
+      'subsonic-response'
+    ].status,
+    'ok',
+  );
+
+  t.match((await user(['list'])).stdout, /^NAME .*\nAnna +owner +Phone \(.*\)\s*\nGil +guest +20\d\d-\d\d-\d\d/);
+  t.match(await user(['app-remove', 'Anna', 'Phone', '--as', 'Anna'], 'eight blue boats'), { code: 0 });
+  t.match(await user(['remove', 'Gil', '--as', 'Anna'], 'eight blue boats'), { code: 0 });
+  t.same(
+    JSON.parse((await user(['list', '--json'])).stdout).map(({ name, apps }: any) => [name, apps]),
+    [['Anna', []]],
+  );
+});
+
+/** util-linux has a `script` that gives a command a terminal; that of other systems has other options. */
+const noTerminal = spawnSync('script', ['--version']).stdout?.includes('util-linux')
+  ? false
+  : 'no `script` of util-linux here';
+
+t.test(
+  'in a terminal, whoever closes the network becomes its owner, and no password is shown',
+  { skip: noTerminal },
+  async (t) => {
+    const where = await home(t);
+    const peer = await startPeerOf(t, where);
+    const command = [process.execPath, PROGRAM, 'network', 'close', '--data', where.data]
+      .map((word) => `'${word}'`)
+      .join(' ');
+    const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null']);
+    const answers: [RegExp, string][] = [
+      [/Your name.*: /, 'Anna'],
+      [/New password of Anna: /, PASSWORD],
+      [/The same again: /, 'another one'],
+      [/two different[^]*New password of Anna: /, PASSWORD],
+      [/two different[^]*The same again: /, PASSWORD],
+    ];
+    let shown = '';
+    child.stdout.on('data', (part) => {
+      shown += part;
+      const [next] = answers;
+      if (!next || !next[0].test(shown)) return;
+      answers.shift();
+      child.stdin.write(`${next[1]}\r`);
+    });
+    t.equal(await new Promise((done) => child.once('close', done)), 0);
+    t.match(shown, /Anna is an owner now/);
+    t.notMatch(shown, /boats|another one/);
+    t.same(await peer.people(({ accounts }) => accounts.all().map(({ name, rank }) => [name, rank])), [
+      ['Anna', 'owner'],
+    ]);
+  },
+);

@@ -1,0 +1,208 @@
+// The clock that machines share, in virtual time: they agree without a master, whatever network and machines do.
+import { setImmediate as settled } from 'node:timers/promises';
+import t from 'tap';
+import { PeerError } from '../../../lib/errors.ts';
+import { FollowingClock } from '../../../lib/following-clock.ts';
+import { type PeerId, randomId } from '../../../lib/ids.ts';
+import { type Random, seededRandom } from '../../../lib/random.ts';
+import { House } from '../../../peer/playback/house.ts';
+import { HouseClock } from '../../../peer/playback/house-clock.ts';
+import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
+
+const SECOND = 1_000;
+const MINUTE = 60 * SECOND;
+const WALL = 1_700_000_000_000;
+/** A message takes 10 ms, and up to 10 ms more or less. */
+const DELAY_MS_MAX = 20;
+/** Greatest error of a cheap clock. */
+const DRIFT = 50e-6;
+
+interface MachineOptions {
+  /** Machines reach those in the same place. */
+  readonly place?: string;
+  /** Error of its wall clock. */
+  readonly aheadMs?: number;
+  /** True if its version does not know the question. */
+  readonly isOld?: boolean;
+}
+
+class Machine {
+  readonly id = randomId<PeerId>();
+  readonly isOld: boolean;
+  readonly house: HouseClock;
+  place: string;
+  /** Time that its monotonic clock missed. */
+  sleptMs = 0;
+  /** Error of its wall clock. */
+  aheadMs: number;
+  asked = 0;
+
+  constructor(world: World, { place = 'house', aheadMs = 0, isOld = false }: MachineOptions) {
+    const rate = 1 + (world.random() * 2 - 1) * DRIFT;
+    this.place = place;
+    this.aheadMs = aheadMs;
+    this.isOld = isOld;
+    this.house = new HouseClock({
+      session: async () => ({
+        living: () => world.machines.filter((one) => one !== this && one.place === this.place).map(({ id }) => id),
+        ask: (peer, method) => world.ask(this, peer, method),
+      }),
+      alarms: { now: () => world.now * rate - this.sleptMs, after: (ms, ring) => world.after(ms, ring) },
+      wall: WALL + world.now + this.aheadMs,
+    });
+    this.house.start();
+  }
+}
+
+class World {
+  readonly random: Random;
+  readonly machines: Machine[] = [];
+  readonly #due = new Set<{ readonly at: number; readonly run: () => void }>();
+  now = 0;
+
+  constructor(seed: number) {
+    this.random = seededRandom(seed);
+  }
+
+  add(options: MachineOptions = {}): Machine {
+    const machine = new Machine(this, options);
+    this.machines.push(machine);
+    return machine;
+  }
+
+  after(ms: number, run: () => void): () => void {
+    const one = { at: this.now + ms, run };
+    this.#due.add(one);
+    return () => this.#due.delete(one);
+  }
+
+  async ask(from: Machine, peer: PeerId, method: string): Promise<unknown> {
+    const travel = (): Promise<void> => new Promise((arrive) => this.after(this.random() * DELAY_MS_MAX, arrive));
+    await travel();
+    const to = this.machines.find(({ id, place }) => id === peer && place === from.place);
+    if (to === undefined) throw new PeerError('CONNECTION_LOST', 'it left');
+    to.asked += 1;
+    if (to.isOld) throw new PeerError('UNSUPPORTED', 'an earlier version');
+    const answer = await to.house.handlers().get(method)?.(null, {} as never);
+    await travel();
+    return answer?.kind === 'value' && answer.value;
+  }
+
+  async pass(ms: number): Promise<void> {
+    const end = this.now + ms;
+    for (;;) {
+      await settled();
+      const [next] = [...this.#due].sort((a, b) => a.at - b.at);
+      if (next === undefined || next.at > end) break;
+      this.#due.delete(next);
+      this.now = next.at;
+      next.run();
+    }
+    this.now = end;
+  }
+
+  /** Milliseconds between the earliest and the latest clock. */
+  spread(machines: readonly Machine[] = this.machines): number {
+    const times = machines.map(({ house }) => house.now());
+    return Math.max(...times) - Math.min(...times);
+  }
+
+  /** Spreads while some time passes, the smallest first. */
+  async spreads(ms: number): Promise<readonly number[]> {
+    const seen: number[] = [];
+    for (const end = this.now + ms; this.now < end; await this.pass(SECOND / 2)) seen.push(this.spread());
+    return seen.sort((a, b) => a - b);
+  }
+}
+
+const part = (sorted: readonly number[], share: number): number => sorted[Math.floor(sorted.length * share)] as number;
+
+/** Five machines whose wall clocks differ, after they agreed. */
+async function houseOf(world: World, { aheadMs = 0, ...options }: MachineOptions = {}): Promise<readonly Machine[]> {
+  const errors = [0, 40, -70, 900, -30 * MINUTE];
+  const machines = errors.map((errorMs) => world.add({ aheadMs: aheadMs + errorMs, ...options }));
+  await world.pass(10 * SECOND);
+  return machines;
+}
+
+t.test('five machines keep within 1 ms of each other, on a network with 10 ms of jitter', async (t) => {
+  const all: number[] = [];
+  for (const seed of [1, 2, 3, 4]) {
+    const world = new World(seed);
+    await houseOf(world);
+    all.push(...(await world.spreads(5 * MINUTE)));
+  }
+  all.sort((a, b) => a - b);
+  t.comment([0.5, 0.95, 0.99].map((share) => `${share * 100}%: ${part(all, share).toFixed(2)} ms`).join(', '));
+  t.ok(part(all, 0.95) < 1);
+});
+
+t.test(
+  'a house keeps its pace while machines come with wrong clocks, leave, and are of earlier versions',
+  async (t) => {
+    const world = new World(5);
+    const house = await houseOf(world);
+    const old = world.add({ isOld: true });
+    const [first, second] = house as [Machine, Machine];
+    const lead = first.house.now() - world.now;
+    for (const aheadMs of [60 * MINUTE, -60 * MINUTE]) {
+      const newcomer = world.add({ aheadMs });
+      await world.pass(5 * SECOND);
+      t.ok(world.spread([first, newcomer]) < 3, 'a newcomer has the time within seconds');
+      second.place = 'elsewhere';
+      for (let i = 0; i < 100; i += 1) {
+        const before = first.house.now();
+        await world.pass(SECOND);
+        const passed = first.house.now() - before;
+        if (Math.abs(passed - SECOND) > 2) t.fail(`${passed} ms in a second`);
+      }
+      second.place = 'house';
+      t.ok(world.spread([first, newcomer]) < 1);
+    }
+    t.ok(Math.abs(first.house.now() - world.now - lead) < 50, 'the whole house drifts no more than its machines');
+    t.ok(old.asked <= 5 * world.machines.length, `the old one was asked ${old.asked} times`);
+  },
+);
+
+t.test('two houses that meet agree within seconds, and a machine that slept catches up', async (t) => {
+  const world = new World(6);
+  const here = await houseOf(world);
+  const there = await houseOf(world, { place: 'next door', aheadMs: MINUTE });
+  const [one, other] = [here[0] as Machine, there[0] as Machine];
+  t.ok(world.spread([one, other]) > 50 * SECOND);
+  const lead = other.house.now() - world.now;
+  for (const machine of there) machine.place = 'house';
+  await world.pass(15 * SECOND);
+  t.ok(world.spread() < 3, `${world.spread()} ms`);
+  t.ok(Math.abs(one.house.now() - world.now - lead) < 3, 'the latest time counts');
+  one.sleptMs = MINUTE;
+  await world.pass(15 * SECOND);
+  t.ok(world.spread() < 3, `${world.spread()} ms`);
+});
+
+t.test('a system clock that jumps moves nothing', async (t) => {
+  let wall = WALL;
+  const clock = { now: () => 0, wall: () => wall };
+  const house = new House({
+    self: () => randomId<PeerId>(),
+    session: () => Promise.reject(),
+    sent: new SentBytes(),
+    onDevices: () => undefined,
+    clock,
+  });
+  const before = house.time.now();
+  wall += 60 * MINUTE;
+  const passed = house.time.now() - before;
+  t.ok(before >= WALL && passed >= 0 && passed < MINUTE, `${passed} ms`);
+});
+
+t.test('comparisons that follow each other at once do not change the pace of a clock', async (t) => {
+  let now = 0;
+  const clock = new FollowingClock(() => now, 0);
+  for (const ms of [2, 1]) {
+    clock.follow(ms);
+    now += 10;
+  }
+  now += 10 * SECOND;
+  t.ok(Math.abs(clock.now() - now) < 2, `${clock.now() - now} ms`);
+});

@@ -1,0 +1,161 @@
+// A party: everybody adds songs and votes, on any machine, and all machines play the same songs in the same order.
+import t from 'tap';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
+import { PARTY_QUEUE, type WaitingSong } from '../../../peer/user-data/party.ts';
+import { PARTY, profileNamed } from '../../../peer/user-data/profile.ts';
+import { houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/house-in-memory.ts';
+import { until } from '../../lab/until.ts';
+
+const NAMES = ['one', 'two', 'three', 'four', 'five'];
+const [ONE, TWO, THREE, FOUR, FIVE] = NAMES.map(songNamed) as [SongId, SongId, SongId, SongId, SongId];
+const nameOf = (song: SongId): string => NAMES[[ONE, TWO, THREE, FOUR, FIVE].indexOf(song)] ?? song;
+const [anna, ben, clara] = ['Anna', 'Ben', 'Clara'].map(profileNamed) as [typeof PARTY, typeof PARTY, typeof PARTY];
+
+type House = ReturnType<typeof houseInMemory>;
+
+/** The song that the party plays, and those that wait. */
+async function shown({ party }: House): Promise<string> {
+  const { queue, waiting } = await party.now();
+  if (queue === undefined) return 'over';
+  const playing = queue.queue.songs[queue.place.index] as SongId;
+  return [`(${nameOf(playing)})`, ...waiting.map(({ song }) => nameOf(song))].join(' ');
+}
+
+/** A device tells that it has come to a later song. */
+async function comesTo(house: House, song: SongId): Promise<void> {
+  const { queue } = await house.party.now();
+  const index = queue?.queue.songs.indexOf(song) ?? -1;
+  await house.remote.change({ who: PARTY, device: queue?.device ?? PHONE }, { index });
+}
+
+t.test('songs with more votes come first, and then those that were added first', async (t) => {
+  const house = houseInMemory(t);
+  const { party } = house;
+  t.equal(await shown(house), 'over');
+  await t.rejects(party.add(anna, [ONE]), { code: 'BAD_USAGE' });
+  await party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
+  await party.add(ben, [THREE, FOUR]);
+  t.equal(await shown(house), '(one) two three four');
+  await party.vote(clara, FOUR, true);
+  t.equal(await shown(house), '(one) four two three');
+  await party.add(clara, [THREE]);
+  await party.vote(anna, THREE, true);
+  t.equal(await shown(house), '(one) three four two', 'who adds a song again votes for it');
+  await party.vote(anna, THREE, false);
+  t.equal(await shown(house), '(one) three four two');
+  await party.takeOut([THREE]);
+  t.equal(await shown(house), '(one) four two');
+  await t.rejects(party.vote(anna, THREE, true), { code: 'NOT_FOUND' });
+  await t.rejects(party.add(ben, [ONE]), { code: 'EXISTS' }, 'not the song that plays');
+});
+
+t.test('fifty people vote in the same moment', async (t) => {
+  const { party } = houseInMemory(t);
+  await party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
+  await Promise.all(Array.from({ length: 50 }, (_, i) => party.vote(profileNamed(`Guest ${i}`), THREE, true)));
+  const { waiting } = await party.now();
+  t.same(
+    waiting.map(({ song, votes }) => [nameOf(song), votes.length]),
+    [
+      ['three', 50],
+      ['two', 0],
+    ],
+  );
+});
+
+t.test('devices play it like any other queue', async (t) => {
+  const house = houseInMemory(t);
+  await house.party.begin(anna, { songs: [ONE, TWO, THREE], positionMs: 5_000, devices: [KITCHEN] });
+  const [queue] = await house.remote.queues();
+  t.match(queue, { person: 'the party', devices: [KITCHEN], place: { index: 0, positionMs: 5_000, playing: true } });
+  t.same(queue?.queue.songs, [ONE, TWO, THREE]);
+  await house.party.vote(ben, THREE, true);
+  await comesTo(house, THREE);
+  t.equal(await shown(house), '(three) two');
+  await house.party.add(ben, [THREE, FOUR]).catch(() => undefined);
+  await comesTo(house, ONE);
+  t.equal(await shown(house), '(one) two four', 'back to the first song');
+  await comesTo(house, TWO);
+  await house.party.add(ben, [THREE]);
+  t.equal(await shown(house), '(two) four three', 'votes of the last time are used up');
+});
+
+t.test('votes in the last moment do not change the song that a device has begun', async (t) => {
+  const house = houseInMemory(t);
+  const { party, remote } = house;
+  await party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
+  await party.vote(ben, THREE, true);
+  await remote.change({ who: PARTY, device: PARTY_QUEUE.device }, { index: 1, song: TWO });
+  t.equal(await shown(house), '(two) three');
+});
+
+t.test('a party that has come to its end plays on with the next song that somebody adds', async (t) => {
+  const house = houseInMemory(t);
+  const { party, remote } = house;
+  await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });
+  await remote.change({ who: PARTY, device: PARTY_QUEUE.device }, { playing: false, positionMs: 0 });
+  await party.add(ben, [TWO]);
+  t.equal(await shown(house), '(two)');
+  t.match((await party.now()).queue, { place: { playing: true } });
+});
+
+t.test('both sides of a cut add and vote, and afterwards all of it is there', async (t) => {
+  const sides = [houseInMemory(t), houseInMemory(t)] as const;
+  const [one, other] = sides;
+  const origins = ['b'.repeat(32), 'c'.repeat(32)] as PeerId[];
+  /** Each side hears what the other one wrote since the last time. */
+  const heard = [0, 0];
+  const heal = (): void => {
+    const batches = sides.map(({ written }, i) => written.slice(heard[i]));
+    for (const [i, batch] of batches.entries()) {
+      heard[i] = sides[i]?.written.length ?? 0;
+      for (const { key, value } of batch.flat()) sides[1 - i]?.says(origins[i] as PeerId, key, value);
+    }
+  };
+  await one.party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
+  heal();
+  t.equal(await shown(other), '(one) two');
+  await one.party.add(anna, [THREE, FOUR]);
+  await one.party.vote(anna, FOUR, true);
+  await other.party.add(ben, [FIVE, FOUR]);
+  await other.party.vote(ben, FOUR, true);
+  await other.party.vote(clara, FIVE, true);
+  heal();
+  const { waiting } = await one.party.now();
+  t.same(waiting.map(({ song, votes }) => [nameOf(song), votes.length]).slice(0, 2), [
+    ['four', 2],
+    ['five', 1],
+  ]);
+  t.same(new Set(waiting.map(({ song }) => song)), new Set([TWO, THREE, FOUR, FIVE]));
+});
+
+t.test('what somebody there has hidden stays out', async (t) => {
+  const house = houseInMemory(t);
+  await house.people.hidden.hide(anna, [{ what: 'song', id: TWO }]);
+  await house.party.begin(anna, { songs: [ONE, THREE], devices: [KITCHEN] });
+  await t.rejects(house.party.add(ben, [TWO]), { code: 'FORBIDDEN' });
+  await house.party.add(ben, [TWO, FOUR]);
+  t.equal(await shown(house), '(one) three four');
+});
+
+t.test(
+  'the house adds songs before the last one has had its turn, and an hour of silence ends the party',
+  async (t) => {
+    const house = houseInMemory(t, { fits: [ONE, TWO, THREE, FOUR, FIVE] });
+    await house.party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
+    await comesTo(house, TWO);
+    const waiting = async (): Promise<readonly WaitingSong[]> => (await house.party.now()).waiting;
+    const { value: added } = await until('the house adds songs', 5_000, waiting, ({ length }) => length > 0);
+    t.match(added, [{ by: '' }, { by: '' }, { by: '' }]);
+    await house.remote.change(
+      { who: PARTY, device: (await house.remote.queues())[0]?.device ?? PHONE },
+      { playing: false },
+    );
+    house.clock.now += 3_000_000;
+    t.not(await shown(house), 'over');
+    house.clock.now += 700_000;
+    t.equal(await shown(house), 'over');
+    await house.party.begin(ben, { songs: [FIVE], devices: [KITCHEN] });
+    t.equal(await shown(house), '(five)', 'another one begins anew');
+  },
+);

@@ -1,0 +1,91 @@
+// When mixes are made, and by whom. What is in them is tested with the ranking of songs.
+import t from 'tap';
+import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Profile } from '../../../peer/user-data/profile.ts';
+import { DailyMixes, type DailyMixesOptions } from '../../../peer/recommendations/daily-mixes.ts';
+import type { Mix } from '../../../peer/recommendations/mixes.ts';
+
+const ANNA = 'anna' as Profile;
+const [ATTIC, KITCHEN] = ['attic', 'kitchen'].map((name) => contentId<PeerId>(name)) as [PeerId, PeerId];
+
+/** A house whose machines share what they write at once. */
+function houseOf() {
+  const registers = new Map<string, Operation>();
+  const world = {
+    now: new Date(2026, 11, 24, 12).getTime(),
+    history: { counts: true, clearedAt: 0, rest: [] },
+    made: 0,
+    isReady: true,
+  };
+  const machine = (origin: PeerId, { holdsRole = false } = {}): DailyMixes => {
+    const options: DailyMixesOptions = {
+      store: {
+        async *registers(prefix: string) {
+          yield [...registers.values()].filter(({ key }) => key.startsWith(prefix));
+        },
+      },
+      write: async (changes) => {
+        for (const change of changes)
+          registers.set(`${change.key} ${origin}`, { ...change, origin, lamport: registers.size + 1 } as Operation);
+      },
+      people: {
+        settled: async () => undefined,
+        profiles: { all: () => [{ profile: ANNA, name: 'Anna' }] },
+        plays: { historyOf: () => world.history },
+      },
+      make: async (): Promise<Mix[]> => {
+        world.made += 1;
+        const song = contentId<SongId>('song', `${world.made}`);
+        return [{ kind: 'artist', about: `Number ${world.made}`, times: 3, songs: [song], like: [song] }];
+      },
+      isReady: () => world.isReady,
+      wall: () => world.now,
+      holdsRole: () => holdsRole,
+      onError: (error) => t.fail('an error', { error }),
+    };
+    return new DailyMixes(options);
+  };
+  return { world, machine };
+}
+
+const shownBy = async (daily: DailyMixes): Promise<string | undefined> => (await daily.of(ANNA)).mixes[0]?.about;
+
+t.test('a house sees the same mixes until four in the morning, whoever made them', async (t) => {
+  const { world, machine } = houseOf();
+  const [attic, kitchen] = [machine(ATTIC, { holdsRole: true }), machine(KITCHEN)];
+  await kitchen.look();
+  t.equal(world.made, 0, 'only the holder of the role makes them unasked');
+  await attic.look();
+  await attic.look();
+  t.same([await shownBy(kitchen), await shownBy(attic), world.made], ['Number 1', 'Number 1', 1]);
+  world.now = new Date(2026, 11, 25, 3, 59).getTime();
+  t.match(await kitchen.of(ANNA), { day: '2026-12-24', mixes: [{ about: 'Number 1' }] });
+  world.now = new Date(2026, 11, 25, 4).getTime();
+  t.match(
+    await kitchen.of(ANNA),
+    { day: '2026-12-25', mixes: [{ about: 'Number 2' }] },
+    'whoever is asked first makes them',
+  );
+  t.equal(await shownBy(attic), 'Number 2');
+});
+
+t.test('a person who clears their history, or keeps it to themselves, gets other mixes at once', async (t) => {
+  const { world, machine } = houseOf();
+  const attic = machine(ATTIC);
+  t.equal(await shownBy(attic), 'Number 1');
+  world.history = { ...world.history, clearedAt: world.now };
+  t.equal(await shownBy(attic), 'Number 2');
+  world.history = { ...world.history, counts: false };
+  t.equal(await shownBy(attic), 'Number 3');
+  t.equal(await shownBy(attic), 'Number 3');
+});
+
+t.test('mixes stay for the day only once enough is known of the music', async (t) => {
+  const { world, machine } = houseOf();
+  const attic = machine(ATTIC);
+  world.isReady = false;
+  t.same([await shownBy(attic), await shownBy(attic)], ['Number 1', 'Number 2']);
+  world.isReady = true;
+  t.same([await shownBy(attic), await shownBy(attic)], ['Number 3', 'Number 3']);
+});

@@ -1,0 +1,265 @@
+// What decides which song comes next, on a library in memory whose sounds, tags and listeners the test makes up.
+import t from 'tap';
+import { NO_DETAILS } from '../../../lib/music/file-details.ts';
+import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import { seededRandom } from '../../../lib/random.ts';
+import type { Tags } from '../../../lib/music/song.ts';
+import { encodeSound, SOUND_NUMBERS, soundKey } from '../../../lib/music/audio-features.ts';
+import type { TimesOfSongs } from '../../../peer/user-data/play.ts';
+import type { Profile } from '../../../peer/user-data/profile.ts';
+import { chartsOf } from '../../../peer/recommendations/charts.ts';
+import { type Mix, mixesFor, reasonIn } from '../../../peer/recommendations/mixes.ts';
+import { pathBetween } from '../../../peer/recommendations/path.ts';
+import { nextOfRadio, type RadioState } from '../../../peer/recommendations/radio.ts';
+import { rank, type Sources } from '../../../peer/recommendations/ranking.ts';
+import { reasonFor } from '../../../peer/recommendations/reasons.ts';
+import { Sounds } from '../../../peer/recommendations/sounds.ts';
+import { Together } from '../../../peer/recommendations/together.ts';
+import { Library } from '../../../storage/library/library.ts';
+import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
+import { describeFile } from '../../fixtures/description.ts';
+
+const HERE = contentId<PeerId>('here');
+const ANNA = 'anna' as Profile;
+const BEN = 'ben' as Profile;
+const NOW = 1.8e12;
+const DAY_MS = 86_400_000;
+const COUNT = 120;
+
+const idOf = (i: number): SongId => contentId<SongId>('song', `${i}`);
+const numberOf = (song: SongId): number => SONGS.indexOf(song);
+const SONGS = Array.from({ length: COUNT }, (_, i) => idOf(i));
+
+/** Sounds turn slowly from one song to the next, so that near numbers sound alike. */
+function soundAt(i: number): Int16Array {
+  const angle = (i / COUNT) * Math.PI;
+  const numbers = [Math.cos(angle), Math.sin(angle)];
+  return Int16Array.from({ length: SOUND_NUMBERS }, (_, n) => Math.round(32_767 * (numbers[n] ?? 0)));
+}
+
+interface Listened {
+  readonly plays?: ReadonlyMap<Profile, TimesOfSongs>;
+  readonly loved?: ReadonlyMap<Profile, readonly SongId[]>;
+  /** People who keep their history to themselves. */
+  readonly alone?: readonly Profile[];
+}
+
+function peopleOf({ plays = new Map(), loved = new Map(), alone = [] }: Listened): any {
+  const shared = new Map([...plays].filter(([profile]) => !alone.includes(profile)));
+  return {
+    plays: {
+      shared: () => shared,
+      historyOf: (profile: Profile) => ({ counts: !alone.includes(profile) }),
+      countOf: (profile: Profile, song: SongId) => {
+        const times = plays.get(profile)?.get(song);
+        return times && { times: times.length, lastAt: times.at(-1) };
+      },
+    },
+    stars: {
+      of: (profile: Profile) => (loved.get(profile) ?? []).map((song: SongId) => ({ song })),
+      at: (profile: Profile, song: SongId) => (loved.get(profile)?.includes(song) ? NOW - 90 * DAY_MS : undefined),
+    },
+    profiles: { all: () => [ANNA, BEN].map((profile) => ({ profile, name: profile })) },
+    playlists: { all: () => [], items: () => [] },
+  };
+}
+
+interface HouseOptions extends Listened {
+  readonly tagsOf?: (i: number) => Partial<Tags>;
+  readonly hasSound?: (i: number) => boolean;
+  readonly isHere?: (i: number) => boolean;
+}
+
+function houseOf({
+  tagsOf = () => ({}),
+  hasSound = () => true,
+  isHere = () => true,
+  ...listened
+}: HouseOptions): Sources {
+  const library = new Library();
+  const sounds = new Sounds();
+  for (const [i, id] of SONGS.entries()) {
+    const tags = { title: `Song ${i}`, artist: `Artist ${i}`, album: '', ...tagsOf(i) };
+    const description = { ...describeFile({ song: id, ...tags }), details: NO_DETAILS };
+    library.put(mergeSong(id, [{ origin: HERE, description }], { self: HERE, copies: new Map() }) as Song);
+    const value = encodeSound(soundAt(i));
+    if (hasSound(i)) sounds.refresh([{ key: soundKey(id), value } as unknown as Operation]);
+  }
+  const together = new Together();
+  together.update(peopleOf(listened));
+  return { library, sounds, together, isHere: ({ id }) => isHere(numberOf(id)) };
+}
+
+/** Plays in one go, some minutes apart. @param sittings numbers of songs, the latest sitting last */
+function playsOf(...sittings: readonly (readonly number[])[]): TimesOfSongs {
+  const times = new Map<SongId, number[]>();
+  for (const [day, songs] of sittings.entries()) {
+    for (const [i, song] of songs.entries()) {
+      const at = NOW - (sittings.length - day) * DAY_MS + i * 200_000;
+      times.set(idOf(song), [...(times.get(idOf(song)) ?? []), at]);
+    }
+  }
+  return times;
+}
+
+const numbersLike = (song: number, sources: Sources, count = 6): number[] =>
+  rank({ like: [idOf(song)] }, sources)
+    .slice(0, count)
+    .map((one) => numberOf(one.song.id));
+
+t.test('songs that sound alike come first, and the reason says so only where it is true', async (t) => {
+  const house = houseOf({});
+  t.same(
+    numbersLike(60, house, 4).toSorted((a, b) => a - b),
+    [58, 59, 61, 62],
+  );
+  t.same(
+    reasonFor(idOf(61), [idOf(10), idOf(60)], house),
+    { kind: 'sound', song: idOf(60) },
+    'the nearest one is named',
+  );
+  t.same(reasonFor(idOf(119), [idOf(60)], house), { kind: 'rest' });
+});
+
+t.test('songs without a sound are found by their tags', async (t) => {
+  const tagsOf = (i: number) => ({ genre: [i % 40 === 0 ? 'Fado' : 'Rock'], year: 1980 + (i % 40) });
+  const house = houseOf({ tagsOf, hasSound: () => false });
+  t.same(
+    numbersLike(0, house, 2).toSorted((a, b) => a - b),
+    [40, 80],
+  );
+  t.same(reasonFor(idOf(40), [idOf(0)], house), { kind: 'genre' });
+});
+
+t.test('what people play together counts, and what everybody always plays counts less', async (t) => {
+  // 90 is played with 10 each time, 100 with everything
+  const sittings = [10, 20, 30, 40].map((song) => [song, 100]);
+  const plays = new Map([[ANNA, playsOf(...sittings, [10, 90, 100], [10, 90, 100], [50, 100], [60, 100])]]);
+  const house = houseOf({ plays, hasSound: () => false });
+  t.same(numbersLike(10, house, 2), [90, 100]);
+  t.same(reasonFor(idOf(90), [idOf(10)], house), { kind: 'played', song: idOf(10), times: 2, person: ANNA });
+  const alone = houseOf({
+    plays,
+    loved: new Map([[ANNA, [idOf(10), idOf(70)]]]),
+    alone: [ANNA],
+    hasSound: () => false,
+  });
+  t.same(
+    [90, 70].map((song) => reasonFor(idOf(song), [idOf(10)], alone).kind),
+    ['rest', 'rest'],
+    'unless she minds',
+  );
+});
+
+t.test('a radio heeds what was skipped, liked and asked for, and plays no song that is away', async (t) => {
+  const isAway = (i: number): boolean => i % 3 === 0;
+  const house = houseOf({ isHere: (i) => !isAway(i) });
+  const state: RadioState = {
+    from: [idOf(60)],
+    heard: [idOf(60)],
+    liked: [],
+    skipped: [],
+    far: 0,
+    unwanted: new Set(),
+  };
+  const middle = (change: Partial<RadioState>): number => {
+    const random = seededRandom(3);
+    const next = nextOfRadio({ ...state, ...change }, { count: 10, sources: house, random }).map(({ song }) =>
+      numberOf(song),
+    );
+    if (next.length !== 10 || next.some(isAway)) t.fail('songs that can be played', { next });
+    return next.reduce((sum, song) => sum + song, 0) / next.length;
+  };
+  const usual = middle({});
+  t.ok(Math.abs(usual - 60) < 8, `close to its beginning: ${usual}`);
+  t.ok(middle({ liked: [idOf(80), idOf(82)] }) > usual + 4, 'more like what was liked');
+  const some = [idOf(50), idOf(52)];
+  t.ok(middle({ skipped: some }) > middle({ unwanted: new Set(some) }) + 4, 'less like what was skipped');
+  const spreadOf = (far: number): number => {
+    const next = nextOfRadio({ ...state, far }, { count: 10, sources: house, random: seededRandom(3) });
+    return Math.max(...next.map(({ song }) => Math.abs(numberOf(song) - 60)));
+  };
+  t.ok(spreadOf(1) > 2 * spreadOf(0), 'it goes far away if asked to');
+});
+
+t.test('a path goes through what lies between two songs', async (t) => {
+  const sources = houseOf({});
+  const path = pathBetween({ from: idOf(10), to: idOf(70) }, { count: 7, sources, unwanted: new Set([idOf(40)]) });
+  const numbers = path.map(({ song }) => numberOf(song));
+  t.same(
+    numbers,
+    numbers.toSorted((a, b) => a - b),
+    'each step leads on',
+  );
+  t.notOk(numbers.includes(40));
+  t.ok(
+    numbers.every((song, i) => i === 0 || song - (numbers[i - 1] as number) < 16),
+    numbers.join(', '),
+  );
+});
+
+t.test('mixes hold what their names say, and other songs tomorrow', async (t) => {
+  const often = Array.from({ length: 4 }, () => [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+  const anna = playsOf(...often);
+  const loved = new Map([[ANNA, Array.from({ length: 20 }, (_, i) => idOf(100 + i))]]);
+  const listened = {
+    plays: new Map([
+      [ANNA, anna],
+      [BEN, playsOf([3, 4, 5, 6, 7, 8, 9, 10, 11])],
+    ]),
+    loved,
+  };
+  const people = peopleOf(listened);
+  const sources = houseOf({ ...listened, tagsOf: (i) => ({ artist: `Artist ${i % 30}` }) });
+  const hidden = new Set([idOf(5), idOf(101), idOf(30)]);
+  const mixesOn = (day: number): Promise<Mix[]> => mixesFor(ANNA, { people, sources, now: NOW, day, unwanted: hidden });
+  const today = await mixesOn(1);
+  t.same(
+    today.map(({ kind }) => kind),
+    ['artist', 'artist', 'forgotten', 'together', 'new'],
+  );
+  for (const { kind, songs } of today)
+    t.notOk(
+      songs.some((song) => hidden.has(song)),
+      `${kind}: nothing hidden`,
+    );
+  const songsOf = (kind: Mix['kind']): readonly SongId[] => today.find((mix) => mix.kind === kind)?.songs ?? [];
+  t.ok(
+    songsOf('forgotten').every((song) => loved.get(ANNA)?.includes(song) && !anna.has(song)),
+    'loved, and not heard for long',
+  );
+  t.ok(
+    songsOf('new').every((song) => !anna.has(song)),
+    'never heard',
+  );
+  t.ok(
+    songsOf('together').every((song) => anna.has(song) && listened.plays.get(BEN)?.has(song)),
+    'what both play',
+  );
+  for (const mix of today) {
+    const artists = mix.songs.map((song) => sources.library.song(song)?.artists[0]?.text);
+    const row = artists.slice(0, 10);
+    if (mix.kind !== 'together')
+      t.ok(
+        row.every((one) => row.filter((other) => other === one).length <= 2),
+        `${mix.kind}: ${row.join(', ')}`,
+      );
+    for (const song of mix.songs) if (!reasonIn(mix, song, { profile: ANNA, people, sources }).kind) t.fail('a reason');
+  }
+  t.same(await mixesOn(1), today, 'the same all day');
+  const tomorrow = (await mixesOn(2)).find(({ kind }) => kind === 'new')?.songs ?? [];
+  const again = tomorrow.filter((song) => songsOf('new').includes(song)).length;
+  t.ok(again < 0.7 * tomorrow.length, `${again} of ${tomorrow.length} songs come again tomorrow`);
+});
+
+t.test('charts count what was played in their time', async (t) => {
+  const { library } = houseOf({});
+  const plays = new Map([
+    [ANNA, playsOf([1, 2], [1], [1])],
+    [BEN, playsOf([2], [2])],
+  ]);
+  const from = NOW - 2 * DAY_MS - 1;
+  const { songs, plays: all } = chartsOf(plays, { from, to: NOW, limit: 1, library });
+  t.same([all, songs], [4, [{ thing: idOf(1), times: 2, people: [ANNA] }]]);
+});

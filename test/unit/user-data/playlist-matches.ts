@@ -1,0 +1,234 @@
+// Which songs a playlist means: files here by the ends of their paths, and songs of other machines by their tags.
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { type PeerId, randomEpochId, type SongId } from '../../../lib/ids.ts';
+import { encodeHolding, type FileDescription, holdingKey } from '../../../lib/music/song.ts';
+import type { PlaylistEntry } from '../../../peer/user-data/playlists/files/entries.ts';
+import { knownSongs } from '../../../peer/user-data/playlists/files/known-songs.ts';
+import { matchEntries } from '../../../peer/user-data/playlists/files/match.ts';
+import { readPlaylistFile } from '../../../peer/user-data/playlists/files/read.ts';
+import { PlaylistFiles } from '../../../peer/library/playlist-files.ts';
+import { FileStore } from '../../../storage/file-store.ts';
+import { Catalog } from '../../../storage/library/catalog.ts';
+import { OperationStore } from '../../../storage/operation-store.ts';
+import { describeFile } from '../../fixtures/description.ts';
+import { openReplica } from '../../fixtures/replica.ts';
+
+/** A song by the path of its file here, or by any other name where another machine has it. */
+type Songs = Readonly<Record<string, Partial<FileDescription['tags']> & { readonly seconds?: number }>>;
+
+interface House {
+  /** The name of the song that each entry means, or undefined. */
+  find(entries: readonly PlaylistEntry[], folder?: string): Promise<readonly (string | undefined)[]>;
+}
+
+async function house(t: Test, songs: Songs): Promise<House> {
+  const { self, database, store, replica } = await openReplica(t, OperationStore);
+  const files = new FileStore(database);
+  const catalog = new Catalog({ store, self, onError: (error) => t.fail(String(error)) });
+  t.teardown(() => catalog.settled());
+  const names = new Map<SongId, string>();
+  const epoch = randomEpochId();
+  const operations = [];
+  for (const [name, { seconds = 0, ...tags }] of Object.entries(songs)) {
+    const description = { ...describeFile({ album: '', ...tags }), durationMs: seconds * 1_000 };
+    names.set(description.song, name);
+    const seq = names.size;
+    operations.push({
+      origin: 'a'.repeat(32) as PeerId,
+      epoch,
+      seq,
+      lamport: seq,
+      key: holdingKey(description.song, description.file),
+      value: encodeHolding(description),
+    });
+    const stamp = { sizeBytes: 1, mtimeMs: 1, ctimeMs: 1, inode: seq, readAs: '', disk: '', problem: null };
+    if (name.startsWith('/')) await files.put({ path: name, ...stamp, description }, null);
+  }
+  await replica.append(operations);
+  catalog.load();
+  await catalog.loaded;
+  const known = await knownSongs({ files, catalog });
+  return {
+    async find(entries, folder) {
+      const matches = await matchEntries(entries, { songs: known, ...(folder !== undefined && { folder }) });
+      t.strictSame(
+        matches.map(({ entry }) => entry),
+        entries,
+        'every entry stays, in its place',
+      );
+      return matches.map(({ song }) => song && names.get(song));
+    },
+  };
+}
+
+const paths = (...all: readonly string[]): readonly PlaylistEntry[] => all.map((path) => ({ path }));
+
+t.test('a path of another computer means the file here whose path ends like it', async (t) => {
+  const file = '/home/ann/Music/Nora Feld/Blue Hour/01 Café.mp3';
+  const { find } = await house(t, {
+    [file]: { title: 'x' },
+    '/home/ann/Music/Ivo Stern/Boats/01 Café.mp3': { title: 'y' },
+  });
+  const written = [
+    file,
+    'C:\\Users\\Ann\\Music\\Nora Feld\\Blue Hour\\01 Café.mp3',
+    'd:/MUSIK/NORA FELD/BLUE HOUR/01 CAFÉ.MP3',
+    '/Volumes/Disk/Nora Feld/Blue Hour/01 Cafe\u0301.m4a',
+    '..\\Nora_Feld\\Blue Hour\\01 Café.mp3',
+    '//nas/Nora%20Feld/Blue%20Hour/01%20Café.mp3',
+    'Blue Hour/01 Café.mp3',
+    'Blue\u00a0Hour/01\u00a0Café.mp3',
+  ];
+  t.strictSame(
+    await find(paths(...written)),
+    written.map(() => file),
+  );
+  t.strictSame(await find(paths('01 Café.mp3')), [undefined], 'two files have this name');
+  t.strictSame(
+    await find(paths('01 Café.mp3', '../Blue Hour/01 Café.mp3'), '/home/ann/Music/Nora Feld/Blue Hour'),
+    [file, file],
+    'from the folder of the playlist',
+  );
+});
+
+t.test("a file's name alone is enough if only one file has it, and if it says anything", async (t) => {
+  const { find } = await house(t, {
+    '/music/a/Lantern Street.mp3': { title: 'x' },
+    '/music/a/Track 01.mp3': { title: 'y' },
+    '/music/b/CD1/02.mp3': { title: 'z' },
+  });
+  t.strictSame(
+    await find(
+      paths(
+        'D:\\Lantern Street.wma',
+        'D:\\b\\Track 01.mp3',
+        'D:\\a\\Track 01.mp3',
+        'D:\\c\\CD1\\02.mp3',
+        'D:\\b\\CD1\\02.mp3',
+      ),
+    ),
+    ['/music/a/Lantern Street.mp3', undefined, '/music/a/Track 01.mp3', undefined, '/music/b/CD1/02.mp3'],
+  );
+});
+
+t.test("a file's name alone does not make another artist's song of it", async (t) => {
+  const { find } = await house(t, { '/music/01 Intro.mp3': { title: 'Intro', artist: 'Ivo Stern' } });
+  t.strictSame(
+    await find([
+      { path: 'D:\\01 Intro.mp3', artist: 'Nora Feld' },
+      { path: 'D:\\01 Intro.mp3', artist: 'Ivo Stern & Nora Feld' },
+    ]),
+    [undefined, '/music/01 Intro.mp3'],
+  );
+  t.strictSame(await find(paths('D:\\Nora Feld\\Blue Hour\\01 Intro.mp3', 'D:\\Party\\01 Intro.mp3')), [
+    undefined,
+    '/music/01 Intro.mp3',
+  ]);
+});
+
+t.test('of files with one name the one in the same format is meant, then the one of the same length', async (t) => {
+  const { find } = await house(t, {
+    '/flac/Blue Hour/Boats.flac': { title: 'Boats', seconds: 200 },
+    '/mp3/Blue Hour/Boats.mp3': { title: 'Boats', seconds: 200 },
+    '/live/Greatest Hits/Harbour.mp3': { title: 'Harbour', artist: 'Ivo Stern', seconds: 300 },
+    '/old/Greatest Hits/Harbour.mp3': { title: 'Harbour', artist: 'Nora Feld', seconds: 200 },
+  });
+  t.strictSame(await find(paths('Blue Hour/Boats.mp3', 'Blue Hour/Boats.flac')), [
+    '/mp3/Blue Hour/Boats.mp3',
+    '/flac/Blue Hour/Boats.flac',
+  ]);
+  t.strictSame(await find([{ path: 'Greatest Hits/Harbour.mp3', durationMs: 201_000 }]), [
+    '/old/Greatest Hits/Harbour.mp3',
+  ]);
+  t.strictSame(
+    await find([{ path: 'Greatest Hits/Harbour.mp3', title: 'Rain', durationMs: 90_000 }]),
+    [undefined],
+    'another title and another length are another song',
+  );
+});
+
+t.test('songs of other machines are found by artist and title, however both are written', async (t) => {
+  const { find } = await house(t, {
+    boats: { title: 'Boats & Birds', artist: 'The Lanterns', seconds: 200 },
+    harbour: { title: 'Harbour (feat. Ivo Stern)', artist: 'Nora Feld', seconds: 180 },
+    rain: { title: 'Rain - Part 2', artist: 'Jay-Z - Live', seconds: 100 },
+    alone: { title: 'Only One', artist: '', seconds: 100 },
+  });
+  t.strictSame(
+    await find([
+      { title: 'boats and birds', artist: 'LANTERNS', durationMs: 203_000 },
+      { title: 'The Lanterns', artist: 'Boats & Birds' },
+      { title: 'Harbour', artist: 'Nora Feld' },
+      { title: 'Harbour', artist: 'Nora Feld & Ivo Stern' },
+      { title: 'Live - Rain - Part 2', artist: 'Jay-Z' },
+      { title: 'Only One' },
+      { title: 'Only One', artist: 'Ivo Stern' },
+    ]),
+    ['boats', 'boats', 'harbour', 'harbour', 'rain', 'alone', undefined],
+  );
+});
+
+t.test('a path says artist and title where nothing else does', async (t) => {
+  const { find } = await house(t, {
+    boats: { title: 'Boats', artist: 'Nora Feld', album: 'Blue Hour' },
+    other: { title: 'Boats', artist: 'Ivo Stern' },
+  });
+  t.strictSame(
+    await find(
+      paths(
+        'C:\\Users\\Ann\\Music\\Nora Feld\\Blue Hour\\03 Boats.mp3',
+        'E:\\Ivo Stern - Boats.mp3',
+        'E:\\Boats.mp3',
+        'E:\\Cat Hill\\Red\\01 Boats.mp3',
+      ),
+    ),
+    ['boats', 'other', undefined, undefined],
+  );
+  t.strictSame(
+    await find([{ path: 'C:\\Music\\Nora Feld\\Blue Hour\\03 Boats.mp3', title: '03 Boats.mp3' }]),
+    ['boats'],
+    'as Windows Media Player names them',
+  );
+});
+
+t.test('another recording is another song; of equal ones the album decides, then the length', async (t) => {
+  const { find } = await house(t, {
+    single: { title: 'Boats', artist: 'Nora Feld', album: 'Boats', seconds: 180 },
+    album: { title: 'Boats', artist: 'Nora Feld', album: 'Blue Hour', seconds: 182 },
+    live: { title: 'Boats', artist: 'Nora Feld', album: 'On Stage', seconds: 300 },
+  });
+  const boats = { title: 'Boats', artist: 'Nora Feld' };
+  t.strictSame(
+    await find([
+      { ...boats, durationMs: 240_000 },
+      { ...boats, durationMs: 299_000 },
+      { ...boats, durationMs: 179_000 },
+      { ...boats, durationMs: 183_000 },
+      { ...boats, durationMs: 180_000, album: 'blue hour' },
+      { ...boats, path: 'D:\\Nora Feld\\Blue Hour\\01.mp3', durationMs: 180_000 },
+    ]),
+    [undefined, 'live', 'single', 'album', 'album', 'album'],
+  );
+});
+
+t.test('a whole file: what nobody has stays with its text', async (t) => {
+  const { find } = await house(t, {
+    '/music/Nora Feld/Boats.mp3': { title: 'Boats', artist: 'Nora Feld' },
+    harbour: { title: 'Harbour', artist: 'Ivo Stern' },
+  });
+  const file =
+    '#EXTM3U\r\n#EXTINF:-1,Nora Feld - Boats\r\nE:\\Nora Feld\\Boats.mp3\r\n#EXTINF:-1,Cat Hill - Gone\r\nE:\\Gone.mp3\r\n#EXTINF:-1,Ivo Stern - Harbour\r\nE:\\1.mp3\r\nE:\\Nora Feld\\Boats.mp3';
+  const { entries } = readPlaylistFile(Buffer.from(file), 'a.m3u');
+  t.strictSame(await find(entries), ['/music/Nora Feld/Boats.mp3', undefined, 'harbour', '/music/Nora Feld/Boats.mp3']);
+});
+
+t.test('only playlist files in the music folders are offered and read', async (t) => {
+  const folder = t.testdir({ 'private.m3u': 'no', music: { 'a.m3u': 'a.mp3', 'a.mp3': 'sound', more: { 'b.PLS': '[playlist]' } } });
+  const folders = [join(folder, 'missing'), join(folder, 'music')];
+  const unused = () => Promise.reject(new Error('not asked for'));
+  const playlists = new PlaylistFiles({ folders, files: { get: unused, paths: unused, pathsOfFile: unused } as never, catalog: unused });
+  t.same(await playlists.offered(), [join(folder, 'music/a.m3u'), join(folder, 'music/more/b.PLS')], 'those of one folder, though another is missing');
+  t.equal(Buffer.from(await playlists.read(join(folder, 'music/a.m3u'))).toString(), 'a.mp3');
+  for (const path of ['private.m3u', 'music/../private.m3u', 'music/a.mp3']) await t.rejects(playlists.read(`${folder}/${path}`), { code: 'NOT_FOUND' }, path);
+});

@@ -1,0 +1,252 @@
+// What the web app computes without a browser: its queue, loudness, marked words, times, and questions in turn.
+import fc from 'fast-check';
+import t from 'tap';
+import { webModule } from '../../fixtures/web-module.ts';
+
+// Node 20 has no navigator.
+const speaks = (...languages: readonly string[]): void =>
+  void Object.defineProperty(globalThis, 'navigator', { value: { languages }, configurable: true });
+
+const SEED = 20;
+const always = (property: fc.IProperty<any>): void => fc.assert(property, { seed: SEED, numRuns: 300 });
+
+interface Entry {
+  readonly key: number;
+  readonly song: { readonly id: string };
+  readonly isAdded: boolean;
+}
+interface Queue {
+  readonly entries: readonly Entry[];
+  readonly index: number;
+}
+
+const songsOf = (names: string): { readonly id: string }[] => [...names].map((id) => ({ id }));
+const titles = ({ entries }: Queue): string => entries.map(({ song }) => song.id).join('');
+const following = ({ entries, index }: Queue): string => titles({ entries: entries.slice(index + 1), index });
+
+t.test('the queue', async (t) => {
+  const queues = await webModule('player/queue.ts');
+  const current = (queue: Queue): string | undefined => queues.currentOf(queue)?.id;
+  const album = (names: string, start?: object): Queue => queues.started(queues.EMPTY, songsOf(names), start);
+
+  t.test('what was added comes before the rest of the list, also of another list', async (t) => {
+    let queue = queues.withAdded(album('abcd', { at: 1 }), songsOf('x'));
+    t.equal(following(queue), 'xcd');
+    queue = queues.withAdded(queue, songsOf('y'));
+    t.equal(following(queue), 'xycd');
+    queue = queues.withNext(queue, songsOf('z'));
+    t.equal(following(queue), 'zxycd');
+    t.equal(following(queues.started(queue, songsOf('efg'))), 'zxyfg');
+  });
+
+  t.test('a mixed list begins with the song that was pressed, and goes on in its order when it is sorted', async (t) => {
+    const mixed = album('abcdefgh', { at: 3, isShuffled: true });
+    t.equal(current(mixed), 'd');
+    t.equal([...titles(mixed)].sort().join(''), 'abcdefgh');
+    t.equal(following(queues.shuffled(mixed, false)), 'efgh');
+  });
+
+  t.test('a mixed list may begin with any of its songs', async (t) => {
+    const first = new Set(Array.from({ length: 200 }, () => current(album('abc', { isShuffled: true }))));
+    t.equal(first.size, 3);
+  });
+
+  t.test('undo keeps what plays, and goes back from a song that was not there before', async (t) => {
+    const before = album('abc');
+    const changed = queues.withNext(before, songsOf('x'));
+    t.equal(current(queues.undone({ ...changed, index: 2 }, before)), 'b');
+    t.equal(current(queues.undone({ ...changed, index: 1 }, before)), 'a');
+    t.equal(current(queues.undone(queues.withNext(queues.EMPTY, songsOf('x')), queues.EMPTY)), undefined);
+  });
+
+  t.test('songs that are hidden leave the queue, the one that plays too', async (t) => {
+    const left = queues.withoutSongs(album('abcb', { at: 1 }), new Set(['b']));
+    t.same([titles(left), current(left)], ['ac', 'c']);
+    const over = queues.withoutSongs(album('ab', { at: 1 }), new Set(['b']));
+    t.same([titles(over), current(over)], ['', undefined]);
+  });
+
+  t.test('one song on repeat gives way to who presses next, and a list on repeat begins again', async (t) => {
+    const last = album('ab', { at: 1 });
+    t.equal(queues.indexAfter(last, 'off'), undefined);
+    t.equal(queues.indexAfter(last, 'all'), 0);
+    t.equal(queues.indexAfter(last, 'one'), 1);
+    t.equal(queues.indexAfter(last, 'one', true), 0);
+  });
+
+  t.test('no change of what follows ever changes what plays, or counts a song twice', async () => {
+    const change = fc.oneof(
+      fc.record({ kind: fc.constant('withNext'), with: fc.constantFrom('x', 'yz') }),
+      fc.record({ kind: fc.constant('withAdded'), with: fc.constantFrom('x', 'yz') }),
+      fc.record({ kind: fc.constant('extended'), with: fc.constantFrom('u', 'vw') }),
+      fc.record({ kind: fc.constant('without'), at: fc.nat(12) }),
+      fc.record({ kind: fc.constant('moved'), at: fc.nat(12), to: fc.integer({ min: -2, max: 14 }) }),
+      fc.record({ kind: fc.constant('shuffled'), isShuffled: fc.boolean() }),
+      fc.constant({ kind: 'cleared' }),
+    );
+    const carriedOut = (queue: Queue, { kind, ...about }: any): Queue => {
+      const key = queue.entries[about.at % queue.entries.length]?.key;
+      if (about.with !== undefined) return queues[kind](queue, songsOf(about.with));
+      return queues[kind](queue, ...(about.at === undefined ? [about.isShuffled] : [key, about.to]));
+    };
+    always(
+      fc.property(fc.nat(5), fc.boolean(), fc.array(change, { maxLength: 12 }), (at, isShuffled, changes) => {
+        let queue = album('abcdef', { at, isShuffled });
+        const playing = queue.entries[queue.index] as Entry;
+        for (const one of changes) {
+          queue = carriedOut(queue, one);
+          const keys = queue.entries.map(({ key }) => key);
+          if (queue.entries[queue.index]?.key !== playing.key || new Set(keys).size !== keys.length) return false;
+        }
+        return true;
+      }),
+    );
+  });
+});
+
+t.test('songs of one album keep their differences, and no sample gets louder than full scale', async (t) => {
+  const { gainOf } = await webModule('../lib/loudness.ts');
+  const [quiet, loud] = [{ gainDb: 6, peak: 0.25 }, { gainDb: 6, peak: 1 }];
+  const song = { albumId: 'al', trackLoudness: quiet, albumLoudness: { gainDb: -3, peak: 0.9 } };
+  t.equal(gainOf(song, { albumId: 'al' }), -3);
+  t.equal(gainOf(song, { albumId: 'other' }), 6);
+  t.equal(gainOf({ ...song, albumId: null }, { albumId: null }), 6);
+  t.equal(Math.abs(gainOf({ trackLoudness: loud })), 0);
+  t.equal(gainOf({}), 0);
+});
+
+t.test('beginnings of words are marked, whatever their accents, and no letter is lost', async (t) => {
+  const { partsOf } = await webModule('words/found.ts');
+  const marked = (text: string, words: string): string =>
+    partsOf(text, words).map((part: any) => (part.isFound ? `[${part.text}]` : part.text)).join('');
+  t.equal(marked('Été (Live)', 'ete li'), '[Été] ([Li]ve)');
+  t.equal(marked('Cafe\u0301 Blue', 'cafe b'), '[Cafe\u0301] [B]lue');
+  t.equal(marked('Harbour', 'bour'), 'Harbour');
+  t.equal(marked('한국 노래', '노'), '한국 [노]래');
+  const text = fc.string({ unit: fc.constantFrom('a', 'B', 'é', 'e\u0301', ' ', '(', '-', '한', '𝒜', 'ß', '7') });
+  always(fc.property(text, text, (name, words) => partsOf(name, words).map((part: any) => part.text).join('') === name));
+});
+
+t.test('times and days are written as people say them, in their language', async (t) => {
+  speaks('en-GB');
+  const { clock, day } = await webModule('words/language.ts');
+  const { common } = await webModule('words/common.ts');
+  speaks('ca', 'es-MX');
+  const spanish = await webModule('songs/words.ts');
+  t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
+  t.equal(clock(187.9), '3:07');
+  t.equal(clock(3_723), '1:02:03');
+  t.equal(common.length(44 * 60_000), '44 minutes');
+  t.equal(common.length(7_740_000), '2 hours 9 minutes');
+  t.equal(common.length(1_000), '1 minute');
+  t.equal(spanish.songs.shuffleAll, 'Mezclar todo');
+  const now = new Date(2026, 5, 17, 0, 30);
+  const ago = (hours: number): string => day(now.getTime() - hours * 3_600_000, now);
+  t.same([ago(0), ago(1), ago(25), ago(24 * 7)], ['today', 'yesterday', 'Monday', '10 Jun']);
+  t.equal(day(new Date(2024, 1, 3).getTime(), now), '2024');
+});
+
+t.test('an answer that was overtaken never replaces a newer one, and a page that did not come is asked for again', async (t) => {
+  const { Pages } = await webModule('parts/pages.ts');
+  const asked: { readonly resolve: (answer: object) => void; readonly reject: (error: Error) => void }[] = [];
+  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  const pages = new Pages(() => new Promise((resolve, reject) => asked.push({ resolve, reject })), 2);
+  pages.want(0, 1);
+  pages.refresh();
+  pages.want(0, 1);
+  asked[1]?.resolve({ total: 3, items: ['new', 'b'] });
+  await turn();
+  asked[0]?.resolve({ total: 2, items: ['old', 'b'] });
+  await turn();
+  t.same([pages.at(0), pages.total.value], ['new', 3]);
+  const some = pages.slice(1, 5);
+  await turn();
+  asked[2]?.reject(new Error('nobody answers'));
+  t.same(await some, ['b']);
+  t.ok(pages.error.value);
+  const again = pages.slice(1, 5);
+  await turn();
+  asked[3]?.resolve({ total: 3, items: ['c'] });
+  t.same(await again, ['b', 'c']);
+});
+
+t.test('work that is wanted again while it runs is done once more, and never twice at the same time', async (t) => {
+  const { oneAtATime } = await webModule('house/one-at-a-time.ts');
+  const ends: (() => void)[] = [];
+  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  const again = oneAtATime(() => new Promise<void>((resolve) => ends.push(resolve)));
+  again();
+  again();
+  again();
+  await turn();
+  t.equal(ends.length, 1);
+  ends[0]?.();
+  await turn();
+  t.equal(ends.length, 2);
+  ends[1]?.();
+  await turn();
+  t.equal(ends.length, 2);
+  again();
+  t.equal(ends.length, 3);
+});
+
+t.test('a change is sent to one machine only, since it may have been made before that one fell silent', async (t) => {
+  const { fetch } = globalThis;
+  t.teardown(() => {
+    globalThis.fetch = fetch;
+    Reflect.deleteProperty(globalThis, 'location');
+  });
+  Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
+  const { ask, learnMachines } = await webModule('house/machines.ts');
+  learnMachines(['a', 'b'].map((name) => ({ name, url: `http://${name}` })));
+  const asked: unknown[] = [];
+  globalThis.fetch = async (url) => {
+    asked.push(url);
+    throw new DOMException('', 'TimeoutError');
+  };
+  await t.rejects(ask('/api/plays', { method: 'POST' }));
+  t.same(asked, ['/api/plays']);
+});
+
+t.test('a page has the time of the house, and a slow answer does not spoil it', async (t) => {
+  const { fetch } = globalThis;
+  speaks('en');
+  Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
+  const { hearTime, houseNow, isTimed, keepTime } = await webModule('house/time.ts');
+  t.teardown(() => {
+    keepTime(false);
+    globalThis.fetch = fetch;
+    Reflect.deleteProperty(globalThis, 'location');
+    Reflect.deleteProperty(globalThis, 'navigator');
+  });
+  const houseMs = (): number => 5e11 + performance.now();
+  const error = (): number => Math.abs(houseNow() - houseMs());
+  t.notOk(isTimed());
+  // A busy machine takes a while for each of these lines.
+  const stopped = performance.now();
+  Object.defineProperty(performance, 'now', { value: () => stopped, configurable: true });
+  hearTime(houseMs(), performance.now() - 60);
+  t.ok(isTimed() && error() < 31, 'an answer after 60 ms is wrong by half of that');
+  hearTime(houseMs() - 2, performance.now() - 4);
+  t.ok(error() < 1, 'a quicker one counts more');
+  hearTime(houseMs(), performance.now() - 60);
+  t.ok(error() < 1, 'a slower one counts for nothing');
+  Reflect.deleteProperty(performance, 'now');
+  const asked = new Promise<void>((resolve) => {
+    let questions = 0;
+    globalThis.fetch = async () => {
+      if ((questions += 1) === 24) setTimeout(resolve, 20);
+      return Response.json({ houseMs: houseMs() + 50 });
+    };
+  });
+  keepTime(true);
+  await asked;
+  t.ok(Math.abs(houseNow() - houseMs() - 50) < 2, 'comparisons follow a house that has changed its time');
+});
+
+t.test('a slice gains what is missing, and no more than anybody hears', async (t) => {
+  const { gainOfSlice } = await webModule('player/engine/in-step.ts');
+  t.equal(gainOfSlice(4, 0.001), 0.001);
+  t.equal(gainOfSlice(4, 0.02), 0.008);
+  t.equal(gainOfSlice(1, -0.02), -0.002);
+});

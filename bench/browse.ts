@@ -5,13 +5,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { AlbumsJson } from '../lib/api/library.ts';
 import { type NetworkId, randomId } from '../lib/ids.ts';
-import type { AlbumsJson } from '../peer/http/library-schemas.ts';
 import { flac } from '../test/fixtures/audio.ts';
 import { CATALOG, readCatalog } from './catalog-rows.ts';
 import { summary } from './figures.ts';
 import { foreignLogs, writeForeignLogs } from './foreign-songs.ts';
-import { memoryOf, startProgram, type Started } from './program.ts';
+import { memoryOf, type Started, startProgram } from './program.ts';
 
 const ORIGINS = 3;
 const LOOKS = 500;

@@ -1,7 +1,7 @@
 // spotify-peer in bench/coordination.ts: five peers, whose coordinator and whose gateway are lost.
 import { setTimeout as pause } from 'node:timers/promises';
-import { ROLES, type Role } from '../lib/protocol/roles.ts';
-import type { StatusJson } from '../peer/http/schemas.ts';
+import type { StatusJson } from '../lib/api/status.ts';
+import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { Api } from '../test/lab/api.ts';
 import type { Host, Lab } from '../test/lab/lab.ts';
 import { meet } from '../test/lab/network.ts';

@@ -2,18 +2,18 @@
 //   node build/bench/speakers-in-step.js [MINUTES]
 //
 // A silent sound card is recorded, as in in-step.ts. Frames between the hosts take up to 10 ms, by chance.
-import { installed, skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { DeviceJson } from '../peer/http/remote-schemas.ts';
-import type { SearchJson } from '../peer/http/schemas.ts';
+import type { DeviceJson } from '../lib/api/playback.ts';
+import type { SearchJson } from '../lib/api/search.ts';
 import { Api } from '../test/lab/api.ts';
 import { Lab } from '../test/lab/lab.ts';
 import { musicFolder, wavOf } from '../test/lab/music.ts';
 import { startPeer } from '../test/lab/peers.ts';
 import { RATE, SoundCard } from '../test/lab/sound-card.ts';
 import { until } from '../test/lab/until.ts';
+import { installed, skip } from '../test/lab/world.ts';
 import { quantile } from './figures.ts';
 import { HeardPlaces, noise } from './heard-place.ts';
 import { skews } from './in-step-heard.ts';

@@ -6,12 +6,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { StatusJson } from '../lib/api/status.ts';
 import { type NetworkId, randomId } from '../lib/ids.ts';
-import type { StatusJson } from '../peer/http/schemas.ts';
 import { CATALOG, readCatalog } from './catalog-rows.ts';
 import { summary } from './figures.ts';
 import { foreignLogs, writeForeignLogs } from './foreign-songs.ts';
-import { memoryOf, startProgram, type Started } from './program.ts';
+import { memoryOf, type Started, startProgram } from './program.ts';
 
 const ORIGINS = 3;
 const CALLS = 300;

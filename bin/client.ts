@@ -6,12 +6,14 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { browseOnce } from '../discovery/browse-once.ts';
 import type { Candidate } from '../discovery/instance.ts';
+import type { EventJson, LogJson } from '../lib/api/log.ts';
+import type { SearchJson } from '../lib/api/search.ts';
+import type { SongJson } from '../lib/api/songs.ts';
+import type { StatusJson } from '../lib/api/status.ts';
 import { type ErrorCode, PeerError } from '../lib/errors.ts';
-import type { EventJson, LogJson } from '../peer/http/log-schemas.ts';
-import type { SearchJson, SongJson, StatusJson } from '../peer/http/schemas.ts';
 import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
-import { program } from './program.ts';
 import { printable } from './output/text.ts';
+import { program } from './program.ts';
 
 const BROWSE_MS = 1_500;
 /** A peer that lives says so at once. */

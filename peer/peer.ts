@@ -1,59 +1,33 @@
 // A peer, whole: everything that it needs is opened here, and closed here in the opposite order. The web address serves
-// what peer/core/core.ts answers.
+// the core.
 import { unlink, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { type Address, formatAddress, isLoopback } from '../discovery/address.ts';
+import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
 import { lanAddresses } from '../discovery/lan-addresses.ts';
+import type { Network } from '../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../lib/errors.ts';
 import { shortId } from '../lib/ids.ts';
 import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
-import type { Log } from '../lib/log.ts';
-import type { Network } from '../lib/crypto/network-key.ts';
-import { ROLES, type Role } from '../lib/protocol/roles.ts';
+import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep } from '../lib/steps.ts';
-import { type Clock, type Millis, systemClock } from '../lib/time.ts';
+import { type Clock, systemClock } from '../lib/time.ts';
 import { sweepNetworkCaches } from '../storage/cache/network-cache.ts';
-import type { CodePage } from '../storage/scanner/tags/code-page.ts';
-import { Belongings, hashOf } from './core/networks/migration.ts';
-import { CurrentNetwork } from './core/networks/current.ts';
-import { type HttpAddress, mayBeGateway } from './http/listen.ts';
-import { type HttpServer, openHttp } from './http/server.ts';
-import { type Machine, openMachine } from './core/machine.ts';
+import { Core } from './core/core.ts';
 import { OwnMusic } from './core/local-music.ts';
-import { PeerApi } from './core/core.ts';
+import { type Machine, openMachine } from './core/machine.ts';
+import { CurrentNetwork } from './core/networks/current.ts';
+import { Belongings, hashOf } from './core/networks/migration.ts';
+import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
-import type { Programs } from './services/programs.ts';
 import { Session } from './core/session.ts';
-import type { StartPlan, StartRequest } from './core/startup/start-plan.ts';
+import type { StartPlan } from './core/startup/start-plan.ts';
+import { mayBeGateway } from './http/listen.ts';
+import { type HttpServer, openHttp } from './http/server.ts';
 
-export interface PeerOptions extends StartRequest {
-  readonly data: string;
-  /** Name of the network to be in. Default: the network of last time. */
-  readonly network?: string | undefined;
-  /** Code or passphrase of a closed network, or the contents of a file that holds it. */
-  readonly networkKey?: string | Uint8Array | undefined;
-  readonly port?: number | undefined;
-  readonly http?: HttpAddress | undefined;
-  readonly group: Address;
-  readonly interfaces: readonly string[];
-  readonly join: readonly Address[];
-  readonly advertise: readonly Address[];
-  /** Roles that this machine may hold. Default: all. */
-  readonly roles?: readonly Role[] | undefined;
-  /** Code page of old tags, where their folder does not show it. Default: that of last time. */
-  readonly tagEncoding?: CodePage | 'auto' | undefined;
-  /** Services of the roles. Only tests bring their own. */
-  readonly programs?: Programs | undefined;
-  /** Time before the songs of a machine that went are copied elsewhere. Only tests set it. */
-  readonly graceMs?: Millis | undefined;
-  readonly version: string;
-  readonly log: Log;
-  readonly clock?: Clock;
-}
-
-export class Peer extends PeerApi {
+export class Peer {
+  readonly core: Core;
   readonly #options: PeerOptions;
   readonly #clock: Clock;
   readonly #machine: Machine;
@@ -95,18 +69,18 @@ export class Peer extends PeerApi {
       log,
       session: () => current.session(),
       latest: () => this.#latest,
-      onChange: (what) => this.tell(what),
+      onChange: (what) => this.core.emit(what),
     });
     const belongings = new Belongings({ settings, former, caches: music.caches, log });
     const current = new CurrentNetwork(machine.network, {
       settings,
       open: (network, from) => this.#openSession(network, from),
-      onLeft: () => this.eventLog.over(),
-      onChange: () => this.tell('network'),
+      onLeft: () => this.core.eventLog.over(),
+      onChange: () => this.core.emit('network'),
       log,
     });
     const name = (plan.settings.name ?? hostname()).slice(0, 63) || shortId(settings.identity.peer);
-    super({ name, folders, clock, machine, music, belongings, current });
+    this.core = new Core({ name, folders, clock, machine, music, belongings, current });
     this.#options = options;
     this.#clock = clock;
     this.#machine = machine;
@@ -118,10 +92,10 @@ export class Peer extends PeerApi {
 
   async #start(): Promise<void> {
     const { http, version, advertise } = this.#options;
-    this.#http = await openHttp({ peer: this, address: http, version, names: advertise.map(({ host }) => host) });
+    this.#http = await openHttp({ core: this.core, address: http, version, names: advertise.map(({ host }) => host) });
     this.#interfaces.start();
     await this.#current.start();
-    this.house.time.start();
+    this.core.house.time.start();
     await this.#writeRunning();
     // Saved last, so that a start that fails changes nothing for the next one.
     await this.#machine.settings.saveStart(this.plan.settings);
@@ -151,7 +125,7 @@ export class Peer extends PeerApi {
     let session: Session | undefined;
     await eachStep([
       () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
-      () => this.house.time.stop(),
+      () => this.core.house.time.stop(),
       async () => (session = await this.#current.settle()),
       () => session?.handOver(),
       () => this.#http?.close(),
@@ -226,7 +200,7 @@ export class Peer extends PeerApi {
     const { settings, database, unicast, known, former } = this.#machine;
     return Session.start({
       identity: settings.identity,
-      name: this.name,
+      name: this.core.name,
       network,
       port: this.port,
       httpPort: this.isLocalOnly ? 0 : this.httpPort,
@@ -238,24 +212,25 @@ export class Peer extends PeerApi {
       unicast,
       database,
       known,
+      nameOf: this.core.nameOf,
       roles: this.#mayHold,
       programs,
-      handlers: this.house.handlers(),
+      handlers: this.core.house.handlers(),
       music: this.#music,
-      isPlaying: (people) => this.#music.guard.isPlaying || this.house.isSounding(people),
+      isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),
       clock: this.#clock,
       log,
       onChange: (what) => {
         if (what === 'network') this.#belongings.lookForMore(this.#current);
-        this.tell(what);
+        this.core.emit(what);
       },
       wereIn: (id, machines) => former.wereIn(id, { here: hashOf(network), machines }),
       onApplied: (operations, settledTime) => {
-        this.eventLog.applied(operations, settledTime);
+        this.core.eventLog.applied(operations, settledTime);
         // Elections and hand-overs reach the log after the machines have changed.
-        if (operations.some(({ key }) => isEvent(key) && !isUserData(key))) this.tell('members');
+        if (operations.some(({ key }) => isEvent(key) && !isUserData(key))) this.core.emit('members');
       },
-      onDropped: () => this.eventLog.over(),
+      onDropped: () => this.core.eventLog.over(),
       onClone: () => {
         const what = 'this machine runs with the identity of another and could not take a new one';
         this.#current.renewIdentity().catch((error: unknown) => log('trouble', { what, why: messageOf(error) }));

@@ -1,13 +1,13 @@
 // Lists of albums, artists and genres.
+import type { AlbumPageJson } from '../../lib/api/library.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { AlbumPageJson } from '../../peer/http/library-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF } from '../resolve/albums.ts';
-import { type Look, lookOf } from '../output/table.ts';
-import { albumTable, albumText, artistTable, genreTable } from '../output/library.ts';
-import { printable } from '../output/text.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { wholeNumber } from '../options/whole-number.ts';
+import { albumTable, albumText, artistTable, genreTable } from '../output/library.ts';
+import { type Look, lookOf } from '../output/table.ts';
+import { printable } from '../output/text.ts';
+import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF } from '../resolve/albums.ts';
 
 export interface ListOptions extends DataOptions {
   readonly limit?: string;

@@ -1,13 +1,13 @@
 // Remote control: pauses, goes on, skips and seeks on a device of the house, and sets its volume.
+import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { QueueJson, WholeQueueJson } from '../../peer/http/remote-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
-import { program } from '../program.ts';
-import { queuePath } from '../player/queue-path.ts';
-import { printable } from '../output/text.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { wholeNumber } from '../options/whole-number.ts';
+import { printable } from '../output/text.ts';
+import { queuePath } from '../player/queue-path.ts';
+import { program } from '../program.ts';
+import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];

@@ -1,18 +1,18 @@
 // Tags that are put right for the whole house, without touching a file.
 import { readFile } from 'node:fs/promises';
+import type { CorrectionsJson, UndoneJson } from '../../lib/api/corrections.ts';
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX } from '../../lib/limits.ts';
-import type { CorrectionsJson, UndoneJson } from '../../peer/http/routes/corrections.ts';
-import type { WrittenJson } from '../../peer/http/routes/fields.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { wholeNumber } from '../options/whole-number.ts';
+import { plural, printable } from '../output/text.ts';
 import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
-import { type ProfileOptions, profileOf } from '../options/profile.ts';
 import { program } from '../program.ts';
 import { songsMeant } from '../resolve/selection.ts';
-import { plural, printable } from '../output/text.ts';
-import { wholeNumber } from '../options/whole-number.ts';
 
 export interface CorrectOptions extends ProfileOptions {
   readonly title?: readonly string[];

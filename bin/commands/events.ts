@@ -1,12 +1,12 @@
 // The event log: what there is, and with --follow what comes.
+import type { EventJson } from '../../lib/api/log.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { EventJson } from '../../peer/http/log-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { wholeNumber } from '../options/whole-number.ts';
 import { eventLine } from '../output/event-line.ts';
 import { EventNames } from '../output/event-names.ts';
 import { colorsFor } from '../output/table.ts';
-import { wholeNumber } from '../options/whole-number.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 export interface EventsOptions extends DataOptions {

@@ -1,18 +1,18 @@
 // Songs and artists that a person never wants to hear.
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { HiddenJson } from '../../lib/api/hidden.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import type { WrittenJson } from '../../peer/http/routes/fields.ts';
-import type { HiddenJson } from '../../peer/http/routes/hidden.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { lookOf, table } from '../output/table.ts';
+import { printable } from '../output/text.ts';
+import { tellWritten, titleOf } from '../output/user-data.ts';
+import { program } from '../program.ts';
 import { findOne } from '../resolve/albums.ts';
 import { chooseSongs } from '../resolve/songs.ts';
-import { lookOf, table } from '../output/table.ts';
-import { tellWritten, titleOf } from '../output/user-data.ts';
-import { type ProfileOptions, profileOf } from '../options/profile.ts';
-import { program } from '../program.ts';
-import { printable } from '../output/text.ts';
 
 type Hidden = HiddenJson['hidden'][number];
 

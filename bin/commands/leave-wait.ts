@@ -1,5 +1,5 @@
 // How long somebody waits who wants to switch a machine off: as long as songs go over to others, and not much longer.
-import type { LeavingJson } from '../../peer/http/copy-schemas.ts';
+import type { LeavingJson } from '../../lib/api/copies.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** Nothing has gone over for so long, and nobody is fetching: whoever coordinates copies has looked again by then, for the first time that

@@ -1,14 +1,14 @@
 // Before a machine is switched off for good: others get first of all what only it has, and this tells when they have it.
 import { setTimeout } from 'node:timers/promises';
-import type { LeavingJson } from '../../peer/http/copy-schemas.ts';
-import type { NetworkJson } from '../../peer/http/api-peer.ts';
+import type { LeavingJson } from '../../lib/api/copies.ts';
+import type { NetworkJson } from '../../lib/api/network.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { FAILED } from '../exit.ts';
-import { LeaveWait } from './leave-wait.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { leavingText, stuckText, withdrawnText } from '../output/copies.ts';
 import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
+import { LeaveWait } from './leave-wait.ts';
 
 export interface LeaveOptions extends DataOptions {
   readonly cancel?: boolean;

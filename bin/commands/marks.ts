@@ -1,16 +1,16 @@
 // Marks that a person gives to songs: stars, and ratings from 1 to 5.
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { RatingJson } from '../../lib/api/ratings.ts';
+import type { StarJson } from '../../lib/api/stars.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { WrittenJson } from '../../peer/http/routes/fields.ts';
-import type { RatingJson } from '../../peer/http/routes/ratings.ts';
-import type { StarJson } from '../../peer/http/routes/stars.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
 import { lookOf } from '../output/table.ts';
-import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
-import { type ProfileOptions, profileOf } from '../options/profile.ts';
-import { program } from '../program.ts';
 import { printable } from '../output/text.ts';
+import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { program } from '../program.ts';
+import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
 
 /** Marks by their address below /api. */
 interface Marks {

@@ -1,17 +1,17 @@
 import { renderUnicodeCompact } from 'uqr';
-import { PeerError } from '../../lib/errors.ts';
-import { COPIES_MAX } from '../../lib/limits.ts';
+import type { SettingJson } from '../../lib/api/copies.ts';
+import type { NetworkJson } from '../../lib/api/network.ts';
 import { passphraseWarning } from '../../lib/crypto/network-key.ts';
-import type { SettingJson } from '../../peer/http/copy-schemas.ts';
-import type { NetworkJson } from '../../peer/http/schemas.ts';
-import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
+import { COPIES_MAX } from '../../lib/limits.ts';
+import { Client } from '../client.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { profileOf } from '../options/profile.ts';
+import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
-import { profileOf } from '../options/profile.ts';
 import { program, startLine } from '../program.ts';
-import { plural, printable } from '../output/text.ts';
 import { makeFirstOwner } from './user.ts';
 
 const MEET_MS = 4_000;

@@ -1,16 +1,16 @@
 // Songs that this machine keeps, whoever else has them.
-import { shortId } from '../../lib/ids.ts';
+import type { PinJson, PinnedJson } from '../../lib/api/copies.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { PinJson, PinnedJson } from '../../peer/http/copy-schemas.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
+import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
-import { lookOf } from '../output/table.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { pinsText } from '../output/copies.ts';
+import { lookOf } from '../output/table.ts';
+import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { printable } from '../output/text.ts';
+import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
 
 export interface PinOptions extends DataOptions {
   readonly json?: boolean;

@@ -2,21 +2,21 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import type { ImportedJson, PathsJson } from '../../lib/api/playlist-files.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
-import type { ImportedJson, PathsJson } from '../../peer/http/routes/playlist-files.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
 import { writeM3u8 } from '../../peer/user-data/playlists/files/write.ts';
 import { toNsp } from '../../peer/user-data/playlists/smart/nsp.ts';
 import { decodeRules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { Client } from '../client.ts';
-import { dataFolder } from '../options/data-folder.ts';
 import { FAILED } from '../exit.ts';
-import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
+import { dataFolder } from '../options/data-folder.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
 import { writeOutput } from '../output/file.ts';
-import { type ProfileOptions, profileOf } from '../options/profile.ts';
-import { program } from '../program.ts';
 import { plural, printable } from '../output/text.ts';
+import { program } from '../program.ts';
+import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
 
 /** Songs that are named when nobody has them. */
 const NAMED_MAX = 10;

@@ -1,20 +1,20 @@
 // Playlists: made, shown, played and edited.
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { AddedJson, CreatedJson, PlaylistJson, RemovedJson } from '../../lib/api/playlists.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
-import type { WrittenJson } from '../../peer/http/routes/fields.ts';
-import type { AddedJson, CreatedJson, PlaylistJson, RemovedJson } from '../../peer/http/routes/playlists.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../resolve/playlist.ts';
-import { listen } from '../player/listen.ts';
-import { lookOf } from '../output/table.ts';
-import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
-import { type ProfileOptions, profileOf } from '../options/profile.ts';
 import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
-import { program } from '../program.ts';
-import { songsMeant } from '../resolve/selection.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { lookOf } from '../output/table.ts';
 import { plural, printable, quoted } from '../output/text.ts';
+import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
+import { listen } from '../player/listen.ts';
+import { program } from '../program.ts';
+import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../resolve/playlist.ts';
+import { songsMeant } from '../resolve/selection.ts';
 
 type All = { readonly all?: boolean };
 

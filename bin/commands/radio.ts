@@ -1,19 +1,19 @@
 // Plays songs that fit a song, album, artist, genre or playlist, without an end. Skips teach it. Lists them instead
 // when a number or JSON is asked for, or a way to another song.
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
-import type { SuggestionJson } from '../../peer/http/suggestion-schemas.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { profileOf } from '../options/profile.ts';
+import { wholeNumber } from '../options/whole-number.ts';
+import { suggestionTable } from '../output/recommendations.ts';
+import { lookOf } from '../output/table.ts';
+import { playSongs } from '../player/play-songs.ts';
+import { PlayRecorder } from '../player/record-plays.ts';
 import { findOne, isIdOf } from '../resolve/albums.ts';
 import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs } from '../resolve/songs.ts';
-import { playSongs } from '../player/play-songs.ts';
-import { lookOf } from '../output/table.ts';
-import { suggestionTable } from '../output/recommendations.ts';
-import { profileOf } from '../options/profile.ts';
-import { PlayRecorder } from '../player/record-plays.ts';
-import { wholeNumber } from '../options/whole-number.ts';
 
 export interface RadioOptions extends DataOptions {
   readonly profile?: string;

@@ -1,8 +1,8 @@
-import type { RoleJson } from '../../peer/http/schemas.ts';
+import type { RoleJson } from '../../lib/api/status.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { lookOf } from '../output/table.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { roleTable } from '../output/status.ts';
+import { lookOf } from '../output/table.ts';
 
 export interface RolesOptions extends DataOptions {
   readonly json?: boolean;

@@ -1,11 +1,11 @@
 // On how many machines the music is, and what would be gone with one of them.
-import type { SafeJson } from '../../peer/http/copy-schemas.ts';
+import type { SafeJson } from '../../lib/api/copies.ts';
 import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { FAILED } from '../exit.ts';
-import { findPeer } from '../resolve/peer.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { isSafe, safeText } from '../output/copies.ts';
+import { findPeer } from '../resolve/peer.ts';
 
 export interface SafeOptions extends DataOptions {
   readonly json?: boolean;

@@ -1,8 +1,8 @@
-import type { FileProblem } from '../../peer/http/schemas.ts';
+import type { FileProblem } from '../../lib/api/status.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { lookOf } from '../output/table.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { statusText } from '../output/status.ts';
+import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 
 export interface StatusOptions extends DataOptions {

@@ -1,14 +1,14 @@
 // People of a closed network: their accounts, and the passwords of their music apps.
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { AppPasswordJson, UserJson } from '../../lib/api/users.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { WrittenJson } from '../../peer/http/routes/fields.ts';
-import type { AppPasswordJson, UserJson } from '../../peer/http/routes/users.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { Passwords } from '../options/passwords.ts';
 import { lookOf, table } from '../output/table.ts';
+import { printable } from '../output/text.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { printable } from '../output/text.ts';
 
 export interface UserOptions extends DataOptions {
   readonly json?: boolean;

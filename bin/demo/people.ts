@@ -1,5 +1,5 @@
 // People of the demo, who have listened before somebody looks at it: their playlists, stars and plays.
-import type { SongJson } from '../../peer/http/schemas.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { Client } from '../client.ts';
 
 interface Person {

@@ -1,5 +1,5 @@
 // Machines that can play a song now. `search` shows their number, and `play` leaves out songs without any.
-import type { SongJson } from '../../peer/http/schemas.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { Client } from '../client.ts';
 
 type Held = Pick<SongJson, 'machines' | 'providers'>;

@@ -1,10 +1,10 @@
 // How safe the music is, in words.
-import type { LeavingJson, PinJson, SafeJson } from '../../peer/http/copy-schemas.ts';
-import type { StatusJson } from '../../peer/http/schemas.ts';
+import type { LeavingJson, PinJson, SafeJson } from '../../lib/api/copies.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone } from '../commands/leave-wait.ts';
-import { type Column, type Colors, table } from './table.ts';
 import { program } from '../program.ts';
+import { type Colors, type Column, table } from './table.ts';
 import { formatBytes, plural, printable } from './text.ts';
 
 /** Songs of a list that a person reads. */

@@ -2,8 +2,8 @@
 //
 // The log has the newest word of each machine on each key, so it does not tell by itself whether a song was put into a playlist or
 // moved in it. That is told where the reader has seen the word before (`before`); else the commoner of the two is said.
+import type { EventJson } from '../../lib/api/log.ts';
 import { shortId } from '../../lib/ids.ts';
-import type { EventJson } from '../../peer/http/log-schemas.ts';
 import type { Event, Names, Said, Sentence } from '../../peer/user-data/kind.ts';
 import { REGISTERS } from '../../peer/user-data/kinds.ts';
 import { isMaking } from '../../peer/user-data/playlists/playlist.ts';

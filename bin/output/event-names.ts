@@ -1,10 +1,10 @@
 // How the ids in the event log are called, and what was read of a key before: what makes sentences of events. Asks the peer for
 // each song once, and for the playlists when one turns up that is not known yet.
 import { LRUCache } from 'lru-cache';
+import type { EventJson } from '../../lib/api/log.ts';
+import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { shortId } from '../../lib/ids.ts';
 import { compareStamps, type Stamp } from '../../lib/protocol/operation.ts';
-import type { EventJson } from '../../peer/http/log-schemas.ts';
-import type { PlaylistJson } from '../../peer/http/routes/playlists.ts';
 import type { Names } from '../../peer/user-data/kind.ts';
 import type { Client } from '../client.ts';
 

@@ -1,9 +1,9 @@
 // What albums, artists and genres look like in a terminal.
+import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
+import { formatDuration } from '../../lib/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
-import type { AlbumPageJson, TrackJson } from '../../peer/http/library-schemas.ts';
 import type { Listed, Lists } from '../resolve/albums.ts';
 import { type Column, type Look, moreLine, table } from './table.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
 import { plural, printable } from './text.ts';
 
 const number = { share: 0, align: 'right' } as const;

@@ -1,6 +1,6 @@
 // Suggested songs as a terminal shows them, each with the reason why it is there.
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import { shortId } from '../../lib/ids.ts';
-import type { SuggestionJson } from '../../peer/http/suggestion-schemas.ts';
 import { type Colors, type Column, table } from './table.ts';
 
 export function suggestionTable(

@@ -1,11 +1,11 @@
 // What status and roles look like in a terminal.
+import { HTTP_PORT_DEFAULT } from '../../lib/api/address.ts';
+import type { OtherVersionJson, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
-import { HTTP_PORT_DEFAULT } from '../../peer/http/listen.ts';
-import type { OtherVersionJson, RoleJson, StatusJson } from '../../peer/http/schemas.ts';
-import { type Colors, type Column, table } from './table.ts';
 import { program } from '../program.ts';
 import { copiesLines } from './copies.ts';
+import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {

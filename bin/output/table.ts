@@ -1,8 +1,8 @@
 // Tables in a terminal, such as that of `search`. Lines fit the width, and only terminals get colours.
 import pc from 'picocolors';
-import { shortId } from '../../lib/ids.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
+import { shortId } from '../../lib/ids.ts';
 import { fit, plural, printable, widthOf } from './text.ts';
 
 export type Colors = ReturnType<typeof pc.createColors>;

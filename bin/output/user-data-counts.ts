@@ -1,5 +1,5 @@
 // What people made, as one line for people: '3 playlists, 12 stars and 240 plays of 2 people'.
-import type { NetworkJson } from '../../peer/http/schemas.ts';
+import type { NetworkJson } from '../../lib/api/network.ts';
 import { plural } from './text.ts';
 
 export function madeText({ playlists, stars, ratings, corrections, plays, people }: NonNullable<NetworkJson['came']>): string {

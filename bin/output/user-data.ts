@@ -1,13 +1,13 @@
 // Playlists, stars and ratings as they look in a terminal.
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
+import type { RatingJson } from '../../lib/api/ratings.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import type { StarJson } from '../../lib/api/stars.ts';
+import { formatDuration } from '../../lib/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
-import type { WrittenJson } from '../../peer/http/routes/fields.ts';
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
-import type { RatingJson } from '../../peer/http/routes/ratings.ts';
-import type { StarJson } from '../../peer/http/routes/stars.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import { rulesLine } from '../options/playlist-rules.ts';
 import { type Column, type Look, table } from './table.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
 import { plural, printable } from './text.ts';
 
 export const titleOf = ({ artist, title }: Pick<SongJson, 'artist' | 'title'>): string =>

@@ -1,13 +1,13 @@
 // Plays songs for a person: without those that they hide, in order or shuffled, and what they hear is recorded.
+import type { HiddenJson } from '../../lib/api/hidden.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import type { HiddenJson } from '../../peer/http/routes/hidden.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import type { Client } from '../client.ts';
-import { playSongs } from './play-songs.ts';
+import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
+import { playSongs } from './play-songs.ts';
 import { PlayRecorder } from './record-plays.ts';
-import { plural, printable } from '../output/text.ts';
 
 export interface ListenOptions {
   readonly profile: string;

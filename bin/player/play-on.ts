@@ -1,14 +1,14 @@
 // Plays songs on another device of the house, or takes the music there that somebody hears now.
+import type { QueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { QUEUE_SONGS_MAX } from '../../lib/limits.ts';
-import type { QueueJson } from '../../peer/http/remote-schemas.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import type { Client } from '../client.ts';
+import { plural, printable } from '../output/text.ts';
+import { titleOf } from '../output/user-data.ts';
 import { devicesHere, findDevice } from '../resolve/device.ts';
 import { heardSongs } from './listen.ts';
-import { titleOf } from '../output/user-data.ts';
 import { queuePath } from './queue-path.ts';
-import { plural, printable } from '../output/text.ts';
 
 export interface PlayOnOptions {
   /** Name of the device. */

@@ -1,13 +1,13 @@
 // Plays songs one after the other. The peer is told which one comes next, so that it is here before this one ends.
+import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
 import { systemClock } from '../../lib/time.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
-import { Listening } from './play-time.ts';
 import { machinesHere } from '../output/availability.ts';
-import { choosePlayer, play } from './player.ts';
 import { titleOf } from '../output/user-data.ts';
+import { Listening } from './play-time.ts';
+import { choosePlayer, play } from './player.ts';
 import type { PlayRecorder } from './record-plays.ts';
 
 export interface PlaySongsOptions {

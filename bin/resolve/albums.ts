@@ -1,6 +1,6 @@
 // Albums, artists and genres of the peer: lists of them, and the one that somebody means who types words or an id.
+import type { AlbumJson, ArtistJson, GenreJson } from '../../lib/api/library.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { AlbumJson, ArtistJson, GenreJson } from '../../peer/http/library-schemas.ts';
 import { plainName } from '../../storage/library/names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';

@@ -1,11 +1,11 @@
 // The device of the house that somebody means by a name or the start of an id, as `devices` lists them.
+import type { DeviceJson } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import type { DeviceJson } from '../../peer/http/remote-schemas.ts';
 import type { Client } from '../client.ts';
-import { program } from '../program.ts';
 import { printable } from '../output/text.ts';
+import { program } from '../program.ts';
 
 const ID_CHARACTERS_LEAST = 4;
 

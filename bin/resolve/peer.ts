@@ -1,8 +1,8 @@
 // The machine that somebody means by a name or the start of an id, as status prints them.
+import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import type { StatusJson } from '../../peer/http/schemas.ts';
 import { printable } from '../output/text.ts';
 
 type Found = Pick<StatusJson['members'][number], 'id' | 'name' | 'state'>;

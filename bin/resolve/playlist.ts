@@ -1,14 +1,14 @@
 // Finds the playlist that somebody names, and the items at its numbers. Requests name items by id, because numbers
 // change while others edit.
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
-import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
+import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
-import { partPlaylistName } from './playlist-name.ts';
-import { program } from '../program.ts';
 import { plural, printable } from '../output/text.ts';
+import { program } from '../program.ts';
+import { partPlaylistName } from './playlist-name.ts';
 
 const ID_START = /^[0-9a-f]{4,32}$/i;
 const ITEM_ID = /^[0-9a-f]{16}$/;

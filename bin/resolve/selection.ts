@@ -1,7 +1,7 @@
 // Finds the songs that somebody names by words, by ids, or by an album or artist.
+import type { AlbumPageJson, ArtistJson, TrackJson, TracksJson } from '../../lib/api/library.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { AlbumPageJson, ArtistJson, TrackJson, TracksJson } from '../../peer/http/library-schemas.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import type { Client } from '../client.ts';
 import { findOne, isIdOf } from './albums.ts';
 import { chooseSongs, looksLikeSongId, SONGS_MAX } from './songs.ts';

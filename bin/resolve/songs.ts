@@ -1,13 +1,13 @@
 // The songs that somebody means by words or ids: one rule for every command that takes either. A song whose title is typed in full
 // wins, then the best hit.
+import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
 import { plainName } from '../../storage/library/names.ts';
 import type { Client } from '../client.ts';
+import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { printable } from '../output/text.ts';
 
 /** A whole song id, or the start of one as tables show it. */
 const SONG_ID = /^[0-9a-f]{8,32}$/;

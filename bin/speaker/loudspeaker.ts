@@ -1,14 +1,14 @@
 // Makes this machine the loudspeaker of its room. A loudspeaker follows the queues of the house as an open web page
 // does, and has mpv make the sound.
 import { setTimeout as pause } from 'node:timers/promises';
+import type { KnownDeviceJson, QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId } from '../../lib/ids.ts';
 import { gainOf } from '../../lib/music/loudness.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
-import type { KnownDeviceJson, QueueJson, WholeQueueJson } from '../../peer/http/remote-schemas.ts';
-import type { SongJson } from '../../peer/http/schemas.ts';
-import { PARTY } from '../../peer/user-data/profile.ts';
 import { indexAfter } from '../../peer/playback/position.ts';
+import { PARTY } from '../../peer/user-data/profile.ts';
 import type { Client } from '../client.ts';
 import { Listening, TICK_MS } from '../player/play-time.ts';
 import { queuePath } from '../player/queue-path.ts';

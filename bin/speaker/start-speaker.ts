@@ -33,10 +33,10 @@ export async function startSpeaker(
 ): Promise<() => Promise<void>> {
   const speaker = new Loudspeaker({
     client: await Client.local(data),
-    device: contentId<DeviceId>('device', 'loudspeaker', peer.id),
+    device: contentId<DeviceId>('device', 'loudspeaker', peer.core.id),
     program,
     ...(soundCard !== undefined && { arguments: [`--audio-device=${soundCard}`] }),
-    now: () => peer.house.time.now(),
+    now: () => peer.core.house.time.now(),
     onTrouble,
   });
   const end = new AbortController();

@@ -1,24 +1,24 @@
 // How music apps log in, as `start` tells it.
 import type { Millis } from '../../lib/time.ts';
-import type { ApiPeer } from '../../peer/http/api-peer.ts';
 import { type Alarms, systemAlarms } from '../../lib/timers.ts';
+import type { Core } from '../../peer/core/core.ts';
 import { program } from '../program.ts';
 
 /** A new machine may become part of another one's network within its first seconds, and has another password then. */
 const SETTLED_MS: Millis = 3_000;
 
 /** The password of a closed network stays out of logs, like its code. */
-export const passwordForLogs = ({ open }: Pick<ApiPeer, 'open'>, password: string): string | null =>
+export const passwordForLogs = ({ open }: Pick<Core, 'open'>, password: string): string | null =>
   open ? password : null;
 
-export const appLogin = (peer: Pick<ApiPeer, 'open'>, password: string): string => {
+export const appLogin = (peer: Pick<Core, 'open'>, password: string): string => {
   const shown = passwordForLogs(peer, password);
   return shown === null ? `any name; the password: ${program} status` : `any name, password ${shown}`;
 };
 
 /** Tells the password, and each later one, as soon as it lasts. */
 export function onAppPassword(
-  peer: Pick<ApiPeer, 'appPasswords' | 'onEvent'>,
+  peer: Pick<Core, 'appPasswords' | 'onEvent'>,
   tell: (password: string) => void,
   alarms: Alarms = systemAlarms,
 ): void {

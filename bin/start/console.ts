@@ -1,22 +1,28 @@
 // The output of `start` while it runs: lines and a progress bar for a person, or NDJSON for a program.
 import type { createLogUpdate } from 'log-update';
+import type { OtherVersionJson } from '../../lib/api/status.ts';
+import { formatDuration } from '../../lib/duration-text.ts';
 import type { LogEvent } from '../../lib/log.ts';
 import type { Finding } from '../../peer/doctor/findings.ts';
 import { firewallAdvice } from '../../peer/doctor/firewall.ts';
-import type { OtherVersionJson } from '../../peer/http/schemas.ts';
 import type { Peer } from '../../peer/peer.ts';
 import type { ScanProgress } from '../../storage/scanner/scanner.ts';
-import { appLogin, passwordForLogs } from './app-login.ts';
-import { type CoordinatorFacts, DutyLines, type GatewayNameFacts, type HandoverFacts, type RoleFacts } from './role-lines.ts';
+import { otherVersionText } from '../output/status.ts';
+import { colorsFor } from '../output/table.ts';
+import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
+import { isClone, program, startLine, version } from '../program.ts';
+import { appLogin, passwordForLogs } from './app-login.ts';
 import { type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
 import { musicOfOthers } from './music-of-others.ts';
-import { colorsFor } from '../output/table.ts';
-import { otherVersionText } from '../output/status.ts';
-import { isClone, program, startLine, version } from '../program.ts';
-import { formatDuration } from '../../lib/duration-text.ts';
 import { planLines } from './plan-lines.ts';
-import { plural, printable } from '../output/text.ts';
+import {
+  type CoordinatorFacts,
+  DutyLines,
+  type GatewayNameFacts,
+  type HandoverFacts,
+  type RoleFacts,
+} from './role-lines.ts';
 
 export interface Console {
   log(event: LogEvent, facts: Readonly<Record<string, unknown>>): void;
@@ -42,8 +48,8 @@ export function jsonConsole(): Console {
   const print = (facts: object): void => void process.stdout.write(`${JSON.stringify(facts)}\n`);
   return {
     log: (event, facts) => print({ event, ...facts }),
-    ready: (peer) => print({ event: 'ready', peer: peer.id, name: peer.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused }),
-    apps: (peer, password) => print({ event: 'apps', appPassword: passwordForLogs(peer, password) }),
+    ready: (peer) => print({ event: 'ready', peer: peer.core.id, name: peer.core.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused }),
+    apps: (peer, password) => print({ event: 'apps', appPassword: passwordForLogs(peer.core, password) }),
     stopping: () => print({ event: 'stopping' }),
   };
 }
@@ -99,7 +105,7 @@ export async function peopleConsole(): Promise<Console> {
           return scan(facts as unknown as ScanProgress);
         case 'scanned':
           live?.clear();
-          if (facts.songs === 0) void ready.then((peer) => musicOfOthers(peer, { folders: peer.plan.folders, tell: (text) => label('music', text) }));
+          if (facts.songs === 0) void ready.then((peer) => musicOfOthers(peer.core, { folders: peer.plan.folders, tell: (text) => label('music', text) }));
           else label('music', describeScan(facts as { songs: number; problems: number }));
           return;
         case 'member': {
@@ -185,20 +191,20 @@ export async function peopleConsole(): Promise<Console> {
       const before = early ?? [];
       early = undefined;
       const url = lanUrl(peer);
-      print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.name))}`);
+      print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.core.name))}`);
       for (const [heading, text] of planLines(peer.plan)) label(heading, text);
-      if (peer.open) label('network', `${peer.networkName}, ${colors.yellow('open')}: everybody on this LAN can take part; to close it: ${program} network close`);
+      if (peer.core.open) label('network', `${peer.networkName}, ${colors.yellow('open')}: everybody on this LAN can take part; to close it: ${program} network close`);
       else label('network', `${peer.networkName}, ${colors.green('closed')}; its code: ${program} network show`);
       const isOnLan = !peer.isLocalOnly && peer.addresses.length > 0;
       label('listen', `${colors.cyan(url)}${isOnLan ? ` or http://${hostName}:${peer.httpPort}` : ''}`);
       if (peer.addresses.length === 0) label('', 'this machine has no network now; the others are found when it has one');
-      const where = peer.open ? (peer.networkName === 'home' ? '' : `--network ${peer.networkName}`) : '--network-key -';
+      const where = peer.core.open ? (peer.networkName === 'home' ? '' : `--network ${peer.networkName}`) : '--network-key -';
       label('next', `on the next machine${isClone ? ', in its clone' : ''}: ${startLine(where)}`);
       if (terminal && isOnLan) print(`\n${terminal[1].renderUnicodeCompact(url)}\n`);
       for (const line of before) print(line);
       isReady(peer);
     },
-    apps: (peer, password) => label('apps', appLogin(peer, password)),
+    apps: (peer, password) => label('apps', appLogin(peer.core, password)),
     stopping: () => print('  saying goodbye'),
   };
 

@@ -1,6 +1,7 @@
 // What `start` says on a machine that has no music itself: what the others have, or that nobody has any.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ApiPeer, StatusJson } from '../../peer/http/api-peer.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
+import type { Core } from '../../peer/core/core.ts';
 import { plural } from '../output/text.ts';
 
 export interface MusicOfOthersOptions {
@@ -12,7 +13,7 @@ export interface MusicOfOthersOptions {
 const COUNTING_MS = 1_000;
 
 /** Tells it once, when the others' songs are known here. */
-export function musicOfOthers(peer: Pick<ApiPeer, 'status' | 'onEvent'>, { folders, tell }: MusicOfOthersOptions): void {
+export function musicOfOthers(peer: Pick<Core, 'status' | 'onEvent'>, { folders, tell }: MusicOfOthersOptions): void {
   let isCounting = false;
   const text = async (): Promise<string | undefined> =>
     musicOfOthersText(await peer.status({ copies: false }), folders);

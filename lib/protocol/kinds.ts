@@ -6,6 +6,8 @@ import { isId, type NetworkId } from '../ids.ts';
  *  disk, filter what is read, or tell what a network did. Everything else, kinds of versions to come included, was made by
  *  a person and is never dropped by a program. */
 export const OWNED_KINDS = ['copy', 'election', 'forget', 'handover', 'here', 'holding', 'leaving', 'unite'] as const;
+/** The kinds of user data that this version knows. peer/user-data/kinds.ts implements them. */
+export const USER_KINDS = ['profile', 'gone', 'playlist', 'item', 'star', 'rating', 'hidden', 'correction', 'history', 'play', 'skip', 'session', 'party-song', 'party-vote', 'party-link', 'party-guest', 'device', 'removed', 'account', 'password', 'app', 'app-day', 'logout'] as const;
 /** Records that accrue by themselves while people listen. They go along into whatever network their machine is in, so
  *  they keep no two networks apart. */
 export const LISTENING_KINDS = [

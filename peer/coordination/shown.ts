@@ -1,8 +1,8 @@
 // Coordination as `status` and `roles` show it.
+import type { RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { ROLES, type Role, tokenText } from '../../lib/protocol/roles.ts';
-import type { RoleJson, StatusJson } from '../http/schemas.ts';
+import { type Role, ROLES, tokenText } from '../../lib/protocol/roles.ts';
 import type { Duties } from './duties.ts';
 import type { HolderHealth } from './role-calls.ts';
 

@@ -1,24 +1,17 @@
 // Copies as the web address serves them.
+import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson } from '../../lib/api/copies.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { ApiCopies } from '../http/api-copies.ts';
-import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson } from '../http/copy-schemas.ts';
-import type { StatusJson } from '../http/schemas.ts';
 import type { Copies } from './copies.ts';
 import type { Counted } from './survey.ts';
 
-/** The part of a session that is needed here. */
-export interface CopySession {
-  readonly music: { readonly copies: Copies };
-  readonly catalog: Pick<Catalog, 'settled' | 'song'>;
-}
-
 export interface CopiesApiOptions {
-  /** Waits for one that still starts. */
-  readonly session: () => Promise<CopySession>;
+  readonly copies: Copies;
+  readonly catalog: Pick<Catalog, 'settled' | 'song'>;
   /** Was this machine ever here? */
-  readonly knows: (peer: PeerId) => Promise<boolean>;
+  readonly knows: (peer: PeerId) => boolean;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
   readonly scanning: () => boolean;
   /** Empty where it is not known. */
@@ -26,7 +19,7 @@ export interface CopiesApiOptions {
   readonly onChange: () => void;
 }
 
-export class CopiesApi implements ApiCopies {
+export class CopiesApi {
   readonly #options: CopiesApiOptions;
 
   constructor(options: CopiesApiOptions) {
@@ -35,7 +28,7 @@ export class CopiesApi implements ApiCopies {
 
   /** @param counting whether to count where something has changed; else the last count is told. @returns null before the first one is over */
   async counted({ counting }: { readonly counting: boolean }): Promise<NonNullable<StatusJson['copies']> | null> {
-    const { music: { copies } } = await this.#options.session();
+    const { copies } = this.#options;
     if (counting) {
       const counted = await copies.counted();
       return counted ? toJson(copies.wanted, counted) : null;
@@ -44,10 +37,10 @@ export class CopiesApi implements ApiCopies {
     return last ? { ...toJson(copies.wanted, last), ageMs: Math.round(last.ageMs) } : null;
   }
 
+  /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
   async safe(peer?: PeerId): Promise<SafeJson> {
-    const { session, knows } = this.#options;
-    const { music: { copies } } = await session();
-    if (peer !== undefined && !(await knows(peer))) throw new PeerError('NOT_FOUND', 'no machine of that id was ever here');
+    const { copies, knows } = this.#options;
+    if (peer !== undefined && !knows(peer)) throw new PeerError('NOT_FOUND', 'no machine of that id was ever here');
     const missing = await copies.foldersMissing();
     const counted = { ...toJson(copies.wanted, await copies.countedNow()), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     if (peer === undefined) return { ...counted, vanishing: null };
@@ -55,8 +48,9 @@ export class CopiesApi implements ApiCopies {
     return { ...counted, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
   }
 
+  /** Pinned songs in order of title. */
   async pins(): Promise<readonly PinJson[]> {
-    const { music: { copies }, catalog } = await this.#options.session();
+    const { copies, catalog } = this.#options;
     const pins: PinJson[] = [];
     for (const [songId, payload] of copies.pins.all) {
       const song = await catalog.song(songId);
@@ -66,8 +60,9 @@ export class CopiesApi implements ApiCopies {
     return pins.sort((a, b) => a.title.localeCompare(b.title) || (a.songId < b.songId ? -1 : 1));
   }
 
+  /** Throws NOT_FOUND, TOO_LARGE. */
   async pin(id: SongId, pinned: boolean): Promise<PinnedJson> {
-    const { music: { copies }, catalog } = await this.#options.session();
+    const { copies, catalog } = this.#options;
     const song = await catalog.song(id);
     if (!pinned) {
       if (!(await copies.pins.unpin(id))) throw new PeerError('NOT_FOUND', 'this song is not pinned here');
@@ -79,7 +74,7 @@ export class CopiesApi implements ApiCopies {
   }
 
   async leaving(): Promise<LeavingJson> {
-    const { music: { copies } } = await this.#options.session();
+    const { copies } = this.#options;
     const { only: { total, bytes, songs }, foldersMissing, ...facts } = await copies.leaving();
     return { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: this.#options.scanning() };
   }
@@ -89,14 +84,15 @@ export class CopiesApi implements ApiCopies {
   }
 
   async setLeaving(leaving: boolean): Promise<LeavingJson> {
-    const { music: { copies }, catalog } = await this.#options.session();
+    const { copies, catalog } = this.#options;
     await copies.setLeaving(leaving);
     await catalog.settled();
     return this.leaving();
   }
 
+  /** @param copies number of machines that should hold each song */
   async setCopies(machines: number): Promise<SettingJson> {
-    const { music: { copies } } = await this.#options.session();
+    const { copies } = this.#options;
     const acknowledged = await copies.setWanted(machines);
     this.#options.onChange();
     return { copies: machines, acknowledged };

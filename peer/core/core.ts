@@ -1,52 +1,36 @@
-// Answers of a peer over HTTP: status, songs, playlists and all else that `ApiPeer` lists. Its start and end are in
-// peer/peer.ts.
+// Everything a peer can do, independent of HTTP. The core outlives a change of networks; what belongs to one network is
+// reached through `session()`. peer/peer.ts starts and stops it.
+import type { ApiEvent, ApiEventKind } from '../../lib/api/events.ts';
+import type { SearchJson } from '../../lib/api/search.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
-import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
+import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import type { Belongings } from './networks/migration.ts';
 import { rolesShown } from '../coordination/shown.ts';
-import { CopiesApi } from '../copies/copies-api.ts';
-import type { CurrentNetwork } from './networks/current.ts';
-import { EventLogApi } from './event-log.ts';
+import { PlaylistFiles } from '../library/playlist-files.ts';
+import { toSongJson } from '../library/song-json.ts';
 import { House } from '../playback/house.ts';
 import { Party } from '../playback/party.ts';
 import { Remote } from '../playback/remote.ts';
-import type { ApiMachines } from '../http/api-machines.ts';
-import type {
-  ApiEvent,
-  ApiEventKind,
-  ApiPeer,
-  AudioSource,
-  FileProblem,
-  RoleJson,
-  SearchJson,
-  SongJson,
-  StatusJson,
-} from '../http/api-peer.ts';
-import type { ApiPictures } from '../http/api-pictures.ts';
-import type { ApiSongList } from '../http/api-song-list.ts';
-import type { ApiSuggestions } from '../http/api-suggestions.ts';
-import { Logins } from '../user-data/accounts/logins.ts';
-import type { Machine } from './machine.ts';
-import type { AudioOptions } from '../streaming/audio.ts';
-import { LibraryApi } from '../library/browse.ts';
-import { PlaylistFiles } from '../library/playlist-files.ts';
-import { toSongJson } from '../library/song-json.ts';
-import { NetworkApi } from './networks/commands.ts';
-import type { OwnMusic } from './local-music.ts';
-import type { People } from '../user-data/user-data.ts';
-import type { Profile } from '../user-data/profile.ts';
-import type { Preview } from '../user-data/playlists/smart-lists.ts';
-import type { Rules } from '../user-data/playlists/smart/rules.ts';
-import type { Session } from './session.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
+import type { AudioSource } from '../streaming/audio-source.ts';
+import type { AudioOptions } from '../streaming/audio.ts';
+import { Logins } from '../user-data/accounts/logins.ts';
+import type { People } from '../user-data/user-data.ts';
+import { EventLogApi } from './event-log.ts';
+import type { OwnMusic } from './local-music.ts';
+import type { Machine } from './machine.ts';
+import { NetworkApi } from './networks/commands.ts';
+import type { CurrentNetwork } from './networks/current.ts';
+import type { Belongings } from './networks/migration.ts';
+import type { Session } from './session.ts';
 import { statusOf } from './status.ts';
-import type { Transcoder } from '../streaming/transcoding/transcoder.ts';
 
-export interface PeerApiOptions {
+export interface CoreOptions {
   readonly name: string;
   /** Music folders. */
   readonly folders: readonly string[];
@@ -57,26 +41,28 @@ export interface PeerApiOptions {
   readonly current: CurrentNetwork;
 }
 
-export class PeerApi implements ApiPeer {
+export class Core {
   readonly name: string;
+  /** What happens in the house at this moment. */
   readonly house: House;
+  /** Control of what the devices of the house play. */
   readonly remote: Remote;
   readonly party: Party;
   readonly eventLog: EventLogApi;
+  /** Logins of people and their music apps. They count on closed networks only. */
   readonly logins: Logins;
   readonly network: NetworkApi;
-  readonly library: LibraryApi;
-  readonly copies: CopiesApi;
+  /** Playlist files, such as M3U. */
   readonly playlistFiles: PlaylistFiles;
-  readonly #options: PeerApiOptions;
+  readonly #options: CoreOptions;
   readonly #startedAt: Millis;
   readonly #listeners = new Set<(event: ApiEvent) => void>();
 
-  constructor(options: PeerApiOptions) {
+  constructor(options: CoreOptions) {
     this.#options = options;
     const { name, folders, clock, machine, music, belongings, current } = options;
-    const session = this.#session;
-    const nameOf = this.#nameOf;
+    const session = this.session;
+    const nameOf = this.nameOf;
     this.name = name;
     this.#startedAt = clock.now();
     this.house = new House({
@@ -85,7 +71,7 @@ export class PeerApi implements ApiPeer {
       sent: music.sent,
       clock,
       onDevices: (gone) => {
-        this.tell('playing');
+        this.emit('playing');
         if (gone) this.remote.lost(gone).catch(() => undefined); // the peer stops, or its disk is full
       },
     });
@@ -102,19 +88,11 @@ export class PeerApi implements ApiPeer {
       people: (work) => this.people(work),
       library: async () => (await session()).catalog.library(),
       remote: this.remote,
-      suggestions: { radio: (query) => this.suggestions.radio(query) },
+      suggestions: { radio: async (query) => (await session()).suggestions.radio(query) },
     });
     this.eventLog = new EventLogApi({ session, nameOf });
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.network = new NetworkApi({ ...machine, current, belongings, nameOf });
-    this.library = new LibraryApi(session);
-    this.copies = new CopiesApi({
-      session,
-      knows: async (peer) => this.#knows(await session(), peer),
-      scanning: music.scanning,
-      nameOf,
-      onChange: () => this.tell('network'),
-    });
     this.playlistFiles = new PlaylistFiles({
       folders,
       files: music.files,
@@ -122,18 +100,12 @@ export class PeerApi implements ApiPeer {
     });
   }
 
-  /** Waits for a session that still starts. */
-  readonly #session = (): Promise<Session> => this.#options.current.session();
+  /** The current session. Waits if it is still starting. */
+  readonly session = (): Promise<Session> => this.#options.current.session();
 
   /** Name of a machine; empty where it is not known. */
-  readonly #nameOf = (peer: PeerId): string =>
+  readonly nameOf = (peer: PeerId): string =>
     peer === this.id ? this.name : (this.#options.machine.known.nameOf(peer) ?? '');
-
-  /** Was this machine ever here? */
-  #knows(session: Session, peer: PeerId): boolean {
-    if (peer === this.id || session.replica.origins.has(peer)) return true;
-    return session.members().some((member) => member.peer === peer);
-  }
 
   // --- this machine
 
@@ -141,143 +113,129 @@ export class PeerApi implements ApiPeer {
     return this.#options.machine.settings.identity.peer;
   }
 
+  /** Token of this machine, 32 random bytes in hex. Whoever has the token can manage this machine. */
   get token(): string {
     return this.#options.machine.settings.token;
   }
 
+  /** Figures of playing since the start. */
   get stats(): ExchangeStats {
     return this.#options.music.stats;
   }
 
+  /** Files here that cannot be shared, and why. */
   async files(): Promise<readonly FileProblem[]> {
     return this.#options.music.problems.map(({ path, reason }) => ({ path: pathShown(path), reason }));
   }
 
+  /** The generated sample, while there is no music at all. */
   sample(): AudioSource | null {
     return this.#options.music.sample.source;
   }
 
+  /** @returns a function that ends it */
   onEvent(listener: (event: ApiEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  protected tell(kind: ApiEventKind): void {
+  emit(kind: ApiEventKind): void {
     for (const listener of this.#listeners) listener({ kind });
   }
 
   // --- its network
 
+  /** Whether everybody may listen. On a closed network that takes the token, or an account. The answer may change while
+   *  serving. */
   get open(): boolean {
     return this.#options.current.key.open;
   }
 
+  /** Passwords of the network that music apps may log in with, the current one first. None where people have accounts:
+   *  each of their apps has a password of its own. */
   async appPasswords(): Promise<readonly string[]> {
     if (!this.open && (await this.people(({ accounts }) => accounts.all().length > 0))) return [];
-    return appPasswordsOf(this.#options.current.key, (await this.#session()).replica.networks);
+    return appPasswordsOf(this.#options.current.key, (await this.session()).replica.networks);
   }
 
+  /** @param options.copies whether to count copies anew, which goes through all songs. Default: true. */
   async status({ copies } = { copies: true }): Promise<StatusJson> {
     const { clock, current, music } = this.#options;
-    const session = await this.#session();
+    const session = await this.session();
     const [appPassword = null] = await this.appPasswords();
     return statusOf(session, {
       self: { id: this.id, name: this.name },
       uptimeMs: clock.now() - this.#startedAt,
       key: current.key,
       appPassword,
-      copies: await this.copies.counted({ counting: copies }),
+      copies: await session.copies.counted({ counting: copies }),
       music,
-      nameOf: this.#nameOf,
+      nameOf: this.nameOf,
     });
   }
 
+  /** Every role with its holder. Each holder is asked whether its service works. */
   async roles(): Promise<readonly RoleJson[]> {
-    const { duties, neighbours } = await this.#session();
-    return rolesShown(duties, { gatewayName: neighbours.names.gatewayNameHeard, nameOf: this.#nameOf });
+    const { duties, neighbours } = await this.session();
+    return rolesShown(duties, { gatewayName: neighbours.names.gatewayNameHeard, nameOf: this.nameOf });
   }
 
-  readonly machines: ApiMachines = {
-    others: async () => (await this.#session()).webMachines(),
-    servePagesAt: async (address) => (await this.#session()).neighbours.webPages.has(address),
-  };
-
+  /** Throws NOT_FOUND. */
   async forget(peer: PeerId): Promise<void> {
-    const session = await this.#session();
+    const session = await this.session();
     if (peer === this.id) throw new PeerError('BAD_USAGE', 'a peer does not forget itself');
-    if (!this.#knows(session, peer)) throw new PeerError('NOT_FOUND', 'no machine of that id was ever here');
+    if (!session.knows(peer)) throw new PeerError('NOT_FOUND', 'no machine of that id was ever here');
     await session.replica.write([{ key: forgetKey(peer), value: FORGET_VALUE }]);
   }
 
   // --- songs
 
+  /** @param words '' means everything, by artist and album */
   async search(words: string, page: { readonly limit: number; readonly offset: number }): Promise<SearchJson> {
-    const { catalog, lives } = await this.#session();
+    const { catalog, lives } = await this.session();
     const { total, songs } = await catalog.search(words, page);
     const library = await catalog.library();
     return { total, songs: songs.map((song) => toSongJson(song, { library, lives })) };
   }
 
+  /** Songs by their whole ids, in this order; null for a song that nobody has. */
   async songs(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
-    const { catalog, lives } = await this.#session();
+    const { catalog, lives } = await this.session();
     const [songs, library] = await Promise.all([catalog.songs(ids), catalog.library()]);
     return songs.map((song) => (song ? toSongJson(song, { library, lives }) : null));
   }
 
   async song(id: SongId): Promise<SongJson | null> {
-    const { catalog, lives } = await this.#session();
+    const { catalog, lives } = await this.session();
     const song = await catalog.songStartingWith(id);
     return song ? toSongJson(song, { library: await catalog.library(), lives }) : null;
   }
 
+  /** Audio of a song; null if there is no such song or file.
+   *  @param options.original true: the exact bytes of a file (`file`, else the first one in SongJson.files). False: the form to
+   *  play, which is an MP3 without the pictures in front of its sound.
+   *  @param options.from first wanted byte. The file is the same one that the bytes before it came from. */
   async audio(id: SongId, options: AudioOptions): Promise<AudioSource | null> {
     const askedAt = this.#options.clock.now();
-    const { music } = await this.#session();
+    const { music } = await this.session();
     return music.audio(id, { ...options, askedAt });
   }
 
-  readonly transcoder = async (): Promise<Transcoder> => (await this.#session()).music.transcoder;
-
-  readonly pictures: ApiPictures = {
-    cover: async (id, signal) => (await this.#session()).music.pictures.cover(id, signal),
-    lyrics: async (song, signal) => (await this.#session()).music.pictures.lyrics(song, signal),
-  };
-
-  readonly songList: ApiSongList = {
-    page: async (query, page) => (await this.#session()).songList.page(query, page),
-    letters: async (query) => (await this.#session()).songList.letters(query),
-  };
-
-  readonly suggestions: ApiSuggestions = {
-    similar: async (song, query) => (await this.#session()).suggestions.similar(song, query),
-    path: async (from, to, query) => (await this.#session()).suggestions.path(from, to, query),
-    radio: async (query) => (await this.#session()).suggestions.radio(query),
-    mixes: async (profile) => (await this.#session()).suggestions.mixes(profile),
-    mix: async (profile, id) => (await this.#session()).suggestions.mix(profile, id),
-    charts: async (query) => (await this.#session()).suggestions.charts(query),
-  };
-
+  /** Songs in other formats, as music apps ask for them. */
   // --- what people made
 
   /** A session that ends refuses new writes. The work is then done in the next session. */
   async people<T>(work: (people: People) => T | Promise<T>): Promise<T> {
-    const session = await this.#session();
+    const session = await this.session();
     try {
       return await workIn(session, work);
     } catch (error) {
-      const next = codeOf(error) === 'CLOSED' ? await this.#session() : session;
+      const next = codeOf(error) === 'CLOSED' ? await this.session() : session;
       if (next === session) throw error;
       return workIn(next, work);
     }
   }
 
-  async smartSongs(playlist: PlaylistId): Promise<readonly SongId[]> {
-    return (await this.#session()).smartLists.songs(playlist);
-  }
-
-  async smartPreview(profile: Profile, rules: Rules): Promise<Preview> {
-    return (await this.#session()).smartLists.preview(profile, rules);
-  }
 }
 
 async function workIn<T>({ people }: Session, work: (people: People) => T | Promise<T>): Promise<T> {

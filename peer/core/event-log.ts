@@ -1,15 +1,40 @@
 // The event log as the web address serves it: read in pages, and followed.
+import { type EventJson, type LogJson, PEER_FIELDS } from '../../lib/api/log.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { isEvent, isUserData, kindOf } from '../../lib/protocol/kinds.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
+import { isEvent, isUserData, kindOf } from '../../lib/protocol/kinds.ts';
+import { compareStamps, type Operation, type Stamp } from '../../lib/protocol/operation.ts';
 import { stampToText } from '../../lib/protocol/stamp-text.ts';
 import type { EventFilter, EventLog } from '../../storage/event-log.ts';
 import { describeEvent, type EventFacts } from '../user-data/describe-event.ts';
-import type { ApiEventLog, EventJson, LogChoice, LogFollower, LogJson, LogQuery } from '../http/api-peer.ts';
-import { PEER_FIELDS } from '../http/routes/log-names.ts';
-import type { People } from '../user-data/user-data.ts';
 import { adderOf, decodeItem, decodePlaylist, rulesIn } from '../user-data/playlists/playlist-records.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
+
+/** Selects events of the log: at most `limit` events after a stamp (null: from the first event on), or the latest
+ *  `count`, if need be before a stamp. */
+export type LogQuery =
+  | { readonly kind: 'after'; readonly stamp: Stamp | null; readonly limit: number }
+  | { readonly kind: 'last'; readonly count: number; readonly before?: Stamp | undefined; readonly only?: LogChoice };
+
+/** Events to read. What is undefined is not asked for. */
+export interface LogChoice {
+  readonly kinds?: readonly string[] | undefined;
+  /** Person who did it. */
+  readonly profile?: Profile | undefined;
+  /** Machine on which it happened, or which it is about. */
+  readonly peer?: PeerId | undefined;
+}
+
+/** Makes the JSON of an event at the moment when it is sent, so that `settled` is up to date. */
+export type LoggedEvent = () => EventJson;
+
+export interface LogFollower {
+  /** Receives new events, from here or from others, in the order of their stamps. */
+  came(events: readonly LoggedEvent[]): void;
+  /** Called when the log ends: this peer is about to change to another network, with another log. */
+  over(): void;
+}
 
 /** The part of a session that is needed here. */
 export interface LoggingSession {
@@ -26,7 +51,7 @@ export interface EventLogApiOptions {
   readonly nameOf: (peer: PeerId) => string;
 }
 
-export class EventLogApi implements ApiEventLog {
+export class EventLogApi {
   readonly #options: EventLogApiOptions;
   readonly #followers = new Set<LogFollower>();
 
@@ -49,10 +74,12 @@ export class EventLogApi implements ApiEventLog {
     return { events: told(events), next: end && stampToText(end), settled };
   }
 
+  /** Name of a machine; empty where it is not known. */
   nameOf(peer: PeerId): string {
     return this.#options.nameOf(peer);
   }
 
+  /** @returns a function that ends it */
   follow(follower: LogFollower): () => void {
     this.#followers.add(follower);
     return () => this.#followers.delete(follower);

@@ -7,13 +7,13 @@ import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';
-import { hashOf } from './networks/migration.ts';
-import { FormerNetworks } from './networks/former.ts';
-import { networkFromKeyFile, networkFromTypedKey } from './startup/key-input.ts';
 import { Known } from '../transport/known-peers.ts';
-import type { PeerOptions } from '../peer.ts';
 import { openPort } from '../transport/ports.ts';
+import { FormerNetworks } from './networks/former.ts';
+import { hashOf } from './networks/migration.ts';
+import type { PeerOptions } from './options.ts';
 import { Settings } from './settings.ts';
+import { networkFromKeyFile, networkFromTypedKey } from './startup/key-input.ts';
 import { planStart, type StartPlan } from './startup/start-plan.ts';
 
 export interface Machine {

@@ -3,41 +3,43 @@
 import type { Address } from '../../discovery/address.ts';
 import type { InterfaceWatcher } from '../../discovery/interfaces.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
-import { messageOf } from '../../lib/errors.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
-import type { NetworkId, PeerId } from '../../lib/ids.ts';
-import type { Log } from '../../lib/log.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
-import { eachStep } from '../../lib/steps.ts';
+import { messageOf } from '../../lib/errors.ts';
+import type { NetworkId, PeerId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import type { Role } from '../../lib/protocol/roles.ts';
+import type { Log } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Role } from '../../lib/protocol/roles.ts';
 import { headOf } from '../../lib/protocol/vector.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
+import { eachStep } from '../../lib/steps.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import type { Database } from '../../storage/database.ts';
 import type { EventLog } from '../../storage/event-log.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Duties } from '../coordination/duties.ts';
 import type { DutyTraffic } from '../coordination/duty-traffic.ts';
-import { openDuties } from './open-roles.ts';
+import { CopiesApi } from '../copies/copies-api.ts';
 import { examine } from '../doctor/examine.ts';
 import { SelfCheck } from '../doctor/self-check.ts';
-import type { MachineAddress } from '../http/api-machines.ts';
-import { Music, type MachineMusic } from './music.ts';
+import { LibraryApi } from '../library/browse.ts';
 import type { SongList } from '../library/song-list.ts';
-import { NeighbourTalk } from './membership-events.ts';
-import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
-import { type NetworkStores, openNetworkStores } from './stores.ts';
+import { Suggestions } from '../recommendations/suggestions.ts';
 import { OtherNetworks } from '../replication/other-networks.ts';
-import type { People } from '../user-data/user-data.ts';
-import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
-import type { Known } from '../transport/known-peers.ts';
 import type { Replica } from '../replication/replica.ts';
 import { Settled } from '../replication/settled.ts';
 import { Traffic } from '../replication/traffic.ts';
 import type { Programs } from '../services/programs.ts';
+import type { MachineAddress } from '../transport/http-addresses.ts';
+import type { Known } from '../transport/known-peers.ts';
 import type { Handler } from '../transport/stream/connection.ts';
-import { Suggestions } from '../recommendations/suggestions.ts';
+import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
+import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import type { People } from '../user-data/user-data.ts';
+import { NeighbourTalk } from './membership-events.ts';
+import { type MachineMusic, Music } from './music.ts';
+import { openDuties } from './open-roles.ts';
+import { type NetworkStores, openNetworkStores } from './stores.ts';
 import { TableViews } from './views.ts';
 
 export interface SessionOptions {
@@ -59,6 +61,8 @@ export interface SessionOptions {
   /** Whether somebody listens on this machine. */
   readonly isPlaying: (people: People) => boolean;
   readonly known: Known;
+  /** The name of a machine, or an empty string if it is unknown. */
+  readonly nameOf: (peer: PeerId) => string;
   readonly clock: Clock;
   readonly log: Log;
   /** Roles that this machine may hold. */
@@ -91,9 +95,11 @@ export class Session {
   readonly catalog: Catalog;
   readonly people: People;
   readonly smartLists: SmartLists;
+  readonly library: LibraryApi;
   readonly songList: SongList;
   readonly suggestions: Suggestions;
   readonly music: Music;
+  readonly copies: CopiesApi;
   readonly duties: Duties;
   readonly otherNetworks: OtherNetworks;
   readonly selfCheck: SelfCheck;
@@ -150,6 +156,7 @@ export class Session {
     this.people = this.#views.people;
     this.smartLists = this.#views.smartLists;
     this.songList = this.#views.songList;
+    this.library = new LibraryApi(this);
 
     const neighbours = new Neighbourhood({
       ...options,
@@ -226,6 +233,14 @@ export class Session {
       duties,
       network: this.otherNetworks,
       trouble,
+    });
+    this.copies = new CopiesApi({
+      copies: this.music.copies,
+      catalog: this.catalog,
+      knows: (peer) => this.knows(peer),
+      scanning: options.music.scanning,
+      nameOf: options.nameOf,
+      onChange: () => options.onChange('network'),
     });
     this.suggestions = new Suggestions({
       self,
@@ -318,6 +333,12 @@ export class Session {
 
   /** Is this machine itself, or another of this network, here? */
   readonly lives = (peer: PeerId): boolean => this.music.copies.machines.lives(peer);
+
+  /** Whether this machine was ever part of the network. */
+  knows(peer: PeerId): boolean {
+    if (peer === this.#options.identity.peer || this.replica.origins.has(peer)) return true;
+    return this.neighbours.members.some((member) => member.peer === peer);
+  }
 
   members(): MemberView[] {
     return this.neighbours.members.map((member) => ({

@@ -1,13 +1,13 @@
 // The state of a peer at one moment, as `status` shows it.
-import type { PeerId } from '../../lib/ids.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { coordinationShown } from '../coordination/shown.ts';
-import type { StatusJson } from '../http/schemas.ts';
+import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Session } from './session.ts';
-import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 
 /** Facts that belong to the machine and not to its session. */
 export interface StatusFacts {

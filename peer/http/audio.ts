@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { PeerError } from '../../lib/errors.ts';
-import type { AudioSource } from './api-peer.ts';
+import type { AudioSource } from '../streaming/audio-source.ts';
 import { wanted } from './range.ts';
 
 /** Header with the file name: RFC 8187 for names beyond ASCII, and a plain fallback. */

@@ -1,10 +1,11 @@
 // Tells open pages that something changed (Server-Sent Events). An event only names the kind of data, and the page then
 // asks for it as usual. So a lost event costs nothing, and a scan of 100,000 files causes two events a second.
 import type { FastifyReply } from 'fastify';
+import type { ApiEventKind } from '../../lib/api/events.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_EVENT_QUEUE_BYTES_MAX, HTTP_EVENT_STREAMS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { ApiEventKind, ApiPeer } from './api-peer.ts';
+import type { Core } from '../core/core.ts';
 
 /** Time between signs of life. A page that misses them goes on to another machine. Home routers and proxies drop
  *  connections only after longer silence. */
@@ -28,14 +29,14 @@ export function openStream(reply: FastifyReply): FastifyReply['raw'] {
 }
 
 export class EventStreams {
-  readonly #peer: Pick<ApiPeer, 'onEvent'>;
+  readonly #peer: Pick<Core, 'onEvent'>;
   readonly #streams = new Set<FastifyReply['raw']>();
   readonly #pending = new Map<ApiEventKind, NodeJS.Timeout>();
   readonly #due = new Set<ApiEventKind>();
   #stop: (() => void) | undefined;
   #heartbeat: NodeJS.Timeout | undefined;
 
-  constructor(peer: Pick<ApiPeer, 'onEvent'>) {
+  constructor(peer: Pick<Core, 'onEvent'>) {
     this.#peer = peer;
   }
 

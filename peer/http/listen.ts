@@ -2,17 +2,9 @@
 // default port, the next free one is used.
 import type { Server } from 'node:http';
 import { isIPv6 } from 'node:net';
+import { HTTP_PORT_DEFAULT, type HttpAddress } from '../../lib/api/address.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PORT_TRIES } from '../../lib/limits.ts';
-
-export interface HttpAddress {
-  /** Default: every address of the machine. */
-  readonly host?: string;
-  /** 0 means any free port. */
-  readonly port: number;
-}
-
-export const HTTP_PORT_DEFAULT = 7700;
 
 /** Whether `http://spotify-peer.local:7700` may lead to this machine. The name stands for an address without a port, so the
  *  page has to be at the default port, and open to other machines. */

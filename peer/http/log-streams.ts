@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { FastifyReply } from 'fastify';
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_EVENT_STREAMS_MAX, HTTP_LOG_QUEUE_EVENTS_MAX } from '../../lib/limits.ts';
-import type { ApiEventLog, LoggedEvent } from './api-peer.ts';
+import type { EventLogApi, LoggedEvent } from '../core/event-log.ts';
 import { HEARTBEAT_MS, openStream } from './events.ts';
 
 /** Events turned into JSON in one turn of the event loop, which takes a millisecond. */
@@ -18,11 +18,11 @@ interface Follower {
 }
 
 export class LogStreams {
-  readonly #log: Pick<ApiEventLog, 'follow'>;
+  readonly #log: Pick<EventLogApi, 'follow'>;
   readonly #followers = new Set<Follower>();
   #stop: (() => void) | undefined;
 
-  constructor(log: Pick<ApiEventLog, 'follow'>) {
+  constructor(log: Pick<EventLogApi, 'follow'>) {
     this.#log = log;
   }
 

@@ -2,9 +2,9 @@
 // registry from figures that are kept elsewhere, so nothing here has to be kept in step. The first request loads
 // prom-client, which costs 30 ms and 11 MB: most peers never get such a request.
 import { performance } from 'node:perf_hooks';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import { type Distribution, type ExchangeStats, FIRST_BYTE_BOUNDS_MS } from '../sharing/exchange-stats.ts';
-import type { StatusJson } from './schemas.ts';
 
 export interface Measured {
   readonly status: StatusJson;

@@ -1,8 +1,10 @@
 // Makes /api/openapi.json from the routes and schemas that the server itself uses, so that the description is always right.
-import { ErrorSchema } from './schemas.ts';
-import type { Route } from './routes/index.ts';
+import { ErrorSchema } from '../../lib/api/fields.ts';
+import { routes } from '../../lib/api/index.ts';
+import { type Route, splitRoute } from '../../lib/api/route.ts';
+import type { Schema } from '../../lib/api/schema.ts';
 
-const parameters = (place: 'query' | 'path', schema: Route['query']): object[] =>
+const parameters = (place: 'query' | 'path', schema: Schema | undefined): object[] =>
   Object.entries(schema?.properties ?? {}).map(([name, { description, ...property }]) => ({
     name,
     in: place,
@@ -11,7 +13,7 @@ const parameters = (place: 'query' | 'path', schema: Route['query']): object[] =
     schema: property,
   }));
 
-const answer = ({ answer: schema, type, status }: Route): object => ({
+const success = ({ response: schema, type, status }: Route): object => ({
   [status ?? 200]: {
     description: 'Success',
     ...(schema === undefined && type === undefined
@@ -23,18 +25,19 @@ const answer = ({ answer: schema, type, status }: Route): object => ({
 const LISTENER = [{}, { token: [] }, { session: [] }] as const;
 const SECURITY = { anybody: [], party: LISTENER, listener: LISTENER, member: LISTENER, owner: [{ token: [] }, { session: [] }] } as const;
 
-export function openapiOf(routes: readonly Route[], version: string): object {
+export function openapiOf(version: string): object {
   const paths: Record<string, Record<string, object>> = {};
-  for (const route of routes) {
-    const path = route.path.replace(/:(\w+)/g, '{$1}');
+  for (const [name, route] of Object.entries<Route>(routes)) {
+    const { method, path: pattern } = splitRoute(name);
+    const path = pattern.replace(/:(\w+)/g, '{$1}');
     paths[path] ??= {};
-    paths[path][route.method.toLowerCase()] = {
+    paths[path][method.toLowerCase()] = {
       summary: route.summary,
       security: SECURITY[route.audience],
       parameters: [...parameters('path', route.params), ...parameters('query', route.query)],
       ...(route.body === undefined ? {} : { requestBody: { required: true, content: { 'application/json': { schema: route.body } } } }),
       responses: {
-        ...answer(route),
+        ...success(route),
         ...(route.audio ? { 206: { description: 'The requested range' }, 304: { description: 'Not changed since the last request' }, 416: { description: 'The requested range is outside the file' } } : {}),
         default: { description: 'Error', content: { 'application/json': { schema: ErrorSchema } } },
       },

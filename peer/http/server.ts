@@ -1,25 +1,31 @@
 // The HTTP server of one peer: the API, the web page and the addresses that players open. The server checks a request,
 // asks the peer and answers. Finding music is the work of the peer.
-import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import fastify, { type FastifyInstance, type FastifyReply } from 'fastify';
+import type { HttpAddress } from '../../lib/api/address.ts';
+import { routes } from '../../lib/api/index.ts';
+import type { RouteName } from '../../lib/api/request.ts';
+import { type InputPart, type Route, splitRoute } from '../../lib/api/route.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
+import type { Core } from '../core/core.ts';
+import { SmallPictures } from '../library/thumbnails.ts';
 import { Access } from './auth/access.ts';
-import type { ApiPeer } from './api-peer.ts';
+import { PersonLogins } from './auth/login.ts';
+import { RunningAnswers } from './auth/open-responses.ts';
+import { Origins, PREFLIGHT } from './auth/origins.ts';
+import { PlayUrls } from './auth/play-urls.ts';
 import { httpErrorOf, NOTHING_HERE } from './errors.ts';
 import { EventStreams } from './events.ts';
-import { type HttpAddress, listen, urlOf } from './listen.ts';
-import { registerPage, SECURITY_HEADERS } from './page.ts';
-import { Origins, PREFLIGHT } from './auth/origins.ts';
-import { PersonLogins } from './auth/login.ts';
-import { PlayUrls } from './auth/play-urls.ts';
+import { listen, urlOf } from './listen.ts';
 import { LogStreams } from './log-streams.ts';
-import { type Checked, type Route, type RouteContext, routesOf } from './routes/index.ts';
-import { RunningAnswers } from './auth/open-responses.ts';
+import { registerPage, SECURITY_HEADERS } from './page.ts';
+import type { RouteContext } from './route.ts';
+import { handlers } from './routes/index.ts';
 import { registerSubsonic } from './subsonic/server.ts';
 import { compileInput } from './validate.ts';
 
 export interface HttpOptions {
-  readonly peer: ApiPeer;
+  readonly core: Core;
   /** Default: port 7700 on every address, or the next free port. */
   readonly address?: HttpAddress | undefined;
   /** Version of the program, for the API description. */
@@ -45,15 +51,19 @@ const noCompiler = (): never => {
 };
 
 /** @throws PeerError PORT_TAKEN, ADDRESS_INVALID, FORBIDDEN when it cannot listen */
-export async function openHttp({ peer, address, version, names = [], clock = systemClock }: HttpOptions): Promise<HttpServer> {
-  const persons = new PersonLogins(peer);
-  const origins = new Origins({ machines: peer.machines, names });
-  const access = new Access({ token: peer.token, clock, persons, origins });
-  const running = new RunningAnswers(peer, clock);
-  const events = new EventStreams(peer);
-  const logStreams = new LogStreams(peer.eventLog);
+export async function openHttp({ core, address, version, names = [], clock = systemClock }: HttpOptions): Promise<HttpServer> {
+  const persons = new PersonLogins(core);
+  const origins = new Origins({
+    servesPageAt: async (address) => (await core.session()).neighbours.webPages.has(address),
+    names,
+  });
+  const access = new Access({ token: core.token, clock, persons, origins });
+  const running = new RunningAnswers(core, clock);
+  const events = new EventStreams(core);
+  const logStreams = new LogStreams(core.eventLog);
   const playUrls = new PlayUrls(clock);
-  const context: RouteContext = { peer, access, persons, running, events, logStreams, playUrls, version };
+  const thumbnails = new SmallPictures();
+  const context: RouteContext = { core, access, persons, running, events, logStreams, playUrls, thumbnails, version };
   const fail = (error: unknown, reply: FastifyReply): FastifyReply => {
     const { status, body } = httpErrorOf(error);
     return reply.code(status).headers({ 'cache-control': 'no-store', 'content-type': 'application/json; charset=utf-8' }).send(body);
@@ -79,7 +89,7 @@ export async function openHttp({ peer, address, version, names = [], clock = sys
   });
   app.register(async (own) => {
     own.addHook('onRequest', async (request) => access.checkOrigin(request));
-    for (const route of routesOf(context)) register(own, route, context);
+    for (const name of Object.keys(routes) as RouteName[]) register(own, name, context);
     for (const path of ['/api/*', '/play/*'])
       own.options(path, async (_request, reply) => reply.code(204).headers(PREFLIGHT).send());
     registerPage(own);
@@ -110,33 +120,36 @@ export async function openHttp({ peer, address, version, names = [], clock = sys
   };
 }
 
-function register(app: FastifyInstance, route: Route, { peer, access, persons, running }: RouteContext): void {
-  const [params, query, body] = [route.params, route.query, route.body].map((schema) => schema && compileInput(schema, { texts: schema !== route.body }));
+function register(app: FastifyInstance, name: RouteName, context: RouteContext): void {
+  const { core, access, persons, running } = context;
+  const { method, path } = splitRoute(name);
+  const route: Route = routes[name];
+  // The one place where types are asserted: input that passes the route's schemas has the types that they declare.
+  const handle = handlers[name] as (call: RouteContext & Record<InputPart | 'request' | 'reply', unknown>) => unknown;
+  const checkParams = route.params && compileInput(route.params, { texts: true });
+  const checkQuery = route.query && compileInput(route.query, { texts: true });
+  const checkBody = route.body && compileInput(route.body, { texts: false });
   app.route({
-    method: route.method,
-    url: route.path,
+    method,
+    url: path,
     exposeHeadRoute: route.noHead === undefined,
     ...(route.bodyBytesMax !== undefined && { bodyLimit: route.bodyBytesMax }),
     // Access is checked before the body is read, so that a client without access cannot send one.
     onRequest: async (request, reply) => {
-      const visitor = await access.check(request, { audience: route.audience, open: peer.open });
+      const visitor = await access.check(request, { audience: route.audience, open: core.open });
       // Music and events end with the login. A change gets its answer even if it ends the login, as a new password
       // does.
-      if (visitor.kind === 'person' && route.method === 'GET')
-        running.add(reply.raw, await persons.runningOf(visitor.login));
-      if (route.method === 'POST' && !route.uncounted) access.countChange(request);
+      if (visitor.kind === 'person' && method === 'GET') running.add(reply.raw, await persons.runningOf(visitor.login));
+      if (method === 'POST' && !route.uncounted) access.countChange(request);
     },
-    handler: async (request: FastifyRequest, reply) => {
-      const checked = {
-        params: params?.(request.params) ?? {},
-        query: query?.(request.query) ?? {},
-        body: (body?.(request.body ?? {}) ?? {}) as Checked['body'],
-      };
-      const { profile } = checked.body;
-      if (route.method === 'POST' && typeof profile === 'string') await access.checkProfile(request, profile);
+    handler: async (request, reply) => {
+      const params = checkParams?.(request.params);
+      const query = checkQuery?.(request.query);
+      const body = checkBody?.(request.body ?? {});
+      if (typeof body?.profile === 'string') await access.checkProfile(request, body.profile);
       if (route.audio === undefined) reply.header('cache-control', 'no-store');
-      const answer = await route.handle(checked, request, reply);
-      return reply.sent ? reply : answer;
+      const response = await handle({ ...context, params, query, body, request, reply });
+      return reply.sent ? reply : response;
     },
   });
 }

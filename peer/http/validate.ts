@@ -2,30 +2,8 @@
 // route is registered. Fastify's default, ajv, compiles code at each start: 50 ms and 8 MB for a dozen tiny objects. The
 // whole start should take less than half a second.
 import assert from 'node:assert/strict';
+import type { Schema } from '../../lib/api/schema.ts';
 import { PeerError } from '../../lib/errors.ts';
-
-interface PropertySchema {
-  /** The contents of an object are checked by the route. */
-  readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'array' | 'object' | readonly ['integer', 'null'];
-  readonly additionalProperties?: true;
-  /** Schema of each element of an array. */
-  readonly items?: PropertySchema;
-  readonly minItems?: number;
-  readonly maxItems?: number;
-  readonly pattern?: string;
-  readonly minLength?: number;
-  readonly maxLength?: number;
-  readonly minimum?: number;
-  readonly maximum?: number;
-  readonly description?: string;
-}
-
-export interface InputSchema {
-  readonly type: 'object';
-  readonly additionalProperties: false;
-  readonly required?: readonly string[];
-  readonly properties: Readonly<Record<string, PropertySchema>>;
-}
 
 type Check = (value: unknown) => unknown;
 
@@ -33,7 +11,7 @@ const INTEGER = /^-?\d{1,15}$/;
 const BOOLEANS = new Map<unknown, boolean>([[true, true], [false, false], ['true', true], ['1', true], ['false', false], ['0', false]]);
 
 /** @param texts whether to read numbers and booleans from texts: a query holds only texts, JSON has all three types */
-function compileProperty(name: string, schema: PropertySchema, texts: boolean): Check {
+function compileProperty(name: string, schema: Schema, texts: boolean): Check {
   if (schema.type === 'array') return compileArray(name, schema, texts);
   const { type, pattern, minLength = 0, maxLength = Number.POSITIVE_INFINITY, minimum = -Infinity, maximum = Infinity, additionalProperties: _any, description: _, ...unknown } = schema;
   assert.deepEqual(Object.keys(unknown), [], `keywords of ${name} that are not checked`);
@@ -63,7 +41,7 @@ function compileProperty(name: string, schema: PropertySchema, texts: boolean): 
   };
 }
 
-function compileArray(name: string, schema: PropertySchema, texts: boolean): Check {
+function compileArray(name: string, schema: Schema, texts: boolean): Check {
   const { type: _type, items, minItems = 0, maxItems, description: _, ...unknown } = schema;
   assert.deepEqual(Object.keys(unknown), [], `keywords of ${name} that are not checked`);
   assert(items !== undefined && maxItems !== undefined, `${name} says what it holds, and how much`);
@@ -77,8 +55,8 @@ function compileArray(name: string, schema: PropertySchema, texts: boolean): Che
 
 /** @param options.texts true for a query, where numbers and booleans arrive as texts
  *  @returns a check that hands back the input with its types, and throws BAD_USAGE otherwise */
-export function compileInput(schema: InputSchema, { texts }: { readonly texts: boolean }): (input: unknown) => Record<string, unknown> {
-  const { type, additionalProperties, required = [], properties, ...unknown } = schema;
+export function compileInput(schema: Schema, { texts }: { readonly texts: boolean }): (input: unknown) => Record<string, unknown> {
+  const { type, additionalProperties, required = [], properties = {}, ...unknown } = schema;
   assert.deepEqual([type, additionalProperties, Object.keys(unknown)], ['object', false, []], 'an input schema that is not checked');
   const checks = new Map(Object.entries(properties).map(([name, property]) => [name, compileProperty(name, property, texts)]));
   return (input) => {

@@ -1,16 +1,4 @@
 // Albums, artists and genres as clients see them.
-import type { PeerId, SongId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
-import { mostPlayed, shuffled } from '../../storage/library/album-orders.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import type { AlbumOrder, Library } from '../../storage/library/library.ts';
-import { matching } from '../../storage/library/matching.ts';
-import { splitDisc } from '../../storage/library/names.ts';
-import { albumOrOthers, albumOrOthersWith, albumsAndOthers, NO_ARTIST } from '../../storage/library/other-songs.ts';
-import type { Song } from '../../storage/library/song-view.ts';
-import type { Album, Artist, Genre, LibrarySong } from '../../storage/library/album-artist-genre.ts';
-import { recordingsOf } from '../../storage/library/versions.ts';
-import type { AlbumQuery, ApiLibrary, Page, RandomSongsQuery } from '../http/api-library.ts';
 import type {
   AlbumJson,
   AlbumPageJson,
@@ -23,8 +11,47 @@ import type {
   GenresJson,
   TrackJson,
   TracksJson,
-} from '../http/library-schemas.ts';
+} from '../../lib/api/library.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Album, Artist, Genre, LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import { mostPlayed, shuffled } from '../../storage/library/album-orders.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { AlbumOrder, Library } from '../../storage/library/library.ts';
+import { matching } from '../../storage/library/matching.ts';
+import { splitDisc } from '../../storage/library/names.ts';
+import { albumOrOthers, albumOrOthersWith, albumsAndOthers, NO_ARTIST } from '../../storage/library/other-songs.ts';
+import type { Song } from '../../storage/library/song-view.ts';
+import { recordingsOf } from '../../storage/library/versions.ts';
 import { toSongJson } from './song-json.ts';
+
+export interface Page {
+  readonly limit: number;
+  readonly offset: number;
+}
+
+export interface AlbumQuery extends Page {
+  /** Words of the name or its artist; '' for all. */
+  readonly words: string;
+  readonly order: 'artist' | 'name' | 'newest' | 'played' | 'random' | 'year';
+  /** Seed of a random order. */
+  readonly seed: number;
+  /** Whether songs on no album are listed too, as one album for each artist. */
+  readonly otherSongs?: boolean;
+  /** Id of an artist, or NO_ARTIST. */
+  readonly artist?: string | undefined;
+  readonly genre?: string | undefined;
+  /** Years to list, with both ends. From a later to an earlier year, the latest come first. */
+  readonly years?: { readonly from: number; readonly to: number } | undefined;
+}
+
+export interface RandomSongsQuery {
+  readonly count: number;
+  readonly genre?: string | undefined;
+  readonly years: { readonly from?: number | undefined; readonly to?: number | undefined };
+  /** Songs that are never drawn. */
+  readonly without: ReadonlySet<string>;
+}
 
 /** The part of a session that is needed here. */
 export interface LibrarySession {
@@ -34,20 +61,19 @@ export interface LibrarySession {
   readonly lives: (peer: PeerId) => boolean;
 }
 
-export class LibraryApi implements ApiLibrary {
-  readonly #session: () => Promise<LibrarySession>;
+export class LibraryApi {
+  readonly #session: LibrarySession;
 
-  /** @param session waits for one that still starts */
-  constructor(session: () => Promise<LibrarySession>) {
+  constructor(session: LibrarySession) {
     this.#session = session;
   }
 
-  async #library(): Promise<Library> {
-    return (await this.#session()).catalog.library();
+  #library(): Promise<Library> {
+    return this.#session.catalog.library();
   }
 
   async albums({ words, order, seed, otherSongs, artist, genre, years, ...page }: AlbumQuery): Promise<AlbumsJson> {
-    const { catalog, people } = await this.#session();
+    const { catalog, people } = this.#session;
     const library = await catalog.library();
     const all = (by: AlbumOrder): readonly Album[] => (otherSongs ? albumsAndOthers(library, by) : library.albums(by));
     const albumOf = (song: SongId): Album | undefined =>
@@ -71,16 +97,19 @@ export class LibraryApi implements ApiLibrary {
     return albumPage(albums, page);
   }
 
+  /** Albums in the order of the ids, without those that nobody has any more. */
   async albumsByIds(ids: readonly string[], page: Page): Promise<AlbumsJson> {
     const library = await this.#library();
     return albumPage([...new Set(ids.flatMap((id) => albumOrOthers(library, id) ?? []))], page);
   }
 
+  /** Albums of some songs, in the order of the songs. */
   async albumsOfSongs(songs: readonly SongId[], page: Page): Promise<AlbumsJson> {
     const library = await this.#library();
     return albumPage([...new Set(songs.flatMap((id) => albumOrOthersWith(library, id) ?? []))], page);
   }
 
+  /** @param id current id of the album, one that it had before its tags were corrected, or that of other songs */
   async album(id: string): Promise<AlbumPageJson | null> {
     const album = albumOrOthers(await this.#library(), id);
     if (album === undefined) return null;
@@ -94,7 +123,7 @@ export class LibraryApi implements ApiLibrary {
   }
 
   async #tracksOf(recordings: readonly (readonly LibrarySong[])[]): Promise<TrackJson[]> {
-    const { catalog, lives } = await this.#session();
+    const { catalog, lives } = this.#session;
     const library = await catalog.library();
     const read = await catalog.songs(recordings.flat().map(({ id }) => id));
     const known = new Map(read.flatMap((song) => (song === undefined ? [] : [[song.id, song]])));
@@ -126,6 +155,7 @@ export class LibraryApi implements ApiLibrary {
     };
   }
 
+  /** Albums of the artist by year, then their songs that are on no album or on those of others. */
   async songsOfArtist(id: string, page: Page): Promise<TracksJson | null> {
     const artist = (await this.#library()).artist(id);
     if (artist === undefined) return null;
@@ -134,6 +164,7 @@ export class LibraryApi implements ApiLibrary {
     return { total: recordings.length, songs: await this.#tracksOf(pageOf(recordings, page)) };
   }
 
+  /** Songs that name the artist; empty if nobody has any. */
   async songIdsOfArtist(id: string): Promise<readonly SongId[]> {
     return [...((await this.#library()).artist(id)?.songs ?? [])].map((song) => song.id);
   }
@@ -163,6 +194,7 @@ export class LibraryApi implements ApiLibrary {
     return pageOf(songs.sort(), page);
   }
 
+  /** The same songs, with their tags. */
   async tracksOfGenre(id: string, page: Page): Promise<TracksJson | null> {
     const library = await this.#library();
     const genre = library.genre(id);
@@ -194,11 +226,13 @@ export class LibraryApi implements ApiLibrary {
     return drawn;
   }
 
+  /** How long some songs take together. */
   async lengthOf(songs: readonly SongId[]): Promise<Millis> {
     const library = await this.#library();
     return songs.reduce((sum, id) => sum + (library.song(id)?.durationMs ?? 0), 0);
   }
 
+  /** Ids of the first few different covers of some songs. */
   async coversOf(songs: readonly SongId[], count: number): Promise<readonly string[]> {
     const library = await this.#library();
     const covers = new Set<string>();

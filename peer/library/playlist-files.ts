@@ -6,7 +6,6 @@ import type { SongId } from '../../lib/ids.ts';
 import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { ApiPlaylistFiles } from '../http/api-playlist-files.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { knownSongs } from '../user-data/playlists/files/known-songs.ts';
 import { matchEntries } from '../user-data/playlists/files/match.ts';
@@ -20,13 +19,14 @@ export interface PlaylistFilesOptions {
 
 const PLAYLIST = /\.(?:m3u8?|pls|xspf|nsp)$/i;
 
-export class PlaylistFiles implements ApiPlaylistFiles {
+export class PlaylistFiles {
   readonly #options: PlaylistFilesOptions;
 
   constructor(options: PlaylistFilesOptions) {
     this.#options = options;
   }
 
+  /** Paths of the playlist files in the music folders. */
   async offered(): Promise<string[]> {
     const found: string[] = [];
     const folders = [...this.#options.folders];
@@ -41,6 +41,7 @@ export class PlaylistFiles implements ApiPlaylistFiles {
     return found.sort();
   }
 
+  /** Content of one of these files. Throws NOT_FOUND for any other file. */
   async read(path: string): Promise<Uint8Array> {
     if (!(await this.offered()).includes(path)) throw new PeerError('NOT_FOUND', `there is no playlist ${path} in the music folders of this machine`);
     const { size } = await stat(path);
@@ -48,11 +49,14 @@ export class PlaylistFiles implements ApiPlaylistFiles {
     return readFile(path);
   }
 
+  /** Finds the song for each entry; undefined if nobody has it.
+   *  @param folder folder of the playlist file, if it is on this machine */
   async match(entries: readonly PlaylistEntry[], folder?: string): Promise<readonly (SongId | undefined)[]> {
     const songs = await knownSongs({ files: this.#options.files, catalog: await this.#options.catalog() });
     return (await matchEntries(entries, { songs, ...(folder !== undefined && { folder }) })).map(({ song }) => song);
   }
 
+  /** Path of a song on this machine; undefined if the song is not here. */
   async pathOf(song: SongId): Promise<string | undefined> {
     const known = await (await this.#options.catalog()).song(song);
     for (const { description } of known?.files ?? []) {

@@ -1,11 +1,11 @@
 // One song as clients see it: its tags, what it belongs to in the library, and which machines have it.
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Artist, LibrarySong, Spelling } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { machinesOf, type Song } from '../../storage/library/song-view.ts';
 import { contentTypeOf } from '../../storage/scanner/formats/formats.ts';
-import type { SongJson } from '../http/schemas.ts';
 
 export interface SongJsonOptions {
   readonly library: Library;

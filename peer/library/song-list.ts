@@ -2,19 +2,36 @@
 // 4 bytes for each song. Pages read the array until something changes that the list depends on. Lists go when nobody
 // has asked for them for some minutes.
 import { LRUCache } from 'lru-cache';
+import type { SongLettersJson, SongListJson } from '../../lib/api/song-list.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { lettersOf, reversed, type SongOrder, type SongOrders, type TextOrder } from '../../storage/library/song-orders.ts';
+import {
+  lettersOf,
+  reversed,
+  type SongOrder,
+  type SongOrders,
+  type TextOrder,
+} from '../../storage/library/song-orders.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
-import type { Page } from '../http/api-library.ts';
-import type { ApiSongList, SongListQuery } from '../http/api-song-list.ts';
-import type { SongLettersJson, SongListJson } from '../http/song-list-schemas.ts';
-import type { People } from '../user-data/user-data.ts';
 import type { Profile } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { Page } from './browse.ts';
 import { LoneSongs } from './lone-songs.ts';
 import { toSongJson } from './song-json.ts';
+
+export interface SongListQuery {
+  /** Words as in a search; '' for all songs. */
+  readonly words: string;
+  readonly order: 'title' | 'artist' | 'album' | 'added' | 'plays' | 'length';
+  readonly descending: boolean;
+  readonly only?: 'loved' | 'unplayed' | 'alone' | undefined;
+  /** Whose plays, stars and hidden songs count. Default: plays of everybody, and no hidden songs. */
+  readonly profile?: Profile | undefined;
+  /** Version of an earlier answer to go on with. */
+  readonly version?: number | undefined;
+}
 
 export interface SongListOptions {
   readonly catalog: Pick<Catalog, 'library' | 'orders' | 'songs' | 'walk'>;
@@ -48,7 +65,7 @@ interface Sources {
   readonly isLone: ((song: number) => boolean) | undefined;
 }
 
-export class SongList implements ApiSongList {
+export class SongList {
   readonly #options: SongListOptions;
   readonly #lone: LoneSongs;
   /** Lists by their versions. */
@@ -81,6 +98,7 @@ export class SongList implements ApiSongList {
     this.#userData += 1;
   }
 
+  /** @throws PeerError BAD_USAGE for loved songs of nobody */
   async page(query: SongListQuery, { limit, offset }: Page): Promise<SongListJson> {
     const { catalog, people, lives } = this.#options;
     const { songs, orders, version, durationMs } = await this.#list(query);

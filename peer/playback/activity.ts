@@ -2,12 +2,13 @@
 // devices are connected to it. Earlier versions leave out the devices.
 // CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if the sound is there, ms since]…],
 // [[device, type, person, 1 if the sound is there, µs off its place or null]…]]
+import { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
-import { DEVICE_TYPES, type OpenDevice } from './open-devices.ts';
 import type { Sending } from '../sharing/sent-bytes.ts';
+import type { OpenDevice } from './open-devices.ts';
 
 export interface Listener {
   /** Tells this player from others. */

@@ -2,19 +2,18 @@
 // unless somebody asks: a page asks its machine, and that one asks the others, once a second at most.
 import type { DeviceId, PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { systemAlarms } from '../../lib/timers.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Succession } from '../coordination/assignment.ts';
-import type { ApiHouse } from '../http/api-house.ts';
-import type { People } from '../user-data/user-data.ts';
-import { type LengthOf, placeNow, queueOfEach } from './position.ts';
-import { systemAlarms } from '../../lib/timers.ts';
+import type { SentBytes } from '../sharing/sent-bytes.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import type { People } from '../user-data/user-data.ts';
 import { type Activity, activityValue, type Listener, parseActivity } from './activity.ts';
 import { HouseClock, type Others } from './house-clock.ts';
 import { OpenDevices } from './open-devices.ts';
 import { Players } from './players.ts';
+import { type LengthOf, placeNow, queueOfEach } from './position.ts';
 import { Resting } from './resting.ts';
-import type { SentBytes } from '../sharing/sent-bytes.ts';
 
 const ACTIVITY_METHOD = 'activity';
 /** Age up to which an answer counts for the next page, too. */
@@ -39,9 +38,12 @@ export interface HouseOptions {
   readonly onDevices: (gone?: DeviceId) => void;
 }
 
-export class House implements ApiHouse {
+export class House {
+  /** Who listens through this machine. */
   readonly players = new Players();
+  /** Devices that are connected to this machine. */
   readonly devices: OpenDevices;
+  /** Clock that all machines share. */
   readonly time: HouseClock;
   readonly #options: HouseOptions;
   readonly #resting = new Resting();
@@ -79,6 +81,7 @@ export class House implements ApiHouse {
     return this.#latest.activities;
   }
 
+  /** What would pass to whom if this machine went off. */
   async without(peer: PeerId): Promise<Succession> {
     return (await this.#options.session()).duties.without(peer);
   }

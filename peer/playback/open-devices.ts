@@ -1,8 +1,8 @@
 // Devices that are connected to this machine at this moment: open web pages, and the machine's own loudspeaker.
+import type { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import type { DeviceId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 
-export const DEVICE_TYPES = ['computer', 'phone', 'tablet', 'speaker'] as const;
 export type DeviceType = (typeof DEVICE_TYPES)[number];
 
 export interface OpenDevice {

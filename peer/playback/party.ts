@@ -1,15 +1,15 @@
 // The party of the house: everybody adds songs and votes, and nobody is its host. Any machine can do all of this, so a
 // party goes on whoever leaves.
+import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { ApiSuggestions } from '../http/api-suggestions.ts';
-import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
-import type { People } from '../user-data/user-data.ts';
-import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
+import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
+import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
 import type { Wish } from './remote-control.ts';
 import type { HouseQueue, Remote } from './remote.ts';
 
@@ -18,7 +18,7 @@ export interface PartyOptions {
   readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
   readonly library: () => Promise<Library>;
   readonly remote: Pick<Remote, 'change' | 'devices' | 'queues'>;
-  readonly suggestions: Pick<ApiSuggestions, 'radio'>;
+  readonly suggestions: Pick<Suggestions, 'radio'>;
 }
 
 /** A party at which nobody has listened for so long is over. */

@@ -1,12 +1,12 @@
 // Suggestions and mixes as clients see them: whole songs, with reasons that people can read.
+import type { MixesJson, SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { SongJson } from '../http/schemas.ts';
-import type { MixesJson, SuggestionJson } from '../http/suggestion-schemas.ts';
 import { toSongJson } from '../library/song-json.ts';
-import type { People } from '../user-data/user-data.ts';
 import type { Profile } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
 import type { Mix } from './mixes.ts';
 import type { Suggested } from './radio.ts';
 import type { Sounds } from './sounds.ts';

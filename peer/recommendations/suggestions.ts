@@ -1,24 +1,23 @@
 // Suggestions in one network: similar songs, radio, mixes and charts, from what this machine knows of the house.
-import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/protocol/operation.ts';
-import { parseHoldingKey } from '../../lib/music/song.ts';
-import type { Millis, WallClock } from '../../lib/time.ts';
+import type { ChartsJson, MixesJson, MixJson, SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
+import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
+import { parseHoldingKey } from '../../lib/music/song.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { Database } from '../../storage/database.ts';
+import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { albumOrOthers } from '../../storage/library/other-songs.ts';
-import type { Database } from '../../storage/database.ts';
-import type { FileStore } from '../../storage/file-store.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/sound-store.ts';
 import { SoundReader } from '../../storage/sound/sound-reader.ts';
-import type { ApiSuggestions, RadioQuery, SimilarQuery, SuggestionQuery } from '../http/api-suggestions.ts';
-import type { StatusJson } from '../http/schemas.ts';
-import type { ChartsJson, MixesJson, MixJson, SuggestionJson } from '../http/suggestion-schemas.ts';
-import type { People } from '../user-data/user-data.ts';
-import type { Profile } from '../user-data/profile.ts';
-import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import type { Change } from '../replication/transaction.ts';
+import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
 import { chartsOf } from './charts.ts';
 import { DailyMixes } from './daily-mixes.ts';
 import { Describing } from './describing.ts';
@@ -32,6 +31,28 @@ import { mixJson, Shown } from './shown.ts';
 import { Sounds } from './sounds.ts';
 import { Together } from './together.ts';
 import { varied } from './variety.ts';
+
+export interface SuggestionQuery {
+  readonly limit: number;
+  /** Person whose hidden songs and artists are left out. */
+  readonly profile?: Profile | undefined;
+}
+
+export interface SimilarQuery extends SuggestionQuery {
+  /** Whether sound alone decides, and not tags or what people hear together. */
+  readonly bySound?: boolean;
+}
+
+export interface RadioQuery extends SuggestionQuery {
+  /** Ids of songs, albums, artists and genres, and of playlists after `pl-`. */
+  readonly from: readonly string[];
+  /** Songs that the radio had already, the latest last. */
+  readonly heard: readonly SongId[];
+  readonly liked: readonly SongId[];
+  readonly skipped: readonly SongId[];
+  /** 0 stays close to the beginning, 1 goes far away. */
+  readonly far: number;
+}
 
 export interface SuggestionsOptions {
   readonly self: PeerId;
@@ -62,7 +83,7 @@ const SETTLED_MS: Millis = 10 * 60_000;
 /** Searches for songs in place of some that turn out to be nowhere. */
 const TRIES = 3;
 
-export class Suggestions implements ApiSuggestions {
+export class Suggestions {
   readonly #sounds = new Sounds();
   readonly #options: SuggestionsOptions;
   readonly #idle: Idle;
@@ -147,6 +168,7 @@ export class Suggestions implements ApiSuggestions {
     return { library, sounds: this.#sounds, together: this.#together, isHere };
   }
 
+  /** Songs like one song, the best first. Throws NOT_FOUND. */
   async similar(id: SongId, { limit, profile, bySound = false }: SimilarQuery): Promise<readonly SuggestionJson[]> {
     const sources = await this.#sources();
     const song = known(id, sources.library);
@@ -158,6 +180,7 @@ export class Suggestions implements ApiSuggestions {
     return this.#shown.suggestions(suggested, id);
   }
 
+  /** Songs that lead from one song to another, both ends included. Throws NOT_FOUND. */
   async path(from: SongId, to: SongId, { limit, profile }: SuggestionQuery): Promise<readonly SuggestionJson[]> {
     const sources = await this.#sources();
     for (const end of [from, to]) known(end, sources.library);
@@ -165,6 +188,7 @@ export class Suggestions implements ApiSuggestions {
     return this.#shown.suggestions(pathBetween({ from, to }, { count: limit, sources, unwanted }), from);
   }
 
+  /** Next songs of a radio. Throws NOT_FOUND if nobody has anything that it begins with. */
   async radio({ from, limit, profile, ...state }: RadioQuery): Promise<readonly SuggestionJson[]> {
     const sources = await this.#sources();
     const songs = (await Promise.all(from.map((id) => this.#songsOf(id, sources.library)))).flat();
@@ -179,6 +203,7 @@ export class Suggestions implements ApiSuggestions {
     }
   }
 
+  /** Mixes that were made for a person today. */
   async mixes(profile: Profile): Promise<MixesJson> {
     const { day, mixes } = await this.#mixesOf(profile);
     const library = await this.#options.catalog.library();
@@ -200,6 +225,7 @@ export class Suggestions implements ApiSuggestions {
     return { day, mixes: new Map(suiting) };
   }
 
+  /** Undefined if there is no such mix today. */
   async mix(profile: Profile, id: string): Promise<MixJson | undefined> {
     const { day, mixes } = await this.#mixesOf(profile);
     const mix = mixes.get(Number(id));
@@ -212,6 +238,7 @@ export class Suggestions implements ApiSuggestions {
     return { day, mix: mixJson(mix, Number(id), names), suggestions, described: this.#sounds.size };
   }
 
+  /** Charts of what this house played most in some time. */
   async charts({
     from,
     to,

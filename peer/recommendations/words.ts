@@ -1,7 +1,7 @@
 // Reasons as people and programs read them.
+import type { ReasonJson } from '../../lib/api/recommendations.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { SongId } from '../../lib/ids.ts';
-import type { ReasonJson } from '../http/suggestion-schemas.ts';
-import type { SongJson } from '../http/schemas.ts';
 import type { Profile } from '../user-data/profile.ts';
 import type { Reason } from './reasons.ts';
 

@@ -2,12 +2,12 @@
 import type { SongId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
-import { contentTypeOf } from '../../storage/scanner/formats/formats.ts';
 import type { Song } from '../../storage/library/song-view.ts';
+import { contentTypeOf } from '../../storage/scanner/formats/formats.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import { type FileReader, playbackRange } from '../sharing/file-reader.ts';
 import type { Sources } from '../sharing/sources.ts';
-import type { AudioSource } from '../http/api-peer.ts';
+import type { AudioSource } from './audio-source.ts';
 import type { ChosenFiles, Wish } from './chosen-files.ts';
 import { PlayMeter } from './play-meter.ts';
 import type { PlaybackGuard } from './playback-guard.ts';

@@ -1,9 +1,9 @@
 // Makes a tune of lib/music/wav.ts playable, for a library that is still empty.
 import { setImmediate } from 'node:timers/promises';
-import { sha256 } from '../../lib/music/content.ts';
 import { hex } from '../../lib/ids.ts';
+import { sha256 } from '../../lib/music/content.ts';
 import { type Tune, wavOf } from '../../lib/music/wav.ts';
-import type { AudioSource } from '../http/api-peer.ts';
+import type { AudioSource } from './audio-source.ts';
 
 export function generatedSource(tune: Tune): AudioSource {
   const wav = wavOf(tune);

@@ -1,7 +1,8 @@
 // The generated sample. It lets people hear that the program works, in a house that has no music yet.
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { SAMPLE_TUNE } from '../../lib/music/wav.ts';
-import type { AudioSource, StatusJson } from '../http/api-peer.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { AudioSource } from './audio-source.ts';
 import { generatedSource } from './generated.ts';
 
 /** A machine that starts has heard the others by then. */

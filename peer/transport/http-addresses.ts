@@ -4,11 +4,16 @@ import { LRUCache } from 'lru-cache';
 import { type Address, formatAddress, isLoopback } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
 import { ownAddresses } from '../../discovery/interfaces.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/api/address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { GONE_PAGE_LIFE_MS, PEERS_REMEMBERED_MAX, WEB_HOSTS_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
-import { HTTP_PORT_DEFAULT } from '../http/listen.ts';
 import type { Hello } from './stream/hello.ts';
+
+export interface MachineAddress extends Address {
+  readonly id: PeerId;
+  readonly name: string;
+}
 
 /** Addresses of this machine that mean the same machine to others. */
 export const webHosts = (): readonly string[] =>

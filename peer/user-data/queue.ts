@@ -5,6 +5,7 @@
 // `session/<profile>/<device that began it>` -> [[song 16, …], index, position ms, playing, wall ms, name of the app or
 // null, [wall ms again, [device 16, …], Lamport time of their choice, house ms of the position, repeat, Lamport time of
 // the last press] or null, …]
+import { REPEATS } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { type DeviceId, idToBytes, isId, shortId, type SongId } from '../../lib/ids.ts';
@@ -18,7 +19,6 @@ import { newest, readable, setWithin, type Winners } from './merge.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
 import type { Writer } from './writer.ts';
 
-export const REPEATS = ['off', 'all', 'one'] as const;
 export type Repeat = (typeof REPEATS)[number];
 
 /** Devices that a queue sounds on, and since when. */

@@ -37,7 +37,7 @@ t.test('the web app', { skip }, async (t) => {
   await testDevices(t, { browser, watch, laptop: page, kitchen, attic });
   await testLog(t, { page, kitchen, attic, atticHome });
   await attic.stop();
-  await kitchen.network.close({ newKey: false });
+  await kitchen.core.network.close({ newKey: false });
   await addPeople(kitchen, { Nora: 'owner', Gast: 'guest' });
   await testPages(t, { browser, watch, laptop: page, peer: kitchen });
   await testParty(t, { browser, watch, laptop: page, peer: kitchen });

@@ -1,10 +1,11 @@
 // A peer's HTTP from the test itself. A command for each question takes a third of a second of a whole core; where a test looks
 // many times a second, on five hosts, that would be all that the machine does. So a host gets a door.
 import { type IncomingHttpHeaders, request } from 'node:http';
-import type { LogJson } from '../../peer/http/log-schemas.ts';
-import type { SearchJson, StatusJson } from '../../peer/http/schemas.ts';
-import type { PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
-import type { StarsJson } from '../../peer/http/routes/stars.ts';
+import type { LogJson } from '../../lib/api/log.ts';
+import type { PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
+import type { SearchJson } from '../../lib/api/search.ts';
+import type { StarsJson } from '../../lib/api/stars.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { openDoor } from './door.ts';
 import type { Host } from './lab.ts';
 

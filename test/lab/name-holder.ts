@@ -4,8 +4,8 @@
 import { createServer } from 'node:http';
 import { listInterfaces } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/api/address.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { HTTP_PORT_DEFAULT } from '../../peer/http/listen.ts';
 
 const [network, id, list] = process.argv.slice(2) as [string, string, string];
 const members = new Set(list.split(','));

@@ -1,7 +1,7 @@
 // The real program on a lab's hosts: started and told by its command line, and asked over HTTP, as the command line does itself.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StatusJson } from '../../peer/http/schemas.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { Api, type Audio, type Song } from './api.ts';
 import type { Host } from './lab.ts';
 import type { Result } from './machine.ts';

@@ -1,8 +1,8 @@
 // What peers show of what people made, and when they show the same. A digest says that the same operations won; the views are
 // looked at beside it, because a wrong index shows wrong things under a right digest.
 import type { Test } from 'tap';
-import type { CorrectionsJson } from '../../peer/http/routes/corrections.ts';
-import type { HiddenJson } from '../../peer/http/routes/hidden.ts';
+import type { CorrectionsJson } from '../../lib/api/corrections.ts';
+import type { HiddenJson } from '../../lib/api/hidden.ts';
 import { type Api, Refusal } from './api.ts';
 import { until } from './until.ts';
 

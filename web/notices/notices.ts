@@ -1,6 +1,6 @@
 // Notices of what changed in the house while somebody was busy with music.
 import { effect } from '@preact/signals';
-import type { SafeJson } from '../../peer/http/copy-schemas.ts';
+import type { SafeJson } from '../../lib/api/copies.ts';
 import type { Album, Albums } from '../api/answers.ts';
 import { get } from '../api/client.ts';
 import { changes, type Kind } from '../api/live.ts';

@@ -1,5 +1,5 @@
 // Answers of peers about playlists, as types only.
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../peer/http/routes/playlists.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
 
 export type {
   CreatedJson as Created,

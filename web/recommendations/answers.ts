@@ -1,5 +1,5 @@
 // Answers of peers about what to hear next, as types only.
-import type { MixesJson } from '../../peer/http/suggestion-schemas.ts';
+import { MixesJson } from '../../lib/api/recommendations.ts';
 
 export type {
   ChartsJson as Charts,

@@ -4,15 +4,15 @@
 // knows that both keys belong to one house: it closed the network itself, or found its own former state here. A machine
 // that joined by a code may be a guest. So `open` takes nothing from there into a network that everybody on the LAN can
 // read. Accounts never go there, nor to another house (former-networks.ts).
+import type { NetworkJson } from '../../../lib/api/network.ts';
+import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../../../lib/limits.ts';
-import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from '../../../lib/crypto/network-key.ts';
-import { type Belongings, hashOf } from './migration.ts';
+import type { Settings } from '../settings.ts';
 import type { CurrentNetwork } from './current.ts';
 import type { FormerNetworks } from './former.ts';
-import type { NetworkJson } from '../../http/api-peer.ts';
-import type { Settings } from '../settings.ts';
+import { type Belongings, hashOf } from './migration.ts';
 
 export interface NetworkApiOptions {
   readonly settings: Settings;

@@ -6,20 +6,25 @@
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
+import type { Audience } from '../../../lib/api/route.ts';
+import { RANKS } from '../../../lib/api/users.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
-import { HTTP_ADDRESSES_MAX, HTTP_CHANGES_BURST, HTTP_CHANGES_PER_SECOND, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LIFE_MS, LOGIN_LINKS_MAX } from '../../../lib/limits.ts';
+import {
+  HTTP_ADDRESSES_MAX,
+  HTTP_CHANGES_BURST,
+  HTTP_CHANGES_PER_SECOND,
+  HTTP_SESSION_LIFE_MS,
+  LOGIN_LINK_LIFE_MS,
+  LOGIN_LINKS_MAX,
+} from '../../../lib/limits.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
+import type { Rank } from '../../user-data/accounts/account-records.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { type Rank, RANKS } from '../../user-data/accounts/account-records.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import { cookieIn, cookieSet } from './cookies.ts';
-import { addressOf, type Origins } from './origins.ts';
 import type { PersonLogins } from './login.ts';
-
-/** Clients that may use a route. Guests of the party have `party` alone. On an open network everybody is a listener and
- *  a member, and `owner` takes the machine's token. */
-export type Audience = 'anybody' | 'listener' | 'member' | 'owner' | 'party';
+import { addressOf, type Origins } from './origins.ts';
 
 /** Who sends a request. */
 export type Visitor =

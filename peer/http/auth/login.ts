@@ -4,18 +4,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyRequest } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
 import { LOGIN_LIFE_MS, WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
+import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { addressOf } from './origins.ts';
-import type { ApiPeer } from '../api-peer.ts';
 import { cookieIn, cookieSet } from './cookies.ts';
-import { PasswordChecks } from './password-checks.ts';
 import type { Running } from './open-responses.ts';
+import { addressOf } from './origins.ts';
+import { PasswordChecks } from './password-checks.ts';
 
 export class PersonLogins {
-  readonly #peer: Pick<ApiPeer, 'logins' | 'open' | 'party' | 'people'>;
+  readonly #peer: Pick<Core, 'logins' | 'open' | 'party' | 'people'>;
   readonly #checks = new PasswordChecks();
 
-  constructor(peer: Pick<ApiPeer, 'logins' | 'open' | 'party' | 'people'>) {
+  constructor(peer: Pick<Core, 'logins' | 'open' | 'party' | 'people'>) {
     this.#peer = peer;
   }
 

@@ -2,7 +2,7 @@
 // login does: the person was removed, logged out, or had a day as a guest.
 import type { ServerResponse } from 'node:http';
 import type { Clock, WallClock } from '../../../lib/time.ts';
-import type { ApiPeer } from '../api-peer.ts';
+import type { Core } from '../../core/core.ts';
 
 /** Longest time that a timer of Node takes. Whatever runs longer is looked at when anything changes. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
@@ -17,12 +17,12 @@ export interface Running {
 }
 
 export class RunningAnswers {
-  readonly #peer: Pick<ApiPeer, 'onEvent'>;
+  readonly #peer: Pick<Core, 'onEvent'>;
   readonly #clock: Clock;
   readonly #answers = new Map<ServerResponse, Running>();
   #stop: (() => void) | undefined;
 
-  constructor(peer: Pick<ApiPeer, 'onEvent'>, clock: Clock) {
+  constructor(peer: Pick<Core, 'onEvent'>, clock: Clock) {
     this.#peer = peer;
     this.#clock = clock;
   }

@@ -6,7 +6,6 @@ import { hostname } from 'node:os';
 import type { FastifyRequest } from 'fastify';
 import { type Address, isLoopback, isPrivate } from '../../../discovery/address.ts';
 import { ownAddresses } from '../../../discovery/interfaces.ts';
-import type { ApiMachines } from '../api-machines.ts';
 
 /** Page that sends a request: `here` was served under the Host of the request, `house` by a machine of this network.
  *  Programs name no page, nor do browsers when a page reads from its own machine. */
@@ -45,18 +44,19 @@ function pageAddress(origin: string): Address | undefined {
 }
 
 export interface OriginsOptions {
-  readonly machines: ApiMachines;
+  /** Whether another machine of the network serves its page at exactly this address, or did within the last day. */
+  readonly servesPageAt: (address: Address) => Promise<boolean>;
   /** Names by which others reach this machine, beyond its own hostname. */
   readonly names?: readonly string[];
 }
 
 export class Origins {
-  readonly #machines: ApiMachines;
+  readonly #servesPageAt: OriginsOptions['servesPageAt'];
   readonly #names: ReadonlySet<string>;
 
-  constructor({ machines, names = [] }: OriginsOptions) {
+  constructor({ servesPageAt, names = [] }: OriginsOptions) {
     const own = hostname().toLowerCase();
-    this.#machines = machines;
+    this.#servesPageAt = servesPageAt;
     this.#names = new Set([own, own.split('.', 1)[0] as string, ...names.map((name) => name.toLowerCase())]);
   }
 
@@ -117,7 +117,7 @@ export class Origins {
     // `localhost` is the machine of the browser.
     const hosts = !isLoopback(host) ? [host] : isFromHere ? ['127.0.0.1', ...own] : [client];
     if (port === request.socket.localPort && hosts.some((one) => own.includes(one))) return true;
-    for (const one of hosts) if (await this.#machines.servePagesAt({ host: one, port })) return true;
+    for (const one of hosts) if (await this.#servesPageAt({ host: one, port })) return true;
     return false;
   }
 }

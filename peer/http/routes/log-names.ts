@@ -1,11 +1,9 @@
 // What people call the things in events. Clients that show sentences ask for the names along with the events.
+import { type EventJson, PEER_FIELDS } from '../../../lib/api/log.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
-import type { ApiPeer, EventJson } from '../api-peer.ts';
+import type { Core } from '../../core/core.ts';
 
-type NamingPeer = Pick<ApiPeer, 'eventLog' | 'people' | 'songs'>;
-
-/** Fields that may hold the id of a machine. */
-export const PEER_FIELDS = ['peer', 'coordinator', 'before', 'from', 'to'] as const;
+type NamingPeer = Pick<Core, 'eventLog' | 'people' | 'songs'>;
 
 /** Adds the names of songs, playlists, people and machines. */
 export async function withNames(peer: NamingPeer, events: readonly EventJson[]): Promise<readonly EventJson[]> {
@@ -20,8 +18,18 @@ export async function withNames(peer: NamingPeer, events: readonly EventJson[]):
   const known = new Map<unknown, (typeof songs)[number]>(ids.map((id, i) => [id, songs[i] ?? null]));
   return events.map((event) => {
     const { title: song, album, albumId } = known.get(event['song']) ?? {};
-    const names: Record<string, string | null | undefined> = { song, album, albumId, playlist: playlists.get(event['playlist']), profile: profiles.get(event['profile']) };
-    for (const field of PEER_FIELDS) if (typeof event[field] === 'string') names[field] = peer.eventLog.nameOf(event[field] as PeerId);
-    return { ...event, names: Object.fromEntries(Object.entries(names).filter((entry): entry is [string, string] => Boolean(entry[1]))) };
+    const names: Record<string, string | null | undefined> = {
+      song,
+      album,
+      albumId,
+      playlist: playlists.get(event['playlist']),
+      profile: profiles.get(event['profile']),
+    };
+    for (const field of PEER_FIELDS)
+      if (typeof event[field] === 'string') names[field] = peer.eventLog.nameOf(event[field] as PeerId);
+    return {
+      ...event,
+      names: Object.fromEntries(Object.entries(names).filter((entry): entry is [string, string] => Boolean(entry[1]))),
+    };
   });
 }

@@ -1,43 +1,29 @@
 // Routes for the list of all songs.
+import type { songListRoutes } from '../../../lib/api/song-list.ts';
+import type { SongListQuery } from '../../library/song-list.ts';
 import { profileNamed } from '../../user-data/profile.ts';
-import type { ApiSongList, SongListQuery } from '../api-song-list.ts';
-import type { Checked, Route } from './index.ts';
-import { SongLettersQuerySchema, SongLettersSchema, SongListQuerySchema, SongListSchema } from '../song-list-schemas.ts';
+import type { Handlers, InputOf } from '../route.ts';
 
 const LIMIT_DEFAULT = 50;
 
-function queryOf({ query }: Checked): SongListQuery {
+function queryOf(query: InputOf<'GET /api/songs', 'query'>): SongListQuery {
   const { q = '', order = 'title', descending = false, profile, only, version } = query;
   return {
-    words: (q as string).trim(),
-    order: order as SongListQuery['order'],
-    descending: descending as boolean,
-    only: only as SongListQuery['only'],
-    profile: profile === undefined ? undefined : profileNamed(profile as string).profile,
-    version: version as number | undefined,
+    words: q.trim(),
+    order,
+    descending,
+    only,
+    profile: profile === undefined ? undefined : profileNamed(profile).profile,
+    version,
   };
 }
 
-export const songListRoutesOf = (songList: ApiSongList): readonly Route[] => [
-  {
-    method: 'GET',
-    path: '/api/songs',
-    summary: 'List all songs in an order, page by page',
-    audience: 'listener',
-    query: SongListQuerySchema,
-    answer: SongListSchema,
-    handle: (checked) => {
-      const { limit = LIMIT_DEFAULT, offset = 0 } = checked.query;
-      return songList.page(queryOf(checked), { limit: limit as number, offset: offset as number });
-    },
+export const songListHandlers: Handlers<typeof songListRoutes> = {
+  'GET /api/songs': async ({ query, core }) => {
+    const { songList } = await core.session();
+    const { limit = LIMIT_DEFAULT, offset = 0 } = query;
+    return songList.page(queryOf(query), { limit, offset });
   },
-  {
-    method: 'GET',
-    path: '/api/songs/letters',
-    summary: 'Show where each first letter begins in a list of songs',
-    audience: 'listener',
-    query: SongLettersQuerySchema,
-    answer: SongLettersSchema,
-    handle: (checked) => songList.letters(queryOf(checked)),
-  },
-];
+
+  'GET /api/songs/letters': async ({ query, core }) => (await core.session()).songList.letters(queryOf(query)),
+};

@@ -1,11 +1,11 @@
 // Calls that open one artist, album, song or folder, and the lists of all artists and genres.
+import type { ArtistJson, ArtistPageJson } from '../../../lib/api/library.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
-import type { ArtistJson, ArtistPageJson } from '../library-schemas.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
-import type { SongJson } from '../schemas.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { albumIdOf, artistIdOf, songIdOf, thingOf } from './ids.ts';
@@ -37,7 +37,7 @@ function byLetter(artists: readonly ArtistJson[], shown: readonly Content[]): Co
 
 /** Artists of albums. Guests of single songs are found by searching. */
 async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
-  const { artists } = await call.peer.library.artists('', ALL);
+  const { artists } = await (await call.peer.session()).library.artists('', ALL);
   const unknown = await unknownArtist(call);
   return [...artists, unknown.artist].filter(({ albums, otherSongs }) => albums > 0 || otherSongs);
 }
@@ -48,7 +48,7 @@ async function artistIndex(call: Call): Promise<Content[]> {
 }
 
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
-  const { album, tracks } = found(await call.peer.library.album(id), 'album');
+  const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
   const [shown] = await albumsShown(call, [album]);
   return { album: shown as Content, song: await songsShown(call, tracks) };
 }
@@ -58,14 +58,14 @@ type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
 /** Whoever made the albums and songs that name no artist. */
 async function unknownArtist({ peer }: Call): Promise<ArtistWithAlbums> {
   const query = { words: '', order: 'name', seed: 0, otherSongs: true, artist: NO_ARTIST, ...ALL } as const;
-  const { albums } = await peer.library.albums(query);
+  const { albums } = await (await peer.session()).library.albums(query);
   return { artist: { id: NO_ARTIST, name: '', albums: albums.length, songs: 0, cover: null }, albums };
 }
 
 /** An artist's own albums. A guest has none, and gets those of others with its songs, so that its page is not empty. */
 async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbums> {
   if (id === NO_ARTIST) return unknownArtist(call);
-  const { library } = call.peer;
+  const { library } = await call.peer.session();
   const { artist, albums, appearsOn } = found(await library.artist(id), 'artist');
   const others = artist.otherSongs ? await library.album(otherSongsIdOf(id)) : null;
   const own = others === null ? albums : [...albums, others.album];
@@ -99,7 +99,7 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters, who } = call;
   const count = parameters.maybeWhole('count') ?? TOP_SONGS;
   const id = parameters.maybeText('id') ?? artistIdNamed(parameters.maybeText('artist') ?? '');
-  const songs = await peer.library.songsOfArtist(id, ALL);
+  const songs = await (await peer.session()).library.songsOfArtist(id, ALL);
   const histories = await peer.people(({ plays }) => [...plays.shared().values()]);
   const timesOf = ({ id: song }: SongJson): number =>
     histories.reduce((sum, times) => sum + (times.get(song as SongId)?.length ?? 0), 0);
@@ -130,7 +130,7 @@ export const browsing: Endpoints = {
   },
   getMusicDirectory: async (call) => ({ directory: await directory(call, call.parameters.text('id')) }),
   getGenres: async ({ peer }) => {
-    const { genres } = await peer.library.genres('', ALL);
+    const { genres } = await (await peer.session()).library.genres('', ALL);
     return {
       genres: {
         genre: genres.map(({ name, songs, albums }) => ({ value: name, songCount: songs, albumCount: albums })),
@@ -147,6 +147,6 @@ export const browsing: Endpoints = {
 };
 
 async function lastAdded({ peer }: Call): Promise<number> {
-  const { albums } = await peer.library.albums({ words: '', order: 'newest', seed: 0, limit: 1, offset: 0 });
+  const { albums } = await (await peer.session()).library.albums({ words: '', order: 'newest', seed: 0, limit: 1, offset: 0 });
   return albums[0]?.addedAtMs ?? 0;
 }

@@ -1,8 +1,8 @@
 // Whether an app can play a song as it is, and what it gets otherwise (extension `transcoding`). Apps send bit rates in
 // bits per second here, and in kilobits everywhere else.
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { containerOf } from '../../../storage/scanner/formats/formats.ts';
-import { FORMATS, type FormatName, isFormat, type Target, targetOf } from '../../streaming/transcoding/formats.ts';
-import type { SongJson } from '../schemas.ts';
+import { type FormatName, FORMATS, isFormat, type Target, targetOf } from '../../streaming/transcoding/formats.ts';
 import { type Content, Refusal } from './answer.ts';
 
 type Facts = Readonly<Record<string, unknown>>;

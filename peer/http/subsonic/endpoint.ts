@@ -1,13 +1,13 @@
 // What every call of the Subsonic protocol gets, and may answer.
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { ApiPeer } from '../api-peer.ts';
+import type { Core } from '../../core/core.ts';
 import type { PlayUrls } from '../auth/play-urls.ts';
 import type { Content } from './answer.ts';
 import type { Listener } from './login.ts';
 import type { Parameters } from './parameters.ts';
 
 export interface Call {
-  readonly peer: ApiPeer;
+  readonly peer: Core;
   /** The person who logged in. */
   readonly who: Listener;
   readonly parameters: Parameters;

@@ -1,12 +1,12 @@
 // Music apps as remote controls: the calls of a "jukebox" play and control music on a loudspeaker of the house.
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
+import type { Wish } from '../../playback/remote-control.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { profileNamed } from '../../user-data/profile.ts';
-import type { Wish } from '../../playback/remote-control.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
-import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';

@@ -1,10 +1,10 @@
 // Calls that list albums and songs: newest, random, by genre, starred, and by search.
+import type { AlbumsJson } from '../../../lib/api/library.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
-import type { AlbumQuery, Page } from '../api-library.ts';
-import type { AlbumsJson } from '../library-schemas.ts';
+import type { AlbumQuery, Page } from '../../library/browse.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
-import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { albumsShown, artistsShown, foldersShown, songsShown } from './shown.ts';
@@ -36,21 +36,21 @@ async function albumsIn(call: Call): Promise<AlbumsJson> {
   const page = pageIn(call);
   if (type === 'starred') {
     const starred = await peer.people(({ stars }) => stars.albumsOf(who.profile).map(({ id }) => id));
-    return peer.library.albumsByIds(starred, page);
+    return (await peer.session()).library.albumsByIds(starred, page);
   }
   if (type === 'recent' || type === 'highest') {
     const songs = await peer.people(({ plays, ratings }) =>
       type === 'highest' ? ratings.of(who.profile) : plays.of(who.profile).toSorted((a, b) => b.lastAt - a.lastAt),
     );
     const ids = songs.map(({ song }) => song);
-    return peer.library.albumsOfSongs(ids, page);
+    return (await peer.session()).library.albumsOfSongs(ids, page);
   }
   const order = Object.hasOwn(ORDERS, type) ? ORDERS[type] : undefined;
   if (order === undefined) throw new Refusal('other', 'this server does not know this type of list');
   const query = { words: '', order, seed: Math.floor(Math.random() * SEEDS), otherSongs: true, ...page };
-  if (type === 'byGenre') return peer.library.albums({ ...query, genre: genreIdOf(parameters.text('genre')) });
-  if (type !== 'byYear') return peer.library.albums(query);
-  return peer.library.albums({
+  if (type === 'byGenre') return (await peer.session()).library.albums({ ...query, genre: genreIdOf(parameters.text('genre')) });
+  if (type !== 'byYear') return (await peer.session()).library.albums(query);
+  return (await peer.session()).library.albums({
     ...query,
     years: { from: parameters.whole('fromYear', YEARS), to: parameters.whole('toYear', YEARS) },
   });
@@ -73,9 +73,10 @@ const starredAs =
       albums: stars.albumsOf(who.profile).map(({ id }) => id),
       artists: stars.artistsOf(who.profile).map(({ id }) => id),
     }));
+    const { library } = await peer.session();
     const [foundAlbums, foundArtists] = await Promise.all([
-      peer.library.albumsByIds(albums, { limit: albums.length, offset: 0 }),
-      Promise.all(artists.map((id) => peer.library.artist(id))),
+      library.albumsByIds(albums, { limit: albums.length, offset: 0 }),
+      Promise.all(artists.map((id) => library.artist(id))),
     ]);
     return {
       [name]: {
@@ -99,7 +100,7 @@ const wordsIn = (call: Call, name: string): string =>
   (call.parameters.maybeText(name) ?? '').replace(/^"(.*)"$/, '$1').trim();
 
 async function search(call: Call, show: typeof albumsShown): Promise<Content> {
-  const { library } = call.peer;
+  const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
   const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
   const { artists } = await library.artists(words, pageOf('artist'));
@@ -122,7 +123,7 @@ export const lists: Endpoints = {
     const { parameters, peer, who } = call;
     const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
     const genre = parameters.maybeText('genre');
-    const ids = await peer.library.randomSongs({
+    const ids = await (await peer.session()).library.randomSongs({
       count: pageIn(call).limit,
       genre: genre ? genreIdOf(genre) : undefined,
       years: { from, to },
@@ -132,7 +133,7 @@ export const lists: Endpoints = {
   },
   getSongsByGenre: async (call) => {
     const { parameters, peer } = call;
-    const ids = await peer.library.songsOfGenre(genreIdOf(parameters.text('genre')), pageIn(call, { size: 'count' }));
+    const ids = await (await peer.session()).library.songsOfGenre(genreIdOf(parameters.text('genre')), pageIn(call, { size: 'count' }));
     return { songsByGenre: { song: await songsShown(call, await songsOf(call, ids)) } };
   },
   search: async (call) => {

@@ -4,9 +4,9 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
+import type { Core } from '../../core/core.ts';
 import type { AppLogin } from '../../user-data/accounts/logins.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
-import type { ApiPeer } from '../api-peer.ts';
 import { Refusal } from './answer.ts';
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
@@ -28,7 +28,7 @@ export interface Listener extends NamedProfile {
   readonly app?: AppLogin;
 }
 
-type LoginPeer = Pick<ApiPeer, 'appPasswords' | 'logins' | 'open' | 'people'>;
+type LoginPeer = Pick<Core, 'appPasswords' | 'logins' | 'open' | 'people'>;
 
 /** Throws a refusal, for a wrong password a second late. */
 export async function logIn(parameters: URLSearchParams, peer: LoginPeer): Promise<Listener> {

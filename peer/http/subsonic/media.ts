@@ -1,12 +1,12 @@
 // Calls that send music, covers and lyrics.
+import type { LyricsJson } from '../../../lib/api/artwork.ts';
 import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
-import { goneSignal, sendAudio } from '../audio.ts';
-import type { LyricsJson } from '../picture-schemas.ts';
 import { pictureTypeOf } from '../../library/picture-type.ts';
-import { firstByte } from '../range.ts';
 import { SmallPictures } from '../../library/thumbnails.ts';
+import { goneSignal, sendAudio } from '../audio.ts';
+import { firstByte } from '../range.ts';
 import type { Content } from './answer.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';
@@ -45,9 +45,9 @@ async function coverMeant({ peer }: Call, shown: string): Promise<string | null>
     case 'song':
       return (await peer.song(thing.id as SongId))?.cover ?? null;
     case 'album':
-      return (await peer.library.album(thing.id))?.album.cover ?? null;
+      return (await (await peer.session()).library.album(thing.id))?.album.cover ?? null;
     case 'artist':
-      return (await peer.library.artist(thing.id))?.artist.cover ?? null;
+      return (await (await peer.session()).library.artist(thing.id))?.artist.cover ?? null;
     case 'playlist':
       // A deleted playlist has the placeholder too.
       return coverOfPlaylist({ peer }, playlistIdOf(shown)).catch(() => null);
@@ -61,7 +61,8 @@ async function sendCover(call: Call): Promise<null> {
   const shown = parameters.text('id');
   const size = parameters.maybeWhole('size') || undefined;
   const id = shown === NO_COVER ? null : await coverMeant(call, shown);
-  const read = (): Promise<Uint8Array | null> => peer.pictures.cover(id ?? '', AbortSignal.timeout(COVER_TIMEOUT_MS));
+  const { pictures } = (await peer.session()).music;
+  const read = (): Promise<Uint8Array | null> => pictures.cover(id ?? '', AbortSignal.timeout(COVER_TIMEOUT_MS));
   const picture = id === null ? null : await (size === undefined ? read() : small.get(id, size, read)).catch(() => null);
   const type = picture === null ? undefined : pictureTypeOf(picture);
   const isMeant = picture !== null && type !== undefined;
@@ -75,7 +76,7 @@ async function sendCover(call: Call): Promise<null> {
 // --- lyrics
 
 async function lyricsOf({ peer, reply }: Call, song: SongId): Promise<LyricsJson | null> {
-  return peer.pictures.lyrics(song, goneSignal(reply)).catch((error: unknown) => {
+  return (await peer.session()).music.pictures.lyrics(song, goneSignal(reply)).catch((error: unknown) => {
     // its machine is off: as good as none, and apps ask for them with each song
     if (error instanceof PeerError) return null;
     throw error;

@@ -1,11 +1,11 @@
 // Calls for playlists. Apps count positions in the list as they were shown it, so songs that nobody has any more are
 // left out here and there alike.
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import type { WallClock } from '../../../lib/time.ts';
-import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import { comparable } from '../../../lib/typed-names.ts';
+import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import { shownItems } from '../routes/playlists.ts';
-import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { playlistIdOf, playlistIdShown, songIdOf } from './ids.ts';
@@ -22,7 +22,7 @@ interface Entry {
 
 async function entriesOf({ peer }: Call, { id, rules }: Playlist): Promise<readonly Entry[]> {
   if (rules !== null) {
-    const songs = await songsOf({ peer }, await peer.smartSongs(id));
+    const songs = await songsOf({ peer }, await (await peer.session()).smartLists.songs(id));
     return songs.map((song) => ({ item: undefined, song }));
   }
   const items = await shownItems(peer, await peer.people(({ playlists }) => playlists.items(id)));
@@ -42,7 +42,7 @@ function changeOf(name: string, latest: WallClock, songs: readonly SongId[]): Wa
 async function songIdsOf({ peer }: Pick<Call, 'peer'>, { id, rules }: Playlist): Promise<readonly SongId[]> {
   if (rules === null) return peer.people(({ playlists }) => playlists.items(id).map(({ song }) => song));
   // Rules of a newer version find nothing here.
-  return peer.smartSongs(id).catch(() => []);
+  return (await peer.session()).smartLists.songs(id).catch(() => []);
 }
 
 /** Cover of the first song that has one. */
@@ -68,7 +68,7 @@ async function headOf(call: Call, playlist: Playlist): Promise<Content> {
     public: true,
     readonly: rules !== null,
     songCount: songs.length,
-    duration: secondsShown(await peer.library.lengthOf(songs)),
+    duration: secondsShown(await (await peer.session()).library.lengthOf(songs)),
     created: dateShown(createdAt),
     changed: dateShown(changeOf(shownName, Math.max(createdAt, ...items.map(({ addedAt }) => addedAt)), songs)),
     // Apps keep a picture by its id, so the playlist's own id would keep the cover that it began with.

@@ -1,10 +1,10 @@
 // Calls about what people listen to: plays, what plays now, and the queue that one app hands to the next.
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
 import { isFromHere } from '../auth/origins.ts';
-import type { SongJson } from '../schemas.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, songIdShown } from './ids.ts';

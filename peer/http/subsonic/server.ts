@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
-import type { RouteContext } from '../routes/index.ts';
+import type { RouteContext } from '../route.ts';
 import { Answers, formatOf, Refusal, type Written } from './answer.ts';
 import { ENDPOINTS, NOT_FOR_GUESTS, WITHOUT_LOGIN } from './endpoints.ts';
 import { isStillIn, type Listener, logIn } from './login.ts';
@@ -29,9 +29,9 @@ const PREFLIGHT = {
 /** Who asks for what takes no login. */
 const NOBODY: Listener = profileNamed('nobody');
 
-type Context = Pick<RouteContext, 'peer' | 'playUrls' | 'running' | 'version'>;
+type Context = Pick<RouteContext, 'core' | 'playUrls' | 'running' | 'version'>;
 
-export function registerSubsonic(app: FastifyInstance, { peer, playUrls, running, version }: Context): void {
+export function registerSubsonic(app: FastifyInstance, { core: peer, playUrls, running, version }: Context): void {
   const answers = new Answers(version);
   const send = (reply: FastifyReply, { type, text }: Written): FastifyReply => reply.code(200).type(type).send(text);
 

@@ -1,12 +1,12 @@
 // Songs, albums, artists and playlists as music apps get them. What is unknown is left out: some apps fail on an empty
 // text, and take an empty date for a star. All numbers are whole, since one fraction costs some apps the whole answer.
 import { setImmediate } from 'node:timers/promises';
+import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
-import type { People } from '../../user-data/user-data.ts';
 import type { Profile } from '../../user-data/profile.ts';
-import type { AlbumJson, ArtistJson } from '../library-schemas.ts';
-import type { SongJson } from '../schemas.ts';
+import type { People } from '../../user-data/user-data.ts';
 import type { Content } from './answer.ts';
 import type { Call } from './endpoint.ts';
 import { coverIdShown, songIdShown } from './ids.ts';

@@ -1,8 +1,8 @@
 // Calls for songs that are alike, by which apps make radio and an "instant mix".
+import type { SuggestionJson } from '../../../lib/api/recommendations.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf } from '../../../lib/errors.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
-import type { SongJson } from '../schemas.ts';
-import type { SuggestionJson } from '../suggestion-schemas.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, thingOf } from './ids.ts';
@@ -26,7 +26,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   if (thing === undefined || limit === 0) return [];
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
   const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
-  const found = await peer.suggestions.radio(query).catch((error: unknown) => {
+  const found = await (await peer.session()).suggestions.radio(query).catch((error: unknown) => {
     if (codeOf(error) === 'NOT_FOUND') return [];
     throw error;
   });
@@ -51,11 +51,11 @@ export const similar: Endpoints = {
   getSonicSimilarTracks: async (call) => {
     const { peer, parameters, who } = call;
     const query = { limit: countIn(call, ALIKE), profile: who.profile, bySound: true };
-    return matches(call, await peer.suggestions.similar(songIdOf(parameters.text('id')), query));
+    return matches(call, await (await peer.session()).suggestions.similar(songIdOf(parameters.text('id')), query));
   },
   findSonicPath: async (call) => {
     const { peer, parameters, who } = call;
     const [from, to] = [songIdOf(parameters.text('startSongId')), songIdOf(parameters.text('endSongId'))];
-    return matches(call, await peer.suggestions.path(from, to, { limit: countIn(call, PATH), profile: who.profile }));
+    return matches(call, await (await peer.session()).suggestions.path(from, to, { limit: countIn(call, PATH), profile: who.profile }));
   },
 };

@@ -47,7 +47,7 @@ export const system: Endpoints = {
   ping: () => ({}),
   getLicense: () => ({ license: { valid: true } }),
   getOpenSubsonicExtensions: async ({ peer }) => {
-    const { size } = await (await peer.transcoder()).formats();
+    const { size } = await (await peer.session()).music.transcoder.formats();
     const extensions = { ...EXTENSIONS, ...(size > 0 && TRANSCODING) };
     return { openSubsonicExtensions: Object.entries(extensions).map(([name, versions]) => ({ name, versions })) };
   },

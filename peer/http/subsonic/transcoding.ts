@@ -2,6 +2,7 @@
 // song on a machine without ffmpeg.
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import {
@@ -17,7 +18,6 @@ import {
 import type { Original } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
 import { urlOf } from '../listen.ts';
-import type { SongJson } from '../schemas.ts';
 import { Refusal } from './answer.ts';
 import { found } from './browsing.ts';
 import { decisionOf, targetDecided } from './decision.ts';
@@ -62,7 +62,7 @@ async function sendTranscoded(call: Call, song: SongJson, target: Target): Promi
   const { peer, request, reply } = call;
   const gone = goneSignal(reply);
   const original = originalOf(call, song);
-  const transcoder = await peer.transcoder();
+  const transcoder = (await peer.session()).music.transcoder;
   // a player that begins with a part wants to seek, which takes a whole file
   const isPart = request.method === 'GET' && !/^(bytes=0-)?$/.test(request.headers.range ?? '');
   const make = async () => transcoder.whole(original, target, gone).catch(() => undefined);
@@ -78,7 +78,7 @@ async function sendTranscoded(call: Call, song: SongJson, target: Target): Promi
 
 /** @param target undefined leaves the sound as it is, if its format allows that */
 async function sendFrom(call: Call, song: SongJson, fromSeconds: number, target?: Target): Promise<null> {
-  const transcoder = await call.peer.transcoder();
+  const transcoder = (await call.peer.session()).music.transcoder;
   const { size } = await transcoder.formats();
   if (size === 0) return sendAsItIs(call, song);
   const output = target ? transcoded(target) : (cut(song.codec) ?? transcoded(targetOf(USUAL, 0)));
@@ -156,18 +156,18 @@ export const transcoding: Endpoints = {
     const fromSeconds = parameters.maybeWhole('timeOffset') ?? 0;
     if (['', 'raw'].includes(format) && kbpsMax === 0 && fromSeconds === 0) return sendAsItIs(call, { id });
     const song = found(await peer.song(id), 'song');
-    const able = await (await peer.transcoder()).formats();
+    const able = await (await peer.session()).music.transcoder.formats();
     return send(call, song, fromSeconds, targetFor(song, { format, kbpsMax }, able));
   },
   getTranscodeStream: async (call) => {
     const { parameters, peer } = call;
     const target = targetDecided(parameters.text('transcodeParams'));
-    const able = await (await peer.transcoder()).formats();
+    const able = await (await peer.session()).music.transcoder.formats();
     const isAble = target !== undefined && able.has(target.format);
     return send(call, await mediaOf(call), parameters.maybeWhole('offset') ?? 0, isAble ? target : undefined);
   },
   getTranscodeDecision: async (call) => {
-    const able = await (await call.peer.transcoder()).formats();
+    const able = await (await call.peer.session()).music.transcoder.formats();
     return { transcodeDecision: decisionOf(await mediaOf(call), call.request.body, able) };
   },
 };

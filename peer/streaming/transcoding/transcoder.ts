@@ -3,7 +3,7 @@
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
-import type { AudioSource } from '../../http/api-peer.ts';
+import type { AudioSource } from '../audio-source.ts';
 import { Ffmpeg } from './ffmpeg.ts';
 import {
   estimatedBytes,

@@ -9,13 +9,14 @@
 //
 // One machine writes `account`, once. Everything that changes has a register of its own. Names stand beside passwords
 // and removals for the event log alone.
+import { LABEL_CHARACTERS_MAX, RANKS } from '../../../lib/api/users.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
+import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
 import { isHalfId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
-import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { profileNamed } from '../profile.ts';
 
@@ -24,8 +25,6 @@ export type AccountId = string & { readonly __brand: 'AccountId' };
 export type AppId = string & { readonly __brand: 'AppId' };
 export type LoginId = string & { readonly __brand: 'LoginId' };
 
-/** Guests listen, members also change what the house has made, owners also manage people and machines. */
-export const RANKS = ['guest', 'member', 'owner'] as const;
 export type Rank = (typeof RANKS)[number];
 
 export interface AccountRecord {
@@ -46,7 +45,6 @@ export interface AppRecord {
   readonly createdAt: WallClock;
 }
 
-export const LABEL_CHARACTERS_MAX = 64;
 const SEALED_BYTES_MAX = 256;
 
 const check = checker('BAD_OPERATION');

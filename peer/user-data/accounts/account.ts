@@ -3,16 +3,21 @@
 //
 // Rules after a cut: a removed account stays out, whatever the other side changed. The latest password counts. Of two
 // accounts with one name the first keeps it, and the other one is shown with a number.
+import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
+import { hashOfPassword, isPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
-import type { Operation } from '../../../lib/protocol/operation.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { hashOfPassword, isPassword } from '../../../lib/crypto/passwords.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable, typedName } from '../../../lib/typed-names.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
+import { defineKind, defineRegister, type Register } from '../kind.ts';
+import { isDeleted, newest, readable, setOrDelete, setWithin } from '../merge.ts';
+import { type NamedProfile, type Profile, profileNamed } from '../profile.ts';
+import type { Writer } from '../writer.ts';
 import {
   type AccountId,
   accountKey,
@@ -31,7 +36,6 @@ import {
   encodeDay,
   encodePassword,
   encodeRemoval,
-  LABEL_CHARACTERS_MAX,
   type LoginId,
   logoutKey,
   type OfAccount,
@@ -41,10 +45,6 @@ import {
   type Rank,
   removedKey,
 } from './account-records.ts';
-import { defineKind, defineRegister, type Register } from '../kind.ts';
-import { isDeleted, newest, readable, setOrDelete, setWithin } from '../merge.ts';
-import { type NamedProfile, type Profile, profileNamed } from '../profile.ts';
-import type { Writer } from '../writer.ts';
 
 export interface Account extends Pick<AccountRecord, 'createdAt' | 'rank'> {
   readonly id: AccountId;

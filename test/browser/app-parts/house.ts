@@ -2,9 +2,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Test } from 'tap';
-import type { Peer, PeerOptions } from '../../../peer/peer.ts';
+import type { PeerOptions } from '../../../peer/core/options.ts';
+import type { Peer } from '../../../peer/peer.ts';
 import { id3v2, mp3 } from '../../fixtures/audio.ts';
-import { type Home, home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 const COVER = Buffer.from(
@@ -72,4 +73,4 @@ export async function machineWith(
 }
 
 export const knowsSongs = (peer: Peer, count: number): Promise<unknown> =>
-  until(`${peer.name} knows all songs`, SOON_MS, () => songsOf(peer), ({ length }) => length === count);
+  until(`${peer.core.name} knows all songs`, SOON_MS, () => songsOf(peer), ({ length }) => length === count);

@@ -289,8 +289,8 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     const { value } = await until('two songs were heard', SOON_MS, heard, ({ total }) => total === 2);
     t.same(value.plays.map(({ song, plays }: any) => `${song.title} ${plays}`).sort(), ['Ding 1', 'Dong 1']);
     const { profile } = profileNamed('Clara');
-    const skipped = await kitchen.people(({ plays }) => [...plays.skipsOf(profile).keys()]);
-    const titles = await Promise.all(skipped.map(async (song) => (await kitchen.song(song))?.title));
+    const skipped = await kitchen.core.people(({ plays }) => [...plays.skipsOf(profile).keys()]);
+    const titles = await Promise.all(skipped.map(async (song) => (await kitchen.core.song(song))?.title));
     t.same(titles.sort(), ['Driftwood', 'Low Tide']);
   });
 }

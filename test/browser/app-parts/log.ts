@@ -30,12 +30,12 @@ export async function testLog(t: Test, { page, kitchen, attic, atticHome }: Hous
     await page.locator('.entry-told').first().waitFor();
     const ben = profileNamed('Ben');
     const songs = (await songsOf(attic)).filter(({ album }) => album === 'Salt Hours').map(({ id }) => id as SongId);
-    const { id, items } = await attic.people(({ playlists }) => playlists.create(ben, { name: 'Upstairs', songs }));
+    const { id, items } = await attic.core.people(({ playlists }) => playlists.create(ben, { name: 'Upstairs', songs }));
     await line('Ben put 3 songs of Salt Hours into Upstairs').waitFor();
     await line('Ben made the playlist Upstairs').waitFor();
-    await attic.people(({ playlists }) => playlists.remove(id, items.slice(0, 1)));
+    await attic.core.people(({ playlists }) => playlists.remove(id, items.slice(0, 1)));
     await line('Somebody at attic took Low Tide out of Upstairs').waitFor();
-    await attic.people(({ stars }) => stars.star(ben, songs.slice(1, 2).map((song) => ({ what: 'song', id: song }))));
+    await attic.core.people(({ stars }) => stars.star(ben, songs.slice(1, 2).map((song) => ({ what: 'song', id: song }))));
     await line('Ben loves Harbour Light').waitFor();
     t.match(await page.locator('.entry').first().textContent(), 'Ben loves', 'the latest comes first');
 

@@ -57,7 +57,7 @@ export async function testLongDay(t: Test, { page, peer }: { readonly page: Page
       await page.clock.runFor(1_000);
       if (looks < edits * LOOKS_PER_EDIT) continue;
       edits += 1;
-      await peer.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: `Minute ${edits}` }));
+      await peer.core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: `Minute ${edits}` }));
     }
     const after = await measure();
     t.comment(JSON.stringify({ before, after }));

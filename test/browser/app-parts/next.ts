@@ -38,7 +38,7 @@ export async function testNext(t: Test, page: Page): Promise<void> {
     );
     await next();
     const asked = (await learns).postDataJSON();
-    const skipped = await Promise.all(asked.skipped.map(async (song: any) => (await peer.song(song))?.title));
+    const skipped = await Promise.all(asked.skipped.map(async (song: any) => (await peer.core.song(song))?.title));
     t.same([asked.profile, ...skipped], ['Dora', first[1]], 'the house learns what was skipped');
     await rows
       .filter({ hasText: first[1] as string })
@@ -83,7 +83,7 @@ export async function testNext(t: Test, page: Page): Promise<void> {
       until(what, SOON_MS, async () => (await fetch(`${peer.httpUrl}/api/history?profile=Dora`)).json(), isSo);
     await page.getByRole('switch', { name: 'What I hear may count' }).click();
     await historyIs('nothing more is learned from Dora', ({ counts }) => !counts);
-    await peer.people(({ plays }) => plays.played(profileNamed('Dora'), asked.heard[0], { listenedMs: 20_000 }));
+    await peer.core.people(({ plays }) => plays.played(profileNamed('Dora'), asked.heard[0], { listenedMs: 20_000 }));
     await page.getByRole('button', { name: 'Forget what I heard' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Forget what I heard' }).click();
     await historyIs('her history is cleared', ({ plays }) => plays === 0);

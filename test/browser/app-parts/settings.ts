@@ -41,7 +41,7 @@ export async function testSettings(
     await introduce('Ida');
     await agree('Come in');
     await press('Add a person');
-    t.equal(peer.open, false);
+    t.equal(peer.core.open, false);
     await introduce('Bo');
     await agree('Add a person');
     await page.getByRole('button', { name: 'More: Bo' }).waitFor();

@@ -1,19 +1,19 @@
 // An album plays in its order while the machine that it came from is killed, and so does a playlist that was made on a third one. The
 // album's cover stays in the house.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { createHash, randomBytes } from 'node:crypto';
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import type { SearchJson } from '../../../peer/http/api-peer.ts';
-import type { AlbumPageJson, AlbumsJson } from '../../../peer/http/library-schemas.ts';
-import type { PlaylistJson } from '../../../peer/http/routes/playlists.ts';
+import type { AlbumPageJson, AlbumsJson } from '../../../lib/api/library.ts';
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import type { SearchJson } from '../../../lib/api/search.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
+import { skip } from '../world.ts';
 
 const TRACKS = ['Morning', 'Noon', 'Evening', 'Night'];
 const SECONDS = 5;

@@ -1,16 +1,16 @@
 // Somebody has to do what only one may do, whatever happens to whoever did it. Five hosts; the coordinator or the holder of a role is
 // killed, frozen or cut off, in random order, again and again: each time the living soon agree on a coordinator and on who holds
 // what, and the roles answer; and when the lost one is back, all five do.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { ROLES, type Role } from '../../../lib/protocol/roles.ts';
-import type { RoleJson, StatusJson } from '../../../peer/http/schemas.ts';
+import type { RoleJson, StatusJson } from '../../../lib/api/status.ts';
+import { type Role, ROLES } from '../../../lib/protocol/roles.ts';
 import { Api } from '../api.ts';
 import { effort, oneOf, seeded } from '../effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
+import { skip } from '../world.ts';
 
 const ROUNDS = effort({ short: 4, long: 200 });
 const TEST_MS = effort({ short: 120_000, long: 3_600_000 });

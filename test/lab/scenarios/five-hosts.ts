@@ -1,9 +1,8 @@
 // Five machines with music of their own become one library: on a good LAN with Avahi beside, and where multicast is blocked.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import type { StatusJson } from '../../../peer/http/schemas.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
 import type { Song } from '../api.ts';
 import { avahiMissing, browse, startAvahi } from '../avahi.ts';
 import { Lab } from '../lab.ts';
@@ -11,6 +10,7 @@ import { generate, type Original, sha256 } from '../music.ts';
 import { claimWhole, killAll, startAll } from '../network.ts';
 import { command, type Peer, play, programMissing, status } from '../peers.ts';
 import { until } from '../until.ts';
+import { skip } from '../world.ts';
 
 const HOSTS = 5;
 /** Several chunks, and not a whole number of them. */

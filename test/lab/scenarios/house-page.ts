@@ -1,11 +1,10 @@
 // The house page tells the truth: four machines, of which one is killed and another cut off. What the page said would
 // happen without a machine is compared with what happens.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import type { OffJson } from '../../../peer/http/house-schemas.ts';
-import type { StatusJson } from '../../../peer/http/schemas.ts';
+import type { OffJson } from '../../../lib/api/house.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
 import { findChromium } from '../../browser/chromium.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
@@ -14,6 +13,7 @@ import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
+import { skip } from '../world.ts';
 
 const PATIENCE_MS = 30_000;
 const TEST_MS = 120_000;

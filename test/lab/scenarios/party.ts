@@ -1,13 +1,12 @@
 // A party in four rooms: three browsers and a loudspeaker play on while the machines that serve them are killed one after
 // the other, and the songs that wait and their votes are the same everywhere afterwards. So they are after a cut.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import type { PartyJson } from '../../../peer/http/party-schemas.ts';
-import type { QueueJson } from '../../../peer/http/remote-schemas.ts';
-import type { SongJson } from '../../../peer/http/schemas.ts';
+import type { PartyJson } from '../../../lib/api/party.ts';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { effort } from '../effort.ts';
@@ -16,6 +15,7 @@ import { musicFolder } from '../music.ts';
 import { programMissing, startPeer } from '../peers.ts';
 import { openRooms, PATIENCE_MS, roomsMissing, SETTLE_MS } from '../rooms.ts';
 import { until } from '../until.ts';
+import { skip } from '../world.ts';
 
 const TEST_MS = effort({ short: 180_000, long: 300_000 });
 

@@ -1,13 +1,12 @@
 // Idle machines describe how the songs of a house sound. Five of them share the work, and one is killed on the way.
 // Then a radio plays on without the machine that makes the mixes, and a machine of the first version joins.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { linkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { hex, type SongId } from '../../../lib/ids.ts';
+import type { MixesJson, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { hex, type SongId } from '../../../lib/ids.ts';
 import { parseSoundKey, SOUND_PREFIX } from '../../../lib/music/audio-features.ts';
-import type { MixesJson, SuggestionJson } from '../../../peer/http/suggestion-schemas.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { wav } from '../../fixtures/audio.ts';
@@ -18,6 +17,7 @@ import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
+import { skip } from '../world.ts';
 
 const SONGS = effort({ short: 100, long: 200 });
 /** Songs in progress on one machine: one for each process that describes. */

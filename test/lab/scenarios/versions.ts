@@ -1,16 +1,16 @@
 // A house is updated machine by machine. One host runs a released version and one today's: each finds, plays and copies what the
 // other has. A second machine of today takes the gateway over from the first release, which has no server for music apps.
 // Then the old machine is killed, updated, and alone: what it had copied still plays.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import type { StatusJson } from '../../../peer/http/schemas.ts';
-import { FIRST, RELEASES, releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
+import { FIRST, releasedMissing, releasedProgram, RELEASES } from '../../fixtures/released.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, type Original, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
 import { fetchOriginal, type Peer, programMissing, search, type StartOptions, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
+import { skip } from '../world.ts';
 
 const EACH = 3;
 const MEET_MS = 20_000;

@@ -4,15 +4,15 @@ import { once } from 'node:events';
 import { chmod, mkdir, rename, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import t from 'tap';
-import { bestNamed } from '../../../bin/resolve/albums.ts';
-import { colorsFor, lookOf } from '../../../bin/output/table.ts';
 import { albumTable, albumText, artistTable, genreTable } from '../../../bin/output/library.ts';
+import { colorsFor, lookOf } from '../../../bin/output/table.ts';
 import { widthOf } from '../../../bin/output/text.ts';
+import { bestNamed } from '../../../bin/resolve/albums.ts';
+import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import type { AlbumJson, TrackJson } from '../../../peer/http/library-schemas.ts';
-import { flac, type FixtureTags } from '../../fixtures/audio.ts';
+import { type FixtureTags, flac } from '../../fixtures/audio.ts';
 import { PROGRAM, quickly, run } from '../../fixtures/command.ts';
-import { home, type Home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.setTimeout(200_000);
@@ -88,7 +88,7 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   const other = await startPeerOf(t, away, { cacheBytes: 0 });
   await until('all songs are known', SOON_MS, () => songsOf(peer), ({ length }) => length === 8);
   await other.stop();
-  await until('one machine has gone', SOON_MS, () => peer.status(), ({ members }) => members.every(({ state }) => state !== 'alive'));
+  await until('one machine has gone', SOON_MS, () => peer.core.status(), ({ members }) => members.every(({ state }) => state !== 'alive'));
 
   const programs = t.testdir({ mpv: PLAYER });
   await chmod(join(programs, 'mpv'), 0o755);
@@ -117,8 +117,8 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   t.equal(album.stderr, 'spotify-peer: Nora Feld - Gone: no machine that has it is here now\n');
   t.equal(album.code, 1, 'since one song was left out');
   const asked: (SongId | undefined)[] = [];
-  const audio = peer.audio.bind(peer);
-  peer.audio = (id, request) => {
+  const audio = peer.core.audio.bind(peer);
+  peer.core.audio = (id, request) => {
     asked.push(id, request.next);
     return audio(id, request);
   };
@@ -132,7 +132,7 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   t.same(played(broken.stdout), ['First', 'Second', 'Encore'], 'a player that fails thrice is given no more songs');
   t.match(broken.stderr, /First: mpv could not play this.*\n.*Second: mpv .*\n.*Gone: no machine.*\nspotify-peer: mpv could not play this \(it ended with 2\); .*--output FILE.*\n$/);
 
-  const albums = (await peer.library.albums({ words: 'hits', order: 'artist', seed: 0, limit: 2, offset: 0 })).albums;
+  const albums = (await (await peer.core.session()).library.albums({ words: 'hits', order: 'artist', seed: 0, limit: 2, offset: 0 })).albums;
   const [hitsOfBen, hitsOfNora] = albums.map(({ id }) => id) as [string, string];
   const old = [...titles].find(([, title]) => title === 'Old')?.[0] as string;
   t.same(played(await does('play', old, hitsOfBen, old.slice(0, 8))), ['Old', 'Old', 'Old'], 'songs and albums by id');

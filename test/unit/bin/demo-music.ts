@@ -33,14 +33,14 @@ t.test('every machine shows all albums of the demo whole and with their covers',
   const query = { words: '', order: 'name', seed: 0, limit: 100, offset: 0 } as const;
   for (const peer of peers) {
     const { value } = await until(
-      `${peer.name} has found all songs`,
+      `${peer.core.name} has found all songs`,
       SOON_MS,
-      async () => (await peer.library.albums(query)).albums,
+      async () => (await (await peer.core.session()).library.albums(query)).albums,
       (albums) => albums.reduce((sum, { songs }) => sum + songs, 0) === DEMO_SONGS.length,
     );
     const albums = value.map(({ name, artist, year, songs, cover }) => ({ name, artist, year, songs, cover: cover ?? '' }));
     t.same(albums.sort((a, b) => (a.cover < b.cover ? -1 : 1)), wanted);
     const { status } = await fetch(`${peer.httpUrl}/api/covers/${wanted[0]?.cover}`);
-    t.equal(status, 200, `${peer.name} can show a cover`);
+    t.equal(status, 200, `${peer.core.name} can show a cover`);
   }
 });

@@ -38,21 +38,21 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
     device: KITCHEN,
     program,
     arguments: ['--ao=null'],
-    now: () => peer.house.time.now(),
+    now: () => peer.core.house.time.now(),
     onTrouble: (why) => troubles.push(why),
   });
   const end = new AbortController();
   const ended = speaker.run(end.signal);
   t.teardown(() => end.abort());
-  const wish = (one: Wish): Promise<unknown> => peer.remote.change({ who: anna, device: PHONE }, one);
-  const queue = async (): Promise<any> => (await peer.remote.queues())[0];
+  const wish = (one: Wish): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
+  const queue = async (): Promise<any> => (await peer.core.remote.queues())[0];
   const becomes = (what: string, holds: (now: any) => boolean): Promise<any> => until(what, SOON_MS, queue, holds);
-  const isOn = async (): Promise<boolean> => (await peer.remote.devices()).some(({ id }) => id === KITCHEN);
+  const isOn = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
   await until('the loudspeaker is on', SOON_MS, isOn, Boolean);
 
   await wish({ songs: songs.map(({ id }) => id as SongId), playing: true, devices: [KITCHEN], repeat: 'all' });
   await becomes('the next song is told', ({ place }) => place.index === 1);
-  const plays = (): Promise<number> => peer.people(({ plays: all }) => all.of(anna.profile).length);
+  const plays = (): Promise<number> => peer.core.people(({ plays: all }) => all.of(anna.profile).length);
   await until('what was heard is recorded', SOON_MS, plays, (count) => count > 0);
   await becomes('the list begins again', ({ place }) => place.index === 0 && place.playing);
 
@@ -75,7 +75,7 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   };
   await nextSong('the second device tells the next song');
   const isOff = async (): Promise<boolean> =>
-    (await peer.remote.devices()).some(({ id, offMs }) => id === KITCHEN && offMs !== undefined);
+    (await peer.core.remote.devices()).some(({ id, offMs }) => id === KITCHEN && offMs !== undefined);
   await until('it tells how far it is from its place', SOON_MS, isOff, Boolean);
   await wish({ devices: [KITCHEN] });
   await nextSong('it plays on alone');
@@ -94,12 +94,12 @@ t.test('a speaker is listed only while its mpv can run', { skip: program === '' 
   const client = await Client.local(data);
   const run = (): (() => Promise<void>) => {
     const end = new AbortController();
-    const options = { client, device: KITCHEN, program: path, now: () => peer.house.time.now() };
+    const options = { client, device: KITCHEN, program: path, now: () => peer.core.house.time.now() };
     const ended = new Loudspeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
     t.teardown(() => end.abort());
     return () => (end.abort(), ended);
   };
-  const isListed = async (): Promise<boolean> => (await peer.remote.devices()).some(({ id }) => id === KITCHEN);
+  const isListed = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
   const isReported = async (): Promise<boolean> => troubles.splice(0).some((why) => why.includes('libass.so.9'));
 
   const stopBroken = run();

@@ -1,7 +1,7 @@
 // The song that words name: the same for every command.
 import t from 'tap';
 import { bestSong } from '../../../bin/resolve/songs.ts';
-import type { SongJson } from '../../../peer/http/schemas.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { quickly, run } from '../../fixtures/command.ts';
 import { serveHere } from '../../fixtures/fake-here.ts';
 import { fakePeer } from '../../fixtures/fake-peer.ts';

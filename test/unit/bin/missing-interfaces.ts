@@ -46,7 +46,7 @@ t.test('a peer whose interface is missing uses no other one, however long its st
   };
   const waiting = await startPeerOf(t, await home(t), { name: 'waiting', interfaces: ['wlan9'] });
   const other = await startPeerOf(t, await home(t), { name: 'other' });
-  const namesOf = async (peer: typeof one): Promise<string[]> => (await peer.status()).members.map(({ name }) => name);
+  const namesOf = async (peer: typeof one): Promise<string[]> => (await peer.core.status()).members.map(({ name }) => name);
   // a member is known by its messages before it has said its name
   const metByName = (names: string[][]): boolean => names.every(([name = '']) => name !== '');
   const met = await until('those that have theirs meet', SOON_MS, () => Promise.all([one, other].map(namesOf)), metByName);

@@ -53,12 +53,12 @@ t.test('a playlist of another computer is imported in its order; a song that nob
   t.match(await does('playlist', 'create', 'Unheard', '--rule', 'never played', '--order', 'title', '--limit', '2'), /^made Unheard /);
   t.same(await titles('unheard'), ['First', 'Second']);
   const first = (await songsOf(peer)).find(({ title }) => title === 'First')?.id as SongId;
-  const me = (await peer.people(({ profiles }) => profiles.all()))[0] as NamedProfile;
-  await peer.people(({ plays }) => plays.played(me, first, { listenedMs: 1_000 }));
+  const me = (await peer.core.people(({ profiles }) => profiles.all()))[0] as NamedProfile;
+  await peer.core.people(({ plays }) => plays.played(me, first, { listenedMs: 1_000 }));
   t.same(await titles('unheard'), ['Second', 'Third'], 'a song that was heard makes room for another');
   const { profile } = me;
   const heard = decodeRules({ all: [{ field: 'plays', op: 'moreThan', value: 0 }] });
-  t.match(await peer.smartPreview(profile, heard), { songs: [first], counts: { left: [1], fitting: 1, songs: 3 } });
+  t.match(await (await peer.core.session()).smartLists.preview(profile, heard), { songs: [first], counts: { left: [1], fitting: 1, songs: 3 } });
   t.same(await titles('unheard'), ['Second', 'Third'], 'a preview changes nothing');
   const rules = join(here.data, 'unheard.nsp');
   await does('playlist', 'export', 'unheard', '--output', rules);

@@ -1,11 +1,11 @@
 // Copies in words: what people read of how safe their music is.
 import pc from 'picocolors';
 import t from 'tap';
-import { findPeer } from '../../../bin/resolve/peer.ts';
-import { copiesLines, isSafe, leavingText, pinsText, safeText, stuckText } from '../../../bin/output/copies.ts';
 import { LeaveWait, SLOW_MS, STUCK_MS } from '../../../bin/commands/leave-wait.ts';
+import { copiesLines, isSafe, leavingText, pinsText, safeText, stuckText } from '../../../bin/output/copies.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
-import type { LeavingJson, SafeJson } from '../../../peer/http/copy-schemas.ts';
+import { findPeer } from '../../../bin/resolve/peer.ts';
+import type { LeavingJson, SafeJson } from '../../../lib/api/copies.ts';
 
 const colors = pc.createColors(false);
 const songs = Array.from({ length: 30 }, (_, i) => ({ id: `${i}`.padStart(32, '0'), title: `Song ${i}`, artist: i === 0 ? '' : 'Ann' }));

@@ -94,7 +94,7 @@ t.test(
     t.equal(await new Promise((done) => child.once('close', done)), 0);
     t.match(shown, /Anna is an owner now/);
     t.notMatch(shown, /boats|another one/);
-    t.same(await peer.people(({ accounts }) => accounts.all().map(({ name, rank }) => [name, rank])), [
+    t.same(await peer.core.people(({ accounts }) => accounts.all().map(({ name, rank }) => [name, rank])), [
       ['Anna', 'owner'],
     ]);
   },

@@ -75,15 +75,15 @@ t.test('an endless loop in a service delays no beat; the service is restarted, t
   const heard = await hearBeats(t);
   const readyAt = performance.now();
   const { peer: a, told } = await start(t, 'a');
-  const { ms } = await until('alone, it holds all that it may', SOON_MS, () => a.status(), ({ roles }) => ROLES_HERE.every((role) => roles[role] === a.id));
+  const { ms } = await until('alone, it holds all that it may', SOON_MS, () => a.core.status(), ({ roles }) => ROLES_HERE.every((role) => roles[role] === a.core.id));
   t.comment(`alone, it held ${ROLES_HERE} ${ms} ms after it was ready`);
   // only this one has said anything yet
   const ports = new Set(heard.map(({ port }) => port));
   const { peer: b, told: toldB } = await start(t, 'b');
-  await until('they know each other', SOON_MS, () => Promise.all([a, b].map((peer) => peer.status())), (both) =>
-    both.every(({ members, coordinator }) => members.some(({ state }) => state === 'alive') && coordinator?.id === a.id));
+  await until('they know each other', SOON_MS, () => Promise.all([a, b].map((peer) => peer.core.status())), (both) =>
+    both.every(({ members, coordinator }) => members.some(({ state }) => state === 'alive') && coordinator?.id === a.core.id));
   const call = caller(t);
-  t.match(await call(a, 'users', 'work'), { value: 'done', coordinator: a.id });
+  t.match(await call(a, 'users', 'work'), { value: 'done', coordinator: a.core.id });
 
   const loopingFrom = performance.now();
   const beatsOfA = (from: number, to: number): number[] => heard.filter(({ at, port }) => ports.has(port) && at >= from && at < to).map(({ at }) => at);
@@ -103,15 +103,15 @@ t.test('an endless loop in a service delays no beat; the service is restarted, t
     await until(`failure ${round}`, SOON_MS, failures, (all) => all.length >= round);
     if (round < 3) t.equal((await call(a, 'users', 'work')).value, 'done', 'restarted, it works again');
   }
-  const { ms: movedMs } = await until('the role is held by the other', SOON_MS, () => Promise.all([a, b].map((peer) => peer.status())), (both) => both.every(({ roles }) => roles.users === b.id));
+  const { ms: movedMs } = await until('the role is held by the other', SOON_MS, () => Promise.all([a, b].map((peer) => peer.core.status())), (both) => both.every(({ roles }) => roles.users === b.core.id));
   const loopedUntil = performance.now();
   looping = false;
   await t.resolves(others, 'another role of this machine goes on being served');
 
   const reason = 'users: did not answer for 2 s';
   t.match(failures().map(({ facts }) => [facts['reason'], facts['gaveUp']]), [[reason, false], [reason, false], [reason, false], [`${reason}, three times`, true]]);
-  t.match(told.filter(({ event, facts }) => event === 'handover' && facts['from'] === a.id), [{ facts: { role: 'users', from: a.id, to: b.id, why: 'failed', names: { from: 'a', to: 'b' } } }], 'the coordinator says why it moved');
-  t.match(await call(b, 'users', 'work'), { value: 'done', coordinator: a.id }, 'and there it works');
+  t.match(told.filter(({ event, facts }) => event === 'handover' && facts['from'] === a.core.id), [{ facts: { role: 'users', from: a.core.id, to: b.core.id, why: 'failed', names: { from: 'a', to: 'b' } } }], 'the coordinator says why it moved');
+  t.match(await call(b, 'users', 'work'), { value: 'done', coordinator: a.core.id }, 'and there it works');
   t.equal(codeOf(await call(a, 'users', 'work').catch((error: unknown) => error)), 'ROLE_UNAVAILABLE', 'not here any more');
   t.comment(`looped for ${Math.round(loopedUntil - loopingFrom)} ms; the role had moved ${movedMs} ms after the third failure`);
 
@@ -119,7 +119,7 @@ t.test('an endless loop in a service delays no beat; the service is restarted, t
   t.comment(`between beats: ${Math.round(median(quiet))} ms (median) to ${Math.round(quiet.at(-1) as number)} ms before, ${Math.round(median(loud))} to ${Math.round(loud.at(-1) as number)} ms during ${loud.length} of them`);
   t.ok(loud.length > (loopedUntil - loopingFrom) / (2 * BEAT_MS), 'as many as ever');
   t.ok(median(loud) < 2 * BEAT_MS, 'and go on');
-  t.same(toldB.filter(({ event, facts }) => event === 'member' && facts['peer'] === a.id && facts['state'] !== 'alive'), [], 'the other never missed one so long that it suspected anything');
+  t.same(toldB.filter(({ event, facts }) => event === 'member' && facts['peer'] === a.core.id && facts['state'] !== 'alive'), [], 'the other never missed one so long that it suspected anything');
   served.sort((x, y) => x - y);
   t.comment(`the other role was served ${served.length} times meanwhile, in ${Math.round(median(served))} ms (median) to ${Math.round(served.at(-1) as number)} ms`);
   t.ok(median(served) < 1_000, 'it does not wait for the end of a loop');

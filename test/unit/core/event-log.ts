@@ -5,42 +5,41 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { encode } from '../../../lib/codec.ts';
+import { type EpochId, idToBytes, type PeerId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
+import { LAMPORT_LEAP_MAX, LAMPORT_MAX } from '../../../lib/lamport.ts';
+import { TERM_MAX } from '../../../lib/limits.ts';
 import { sha256 } from '../../../lib/music/content.ts';
 import {
   COORDINATION_SLOTS,
   decodeElection,
   decodeHandover,
-  type ElectionRecord,
   electionKey,
+  type ElectionRecord,
   encodeElection,
   encodeHandover,
-  type HandoverRecord,
   handoverKey,
+  type HandoverRecord,
   parseElectionKey,
   parseHandoverKey,
   slotOf,
 } from '../../../lib/protocol/coordination-events.ts';
-import { type EpochId, idToBytes, type PeerId, type PlaylistId, randomId, type SongId } from '../../../lib/ids.ts';
 import { isEvent, isUserData } from '../../../lib/protocol/kinds.ts';
-import { LAMPORT_LEAP_MAX, LAMPORT_MAX } from '../../../lib/lamport.ts';
-import { TERM_MAX } from '../../../lib/limits.ts';
 import { compareStamps, type Operation, type Stamp } from '../../../lib/protocol/operation.ts';
-import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import { stampFromText, stampToText } from '../../../lib/protocol/stamp-text.ts';
+import { integerBetween, seededRandom } from '../../../lib/random.ts';
+import { EventLogApi, type LogChoice } from '../../../peer/core/event-log.ts';
+import { Replica } from '../../../peer/replication/replica.ts';
+import { Settled, type SettledBeat } from '../../../peer/replication/settled.ts';
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
-import { EventLogApi } from '../../../peer/core/event-log.ts';
-import type { LogChoice } from '../../../peer/http/api-peer.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay } from '../../../peer/user-data/play.ts';
 import { encodeItem, encodePlaylist } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
 import { encodeProfile, profileNamed } from '../../../peer/user-data/profile.ts';
 import { encodeQueue } from '../../../peer/user-data/queue.ts';
-import { Replica } from '../../../peer/replication/replica.ts';
-import { Settled, type SettledBeat } from '../../../peer/replication/settled.ts';
-import { pullAll, replicaOptions } from '../../fixtures/replica.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
+import { pullAll, replicaOptions } from '../../fixtures/replica.ts';
 
 const ALL = 1_000_000;
 const VALUE = new Uint8Array(1);

@@ -3,11 +3,11 @@
 import { mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import type { SongJson } from '../../../peer/http/api-peer.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { flac, id3v1, inMidStream, mp3, opus } from '../../fixtures/audio.ts';
 import { frame, latin1, tag, unsynchronise, utf16 } from '../../fixtures/id3v2-frames.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 /** A sound that no other call makes, behind these tags. */
@@ -24,12 +24,12 @@ async function sharing(t: Test, files: Readonly<Record<string, Buffer>>): Promis
     writeFileSync(join(place.music, name), bytes);
   }
   const peer = await startPeerOf(t, place);
-  await until('everything was read', SOON_MS, () => peer.status(), ({ catalog }) => !catalog.scanning);
+  await until('everything was read', SOON_MS, () => peer.core.status(), ({ catalog }) => !catalog.scanning);
   return { peer, music: place.music };
 }
 
 const shown = (songs: readonly SongJson[]): readonly (readonly string[])[] => songs.map(({ title, artist, album }) => [title, artist, album]);
-const found = async (peer: Peer, words: string): Promise<string[]> => (await peer.search(words, { limit: 100, offset: 0 })).songs.map(({ title }) => title);
+const found = async (peer: Peer, words: string): Promise<string[]> => (await peer.core.search(words, { limit: 100, offset: 0 })).songs.map(({ title }) => title);
 
 t.test('tags in old code pages that claim to be Latin-1 are read as what they are, and Latin-1 stays', async (t) => {
   const old = (title: Buffer, artist: Buffer): Buffer => tag(3, [frame(3, 'TIT2', Buffer.concat([Buffer.of(0), title])), frame(3, 'TPE1', Buffer.concat([Buffer.of(0), artist]))]);
@@ -43,7 +43,7 @@ t.test('tags in old code pages that claim to be Latin-1 are read as what they ar
     'id3v1-cp1251.mp3': Buffer.concat([await song(), id3v1({ title: 'Ò¸ïëûé âå÷åð', artist: 'Àííà Âåòðîâà' })]),
   });
   t.strictSame(new Set(shown(await songsOf(peer)).map(([title, artist]) => `${title}, ${artist}`)), new Set(['雨后的城市, 陈小北', 'Город после дождя, Вера', 'Süße Träume, Jörg Müller', 'Görli, Zoë', 'Тёплый вечер, Анна Ветрова']));
-  const { artists } = await peer.library.artists('', { limit: 9, offset: 0 });
+  const { artists } = await (await peer.core.session()).library.artists('', { limit: 9, offset: 0 });
   t.strictSame(new Set(artists.map(({ name }) => name)), new Set(['陈小北', 'Вера', 'Jörg Müller', 'Zoë', 'Анна Ветрова']));
 });
 
@@ -67,7 +67,7 @@ t.test('a compilation without an album artist is one album, in the order of its 
   t.strictSame(titles.filter((title) => title !== 'Between'), ['Party 1', 'Party 2', 'Party 3']);
   t.not(titles[1], 'Between');
   t.not(titles[2], 'Between');
-  t.equal((await peer.status()).catalog.albums, 2);
+  t.equal((await peer.core.status()).catalog.albums, 2);
 });
 
 t.test('what a NAS or Windows keeps in a music folder is no music', async (t) => {
@@ -97,7 +97,7 @@ t.test('of two copies of one sound the one with tags is shown, whichever was fou
   }
   const { peer } = await sharing(t, files);
   t.strictSame(await found(peer, 'lantern'), Array.from({ length: 8 }, (_, i) => `Lantern Street ${i + 1}`));
-  t.equal((await peer.status()).catalog.songs, 8);
+  t.equal((await peer.core.status()).catalog.songs, 8);
 });
 
 t.test('equal files in two folders are one song, shown by the better names as long as that one is there', async (t) => {
@@ -143,9 +143,9 @@ t.test('names that are no UTF-8 are shared, and play', { skip: process.platform 
   const bytes = await song(tagged('Old File Name', 'Names'));
   writeFileSync(Buffer.concat([Buffer.from(`${music}/`), Buffer.from('Lumière.mp3', 'latin1')]), bytes);
   const { value } = await until('it is found', SOON_MS, () => songsOf(peer), ({ length }) => length === 1);
-  const source = await peer.audio(value[0]!.id as never, { original: true });
+  const source = await peer.core.audio(value[0]!.id as never, { original: true });
   t.equal(source?.bytes, bytes.byteLength);
-  t.strictSame((await peer.status()).catalog.problems, 0);
+  t.strictSame((await peer.core.status()).catalog.problems, 0);
 });
 
 t.test('tags with unsynchronisation or an extended header are read, and recordings of radio have their own length', async (t) => {

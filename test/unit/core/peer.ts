@@ -8,22 +8,39 @@ import { createInterface } from 'node:readline';
 import t, { type Test } from 'tap';
 import { musicOfOthers } from '../../../bin/start/music-of-others.ts';
 import { generateIdentity } from '../../../lib/crypto/identity.ts';
-import { type BootId, hex, type ItemId, randomId, type SongId } from '../../../lib/ids.ts';
 import { Keyring } from '../../../lib/crypto/keyring.ts';
-import { closeNetwork, codeOf as networkCodeOf, networkFromText, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import {
+  closeNetwork,
+  codeOf as networkCodeOf,
+  networkFromText,
+  networkHash,
+  openNetwork,
+} from '../../../lib/crypto/network-key.ts';
+import { type BootId, hex, type ItemId, randomId, type SongId } from '../../../lib/ids.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
-import { Known } from '../../../peer/transport/known-peers.ts';
-import type { Peer, PeerOptions } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import type { PeerOptions } from '../../../peer/core/options.ts';
+import type { Peer } from '../../../peer/peer.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
+import { Known } from '../../../peer/transport/known-peers.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
-import { until } from '../../lab/until.ts';
 import { m4a, mp3, wav } from '../../fixtures/audio.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { fillCache, madeSong } from '../../fixtures/made-song.ts';
-import { bytesOf, type Home, home, networkOf, original, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import {
+  bytesOf,
+  home,
+  type Home,
+  networkOf,
+  original,
+  songsOf,
+  SOON_MS,
+  startPeerOf,
+  tags,
+} from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
 
 t.setTimeout(120_000);
 // each has a network of its own, and waits for most of the time
@@ -36,7 +53,7 @@ const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise
 const titles = async (peer: Peer): Promise<string[]> => (await songsOf(peer)).map(({ title }) => title).sort();
 
 const shows = (peer: Peer, wanted: readonly string[]): Promise<unknown> =>
-  until(`${peer.name} shows ${wanted.join(', ') || 'nothing'}`, SOON_MS, () => titles(peer), (found) => found.join() === [...wanted].sort().join());
+  until(`${peer.core.name} shows ${wanted.join(', ') || 'nothing'}`, SOON_MS, () => titles(peer), (found) => found.join() === [...wanted].sort().join());
 
 t.test('two peers on one machine find each other, and each plays what only the other has', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
@@ -46,14 +63,14 @@ t.test('two peers on one machine find each other, and each plays what only the o
   const [a, b] = [await start(t, one, { name: 'a' }), await start(t, two, { name: 'b' })];
   await Promise.all([shows(a, ['Alpha', 'Beta']), shows(b, ['Alpha', 'Beta'])]);
   for (const peer of [a, b]) {
-    for (const { id, title } of await songsOf(peer)) t.ok((await original(peer, id)).equals(files[title as keyof typeof files]), `${peer.name} plays ${title}`);
+    for (const { id, title } of await songsOf(peer)) t.ok((await original(peer, id)).equals(files[title as keyof typeof files]), `${peer.core.name} plays ${title}`);
   }
-  const [member] = (await a.status()).members;
-  t.match(member, { id: b.id, name: 'b', state: 'alive' });
-  await until('both say that they are in sync', SOON_MS, () => Promise.all([a.status(), b.status()]), (both) =>
+  const [member] = (await a.core.status()).members;
+  t.match(member, { id: b.core.id, name: 'b', state: 'alive' });
+  await until('both say that they are in sync', SOON_MS, () => Promise.all([a.core.status(), b.core.status()]), (both) =>
     both.every(({ members }) => members.every(({ inSync }) => inSync)) && both[0]?.replication.digest === both[1]?.replication.digest);
   await b.stop();
-  await until('the one that left has left', SOON_MS, () => a.status(), ({ members }) => members[0]?.state === 'left');
+  await until('the one that left has left', SOON_MS, () => a.core.status(), ({ members }) => members[0]?.state === 'left');
 });
 
 t.test('what was cached is played when its only other holder is gone, and offered to others', { buffered: true }, async (t) => {
@@ -64,9 +81,9 @@ t.test('what was cached is played when its only other holder is gone, and offere
   await shows(b, ['Kept']);
   const [song] = await songsOf(b);
   t.ok((await original(b, song?.id as string)).equals(file));
-  await until('the copy is announced', SOON_MS, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.id));
+  await until('the copy is announced', SOON_MS, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.core.id));
   await a.stop();
-  const audio = await b.audio(song?.id as SongId, { original: false });
+  const audio = await b.core.audio(song?.id as SongId, { original: false });
   const played = await bytesOf(audio);
   t.ok(played.length > 0 && file.includes(played.subarray(100, 10_000)), 'its sound is still there');
 });
@@ -86,7 +103,7 @@ t.test('who plays in pieces gets them all of one file, also when its only holder
   const first = await part(0, 100_000);
   const [holder, file] = [[a, files[0]] as const, [b, files[1]] as const].find(([, bytes]) => bytes.subarray(0, 100_000).equals(first.bytes)) ?? [a, Buffer.alloc(0)];
   await holder.stop();
-  await until('it is gone', SOON_MS, () => c.status(), ({ members }) => members.some(({ id, state }) => id === holder.id && state === 'left'));
+  await until('it is gone', SOON_MS, () => c.core.status(), ({ members }) => members.some(({ id, state }) => id === holder.core.id && state === 'left'));
   const parts = [first];
   for (let from = 100_000; from < file.byteLength; from += 100_000) parts.push(await part(from, Math.min(from + 100_000, file.byteLength)));
   t.ok(Buffer.concat(parts.map(({ bytes }) => bytes)).equals(file));
@@ -107,7 +124,7 @@ t.test('who takes a song in pieces has the rest of it brought meanwhile, and hea
   };
   const played = Math.ceil(file.byteLength / 8);
   const first = await part(0, played);
-  await until('all of it is here', SOON_MS, async () => (await songsOf(b))[0]?.providers ?? [], (providers) => providers.includes(b.id));
+  await until('all of it is here', SOON_MS, async () => (await songsOf(b))[0]?.providers ?? [], (providers) => providers.includes(b.core.id));
   await a.stop();
   t.ok(Buffer.concat([first, await part(played, file.byteLength)]).equals(file));
 });
@@ -133,7 +150,7 @@ t.test('a song that rots in the cache is played right, told of in one line, and 
   await shows(b, ['Rotten']);
   const [song] = await songsOf(b);
   const announced = (wanted: boolean): Promise<unknown> =>
-    until(`the copy is ${wanted ? 'announced' : 'withdrawn'}`, SOON_MS, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.id) === wanted);
+    until(`the copy is ${wanted ? 'announced' : 'withdrawn'}`, SOON_MS, async () => (await songsOf(a))[0]?.providers ?? [], (providers) => providers.includes(b.core.id) === wanted);
   t.ok((await original(b, song?.id as string)).equals(file));
   await announced(true);
   const cached = (await readdir(join(two.data, 'cache'), { recursive: true })).find((name) => name.endsWith('.chunks')) as string;
@@ -156,7 +173,7 @@ t.test('a file altered without a trace is found out when somebody plays it, and 
   t.ok((await original(a, id)).equals(file), 'the other one makes up for it');
   await until('only the other one has it', SOON_MS, () => songsOf(a), (songs) => {
     const [before, after] = [songs.find((song) => song.id === id), songs.find((song) => song.id !== id)];
-    return before?.providers.join() === b.id && after?.providers.join() === a.id;
+    return before?.providers.join() === b.core.id && after?.providers.join() === a.core.id;
   });
 });
 
@@ -184,33 +201,33 @@ t.test('a closed network is entered by its code, and by nothing else; what is in
   const [a, b, c] = [await start(t, homes[0]), await start(t, homes[1]), await start(t, homes[2])];
   const ALL = ['Of 0', 'Of 1', 'Of 2'];
   await Promise.all([a, b, c].map((peer) => shows(peer, ALL)));
-  const { code, open } = await a.network.close({ newKey: false });
+  const { code, open } = await a.core.network.close({ newKey: false });
   t.notOk(open);
   t.same(await titles(a), ALL, 'also songs of machines that are still outside');
-  await b.network.join(code as string);
+  await b.core.network.join(code as string);
   await writeFile(join(homes[0].music, 'secret.wav'), wav({ seconds: 1, frequency: 900, tags: tags('Secret') }));
   await Promise.all([a, b].map((peer) => shows(peer, [...ALL, 'Secret'])));
   t.same(await titles(c), ALL);
-  await t.rejects(c.network.join(`${code}x`), { code: 'BAD_CODE' });
-  t.ok((await c.network.show()).open, 'a wrong code changes nothing');
-  await t.rejects(a.network.join('lusab'), { code: 'BAD_CODE' });
-  t.equal((await a.network.close({ newKey: false })).code, code, 'closing it again changes nothing');
+  await t.rejects(c.core.network.join(`${code}x`), { code: 'BAD_CODE' });
+  t.ok((await c.core.network.show()).open, 'a wrong code changes nothing');
+  await t.rejects(a.core.network.join('lusab'), { code: 'BAD_CODE' });
+  t.equal((await a.core.network.close({ newKey: false })).code, code, 'closing it again changes nothing');
   // over a restart the code is still known
   await a.stop();
   const again = await start(t, homes[0], { network: undefined });
   await shows(again, [...ALL, 'Secret']);
-  t.equal((await again.network.show()).code, code);
-  t.notOk((await c.status()).members.some(({ id, state }) => id === again.id && state === 'alive'), 'who is outside sees nobody inside');
-  const renewed = await again.network.close({ newKey: true });
+  t.equal((await again.core.network.show()).code, code);
+  t.notOk((await c.core.status()).members.some(({ id, state }) => id === again.core.id && state === 'alive'), 'who is outside sees nobody inside');
+  const renewed = await again.core.network.close({ newKey: true });
   t.not(renewed.code, code);
   // both at once: one after the other, and whole at the end
-  await Promise.all([b.network.join(renewed.code as string), b.network.join(renewed.code as string)]);
-  await until('both are in the new one', SOON_MS, () => again.status(), ({ members }) => members.some(({ id, state }) => id === b.id && state === 'alive'));
+  await Promise.all([b.core.network.join(renewed.code as string), b.core.network.join(renewed.code as string)]);
+  await until('both are in the new one', SOON_MS, () => again.core.status(), ({ members }) => members.some(({ id, state }) => id === b.core.id && state === 'alive'));
   // once it has met the others, it knows that both networks are of one house, and takes everything along
   await shows(b, [...ALL, 'Secret']);
-  await b.network.show();
+  await b.core.network.show();
   t.same(await titles(c), ALL);
-  await b.network.open();
+  await b.core.network.open();
   await Promise.all([b, c].map((peer) => shows(peer, [...ALL, 'Secret'])));
 });
 
@@ -220,7 +237,7 @@ t.test('a file that changed behind our back is never played wrong, and its other
   await writeFile(join(one.music, 'x.wav'), file);
   await writeFile(join(two.music, 'x.wav'), file);
   const [a, b, c] = [await start(t, one), await start(t, two), await start(t, three)];
-  await until('both are known to have it', SOON_MS, async () => (await songsOf(c))[0]?.providers ?? [], (providers) => [a, b].every(({ id }) => providers.includes(id)));
+  await until('both are known to have it', SOON_MS, async () => (await songsOf(c))[0]?.providers ?? [], (providers) => [a, b].every(({ core }) => providers.includes(core.id)));
   const spoilt = Buffer.from(file).fill(0, 1_000);
   await writeFile(join(one.music, 'x.wav'), spoilt);
   const [song] = await songsOf(c);
@@ -230,14 +247,14 @@ t.test('a file that changed behind our back is never played wrong, and its other
 t.test('where no machine has music a sample plays, and it goes when a real song comes', { buffered: true }, async (t) => {
   const one = await home(t);
   const [a] = [await start(t, one), await start(t, await home(t))];
-  await until('the two know each other', SOON_MS, () => a.status(), ({ members }) => members.some(({ inSync }) => inSync));
-  const { value } = await until('the sample is offered', SOON_MS, () => a.status(), ({ sample }) => sample !== null);
+  await until('the two know each other', SOON_MS, () => a.core.status(), ({ members }) => members.some(({ inSync }) => inSync));
+  const { value } = await until('the sample is offered', SOON_MS, () => a.core.status(), ({ sample }) => sample !== null);
   t.equal(value.catalog.songs, 0, 'it is no song of the catalog');
-  t.equal((await bytesOf(a.sample())).subarray(0, 4).toString(), 'RIFF');
+  t.equal((await bytesOf(a.core.sample())).subarray(0, 4).toString(), 'RIFF');
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 300, tags: tags('Real') }));
   await shows(a, ['Real']);
-  t.equal((await a.status()).sample, null);
-  t.equal(a.sample(), null);
+  t.equal((await a.core.status()).sample, null);
+  t.equal(a.core.sample(), null);
 });
 
 t.test('a machine without music shows what the others have, and never offers a sample', { buffered: true }, async (t) => {
@@ -246,14 +263,14 @@ t.test('a machine without music shows what the others have, and never offers a s
   const [, b] = [await start(t, full), await start(t, empty)];
   const told: string[] = [];
   const samples: unknown[] = [];
-  b.onEvent(() => void b.status().then(({ sample }) => samples.push(sample)));
-  musicOfOthers(b, { folders: [empty.music], tell: (text) => told.push(text) });
+  b.core.onEvent(() => void b.core.status().then(({ sample }) => samples.push(sample)));
+  musicOfOthers(b.core, { folders: [empty.music], tell: (text) => told.push(text) });
   await until('it says so', SOON_MS, async () => told.length, (count) => count > 0);
   t.same(told, ['no songs in these folders yet; here is what the others have: 1 song']);
   t.ok(samples.length > 0);
   t.same(samples.filter((sample) => sample !== null), []);
   await shows(b, ['Theirs']);
-  t.equal(b.sample(), null);
+  t.equal(b.core.sample(), null);
 });
 
 t.test('a forgotten machine takes its songs along, and brings them back when it returns', { buffered: true }, async (t) => {
@@ -262,7 +279,7 @@ t.test('a forgotten machine takes its songs along, and brings them back when it 
   const [a, b] = [await start(t, one), await start(t, two)];
   await shows(a, ['Lost']);
   await b.stop();
-  await a.forget(b.id);
+  await a.core.forget(b.core.id);
   await shows(a, []);
   await start(t, two);
   await shows(a, ['Lost']);
@@ -273,14 +290,14 @@ t.test('what is done on one machine stands in the event log of every one, in one
   const [a, b] = [await start(t, homes[0], { name: 'a' }), await start(t, homes[1], { name: 'b' })];
   // elections stand there too, as they come
   const isDone = ({ kind }: { readonly kind: string }): boolean => kind === 'forget';
-  const log = async (peer: Peer) => (await peer.eventLog.read({ kind: 'last', count: 100 })).events.filter(isDone);
-  const knows = (peer: Peer): Promise<unknown> => until('they know each other', SOON_MS, () => peer.status(), ({ members }) => members.some(({ inSync }) => inSync));
+  const log = async (peer: Peer) => (await peer.core.eventLog.read({ kind: 'last', count: 100 })).events.filter(isDone);
+  const knows = (peer: Peer): Promise<unknown> => until('they know each other', SOON_MS, () => peer.core.status(), ({ members }) => members.some(({ inSync }) => inSync));
   await Promise.all([knows(a), knows(b)]);
   const told: string[][] = [];
-  a.eventLog.follow({ came: (events) => told.push(events.map((toJson) => toJson()).filter(isDone).map(({ name }) => name)), over: () => t.fail('the log is over') });
-  await Promise.all([a.forget(b.id), b.forget(a.id)]);
+  a.core.eventLog.follow({ came: (events) => told.push(events.map((toJson) => toJson()).filter(isDone).map(({ name }) => name)), over: () => t.fail('the log is over') });
+  await Promise.all([a.core.forget(b.core.id), b.core.forget(a.core.id)]);
   for (const peer of [a, b]) {
-    await until(`both are settled on ${peer.name}`, SOON_MS, () => log(peer), (events) => events.length === 2 && events.every(({ settled }) => settled));
+    await until(`both are settled on ${peer.core.name}`, SOON_MS, () => log(peer), (events) => events.length === 2 && events.every(({ settled }) => settled));
   }
   const events = await log(a);
   t.same(await log(b), events);
@@ -299,12 +316,12 @@ t.test('what is done on one machine stands in the event log of every one, in one
     const event = JSON.parse(line) as (typeof lines)[number];
     if (!isDone(event)) continue;
     lines.push(event);
-    if (lines.length === 2) await a.forget(b.id);
+    if (lines.length === 2) await a.core.forget(b.core.id);
     if (lines.length === 3) await a.stop();
   }
   const [code] = await closed;
   t.same(lines.slice(0, 2).map(({ key }) => key), events.map(({ key }) => key), 'what there was');
-  t.equal(lines[2]?.key, `forget/${b.id}`, 'and what came');
+  t.equal(lines[2]?.key, `forget/${b.core.id}`, 'and what came');
   t.equal(code, 3);
   t.match(stderr, /^spotify-peer: the peer at .* has ended[^\n]*\n$/, 'the end of the peer is one line');
 });
@@ -316,30 +333,30 @@ t.test('what people make on one machine is on the other, and stays when the firs
   const [a, b] = [await start(t, one), await start(t, two)];
   await Promise.all([a, b].map((peer) => shows(peer, ['Alpha', 'Beta'])));
   const [alpha, beta] = (await songsOf(b)).map(({ id }) => id as SongId) as [SongId, SongId];
-  const heard = new Promise<void>((resolve) => b.onEvent(({ kind }) => kind === 'userData' && resolve()));
+  const heard = new Promise<void>((resolve) => b.core.onEvent(({ kind }) => kind === 'userData' && resolve()));
   const anna = profileNamed('Anna');
-  const { id } = await a.people(({ playlists }) => playlists.create(anna, { name: 'Mix', songs: [alpha, beta] }));
-  await a.people(({ stars }) => stars.star(anna, [{ what: 'song', id: alpha }]));
+  const { id } = await a.core.people(({ playlists }) => playlists.create(anna, { name: 'Mix', songs: [alpha, beta] }));
+  await a.core.people(({ stars }) => stars.star(anna, [{ what: 'song', id: alpha }]));
   await heard;
-  const starred = (peer: Peer): Promise<readonly SongId[]> => peer.people(({ stars }) => stars.of(anna.profile).map(({ song }) => song));
-  const songsIn = (peer: Peer): Promise<readonly SongId[]> => peer.people(({ playlists }) => playlists.items(id).map(({ song }) => song));
-  const of = async (peer: Peer): Promise<unknown> => [await peer.people(({ playlists }) => playlists.all(anna.profile)), await starred(peer)];
+  const starred = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ stars }) => stars.of(anna.profile).map(({ song }) => song));
+  const songsIn = (peer: Peer): Promise<readonly SongId[]> => peer.core.people(({ playlists }) => playlists.items(id).map(({ song }) => song));
+  const of = async (peer: Peer): Promise<unknown> => [await peer.core.people(({ playlists }) => playlists.all(anna.profile)), await starred(peer)];
   await until('both show the same', SOON_MS, () => Promise.all([of(a), of(b)]), ([mine, theirs]) => JSON.stringify(mine) === JSON.stringify(theirs) && JSON.stringify(theirs).includes(alpha));
-  const [, second] = await b.people(({ playlists }) => playlists.items(id));
-  await b.people(({ playlists }) => playlists.move(id, { item: second?.id as ItemId, to: 0 }));
-  await b.people(({ stars }) => stars.unstar(anna, [{ what: 'song', id: alpha }]));
+  const [, second] = await b.core.people(({ playlists }) => playlists.items(id));
+  await b.core.people(({ playlists }) => playlists.move(id, { item: second?.id as ItemId, to: 0 }));
+  await b.core.people(({ stars }) => stars.unstar(anna, [{ what: 'song', id: alpha }]));
   await until('the other sees the move', SOON_MS, () => songsIn(a), ([first]) => first === beta);
   await a.stop();
-  await b.forget(a.id);
+  await b.core.forget(a.core.id);
   await shows(b, ['Beta']);
   t.same(await songsIn(b), [beta, alpha], 'also what only the forgotten machine had');
-  t.equal(await b.song(alpha), null);
+  t.equal(await b.core.song(alpha), null);
   t.same(await starred(b), []);
   await b.stop();
   const again = await start(t, two);
-  t.equal((await again.people(({ playlists }) => playlists.all(anna.profile)))[0]?.name, 'Mix', 'and after a restart');
+  t.equal((await again.core.people(({ playlists }) => playlists.all(anna.profile)))[0]?.name, 'Mix', 'and after a restart');
   await start(t, one);
-  await until('the song is back with its machine', SOON_MS, () => again.song(alpha), (song) => song?.title === 'Alpha');
+  await until('the song is back with its machine', SOON_MS, () => again.core.song(alpha), (song) => song?.title === 'Alpha');
 });
 
 t.test('two networks of one name that both hold something stay apart until a person joins them by id, and then nothing is lost', { buffered: true }, async (t) => {
@@ -348,34 +365,34 @@ t.test('two networks of one name that both hold something stay apart until a per
   for (const [i, { music }] of homes.entries()) await writeFile(join(music, 'x.wav'), wav({ seconds: 1, frequency: 300 + 40 * i, tags: tags(`Of ${i}`) }));
   const alone = async (one: Home): Promise<Peer> => {
     const peer = await start(t, one);
-    await until('its network has an id', SOON_MS, () => peer.network.show(), ({ id }) => id !== '');
+    await until('its network has an id', SOON_MS, () => peer.core.network.show(), ({ id }) => id !== '');
     await shows(peer, [one === homes[0] ? 'Of 0' : 'Of 1']);
     return peer;
   };
   const first = await alone(homes[0]);
   const [song] = await songsOf(first);
-  await first.people(({ stars }) => stars.star(anna, [{ what: 'song', id: song?.id as string }]));
-  t.equal((await first.status()).replication.localOnly, 1, 'nobody else had it in time');
+  await first.core.people(({ stars }) => stars.star(anna, [{ what: 'song', id: song?.id as string }]));
+  t.equal((await first.core.status()).replication.localOnly, 1, 'nobody else had it in time');
   await first.stop();
   const b = await alone(homes[1]);
-  await b.people(({ playlists }) => playlists.create(ben, { name: 'Mix', songs: [] }));
+  await b.core.people(({ playlists }) => playlists.create(ben, { name: 'Mix', songs: [] }));
   const a = await start(t, homes[0]);
-  const { value } = await until('it says that another is here', SOON_MS, () => b.status(), ({ network }) => network.apart?.length === 1);
+  const { value } = await until('it says that another is here', SOON_MS, () => b.core.status(), ({ network }) => network.apart?.length === 1);
   const [other] = value.network.apart ?? [];
-  t.match(other, { id: (await a.network.show()).id, peer: a.id });
+  t.match(other, { id: (await a.core.network.show()).id, peer: a.core.id });
   t.equal(value.members[0]?.apart, other?.id, 'and who is in it');
   t.same(await titles(b), ['Of 1'], 'nothing passes');
   const start8 = (id: string | undefined): string => (id ?? '').slice(0, 8);
-  await t.rejects(b.network.join('00000000'), { code: 'NOT_FOUND', message: /no other network whose id begins with 00000000/ });
-  await t.rejects(b.network.join(start8((await b.network.show()).id)), { code: 'BAD_USAGE', message: /already/ });
-  t.ok((await b.network.show()).open, 'a wrong id is no passphrase');
-  await b.network.join(` ${start8(other?.id).toUpperCase()} `);
+  await t.rejects(b.core.network.join('00000000'), { code: 'NOT_FOUND', message: /no other network whose id begins with 00000000/ });
+  await t.rejects(b.core.network.join(start8((await b.core.network.show()).id)), { code: 'BAD_USAGE', message: /already/ });
+  t.ok((await b.core.network.show()).open, 'a wrong id is no passphrase');
+  await b.core.network.join(` ${start8(other?.id).toUpperCase()} `);
   await Promise.all([a, b].map((peer) => shows(peer, ['Of 0', 'Of 1'])));
-  await until('each has what the other had', SOON_MS, async () => [await a.people(({ playlists }) => playlists.all(ben.profile).length), await b.people(({ stars }) => stars.of(anna.profile).length)], (counts) => counts.join() === '1,1');
-  t.same((await b.status()).network.apart, []);
-  await t.rejects(b.network.join(start8(other?.id)), { code: 'BAD_USAGE', message: /already/ });
+  await until('each has what the other had', SOON_MS, async () => [await a.core.people(({ playlists }) => playlists.all(ben.profile).length), await b.core.people(({ stars }) => stars.of(anna.profile).length)], (counts) => counts.join() === '1,1');
+  t.same((await b.core.status()).network.apart, []);
+  await t.rejects(b.core.network.join(start8(other?.id)), { code: 'BAD_USAGE', message: /already/ });
   await a.stop();
-  t.same((await b.status()).network.apart, []);
+  t.same((await b.core.status()).network.apart, []);
 });
 
 t.test('whatever a member answers when it is asked for addresses, the peer lives on', { buffered: true }, async (t) => {
@@ -388,7 +405,7 @@ t.test('whatever a member answers when it is asked for addresses, the peer lives
     keys: new Keyring(openNetwork(networkOf(t)), { wall: () => Date.now() }),
     handlers: new Map([['addresses', () => {
       tell();
-      return { kind: 'value' as const, value: [null, 5, 'x', [], [null], [a.id, 7, 'y'], [{}, '10.0.0.1', 1]] };
+      return { kind: 'value' as const, value: [null, 5, 'x', [], [null], [a.core.id, 7, 'y'], [{}, '10.0.0.1', 1]] };
     }]]),
     report: (error) => t.fail(String(error)),
   });
@@ -397,7 +414,7 @@ t.test('whatever a member answers when it is asked for addresses, the peer lives
   await asked;
   // the answer has been read when a later request is answered
   await connection.request('addresses', []);
-  const { members } = await a.status();
+  const { members } = await a.core.status();
   t.ok(members.some(({ id }) => id === identity.peer));
 });
 
@@ -444,32 +461,32 @@ t.test('a network that cannot be entered, because its port was taken and then th
     remembered.push(network);
     await remember.call(this, network, tuples);
   };
-  const before = (await a.network.show()).name;
-  await t.rejects(a.network.join(networkCodeOf(another)), { message: 'a block cannot be read' });
-  t.equal((await a.status()).network.name, before);
+  const before = (await a.core.network.show()).name;
+  await t.rejects(a.core.network.join(networkCodeOf(another)), { message: 'a block cannot be read' });
+  t.equal((await a.core.status()).network.name, before);
   t.notOk(remembered.includes(hex(networkHash(another))), 'addresses that could not be read are not written over');
-  t.equal((await a.network.join(networkCodeOf(another))).open, false, 'and another try succeeds');
+  t.equal((await a.core.network.join(networkCodeOf(another))).open, false, 'and another try succeeds');
 });
 
 t.test('what was reported before the end is on disk at the end', async (t) => {
   const one = await home(t);
   const a = await start(t, one);
-  await until('it has looked', SOON_MS, () => a.status(), ({ catalog }) => !catalog.scanning);
+  await until('it has looked', SOON_MS, () => a.core.status(), ({ catalog }) => !catalog.scanning);
   const { write, close } = Replica.prototype;
   t.teardown(() => Object.assign(Replica.prototype, { write, close }));
   const order: string[] = [];
   // peers of other tests run meanwhile
   Replica.prototype.write = async function (changes) {
-    if (this.self === a.id) {
+    if (this.self === a.core.id) {
       order.push('reported');
       await new Promise((resolve) => setTimeout(resolve, 300));
     }
     const operations = await write.call(this, changes);
-    if (this.self === a.id) order.push('written');
+    if (this.self === a.core.id) order.push('written');
     return operations;
   };
   Replica.prototype.close = async function () {
-    if (this.self === a.id) order.push('closed');
+    if (this.self === a.core.id) order.push('closed');
     await close.call(this);
   };
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 300, tags: tags('Late') }));
@@ -520,7 +537,7 @@ t.test('with each change of networks what is too much of the caches of others go
     await mkdir(join(folder, network), { recursive: true });
     await writeFile(join(folder, network, `${randomId()}.chunks`), Buffer.alloc(400_000, 1));
   }
-  await a.network.join(networkCodeOf(closeNetwork('another')));
+  await a.core.network.join(networkCodeOf(closeNetwork('another')));
   const songs = async (network: string): Promise<number> => (await readdir(join(folder, network))).filter((name) => name.endsWith('.chunks')).length;
   t.same([await songs('f'.repeat(64)), await songs(left)], [0, 1]);
 });
@@ -545,17 +562,17 @@ t.test('a disk that is full all through a change that fails leaves a network and
     await mkdir(full, { recursive: true });
     throw new Error('a block cannot be read');
   };
-  await t.rejects(a.network.close({ newKey: false }), { message: 'a block cannot be read' });
+  await t.rejects(a.core.network.close({ newKey: false }), { message: 'a block cannot be read' });
   Object.assign(Known.prototype, { addresses });
   const holding = async (): Promise<string[]> => {
     const holds = await Promise.all((await readdir(folder)).map(async (network) => [network, (await readdir(join(folder, network))).includes(song)] as const));
     return holds.filter(([, here]) => here).map(([network]) => network);
   };
-  t.same([(await a.network.show()).open, await holding()], [true, [before]]);
+  t.same([(await a.core.network.show()).open, await holding()], [true, [before]]);
   await a.stop();
   await rm(full, { recursive: true });
   const again = await start(t, one);
-  const { open, code } = await again.network.show();
+  const { open, code } = await again.core.network.show();
   t.notOk(open, 'the last that could be written down');
   t.same(await holding(), [hex(networkHash(await networkFromText(code as string, { name: 'any' })))], 'and its cache is there');
 });

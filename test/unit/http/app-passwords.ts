@@ -32,11 +32,11 @@ t.test('an app gets in with its own password, as its person alone, and nothing e
   } = await until(
     'the network has a password',
     SOON_MS,
-    () => peer.appPasswords(),
+    () => peer.core.appPasswords(),
     ({ length }) => length > 0,
   );
   t.equal(await ping(peer, { u: 'whoever', p: ofNetwork }), 'ok', 'it counts while nobody has an account');
-  t.equal((await peer.status()).network.appPassword, ofNetwork);
+  t.equal((await peer.core.status()).network.appPassword, ofNetwork);
 
   await addPeople(peer, { Anna: 'owner', Ben: 'member' });
   const anna = await browserOf(peer, 'Anna');
@@ -54,7 +54,7 @@ t.test('an app gets in with its own password, as its person alone, and nothing e
   ];
   const answers = await Promise.all(cases.map(([, , login]) => ping(peer, login)));
   for (const [i, [what, answer]] of cases.entries()) t.equal(answers[i], answer, what);
-  t.equal((await peer.status()).network.appPassword, null);
+  t.equal((await peer.core.status()).network.appPassword, null);
   const { tokenInfo } = await new MusicApp(peer.httpUrl, { apiKey: password }).ask('tokenInfo');
   t.equal(tokenInfo.username, 'Ben');
 

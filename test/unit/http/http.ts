@@ -1,29 +1,35 @@
 import { once } from 'node:events';
+import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
-import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import type { FastifyReply } from 'fastify';
 import t, { type Test } from 'tap';
 import { Check } from 'typebox/schema';
-import { HTTP_CHANGES_BURST, HTTP_SONGS_MAX, HTTP_SESSION_LIFE_MS, LOGIN_LINK_LIFE_MS, PLAY_URL_LIFE_MS } from '../../../lib/limits.ts';
+import type { EventJson } from '../../../lib/api/log.ts';
+import type { ItemJson } from '../../../lib/api/playlists.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import type { StarJson } from '../../../lib/api/stars.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import {
+  HTTP_CHANGES_BURST,
+  HTTP_SESSION_LIFE_MS,
+  HTTP_SONGS_MAX,
+  LOGIN_LINK_LIFE_MS,
+  PLAY_URL_LIFE_MS,
+} from '../../../lib/limits.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
-import { hostnameOf } from '../../../peer/http/auth/origins.ts';
-import type { EventJson, SongJson } from '../../../peer/http/api-peer.ts';
 import { goneSignal } from '../../../peer/http/audio.ts';
+import { hostnameOf } from '../../../peer/http/auth/origins.ts';
 import { listen, mayBeGateway, parseHttpAddress, urlOf } from '../../../peer/http/listen.ts';
 import { wanted } from '../../../peer/http/range.ts';
-import { type RouteContext, routesOf } from '../../../peer/http/routes/index.ts';
+import type { RouteContext } from '../../../peer/http/route.ts';
 import { type HttpServer, openHttp } from '../../../peer/http/server.ts';
 import { compileInput } from '../../../peer/http/validate.ts';
-import { createServer } from 'node:http';
-import type { ItemJson } from '../../../peer/http/routes/playlists.ts';
-import type { StarJson } from '../../../peer/http/routes/stars.ts';
+import { fakePeer, type FakePeer, type FakePeerOptions, memorySource } from '../../fixtures/fake-peer.ts';
 import { ANNAS_ITEMS, ANNAS_PLAYLIST } from '../../fixtures/people.ts';
-import { type FakePeer, type FakePeerOptions, fakePeer, memorySource } from '../../fixtures/fake-peer.ts';
 
 interface Answer {
   readonly status: number;

@@ -2,18 +2,18 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { payloadIdOf, sha256 } from '../../../lib/music/content.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
+import { payloadIdOf, sha256 } from '../../../lib/music/content.ts';
+import { metricsOf } from '../../../peer/http/metrics.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import { PayloadReader, RATE_TOLD_MS } from '../../../peer/sharing/payload-reader.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles } from '../../../storage/local-files.ts';
-import { PayloadReader, RATE_TOLD_MS } from '../../../peer/sharing/payload-reader.ts';
-import { metricsOf } from '../../../peer/http/metrics.ts';
-import type { StatusJson } from '../../../peer/http/schemas.ts';
-import type { Peer } from '../../../peer/peer.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { fakePeer } from '../../fixtures/fake-peer.ts';
-import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 interface Family {
@@ -185,8 +185,8 @@ const scrape = async (t: Test, peer: Peer): Promise<ReadonlyMap<string, Family>>
 t.test('a scrape counts no copies, which goes through all songs', { timeout: 60_000 }, async (t) => {
   const { peer } = await start(t, 'scraped');
   t.equal(valueOf(await scrape(t, peer), 'spotify_peer_copies_missing_songs'), undefined);
-  t.equal((await peer.status({ copies: false })).copies, null);
-  await until('they are counted', SOON_MS, async () => (await peer.status()).copies, (copies) => copies !== null);
+  t.equal((await peer.core.status({ copies: false })).copies, null);
+  await until('they are counted', SOON_MS, async () => (await peer.core.status()).copies, (copies) => copies !== null);
   const families = await scrape(t, peer);
   t.same(['spotify_peer_copies_lacking_songs', 'spotify_peer_copies_missing_songs'].map((name) => valueOf(families, name)), [0, 0], 'and a later one tells what was counted');
   t.ok((valueOf(families, 'spotify_peer_copies_age_seconds') ?? -1) >= 0, 'and when');
@@ -200,7 +200,7 @@ t.test('the figures move when music is played, by where it came from', { timeout
   const play = async (peer: Peer): Promise<number> => (await (await fetch(`${peer.httpUrl}/api/songs/${id}/audio`)).arrayBuffer()).byteLength;
   const sourcesOf = (families: ReadonlyMap<string, Family>): (number | undefined)[] => ['own', 'cache', 'peers'].map((source) => valueOf(families, 'spotify_peer_read_bytes_total', { source }));
   t.same(sourcesOf(await scrape(t, listener)), [0, 0, 0]);
-  t.equal((await listener.status()).playback?.plays, 0);
+  t.equal((await listener.core.status()).playback?.plays, 0);
 
   const bytes = await play(listener);
   const first = await scrape(t, listener);
@@ -209,10 +209,10 @@ t.test('the figures move when music is played, by where it came from', { timeout
   t.same(sourcesOf(first), [0, 0, sound]);
   t.equal(valueOf(first, 'spotify_peer_play_first_byte_seconds_count'), 1);
   t.ok((valueOf(first, 'spotify_peer_play_first_byte_seconds_sum') as number) > 0);
-  t.ok((valueOf(first, 'spotify_peer_provider_bytes_per_second', { peer: holder.id, name: shownName(HOSTILE) }) as number) > 1_000, 'a rate, under its name');
+  t.ok((valueOf(first, 'spotify_peer_provider_bytes_per_second', { peer: holder.core.id, name: shownName(HOSTILE) }) as number) > 1_000, 'a rate, under its name');
   t.ok((valueOf(await scrape(t, holder), 'spotify_peer_served_bytes_total') as number) >= sound, 'what one reads the other serves');
 
-  await until('it is cached', SOON_MS, () => listener.search('', { limit: 9, offset: 0 }), (found) => found.songs[0]?.providers.includes(listener.id) === true);
+  await until('it is cached', SOON_MS, () => listener.core.search('', { limit: 9, offset: 0 }), (found) => found.songs[0]?.providers.includes(listener.core.id) === true);
   await play(listener);
   t.same(sourcesOf(await scrape(t, listener)), [0, sound, sound]);
   await play(holder);
@@ -220,12 +220,12 @@ t.test('the figures move when music is played, by where it came from', { timeout
   t.same(sourcesOf(own), [sound, 0, 0]);
   t.equal(valueOf(own, 'spotify_peer_play_first_byte_seconds_count'), 1);
 
-  const { playback } = await listener.status();
-  t.match(playback, { plays: 2, failures: 0, stalls: 0, bytes: { own: 0, cache: sound, peers: sound }, wrongChunks: 0, providers: [{ id: holder.id, name: HOSTILE }] });
+  const { playback } = await listener.core.status();
+  t.match(playback, { plays: 2, failures: 0, stalls: 0, bytes: { own: 0, cache: sound, peers: sound }, wrongChunks: 0, providers: [{ id: holder.core.id, name: HOSTILE }] });
   const { p50, p99 } = playback?.firstByteMs ?? {};
   t.ok(p50 && p99 && p99 >= p50, `${p50} and ${p99} ms`);
   await fetch(`${listener.httpUrl}/api/songs/${id}/audio?original=true`).then((answer) => answer.arrayBuffer());
-  t.equal((await listener.status()).playback?.plays, 2, 'a download is no play');
+  t.equal((await listener.core.status()).playback?.plays, 2, 'a download is no play');
 });
 
 t.test('a wrong chunk is counted, and nothing of it is played', { timeout: 60_000 }, async (t) => {
@@ -239,16 +239,16 @@ t.test('a wrong chunk is counted, and nothing of it is played', { timeout: 60_00
   await writeFile(join(music, 'a.wav'), wav({ seconds: 1, frequency: 700, tags: { title: 'Alpha', artist: 'Somebody', album: 'Something' } }));
   const { value: songs } = await until('the song is known', SOON_MS, () => songsOf(listener), ({ length }) => length === 1);
   const gone = new AbortController();
-  const source = await listener.audio(songs[0]?.id as SongId, { original: false });
+  const source = await listener.core.audio(songs[0]?.id as SongId, { original: false });
   const reading = (async () => {
     let bytes = 0;
     for await (const part of source?.read(0, source.bytes, gone.signal) ?? []) bytes += part.byteLength;
     return bytes;
   })();
   const cut = t.rejects(reading, { code: 'CANCELLED' });
-  await until('it is counted', SOON_MS, () => listener.status(), ({ playback }) => (playback?.wrongChunks ?? 0) > 0);
+  await until('it is counted', SOON_MS, () => listener.core.status(), ({ playback }) => (playback?.wrongChunks ?? 0) > 0);
   gone.abort();
   await cut;
-  const { playback } = await listener.status();
+  const { playback } = await listener.core.status();
   t.match(playback, { plays: 0, failures: 0, bytes: { own: 0, cache: 0, peers: 0 } }, 'who left has not failed');
 });

@@ -110,8 +110,8 @@ t.test('machines are listed with the addresses that browsers open, the one that 
   const there = await startPeerOf(t, await home(t), { http, name: 'attic' });
   const closed = await startPeerOf(t, await home(t), { name: 'for itself' });
   const list = async (peer: Peer): Promise<any> => json(await send(peer, '/api/machines'));
-  const kitchen = { id: here.id, name: 'kitchen', url: here.httpUrl };
-  const attic = { id: there.id, name: 'attic', url: there.httpUrl };
+  const kitchen = { id: here.core.id, name: 'kitchen', url: here.httpUrl };
+  const attic = { id: there.core.id, name: 'attic', url: there.httpUrl };
   const { value: both } = await until('both are known', SOON_MS, () => list(here), ({ machines }) => machines.length > 1);
   t.same(both, { machines: [kitchen, attic], pass: null });
   await until('both know it', SOON_MS, () => list(closed), ({ machines }) => machines.length === 3);
@@ -124,14 +124,14 @@ t.test('two networks of one name that are not made one read nothing of each othe
   const homes = [await home(t), await home(t)] as const;
   const withSomething = async (one: Home, name: string): Promise<Peer> => {
     const peer = await startPeerOf(t, one, { http });
-    await until('its network has an id', SOON_MS, () => peer.network.show(), ({ id }) => id !== '');
+    await until('its network has an id', SOON_MS, () => peer.core.network.show(), ({ id }) => id !== '');
     await send(peer, '/api/playlists', { body: { profile: 'Anna', name } });
     return peer;
   };
   await (await withSomething(homes[0], 'Ours')).stop();
   const theirs = await withSomething(homes[1], 'Theirs');
   const ours = await startPeerOf(t, homes[0], { http });
-  await until('they have met', SOON_MS, () => ours.status(), ({ members }) => members.some(({ apart }) => apart !== null));
+  await until('they have met', SOON_MS, () => ours.core.status(), ({ members }) => members.some(({ apart }) => apart !== null));
   t.equal(readableBy(await send(ours, '/api/search', { origin: theirs.httpUrl })), null);
   t.equal((await json(await send(ours, '/api/machines'))).machines.length, 1);
 });
@@ -144,7 +144,7 @@ t.test('a login goes on at another machine when its own is off, and ends everywh
   const [anna, gil] = [await passOf('Anna'), await passOf('Gil')];
   await knowsPage(there, origin);
   t.equal((await send(here, '/api/machines')).status, 403);
-  t.equal((await json(await send(here, '/api/machines', { pass: here.token }))).pass, null, "a machine's own login counts nowhere else");
+  t.equal((await json(await send(here, '/api/machines', { pass: here.core.token }))).pass, null, "a machine's own login counts nowhere else");
 
   await here.stop();
   const statusOf = async (path: string, sent: Sent): Promise<number> => (await send(there, path, { origin, ...sent })).status;
@@ -155,8 +155,8 @@ t.test('a login goes on at another machine when its own is off, and ends everywh
   t.equal(await statusOf('/api/playlists', { pass: anna, body: playlist('Anna') }), 200);
   t.equal(await statusOf('/api/playlists', { pass: anna, body: playlist('Gil') }), 403, 'under another name');
 
-  const cookie = (await there.people((people) => there.logins.logIn(people, 'Anna', PASSWORD))).token;
-  const withCookie = { headers: { cookie: `${there.logins.cookieName}=${cookie}` } };
+  const cookie = (await there.core.people((people) => there.core.logins.logIn(people, 'Anna', PASSWORD))).token;
+  const withCookie = { headers: { cookie: `${there.core.logins.cookieName}=${cookie}` } };
   t.equal((await send(there, '/api/search', withCookie)).status, 200);
   t.equal(await statusOf('/api/search', withCookie), 403, 'cookies count for pages of their own machine');
 
@@ -204,7 +204,7 @@ const requestOf = (client: string, headers: object, localPort = 7700): FastifyRe
 
 const originsAt = (...pages: readonly string[]): Origins =>
   new Origins({
-    machines: { others: async () => [], servePagesAt: async ({ host, port }) => pages.includes(`${host}:${port}`) },
+    servesPageAt: async ({ host, port }) => pages.includes(`${host}:${port}`),
     names: ['198.51.100.20', 'music.example'],
   });
 

@@ -267,12 +267,12 @@ t.test('apps play a playlist that follows rules, cannot edit it, and draw no hid
   const { app, ids } = await appOf(peer);
   const anna = profileNamed('Anna');
   const [a, b] = ids('ab').map((id) => id.slice('so-'.length)) as [SongId, SongId];
-  await peer.people(({ hidden }) => hidden.hide(anna, [{ what: 'song', id: a }]));
+  await peer.core.people(({ hidden }) => hidden.hide(anna, [{ what: 'song', id: a }]));
   const { randomSongs } = await app.ask('getRandomSongs', { size: 50 });
   t.equal([...titles(randomSongs.song)].sort().join(''), 'bcd');
   await app.ask('star', { id: `so-${b}` });
   const rules = decodeRules({ all: [{ field: 'starred', op: 'is', value: true }] });
-  await peer.people(({ playlists }) => playlists.create(anna, { name: 'Loved', rules }));
+  await peer.core.people(({ playlists }) => playlists.create(anna, { name: 'Loved', rules }));
   const [{ id: playlistId, readonly }] = (await app.ask('getPlaylists')).playlists.playlist;
   t.equal(readonly, true);
   const shown = async (): Promise<string> => titles((await app.ask('getPlaylist', { id: playlistId })).playlist.entry);

@@ -25,7 +25,7 @@ t.test('an app controls the music of a loudspeaker', async (t) => {
   const { error } = await control('get');
   t.match(error.message, /start --speaker/, 'without a loudspeaker an app learns how to get one');
 
-  peer.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
+  peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
   const shown = async (): Promise<unknown[]> => {
     const { entry, currentIndex, playing } = (await control('get')).jukeboxPlaylist;
     return [entry.map(({ title }: any) => title).join(''), currentIndex, playing];
@@ -34,7 +34,7 @@ t.test('an app controls the music of a loudspeaker', async (t) => {
   await control('set', { id: ids('abc') });
   t.same(await shown(), ['abc', 0, false], 'songs wait for a start');
   await control('start');
-  const [queue] = await peer.remote.queues();
+  const [queue] = await peer.core.remote.queues();
   t.match(queue, { person: 'Anna', devices: [KITCHEN], place: { playing: true, index: 0 } });
   t.match((await app.ask('getNowPlaying')).nowPlaying.entry, [{ title: 'a', username: 'Anna', playerName: 'speaker' }]);
   await control('add', { id: ids('d') });
@@ -49,16 +49,16 @@ t.test('an app controls the music of a loudspeaker', async (t) => {
   const [mixed, current] = await shown();
   t.same([(mixed as string)[0], current, [...(mixed as string)].sort().join('')], ['c', 0, 'bcd']);
   t.match((await control('setGain', { gain: '0.4' })).jukeboxStatus, { gain: 0.4 });
-  t.equal((await peer.people(({ devices }) => devices.get(KITCHEN))).volume, 40);
+  t.equal((await peer.core.people(({ devices }) => devices.get(KITCHEN))).volume, 40);
   t.match((await control('stop')).jukeboxStatus, { playing: false, currentIndex: 0 });
   await control('clear');
   t.same(await shown(), ['', -1, false]);
   // An app knows one jukebox: the loudspeaker of its person, else the one of its machine.
   const attic = contentId<DeviceId>('attic');
-  peer.house.devices.open({ id: attic, type: 'speaker', person: '', isHere: true });
-  await peer.remote.change({ who: profileNamed('Anna'), device: attic }, { songs: [], devices: [attic] });
+  peer.core.house.devices.open({ id: attic, type: 'speaker', person: '', isHere: true });
+  await peer.core.remote.change({ who: profileNamed('Anna'), device: attic }, { songs: [], devices: [attic] });
   await control('set', { id: ids('a') });
-  const queues = await peer.remote.queues();
+  const queues = await peer.core.remote.queues();
   t.match(
     queues.filter(({ queue }) => queue.songs.length > 0),
     [{ devices: [attic] }],

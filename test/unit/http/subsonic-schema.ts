@@ -235,7 +235,7 @@ t.test('a library with everything answers every call as specified', { skip: noSp
   };
   await Promise.all(Object.entries(files).map(([name, bytes]) => writeFile(join(music, name), bytes)));
   const peer = await startPeerOf(t, { music, data });
-  peer.house.devices.open({ id: randomId<DeviceId>(), type: 'speaker', person: '', isHere: true });
+  peer.core.house.devices.open({ id: randomId<DeviceId>(), type: 'speaker', person: '', isHere: true });
   const app = await MusicApp.of(peer);
   const found = await app.songs(Object.keys(files).length);
   const first = found.find(({ title }: any) => title === 'First song');

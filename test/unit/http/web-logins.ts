@@ -174,7 +174,7 @@ t.test('whoever is removed hears no more, on any machine, and a guest until the 
   t.equal((await ben.ask('/api/search')).status, 403);
 
   const endsAt = Date.now() + 4_000;
-  await there.people(({ accounts }) => accounts.add({ name: 'Gil', rank: 'guest', password: PASSWORD, endsAt }));
+  await there.core.people(({ accounts }) => accounts.add({ name: 'Gil', rank: 'guest', password: PASSWORD, endsAt }));
   const gil = await browserOf(there, 'Gil');
   const last = (await gil.send('/api/events')).text().catch(() => 'cut');
   t.equal(await last, 'cut');

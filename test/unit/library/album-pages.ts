@@ -16,7 +16,7 @@ t.test('a house shows its albums, in order, under ids that outlive a corrected t
   const peer = await startPeerOf(t, { music, data });
   const get = async (path: string): Promise<any> => (await fetch(`${peer.httpUrl}${path}`)).json();
   const { value: { albums: [shown] } } = await until('the album is there', SOON_MS, () => get('/api/albums'), ({ albums }) => albums[0]?.songs === 2);
-  t.match(shown, { name: 'Blue Huor', artist: 'Nora Feld', songs: 2, addedBy: peer.id, cover: null });
+  t.match(shown, { name: 'Blue Huor', artist: 'Nora Feld', songs: 2, addedBy: peer.core.id, cover: null });
 
   const page = await get(`/api/albums/${shown.id}`);
   t.same(page.tracks.map(({ title, codec, versions }: any) => [title, codec, versions.length]), [['First', 'flac', 1], ['Second', 'wav', 0]], 'one recording in two encodings is one row');

@@ -4,11 +4,12 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { coverId } from '../../../lib/music/sidecars.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import type { Peer, PeerOptions } from '../../../peer/peer.ts';
+import { coverId } from '../../../lib/music/sidecars.ts';
+import type { PeerOptions } from '../../../peer/core/options.ts';
+import type { Peer } from '../../../peer/peer.ts';
 import { flac, mp3 } from '../../fixtures/audio.ts';
-import { type Home, home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { home, type Home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.setTimeout(120_000);
@@ -22,7 +23,7 @@ const never = new AbortController().signal;
 /** The cover over HTTP, as soon as the peer knows it. */
 async function coverOf(peer: Peer, picture: Buffer): Promise<Response> {
   const read = (): Promise<Response> => fetch(`${peer.httpUrl}/api/covers/${coverId(picture)}`);
-  const { value } = await until(`${peer.name} shows the cover`, SOON_MS, read, ({ status }) => status === 200);
+  const { value } = await until(`${peer.core.name} shows the cover`, SOON_MS, read, ({ status }) => status === 200);
   return value;
 }
 
@@ -76,7 +77,7 @@ t.test(
       'from its own disk, after a start without the other machine',
     );
     const sung = (await songsOf(b)).find(({ title }) => title === 'Song 1')?.id as SongId;
-    t.strictSame(await b.pictures.lyrics(sung, never), { synced: true, lines: [{ startMs: 500, text: 'La la' }] });
+    t.strictSame(await (await b.core.session()).music.pictures.lyrics(sung, never), { synced: true, lines: [{ startMs: 500, text: 'La la' }] });
   },
 );
 
@@ -102,7 +103,7 @@ t.test(
         { startMs: null, text: 'la' },
       ],
     });
-    t.equal((await b.status()).playback?.bytes.peers, 0);
+    t.equal((await b.core.status()).playback?.bytes.peers, 0);
   },
 );
 

@@ -1,10 +1,9 @@
 // The list of all songs: its orders, filters, letters and pages.
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
-import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import type { Tags } from '../../../lib/music/song.ts';
-import type { SongListQuery } from '../../../peer/http/api-song-list.ts';
-import { SongList } from '../../../peer/library/song-list.ts';
+import { integerBetween, seededRandom } from '../../../lib/random.ts';
+import { SongList, type SongListQuery } from '../../../peer/library/song-list.ts';
 import { Library } from '../../../storage/library/library.ts';
 import { SongIndex } from '../../../storage/library/search/song-index.ts';
 import { SongOrders } from '../../../storage/library/song-orders.ts';

@@ -43,14 +43,14 @@ t.test('commands play, control and name devices', async (t) => {
     return stdout;
   };
   t.match(await does('devices'), /no device is on/);
-  peer.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
-  peer.house.devices.open({ id: PHONE, type: 'phone', person: 'Nora', isHere: false });
+  peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
+  peer.core.house.devices.open({ id: PHONE, type: 'phone', person: 'Nora', isHere: false });
   t.match(await does('play', 'beta', '--profile', 'Nora', '--on', "nora's", 'phone'), /^Nora's phone plays .*Beta$/m);
   t.match(await does('devices', 'name', "Nora's phone", 'Pocket'), /is called Pocket now/);
   t.match(await does('devices'), /^Pocket +Somebody - Beta +Nora +100 /m);
   t.match(await does('play', '--on', KITCHEN.slice(0, 8), '--profile', 'nora'), /plays .*Beta/, 'the music moves');
   const now = async (): Promise<any> => {
-    const [queue] = await peer.remote.queues();
+    const [queue] = await peer.core.remote.queues();
     return { devices: queue?.devices, ...queue?.place };
   };
   t.match(await now(), { devices: [KITCHEN], playing: true });
@@ -90,7 +90,7 @@ t.test('a page is a device for as long as it follows the news, and hears of each
   const { body } = await fetch(`${peer.httpUrl}/api/events?${query}`, { signal: gone.signal });
   const news = (body as ReadableStream<Uint8Array>).pipeThrough(new TextDecoderStream())[Symbol.asyncIterator]();
   const get = async (path: string): Promise<any> => (await fetch(peer.httpUrl + path)).json();
-  t.match(await get('/api/devices'), [{ id: PHONE, type: 'phone', person: 'Nora', name: null, machine: peer.id }]);
+  t.match(await get('/api/devices'), [{ id: PHONE, type: 'phone', person: 'Nora', name: null, machine: peer.core.id }]);
   const path = `${peer.httpUrl}/api/queues/Nora/${PHONE}`;
   const headers = { 'content-type': 'application/json' };
   const wish = { songs: [song?.id], playing: true };
@@ -117,7 +117,7 @@ t.test('a page is a device for as long as it follows the news, and hears of each
 
 t.test('on a closed network members control every device, and guests only their own music', async (t) => {
   const { peer } = await houseWithMusic(t);
-  await peer.network.close({ newKey: false });
+  await peer.core.network.close({ newKey: false });
   await addPeople(peer, { Nora: 'member', Gil: 'guest' });
   const post = async (name: string, path: string, body: object): Promise<number> => {
     const headers = { 'content-type': 'application/json', origin: peer.httpUrl };

@@ -38,10 +38,10 @@ const CLOSED_NETWORK = {
 
 /** What people made in the peer's present network, without what is empty. */
 async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
-  const titleOf = async (song: SongId): Promise<string> => (await peer.song(song))?.title ?? 'a song that nobody has';
+  const titleOf = async (song: SongId): Promise<string> => (await peer.core.song(song))?.title ?? 'a song that nobody has';
   const titles = (songs: readonly { readonly song: SongId }[]): Promise<readonly string[]> => Promise.all(songs.map(({ song }) => titleOf(song)));
-  const lists: Record<string, readonly string[]> = { 'copies of each song': [`${(await peer.network.show()).copies}`] };
-  await peer.people(async ({ profiles, playlists, stars, ratings, plays, queues }) => {
+  const lists: Record<string, readonly string[]> = { 'copies of each song': [`${(await peer.core.network.show()).copies}`] };
+  await peer.core.people(async ({ profiles, playlists, stars, ratings, plays, queues }) => {
     for (const { id, owner, shownName } of playlists.all()) lists[`${owner}'s playlist ${shownName}`] = await titles(playlists.items(id));
     for (const { profile, name } of profiles.all()) {
       lists[`${name}'s stars`] = await titles(stars.of(profile));
@@ -63,7 +63,7 @@ async function open(t: Test, release: string, folder: 'attic' | 'killed', music 
   await cp(join(FIXTURE, release, folder), data, { recursive: true });
   // No interface has this name: another run of this test has the same identity, and the two must not meet.
   const peer = await startPeerOf(t, { data, music }, { network: 'house', interfaces: ['none'] });
-  await until('the music folder was looked at', SOON_MS, () => peer.status(), ({ catalog }) => !catalog.scanning);
+  await until('the music folder was looked at', SOON_MS, () => peer.core.status(), ({ catalog }) => !catalog.scanning);
   return peer;
 }
 
@@ -73,13 +73,13 @@ for (const release of RELEASES) {
   t.test(`${release}: the closed network has what was made there, all that was left behind in the open one, and the songs`, async (t) => {
     const peer = await open(t, release, 'attic', join(music, 'attic'));
     t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
-    const [pin] = await peer.copies.pins();
+    const [pin] = await (await peer.core.session()).copies.pins();
     t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
     t.ok((await original(peer, pin?.songId ?? '')).equals(await readFile(join(music, 'hall', 'Paper Boats.opus'))), 'which plays');
     const songs = await songsOf(peer);
     for (const title of ['Blue Hour', 'Lantern Street', 'Low Tide', 'Night Bus']) {
       const song = songs.find((song) => song.title === title);
-      t.ok(song?.providers.includes(peer.id), `${title} is on this machine, which is still the same`);
+      t.ok(song?.providers.includes(peer.core.id), `${title} is on this machine, which is still the same`);
       t.ok((await original(peer, song?.id ?? '')).equals(await readFile(join(music, 'attic', `${title}.opus`))), `${title} plays`);
     }
   });
@@ -94,25 +94,25 @@ for (const release of RELEASES) {
 
 t.test(`${FIRST}: the open network has what was made there and nothing that was deleted, and plays the song of the machine that is gone`, async (t) => {
   const peer = await open(t, FIRST, 'attic');
-  await peer.network.open();
+  await peer.core.network.open();
   await until('the catalog of the open network is loaded', SOON_MS, () => songsOf(peer), ({ length }) => length === 5);
   const shown = await shownBy(peer);
   t.hasStrict(shown, OPEN_NETWORK);
   t.notOk("Nora's playlist Mistake" in shown);
-  const [pin] = await peer.copies.pins();
+  const [pin] = await (await peer.core.session()).copies.pins();
   t.match(pin, { title: 'Paper Boats', state: 'here' });
   t.ok((await original(peer, pin?.songId ?? '')).equals(await readFile(join(FIXTURE, FIRST, 'music', 'hall', 'Paper Boats.opus'))));
 });
 
 t.test(`${SECOND}: reopening the network keeps what people made, except their accounts`, async (t) => {
   const peer = await open(t, SECOND, 'attic');
-  await peer.network.open();
+  await peer.core.network.open();
   await until('the catalog of the open network is loaded', SOON_MS, () => songsOf(peer), ({ length }) => length >= 4);
   const shown = await shownBy(peer);
   t.hasStrict(shown, { ...CLOSED_NETWORK, "Nora's stars": OPEN_NETWORK["Nora's stars"], "Nora's plays": OPEN_NETWORK["Nora's plays"] });
-  t.strictSame(await peer.people(({ playlists }) => playlists.all().map(({ shownName }) => shownName).sort()), ['Behind the door', 'Breakfast', 'Evening']);
-  t.strictSame(await peer.people(({ accounts }) => accounts.all()), []);
-  t.match(await peer.copies.pins(), [{ title: 'Paper Boats', state: 'here' }], 'the only copy of a song whose machine is gone', {
+  t.strictSame(await peer.core.people(({ playlists }) => playlists.all().map(({ shownName }) => shownName).sort()), ['Behind the door', 'Breakfast', 'Evening']);
+  t.strictSame(await peer.core.people(({ accounts }) => accounts.all()), []);
+  t.match(await (await peer.core.session()).copies.pins(), [{ title: 'Paper Boats', state: 'here' }], 'the only copy of a song whose machine is gone', {
     todo: 'a network with accounts forgets the songs of offline machines when it is opened',
   });
 });
@@ -124,7 +124,7 @@ for (const folder of ['attic', 'killed'] as const) {
     const browser = new Browser(peer.httpUrl);
     const get = async (path: string): Promise<any> => (await browser.ask(path)).json;
 
-    const accounts = await peer.people(({ accounts }) => accounts.all().map(({ name, rank }) => `${name} ${rank}`));
+    const accounts = await peer.core.people(({ accounts }) => accounts.all().map(({ name, rank }) => `${name} ${rank}`));
     t.strictSame(accounts.sort(), ['Ida guest', 'Nora owner', 'Theo member'], 'Max stays removed');
     const accepts = async (name: string, password: string): Promise<boolean> => (await new Browser(peer.httpUrl).logIn(name, password)) === 200;
     t.equal(await browser.logIn('Nora', 'seven red boats'), 200, 'a password still works');

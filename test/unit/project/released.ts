@@ -4,13 +4,21 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import t from 'tap';
-import type { SongJson, StatusJson } from '../../../peer/http/api-peer.ts';
-import type { UserJson } from '../../../peer/http/routes/users.ts';
-import type { QueueJson } from '../../../peer/http/remote-schemas.ts';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import type { StatusJson } from '../../../lib/api/status.ts';
+import type { UserJson } from '../../../lib/api/users.ts';
 import { flac, inMidStream, opus } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram, runReleased, SECOND, type Started, startProgram } from '../../fixtures/released.ts';
+import {
+  releasedMissing,
+  releasedProgram,
+  runReleased,
+  SECOND,
+  type Started,
+  startProgram,
+} from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

@@ -3,9 +3,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import type { ReasonJson, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { integerBetween, type Random, seededRandom } from '../../../lib/random.ts';
-import type { ReasonJson, SuggestionJson } from '../../../peer/http/suggestion-schemas.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { type Profile, profileNamed } from '../../../peer/user-data/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
@@ -53,14 +53,14 @@ async function live(peer: Peer, songs: readonly SongId[], random: Random): Promi
       const some = draw(favourites, integerBetween(random, 2, 5), random);
       const began = Date.now() - day * DAY_MS;
       for (const [j, song] of some.entries())
-        await peer.people(({ plays }) => plays.played(who, song, { at: began + j * SONG_MS, listenedMs: SONG_MS }));
+        await peer.core.people(({ plays }) => plays.played(who, song, { at: began + j * SONG_MS, listenedMs: SONG_MS }));
       done.sittings.push({ person: who.name, songs: some });
     }
     const listed = draw(songs, 5, random);
-    await peer.people(({ playlists }) => playlists.create(who, { name: `List ${i}`, songs: listed }));
+    await peer.core.people(({ playlists }) => playlists.create(who, { name: `List ${i}`, songs: listed }));
     done.playlists.push({ person: who.name, songs: listed });
     const loved = draw(songs, 4, random);
-    await peer.people(({ stars }) =>
+    await peer.core.people(({ stars }) =>
       stars.star(
         who,
         loved.map((id) => ({ what: 'song', id })),
@@ -100,14 +100,14 @@ function isTrue(
 
 t.test('a house with a history', async (t) => {
   const { peer, songs } = await houseOf(t);
-  const nobody = await peer.suggestions.mixes(profileNamed('Nobody').profile);
+  const nobody = await (await peer.core.session()).suggestions.mixes(profileNamed('Nobody').profile);
   t.ok(nobody.mixes.length > 0, 'before it has one, there are mixes too');
   const done = await live(peer, songs, seededRandom(Number(process.env['SEED'] ?? 22)));
 
   await t.test('each reason is true', async (t) => {
     const kinds = new Map<string, number>();
     for (const id of songs) {
-      for (const { song, why, reason } of await peer.suggestions.similar(id, { limit: 10 })) {
+      for (const { song, why, reason } of await (await peer.core.session()).suggestions.similar(id, { limit: 10 })) {
         kinds.set(reason.kind, (kinds.get(reason.kind) ?? 0) + 1);
         if (!isTrue(reason, song, done)) t.fail(`${song.title}: ${why}`, { reason });
         if (song.id === id) t.fail('a song is not like itself');
@@ -118,25 +118,25 @@ t.test('a house with a history', async (t) => {
   });
 
   await t.test('mixes show their songs, without those that a listener has hidden since', async (t) => {
-    const { day, mixes } = await peer.suggestions.mixes(ANNA.profile);
+    const { day, mixes } = await (await peer.core.session()).suggestions.mixes(ANNA.profile);
     t.match(day, /^\d{4}-\d\d-\d\d$/);
     t.equal(mixes[0]?.kind, 'artist', 'an artist of this week');
-    const first = await peer.suggestions.mix(ANNA.profile, '0');
+    const first = await (await peer.core.session()).suggestions.mix(ANNA.profile, '0');
     t.equal(first?.suggestions.length, mixes[0]?.songs);
-    t.equal(await peer.suggestions.mix(ANNA.profile, '9'), undefined);
+    t.equal(await (await peer.core.session()).suggestions.mix(ANNA.profile, '9'), undefined);
     const id = first?.suggestions[0]?.song.id as SongId;
-    await peer.people(({ hidden }) => hidden.hide(ANNA, [{ what: 'song', id }]));
-    const left = await peer.suggestions.mix(ANNA.profile, '0');
+    await peer.core.people(({ hidden }) => hidden.hide(ANNA, [{ what: 'song', id }]));
+    const left = await (await peer.core.session()).suggestions.mix(ANNA.profile, '0');
     t.notOk(left?.suggestions.some(({ song }) => song.id === id));
-    await peer.people(({ hidden }) => hidden.unhide(ANNA, [{ what: 'song', id }]));
+    await peer.core.people(({ hidden }) => hidden.unhide(ANNA, [{ what: 'song', id }]));
   });
 
   await t.test('a listener hears different artists, and never a hidden song', async (t) => {
     const [hidden, from] = songs as [SongId, SongId];
     const {
       song: { artists: [artist] = [] },
-    } = (await peer.suggestions.similar(from, { limit: 1 }))[0] as SuggestionJson;
-    await peer.people(({ hidden: marks }) =>
+    } = (await (await peer.core.session()).suggestions.similar(from, { limit: 1 }))[0] as SuggestionJson;
+    await peer.core.people(({ hidden: marks }) =>
       marks.hide(ANNA, [
         { what: 'song', id: hidden },
         { what: 'artist', id: artist?.id ?? '', name: artist?.name ?? '' },
@@ -144,8 +144,8 @@ t.test('a house with a history', async (t) => {
     );
     const profile: Profile = ANNA.profile;
     const asked = { liked: [], skipped: [], far: 0.3, profile, heard: [] };
-    const radio = await peer.suggestions.radio({ ...asked, from: [from], limit: 24 });
-    const lists = [radio, await peer.suggestions.similar(from, { limit: 24, profile })];
+    const radio = await (await peer.core.session()).suggestions.radio({ ...asked, from: [from], limit: 24 });
+    const lists = [radio, await (await peer.core.session()).suggestions.similar(from, { limit: 24, profile })];
     for (const list of lists) {
       t.notOk(
         list.some(({ song }) => song.id === hidden || song.artists?.some(({ id }) => id === artist?.id)),
@@ -170,36 +170,36 @@ t.test('a person can keep their history out of it, and clear it', async (t) => {
     songs: [one, two, three],
   } = await houseOf(t);
   const play = (song: SongId | undefined, at: number) =>
-    peer.people(({ plays }) => plays.played(ANNA, song as SongId, { at, listenedMs: SONG_MS }));
+    peer.core.people(({ plays }) => plays.played(ANNA, song as SongId, { at, listenedMs: SONG_MS }));
   for (const day of [1, 2, 3])
     for (const [i, song] of [one, two].entries()) await play(song, Date.now() - day * DAY_MS + i * SONG_MS);
   const whyTwo = async (): Promise<string | undefined> =>
-    (await peer.suggestions.similar(one as SongId, { limit: 20 })).find(({ song }) => song.id === two)?.reason.kind;
+    (await (await peer.core.session()).suggestions.similar(one as SongId, { limit: 20 })).find(({ song }) => song.id === two)?.reason.kind;
   const charted = async (): Promise<number> =>
-    (await peer.suggestions.charts({ from: 0, to: Date.now(), limit: 9 })).plays;
+    (await (await peer.core.session()).suggestions.charts({ from: 0, to: Date.now(), limit: 9 })).plays;
   t.same([await whyTwo(), await charted()], ['played', 6]);
 
-  await peer.people(({ plays }) => plays.setCounts(ANNA, false));
+  await peer.core.people(({ plays }) => plays.setCounts(ANNA, false));
   t.not(await whyTwo(), 'played', 'what she hears does not count');
   t.equal(await charted(), 0);
-  t.equal(await peer.people(({ plays }) => plays.timesOf(one as SongId, ANNA.profile)), 3, 'it is still her own');
+  t.equal(await peer.core.people(({ plays }) => plays.timesOf(one as SongId, ANNA.profile)), 3, 'it is still her own');
 
-  await peer.people(({ plays }) => plays.setCounts(ANNA, true));
+  await peer.core.people(({ plays }) => plays.setCounts(ANNA, true));
   t.equal(await whyTwo(), 'played', 'and counts again when she wants');
 
-  await peer.people(({ plays }) => plays.skipped(ANNA, three as SongId, { listenedMs: 2_000 }));
-  await peer.people(({ plays }) => plays.clear(ANNA));
-  t.equal(await peer.people(({ plays }) => plays.skipsOf(ANNA.profile).size), 0, 'also no skips');
+  await peer.core.people(({ plays }) => plays.skipped(ANNA, three as SongId, { listenedMs: 2_000 }));
+  await peer.core.people(({ plays }) => plays.clear(ANNA));
+  t.equal(await peer.core.people(({ plays }) => plays.skipsOf(ANNA.profile).size), 0, 'also no skips');
   t.not(await whyTwo(), 'played');
-  t.same(await peer.people(({ plays }) => plays.of(ANNA.profile)), [], 'nothing is left');
-  const { events } = await peer.eventLog.read({ kind: 'last', count: 100 });
+  t.same(await peer.core.people(({ plays }) => plays.of(ANNA.profile)), [], 'nothing is left');
+  const { events } = await peer.core.eventLog.read({ kind: 'last', count: 100 });
   t.notOk(
     events.some(({ kind }) => kind === 'play'),
     'also not in the log',
   );
   await play(three, Date.now() + 1);
   t.match(
-    await peer.people(({ plays }) => plays.of(ANNA.profile)),
+    await peer.core.people(({ plays }) => plays.of(ANNA.profile)),
     [{ song: three, times: 1 }],
     'what she plays later counts',
   );
@@ -211,7 +211,7 @@ t.test('a radio does not end, and learns from skips', async (t) => {
   const heard: SongId[] = [];
   const skipped: SongId[] = [];
   for (let i = 0; i < 3 * songs.length; i++) {
-    const [next] = await peer.suggestions.radio({ from: [from], heard, liked: [], skipped, far: 0.3, limit: 1 });
+    const [next] = await (await peer.core.session()).suggestions.radio({ from: [from], heard, liked: [], skipped, far: 0.3, limit: 1 });
     if (next === undefined) throw new Error(`it ended after ${i} songs`);
     const id = next.song.id as SongId;
     if (i === 0) t.equal(id, from, 'it begins with its song');
@@ -222,7 +222,7 @@ t.test('a radio does not end, and learns from skips', async (t) => {
     heard.push(id);
   }
   t.equal(new Set(heard.slice(0, songs.length)).size, songs.length, 'every song was heard before one came again');
-  await t.rejects(peer.suggestions.radio({ from: ['f'.repeat(32)], heard, liked: [], skipped, far: 0, limit: 1 }), {
+  await t.rejects((await peer.core.session()).suggestions.radio({ from: ['f'.repeat(32)], heard, liked: [], skipped, far: 0, limit: 1 }), {
     code: 'NOT_FOUND',
   });
 });

@@ -64,7 +64,7 @@ async function house(t: Test) {
   } = await until(
     'apps have a password',
     SOON_MS,
-    () => peer.appPasswords(),
+    () => peer.core.appPasswords(),
     ({ length }) => length > 0,
   );
   const call: Call = (name, parameters, init) =>

@@ -170,7 +170,7 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
     sealed[2] = OLD;
     for (const bytes of [sealed, sealed.subarray(0, 20)]) await new Promise((sent) => socket.send(bytes, peer.port, '127.0.0.1', sent));
   }
-  const { value } = await until('the datagram is seen', SOON_MS, () => peer.status(), ({ network }) => network.otherVersions?.length === 3);
+  const { value } = await until('the datagram is seen', SOON_MS, () => peer.core.status(), ({ network }) => network.otherVersions?.length === 3);
   t.equal(value.network.dropped?.['version'], 4);
   t.ok(value.network.otherVersions?.some((other) => other.peer === strangers[0]?.id && other.version === OLD), 'of our network');
   t.notOk(value.network.otherVersions?.some((other) => other.peer === strangers[1]?.id), 'not of another');
@@ -178,5 +178,5 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
   const updated = new Streams({ self: { ...selfOf('attic'), identity }, keys: ring(), handlers: new Map(), report: (error) => t.fail(String(error)) });
   t.teardown(() => updated.close());
   await updated.dial({ host: '127.0.0.1', port: peer.port }, { purpose: 'control' });
-  await until('who was updated is not among them', SOON_MS, () => peer.status(), ({ network }) => network.otherVersions?.every((other) => other.peer !== attic) === true);
+  await until('who was updated is not among them', SOON_MS, () => peer.core.status(), ({ network }) => network.otherVersions?.every((other) => other.peer !== attic) === true);
 });

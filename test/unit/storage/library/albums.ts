@@ -174,7 +174,7 @@ t.test('discs that only the names of albums tell apart play one after the other'
   const songOf = (id: SongId) => songs.find((each) => each.id === id);
   const catalog = { library: async () => library, songs: async (ids: readonly SongId[]) => ids.map(songOf) };
   const people = { plays: { ofAll: () => new Map() } };
-  const api = new LibraryApi(async () => ({ catalog, people, lives: () => true }));
+  const api = new LibraryApi({ catalog, people, lives: () => true });
   const page = await api.album(library.albums('name')[0]?.id as string);
   t.same(page?.tracks.map(({ title }) => title), ['Live (Disc 1) 1', 'Live (Disc 1) 2', 'Live (Disc 2) 1', 'Live (Disc 2) 2']);
   t.same(page?.tracks.map(({ disc, track }) => [disc, track]), [[1, 1], [1, 2], [2, 1], [2, 2]]);

@@ -1,0 +1,59 @@
+// Corrected tags and covers.
+import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX, TAG_CHARACTERS_MAX } from '../limits.ts';
+import { acknowledged, count, id, paging, profile, songIds, text, time, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, type Infer, input, integer, object, type Schema, string } from './schema.ts';
+import { song } from './songs.ts';
+
+const tagValue: Schema<string | number> = { type: ['string', 'integer'] };
+
+export const CorrectionsSchema = object({
+  total: { ...count, description: 'Number of corrected songs' },
+  corrections: array(
+    object({
+      songId: id,
+      fields: array(object({ field: text, value: tagValue, by: text, correctedAtMs: time })),
+      song,
+    }),
+  ),
+});
+export type CorrectionsJson = Infer<typeof CorrectionsSchema>;
+
+const tag = string({ maxLength: 4 * TAG_CHARACTERS_MAX });
+const tagNumber = integer({ minimum: 0, maximum: 9_999, description: 'Corrected number; 0 for none' });
+const some = { ...songIds, minItems: 1 };
+
+const UndoneSchema = object({ undone: count, acknowledged });
+export type UndoneJson = Infer<typeof UndoneSchema>;
+
+export const correctionRoutes = {
+  'GET /api/corrections': {
+    summary: 'List corrected songs, with their new tags',
+    audience: 'listener',
+    query: input({}, paging),
+    response: CorrectionsSchema,
+  },
+  'POST /api/corrections': {
+    summary: 'Correct tags or the cover of songs, for everybody. The files stay as they are.',
+    audience: 'member',
+    body: input(
+      { profile, songs: some },
+      {
+        title: tag,
+        artist: tag,
+        album: tag,
+        track: tagNumber,
+        year: tagNumber,
+        cover: { ...text, description: 'Picture (JPEG, PNG or WebP) in base64' },
+      },
+    ),
+    bodyBytesMax: Math.ceil((HTTP_PICTURE_BYTES_MAX * 4) / 3) + HTTP_SONGS_MAX * 64,
+    response: WrittenSchema,
+  },
+  'POST /api/corrections/undo': {
+    summary: 'Undo the corrections that a profile made to songs',
+    audience: 'member',
+    body: input({ profile, songs: some }),
+    response: UndoneSchema,
+  },
+} as const satisfies Routes;

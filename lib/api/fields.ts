@@ -1,0 +1,42 @@
+// Fields and small schemas that several subjects share.
+import type { DeviceId, FileId, PeerId, SongId } from '../ids.ts';
+import { HTTP_PAGE_SONGS_MAX, HTTP_SONGS_MAX, PROFILE_CHARACTERS_MAX } from '../limits.ts';
+import { alwaysTrue, array, type Infer, integer, nullable, object, oneOf, type Schema, string } from './schema.ts';
+
+export const text = string();
+export const count = integer({ minimum: 0 });
+export const time = { ...count, description: 'Milliseconds since 1970, by a wall clock. For display only.' };
+
+/** An id that handlers receive as a branded type. */
+export const idOf = <T extends string>(): Schema<T> => string<T>({ pattern: '^[0-9a-f]{32}$' });
+export const id = idOf<string>();
+export const maybeId = nullable(id);
+export const songId = idOf<SongId>();
+export const fileId = idOf<FileId>();
+export const peerId = idOf<PeerId>();
+export const deviceId = idOf<DeviceId>();
+export const albumId = string({ pattern: '^al-[0-9a-f]{32}$' });
+export const artistId = string({ pattern: '^ar-[0-9a-f]{32}$' });
+
+export const songIds = array(songId, { maxItems: HTTP_SONGS_MAX });
+export const albumIds = array(albumId, { maxItems: HTTP_SONGS_MAX });
+export const artistIds = array(artistId, { maxItems: HTTP_SONGS_MAX });
+
+/** The limit leaves room for names that get shorter when they are tidied. */
+export const personName = string({ minLength: 1, maxLength: 4 * PROFILE_CHARACTERS_MAX });
+export const profile = { ...personName, description: 'Name of the profile. Upper and lower case make no difference.' };
+
+export const paging = { limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX }), offset: count };
+
+export const acknowledged = {
+  ...oneOf(['replicated', 'local only']),
+  description:
+    'Safety of the change: replicated (another living peer has it on its disk too) or local only (no peer confirmed that in time)',
+};
+export const WrittenSchema = object({ acknowledged });
+export type WrittenJson = Infer<typeof WrittenSchema>;
+
+export const OkSchema = object({ ok: alwaysTrue });
+
+export const ErrorSchema = object({ error: object({ code: text, message: text }) });
+export type ErrorJson = Infer<typeof ErrorSchema>;

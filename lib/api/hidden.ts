@@ -1,0 +1,30 @@
+// Songs and artists that a person has hidden.
+import { HTTP_BODY_BYTES_MAX } from '../limits.ts';
+import { artistIds, id, profile, songIds, text, time, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, object, oneOf } from './schema.ts';
+import { song } from './songs.ts';
+
+export const HiddenSchema = object({
+  hidden: array(object({ what: oneOf(['song', 'artist']), id: text, name: text, hiddenAtMs: time, song }), {
+    description: 'Hidden songs and artists. The latest come first.',
+  }),
+  songs: array(id, { description: 'Ids of all songs to leave out: hidden songs, and songs of hidden artists' }),
+});
+export type HiddenJson = Infer<typeof HiddenSchema>;
+
+export const hiddenRoutes = {
+  'GET /api/hidden': {
+    summary: 'List songs and artists that a profile never wants to hear',
+    audience: 'listener',
+    query: input({ profile }),
+    response: HiddenSchema,
+  },
+  'POST /api/hidden': {
+    summary: 'Hide songs and artists from a profile, or show them again',
+    audience: 'member',
+    body: input({ profile, hidden: flag }, { songs: songIds, artists: artistIds }),
+    bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
+    response: WrittenSchema,
+  },
+} as const satisfies Routes;

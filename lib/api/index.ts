@@ -1,0 +1,58 @@
+// Every route of the HTTP API. The server registers this table, /api/openapi.json prints it, and clients take their types from it.
+import { artworkRoutes } from './artwork.ts';
+import { copyRoutes } from './copies.ts';
+import { correctionRoutes } from './corrections.ts';
+import { eventRoutes } from './events.ts';
+import { hiddenRoutes } from './hidden.ts';
+import { houseRoutes } from './house.ts';
+import { libraryRoutes } from './library.ts';
+import { logRoutes } from './log.ts';
+import { machineRoutes } from './machines.ts';
+import { networkRoutes } from './network.ts';
+import { partyRoutes } from './party.ts';
+import { playbackRoutes } from './playback.ts';
+import { playlistFileRoutes } from './playlist-files.ts';
+import { playlistRoutes } from './playlists.ts';
+import { playRoutes } from './plays.ts';
+import { profileRoutes } from './profiles.ts';
+import { queueRoutes } from './queues.ts';
+import { ratingRoutes } from './ratings.ts';
+import { recommendationRoutes } from './recommendations.ts';
+import { searchRoutes } from './search.ts';
+import { sessionRoutes } from './session.ts';
+import { songListRoutes } from './song-list.ts';
+import { songRoutes } from './songs.ts';
+import { starRoutes } from './stars.ts';
+import { statusRoutes } from './status.ts';
+import { userRoutes } from './users.ts';
+
+export const routes = {
+  ...artworkRoutes,
+  ...copyRoutes,
+  ...correctionRoutes,
+  ...eventRoutes,
+  ...hiddenRoutes,
+  ...houseRoutes,
+  ...libraryRoutes,
+  ...logRoutes,
+  ...machineRoutes,
+  ...networkRoutes,
+  ...partyRoutes,
+  ...playbackRoutes,
+  ...playlistFileRoutes,
+  ...playlistRoutes,
+  ...playRoutes,
+  ...profileRoutes,
+  ...queueRoutes,
+  ...ratingRoutes,
+  ...recommendationRoutes,
+  ...searchRoutes,
+  ...sessionRoutes,
+  ...songListRoutes,
+  ...songRoutes,
+  ...starRoutes,
+  ...statusRoutes,
+  ...userRoutes,
+} as const;
+
+export type Api = typeof routes;

@@ -1,0 +1,34 @@
+// Ratings.
+import { count, id, paging, profile, songId, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, type Infer, input, integer, object, orNull } from './schema.ts';
+import { song } from './songs.ts';
+
+export const RatingsSchema = object({
+  total: count,
+  ratings: array(object({ songId: id, rating: integer({ minimum: 1, maximum: 5 }), song })),
+});
+export type RatingsJson = Infer<typeof RatingsSchema>;
+export type RatingJson = RatingsJson['ratings'][number];
+
+export const ratingRoutes = {
+  'GET /api/ratings': {
+    summary: 'List the rated songs of a profile. The best come first.',
+    audience: 'listener',
+    query: input({ profile }, paging),
+    response: RatingsSchema,
+  },
+  'POST /api/ratings': {
+    summary: 'Rate a song, or remove its rating',
+    audience: 'member',
+    body: input({
+      profile,
+      song: songId,
+      rating: {
+        ...orNull(integer<1 | 2 | 3 | 4 | 5>({ minimum: 1, maximum: 5 })),
+        description: 'Rating from 1 to 5. Null removes it.',
+      },
+    }),
+    response: WrittenSchema,
+  },
+} as const satisfies Routes;

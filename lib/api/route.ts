@@ -1,0 +1,45 @@
+// What a route declares, and the types that handlers and clients derive from the declaration.
+import type { Infer, Parsed, Schema } from './schema.ts';
+
+/** Who may call a route. Party guests may only call `party` routes. On an open network everybody is a listener and a member,
+ *  and `owner` requires the machine's token. */
+export type Audience = 'anybody' | 'listener' | 'member' | 'owner' | 'party';
+
+export interface Route {
+  readonly summary: string;
+  readonly audience: Audience;
+  readonly params?: Schema<object>;
+  readonly query?: Schema<object>;
+  readonly body?: Schema<object>;
+  /** Default: HTTP_BODY_BYTES_MAX. */
+  readonly bodyBytesMax?: number;
+  /** The JSON response. */
+  readonly response?: Schema;
+  /** The media type of a response that has no schema. */
+  readonly type?: string;
+  /** Default: 200. */
+  readonly status?: number;
+  /** Responds with audio, and supports range requests. */
+  readonly audio?: true;
+  /** A GET route that waits or changes something, and so gets no HEAD route. */
+  readonly noHead?: true;
+  /** A POST route that doesn't count towards the rate limit on changes. */
+  readonly uncounted?: true;
+}
+
+export type Method = 'GET' | 'POST';
+
+/** Routes by method and path, such as 'GET /api/songs/:id'. */
+export type Routes = Readonly<Record<`${Method} /${string}`, Route>>;
+
+export type InputPart = 'params' | 'query' | 'body';
+
+/** One part of a request, after it has been validated. */
+export type Validated<R, Part extends InputPart> = R extends Readonly<Record<Part, infer S>> ? Parsed<S> : undefined;
+
+export type ResponseOf<R> = R extends { readonly response: infer S } ? Infer<S> : unknown;
+
+export function splitRoute(name: string): { readonly method: Method; readonly path: string } {
+  const [method, path] = name.split(' ') as [Method, string];
+  return { method, path };
+}

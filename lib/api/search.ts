@@ -1,0 +1,41 @@
+// Search across songs, albums, artists and playlists.
+import { HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { count } from './fields.ts';
+import { AlbumSchema, ArtistSchema } from './library.ts';
+import { PlaylistsSchema } from './playlists.ts';
+import type { Routes } from './route.ts';
+import { array, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
+import { SongSchema } from './songs.ts';
+
+export const SearchSchema = object({
+  total: { ...nullable(count), description: 'Number of matching songs; null if unknown' },
+  songs: array(SongSchema),
+});
+export type SearchJson = Infer<typeof SearchSchema>;
+
+/** A search for songs, with albums, artists and playlists where they were asked for. */
+export const GroupedSearchSchema = extend(
+  SearchSchema,
+  {},
+  { albums: array(AlbumSchema), artists: array(ArtistSchema), playlists: PlaylistsSchema },
+);
+
+export const searchRoutes = {
+  'GET /api/search': {
+    summary: 'Search songs that match all words. The best matches come first.',
+    audience: 'listener',
+    query: input(
+      {},
+      {
+        q: string({
+          maxLength: QUERY_CHARACTERS_MAX,
+          description: 'Words to search for. Default: all songs, ordered by artist and album.',
+        }),
+        limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX }),
+        offset: integer({ minimum: 0 }),
+        groups: { ...flag, description: 'Whether to also return the few best matching albums, artists and playlists' },
+      },
+    ),
+    response: GroupedSearchSchema,
+  },
+} as const satisfies Routes;

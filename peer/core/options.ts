@@ -1,0 +1,34 @@
+// The options that a peer is started with.
+import type { Address } from '../../discovery/address.ts';
+import type { HttpAddress } from '../../lib/api/address.ts';
+import type { Log } from '../../lib/log.ts';
+import type { Role } from '../../lib/protocol/roles.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
+import type { Programs } from '../services/programs.ts';
+import type { StartRequest } from './startup/start-plan.ts';
+
+export interface PeerOptions extends StartRequest {
+  readonly data: string;
+  /** Name of the network to be in. Default: the network of last time. */
+  readonly network?: string | undefined;
+  /** Code or passphrase of a closed network, or the contents of a file that holds it. */
+  readonly networkKey?: string | Uint8Array | undefined;
+  readonly port?: number | undefined;
+  readonly http?: HttpAddress | undefined;
+  readonly group: Address;
+  readonly interfaces: readonly string[];
+  readonly join: readonly Address[];
+  readonly advertise: readonly Address[];
+  /** Roles that this machine may hold. Default: all. */
+  readonly roles?: readonly Role[] | undefined;
+  /** Code page of old tags, where their folder does not show it. Default: that of last time. */
+  readonly tagEncoding?: CodePage | 'auto' | undefined;
+  /** Services of the roles. Only tests bring their own. */
+  readonly programs?: Programs | undefined;
+  /** Time before the songs of a machine that went are copied elsewhere. Only tests set it. */
+  readonly graceMs?: Millis | undefined;
+  readonly version: string;
+  readonly log: Log;
+  readonly clock?: Clock;
+}

@@ -1,0 +1,44 @@
+// The types of route handlers. They follow from the declarations in lib/api.
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { Api } from '../../lib/api/index.ts';
+import type { RouteName } from '../../lib/api/request.ts';
+import type { InputPart, ResponseOf, Validated } from '../../lib/api/route.ts';
+import type { Core } from '../core/core.ts';
+import type { SmallPictures } from '../library/thumbnails.ts';
+import type { Access } from './auth/access.ts';
+import type { PersonLogins } from './auth/login.ts';
+import type { RunningAnswers } from './auth/open-responses.ts';
+import type { PlayUrls } from './auth/play-urls.ts';
+import type { EventStreams } from './events.ts';
+import type { LogStreams } from './log-streams.ts';
+
+/** What all requests to one server share. */
+export interface RouteContext {
+  readonly core: Core;
+  readonly access: Access;
+  readonly persons: PersonLogins;
+  readonly running: RunningAnswers;
+  readonly playUrls: PlayUrls;
+  readonly events: EventStreams;
+  readonly logStreams: LogStreams;
+  readonly thumbnails: SmallPictures;
+  readonly version: string;
+}
+
+/** One request to a route, with its input validated. */
+export interface RouteCall<R> extends RouteContext {
+  readonly params: Validated<R, 'params'>;
+  readonly query: Validated<R, 'query'>;
+  readonly body: Validated<R, 'body'>;
+  readonly request: FastifyRequest;
+  readonly reply: FastifyReply;
+}
+
+/** One part of a route's validated input, for helpers of its handler. */
+export type InputOf<Name extends RouteName, Part extends InputPart> = Validated<Api[Name], Part>;
+
+export type Handlers<Table> = {
+  readonly [Name in keyof Table]: (
+    call: RouteCall<Table[Name]>,
+  ) => ResponseOf<Table[Name]> | Promise<ResponseOf<Table[Name]>>;
+};

@@ -1,0 +1,29 @@
+// Routes for search across songs, albums, artists and playlists.
+import type { Output } from '../../../lib/api/request.ts';
+import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
+import type { Core } from '../../core/core.ts';
+import type { Handlers } from '../route.ts';
+import { playlistsNamed } from './playlists.ts';
+
+const SEARCH_LIMIT_DEFAULT = 50;
+
+/** Albums, artists and playlists to show above the songs of a search: as many as fit there. */
+const GROUP = { limit: 6, offset: 0 };
+
+async function groupsOf(core: Core, words: string): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
+  const { library } = await core.session();
+  const [{ albums }, { artists }, playlists] = await Promise.all([
+    library.albums({ words, order: 'name', seed: 0, ...GROUP }),
+    library.artists(words, GROUP),
+    playlistsNamed(core, words, GROUP.limit),
+  ]);
+  return { albums, artists, playlists };
+}
+
+export const searchHandlers: Handlers<typeof searchRoutes> = {
+  'GET /api/search': async ({ query: { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false }, core }) => {
+    const words = q.trim();
+    const songs = await core.search(words, { limit, offset });
+    return groups ? { ...songs, ...(await groupsOf(core, words)) } : songs;
+  },
+};

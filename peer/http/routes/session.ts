@@ -1,0 +1,38 @@
+// Routes for logging in and out.
+import type { sessionRoutes } from '../../../lib/api/session.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import type { Handlers } from '../route.ts';
+
+const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
+
+export const sessionHandlers: Handlers<typeof sessionRoutes> = {
+  'GET /login': ({ query, access, request, reply }) => {
+    access.countChange(request);
+    return reply.header('set-cookie', access.login(query.token)).redirect('/', 303);
+  },
+
+  'POST /api/login': async ({ body, access, persons, request, reply }) => {
+    const { login, account } = await persons.logIn(request, body.name, body.password);
+    reply.header('set-cookie', [persons.cookieOf(login), access.forget()]);
+    return { open: false, owner: account.rank === 'owner', user: userOf(account), pass: login };
+  },
+
+  'POST /api/logout': async ({ access, persons, request, reply }) => {
+    const visitor = await access.visitorOf(request);
+    const login = visitor.kind === 'person' ? visitor.login : undefined;
+    reply.header('set-cookie', [await persons.logOut(login), access.forget()]);
+    return { ok: true };
+  },
+
+  'GET /api/session': async ({ core, access, request }) => {
+    const visitor = await access.visitorOf(request);
+    const account = visitor.kind === 'person' ? visitor.account : undefined;
+    const owner = visitor.kind === 'machine' || account?.rank === 'owner';
+    return { open: core.open, owner, user: account ? userOf(account) : null };
+  },
+
+  'POST /api/login-link': async ({ access, request }) => {
+    const visitor = await access.visitorOf(request);
+    return access.createLoginLink(visitor.kind === 'person' ? visitor.login : undefined);
+  },
+};

@@ -1,0 +1,53 @@
+// Helpers that several subjects' handlers share.
+import type { WrittenJson } from '../../../lib/api/fields.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
+import type { Core } from '../../core/core.ts';
+import type { Page } from '../../library/browse.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Thing } from '../../user-data/marks.ts';
+
+export const written = async (write: Promise<Acknowledgement>): Promise<WrittenJson> => ({ acknowledged: await write });
+
+/** @throws PeerError NOT_FOUND for null */
+export function found<T>(value: T | null, what: string): T {
+  if (value === null) throw new PeerError('NOT_FOUND', `there is no such ${what}`);
+  return value;
+}
+
+/** Tags the ids in a request as songs, albums or artists. */
+export const thingsOf = <What extends Thing['what']>(
+  what: What,
+  ids: readonly string[] = [],
+): readonly { readonly what: What; readonly id: string }[] => ids.map((id) => ({ what, id }));
+
+/** Adds the names that marks of albums and artists keep. A song gets none, because its title comes from the library.
+ *  @throws PeerError NOT_FOUND for albums and artists of which nobody has songs */
+export async function withNames<T extends Thing>(core: Core, things: readonly T[]): Promise<readonly T[]> {
+  const { library } = await core.session();
+  return Promise.all(
+    things.map(async (thing) => {
+      if (thing.what === 'song') return thing;
+      const known =
+        thing.what === 'album' ? (await library.album(thing.id))?.album : (await library.artist(thing.id))?.artist;
+      if (known) return { ...thing, id: known.id, name: known.name };
+      throw new PeerError('NOT_FOUND', `no machine here has songs of an ${thing.what} ${thing.id}`);
+    }),
+  );
+}
+
+export const pageOf = <T>(
+  all: readonly T[],
+  { limit = HTTP_PAGE_SONGS_MAX, offset = 0 }: Partial<Page>,
+): readonly T[] => all.slice(offset, offset + limit);
+
+/** Adds to each entry its song, as the library shows it. */
+export async function withSongs<T extends { readonly songId: SongId }>(
+  core: Core,
+  entries: readonly T[],
+): Promise<(T & { readonly song: SongJson | null })[]> {
+  const songs = await core.songs(entries.map(({ songId }) => songId));
+  return entries.map((entry, i) => ({ ...entry, song: songs[i] ?? null }));
+}

@@ -1,0 +1,56 @@
+// Routes for single songs and their audio.
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { songRoutes } from '../../../lib/api/songs.ts';
+import type { AudioSource } from '../../streaming/audio-source.ts';
+import { goneSignal, sendAudio } from '../audio.ts';
+import { addressOf } from '../auth/origins.ts';
+import { firstByte } from '../range.ts';
+import type { Handlers } from '../route.ts';
+import { found } from './shared.ts';
+
+async function play(
+  find: (gone: AbortSignal) => AudioSource | null | Promise<AudioSource | null>,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  download = false,
+): Promise<FastifyReply> {
+  const gone = goneSignal(reply);
+  return sendAudio(request, reply, found(await find(gone), 'song'), { download, gone });
+}
+
+export const songHandlers: Handlers<typeof songRoutes> = {
+  'GET /api/songs/:id': async ({ params, core }) => found(await core.song(params.id), 'song'),
+
+  'GET /api/songs/:id/audio': ({ params, query: { file, original = false, next }, core, request, reply }) => {
+    const options = { original, from: firstByte(request.headers.range), file, next };
+    return play((signal) => core.audio(params.id, { ...options, signal }), request, reply, original);
+  },
+
+  'GET /api/sample': ({ core, request, reply }) => play(() => core.sample(), request, reply),
+
+  'POST /api/play': async ({ body: { song, file, original = false, next }, core, access, playUrls, request }) => {
+    found(await core.song(song), 'song');
+    const visitor = await access.visitorOf(request);
+    return playUrls.create({
+      ...(visitor.kind === 'person' && { login: visitor.login }),
+      song,
+      original,
+      file,
+      next,
+    });
+  },
+
+  'GET /play/:key': async ({ params, core, persons, running, playUrls, request, reply }) => {
+    const playable = found(
+      playUrls.use(params.key, addressOf(request)) ?? null,
+      'address to play from, or it has expired',
+    );
+    const { login } = playable;
+    if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
+    return play(
+      (signal) => core.audio(playable.song, { ...playable, from: firstByte(request.headers.range), signal }),
+      request,
+      reply,
+    );
+  },
+};

@@ -1,0 +1,26 @@
+// Routes for the state of a peer: health, metrics, members and roles.
+import type { statusRoutes } from '../../../lib/api/status.ts';
+import { metricsOf } from '../metrics.ts';
+import { openapiOf } from '../openapi.ts';
+import type { Handlers } from '../route.ts';
+
+export const statusHandlers: Handlers<typeof statusRoutes> = {
+  'GET /healthz': ({ reply }) => reply.type('text/plain; charset=utf-8').send('ok\n'),
+
+  'GET /metrics': async ({ core, version, reply }) => {
+    const { text, type } = await metricsOf({
+      status: await core.status({ copies: false }),
+      stats: core.stats,
+      version,
+    });
+    return reply.type(type).send(text);
+  },
+
+  'GET /api/status': ({ core }) => core.status(),
+
+  'GET /api/roles': ({ core }) => core.roles(),
+
+  'GET /api/files': ({ core }) => core.files(),
+
+  'GET /api/openapi.json': ({ version }) => openapiOf(version),
+};

@@ -1,35 +1,89 @@
-// The house rule: imports run bin -> peer -> {discovery, storage} -> lib, one way. Checked at every test run.
-const below = {
+// The import rules, checked by `npm run layers` and `npm test`. Type imports count too.
+
+/** What each top-level folder may import. */
+const LAYERS = {
   bin: ['bin', 'peer', 'discovery', 'storage', 'lib'],
+  web: ['web', 'lib'],
   peer: ['peer', 'discovery', 'storage', 'lib'],
   discovery: ['discovery', 'lib'],
   storage: ['storage', 'lib'],
   lib: ['lib'],
 };
 
-// What decides must not know the time, draw chance or do IO: the same code runs in simulations.
-const pure =
-  '^(discovery/(membership|members|beats|awareness|relays|address-book|address|lan-name)|peer/(boot-verifier|music/play-meter|coordination/(assignment|claims|coordination|election|grants|leases)|copies/(copier|judge|placement|rounds)|services/supervisor|replication/(acknowledgement|gossip|keeper|ledger|networks|packing|pull|replication|settled|transaction|user-writes)))\\.ts$';
+/** The folders of peer/, from the top down. Each may import only those after it. peer/peer.ts is above them all. */
+const PEER_ORDER = [
+  'http',
+  'core',
+  'playback',
+  'recommendations',
+  'library',
+  'streaming',
+  'coordination',
+  'services',
+  'copies',
+  'sharing',
+  'doctor',
+  'user-data',
+  'replication',
+  'transport',
+];
+
+/** Protocols that read no clock, draw no random numbers and do no IO, so that the simulator can run the same code. */
+const PURE = Object.entries({
+  discovery: ['membership', 'members', 'beats', 'awareness', 'relays', 'address-book', 'address', 'lan-name'],
+  'peer/transport': ['boot-verifier'],
+  'peer/streaming': ['play-meter'],
+  'peer/coordination': ['assignment', 'claims', 'coordination', 'election', 'grants', 'leases'],
+  'peer/copies': ['copier', 'judge', 'placement', 'rounds'],
+  'peer/services': ['supervisor'],
+  'peer/replication': ['acknowledgement', 'gossip', 'keeper', 'ledger', 'networks', 'packing', 'pull', 'replication', 'settled', 'transaction', 'user-writes'],
+}).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}.ts`));
+
+// A file that moves would otherwise drop out of the rules without a word.
+const { existsSync, readdirSync } = require('node:fs');
+const missing = PURE.filter((path) => !existsSync(`${__dirname}/${path}`));
+if (missing.length > 0) throw new Error(`.dependency-cruiser.cjs lists files that don't exist: ${missing.join(', ')}`);
+const unlisted = readdirSync(`${__dirname}/peer`).filter((name) => /^[\w-]+(\.ts)?$/.test(name) && name !== 'peer.ts' && !PEER_ORDER.includes(name));
+if (unlisted.length > 0) throw new Error(`peer/${unlisted[0]} has no place in PEER_ORDER in .dependency-cruiser.cjs`);
+
+const pure = `^(${PURE.join('|')})$`;
+
+const rules = [
+  ...Object.entries(LAYERS).map(([layer, allowed]) => ({
+    name: `${layer}-imports-only-${allowed.join('-')}`,
+    from: { path: `^${layer}/` },
+    to: { path: '^(bin|peer|discovery|storage|lib|web|test|bench)/', pathNot: `^(${allowed.join('|')})/` },
+  })),
+  ...PEER_ORDER.map((folder, i) => ({
+    name: `peer-${folder}-imports-only-folders-below-it`,
+    from: { path: `^peer/${folder}/` },
+    to: { path: '^peer/', pathNot: `^peer/(${PEER_ORDER.slice(i).join('|')})/` },
+  })),
+  { name: 'no-cycles', from: {}, to: { circular: true } },
+  {
+    name: 'no-undeclared-packages',
+    from: { path: '^(bin|peer|discovery|storage|lib)/' },
+    // `sharp` is optional, and unknown where it could not be installed.
+    to: { dependencyTypes: ['npm-no-pkg', 'unknown'], dependencyTypesNot: ['type-only'], pathNot: '^sharp$' },
+  },
+  {
+    name: 'protocols-are-pure',
+    from: { path: pure },
+    to: { dependencyTypes: ['core'], pathNot: '^(node:)?(crypto|net|assert|assert/strict)$' },
+  },
+  {
+    name: 'protocols-know-only-the-types-of-drivers',
+    from: { path: pure },
+    to: { path: '^(bin|peer|discovery|storage)/|^lib/driver', pathNot: pure, dependencyTypesNot: ['type-only'] },
+  },
+];
 
 module.exports = {
-  forbidden: [
-    ...Object.entries(below).map(([layer, allowed]) => ({
-      name: `${layer}-imports-only-${allowed.at(-2) ?? 'lib'}-and-below`,
-      severity: 'error',
-      from: { path: `^${layer}/` },
-      to: { path: '^(bin|peer|discovery|storage|lib|web|test|bench)/', pathNot: `^(${allowed.join('|')})/` },
-    })),
-    { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } } },
-    // `sharp` is optional, and unknown where it could not be installed
-    { name: 'no-unnamed-packages', severity: 'error', from: { path: '^(bin|peer|discovery|storage|lib)/' }, to: { dependencyTypes: ['npm-no-pkg', 'unknown'], dependencyTypesNot: ['type-only'], pathNot: '^sharp$' } },
-    { name: 'protocols-are-pure', severity: 'error', from: { path: pure }, to: { dependencyTypes: ['core'], pathNot: '^(node:)?(crypto|net|assert|assert/strict)$' } },
-    // of drivers and stores they know the types
-    { name: 'protocols-call-no-drivers', severity: 'error', from: { path: pure }, to: { path: '^(bin|peer|discovery|storage)/', pathNot: pure, dependencyTypesNot: ['type-only'] } },
-  ],
+  forbidden: rules.map((rule) => ({ ...rule, severity: 'error' })),
   options: {
     doNotFollow: { path: 'node_modules' },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
-    enhancedResolveOptions: { extensions: ['.ts', '.js'], exportsFields: ['exports'], conditionNames: ['import', 'node'] },
+    enhancedResolveOptions: { extensions: ['.ts', '.tsx', '.js'], exportsFields: ['exports'], conditionNames: ['import', 'node'] },
   },
 };

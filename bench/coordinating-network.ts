@@ -1,15 +1,15 @@
 // A network of simulated peers that coordinate, for measuring how long it is without a coordinator or without a role: it starts them,
 // ends one, cuts one off, and looks at all of them as often as it is asked to.
-import { encodeMessage, type Message } from '../lib/protocol/messages.ts';
-import type { EpochId, NetworkId } from '../lib/ids.ts';
-import { ROLES, type Role } from '../lib/protocol/roles.ts';
 import { SEAL_BYTES } from '../lib/crypto/seal.ts';
+import type { EpochId, NetworkId } from '../lib/ids.ts';
+import { encodeMessage, type Message } from '../lib/protocol/messages.ts';
+import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import type { Millis } from '../lib/time.ts';
 import { chance } from '../test/sim/chance.ts';
 import { CoordinatingPeer, type CoordinationFact } from '../test/sim/coordinating-peer.ts';
 import type { Machine } from '../test/sim/host.ts';
 import type { Letter } from '../test/sim/letters.ts';
-import type { NetworkModel } from '../test/sim/network.ts';
+import type { NetworkModel } from '../test/sim/network-model.ts';
 import type { Host } from '../test/sim/peer.ts';
 import { type Subject, World } from '../test/sim/world.ts';
 

@@ -5,7 +5,8 @@
 // `hour` is 200 peers for one hour at 30% loss, which takes long, and is measured only when asked for.
 import { ROLES } from '../lib/protocol/roles.ts';
 import type { Millis } from '../lib/time.ts';
-import { type NetworkModel, WIRED } from '../test/sim/network.ts';
+import type { NetworkModel } from '../test/sim/network-model.ts';
+import { WIRED } from '../test/sim/network.ts';
 import type { Host } from '../test/sim/peer.ts';
 import { CoordinatingNetwork, type CoordinatingNetworkOptions } from './coordinating-network.ts';
 import { quantile } from './figures.ts';

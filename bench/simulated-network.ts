@@ -1,9 +1,9 @@
 // A network of whole simulated peers without faults, for measuring how quickly changes spread in it: it starts them, waits until
 // they know each other and are quiet, and tells who holds what was written, and when.
 import type { Millis } from '../lib/time.ts';
-import { type Fact, REAL, ReplicatingPeer } from '../test/sim/replicating-peer.ts';
-import type { NetworkModel } from '../test/sim/network.ts';
+import type { NetworkModel } from '../test/sim/network-model.ts';
 import type { Host } from '../test/sim/peer.ts';
+import { type Fact, REAL, ReplicatingPeer } from '../test/sim/replicating-peer.ts';
 import { type Subject, World } from '../test/sim/world.ts';
 
 /** What a synced write takes on a disk of today. */

@@ -3,10 +3,11 @@
 //   node build/bench/simulator.js
 import { type Beat, createMembership, type Effect, type Input, step, type Timer } from '../discovery/membership.ts';
 import type { BootId, PeerId } from '../lib/ids.ts';
-import { Network, CALM, type NetworkModel } from '../test/sim/network.ts';
-import type { Host, SimEnv, SimInput, SimPeer } from '../test/sim/peer.ts';
 import { explore } from '../test/sim/exhaustive.ts';
 import { replicationSubject } from '../test/sim/invariants.ts';
+import type { NetworkModel } from '../test/sim/network-model.ts';
+import { CALM, Network } from '../test/sim/network.ts';
+import type { Host, SimEnv, SimInput, SimPeer } from '../test/sim/peer.ts';
 import { Scheduler } from '../test/sim/scheduler.ts';
 import { type Outcome, simulate, type Subject } from '../test/sim/world.ts';
 

@@ -6,7 +6,13 @@ import type { Random } from '../lib/random.ts';
 import type { Millis } from '../lib/time.ts';
 import type { Address } from './address.ts';
 import { type Awareness, createAwareness } from './awareness.ts';
-import type { Relaying } from './relays.ts';
+
+/** `by` wants to know about a member that is asked here. */
+export interface Relaying {
+  readonly by: PeerId;
+  readonly about: PeerId;
+  readonly until: Millis;
+}
 
 export type MemberState = 'alive' | 'suspect' | 'dead' | 'left';
 /** How something of a peer's reached us. */

@@ -7,13 +7,6 @@ import { RELAYS_PENDING_MAX } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';
 import { type Effect, isHere, type Member, type Membership } from './members.ts';
 
-/** `by` wants to know about a member that is asked here. */
-export interface Relaying {
-  readonly by: PeerId;
-  readonly about: PeerId;
-  readonly until: Millis;
-}
-
 /** Heard so lately a member need not be asked. Less than the first of RELAYS_AT_MS, so that it was after the suspicion. */
 const FRESH_MS: Millis = 100;
 /** The verdict of who asked falls sooner, unless it is postponed. */

@@ -11,7 +11,7 @@ import { runGroup, secondsSince } from './test-runner/run.mjs';
 /** @import { Group, Suite } from './test-runner/plan.mjs' */
 
 const USAGE = `Usage: node scripts/test.mjs [--unit | --slow | --soak] [WORD...]
-  (no option)  linter, import rules, unit and browser tests, and the quick lab scenarios
+  (no option)  linter, formatter, import rules, unit and browser tests, and the quick lab scenarios
   --unit       only the unit tests
   --slow       the lab scenarios and unit tests that the default leaves out, in their short form
   --soak       all lab scenarios and the slow and randomized unit tests, in their long form
@@ -20,7 +20,8 @@ const USAGE = `Usage: node scripts/test.mjs [--unit | --slow | --soak] [WORD...]
 /** @type {Record<string, Suite>} */
 const SUITES = { '': 'default', '--unit': 'unit', '--slow': 'slow', '--soak': 'soak' };
 const STATIC_CHECKS = [
-  ['scripts/diagram.mjs', '--check'],
+  ['scripts/layers.mjs'],
+  ['node_modules/oxfmt/bin/oxfmt', '--check', '--ignore-path=.gitignore', '--ignore-path=.oxfmtignore'],
   ['node_modules/oxlint/bin/oxlint', '--quiet'],
 ];
 

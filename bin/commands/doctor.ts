@@ -1,18 +1,19 @@
 // Examines the network: names the cause when machines do not find each other, and what to do. Works with or without a
 // peer running on this machine, and writes nothing.
 import { parseAddress } from '../../discovery/address.ts';
-import { type PeerId, randomId } from '../../lib/ids.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
-import { examine, type KnownMachine } from '../../peer/doctor/examine.ts';
+import { type PeerId, randomId } from '../../lib/ids.ts';
+import { examine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
+import type { KnownMachine } from '../../peer/transport/known-peers.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { Client } from '../client.ts';
-import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { type ListenOptions, listeningOf, settingsHere } from '../options/network.ts';
-import { lookOf } from '../output/table.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { listeningOf, type ListenOptions, settingsHere } from '../options/network.ts';
 import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
-import { rememberedMachines } from './remembered-machines.ts';
+import { lookOf } from '../output/table.ts';
 import { plural } from '../output/text.ts';
+import { rememberedMachines } from './remembered-machines.ts';
 
 export interface DoctorOptions extends DataOptions, ListenOptions {
   readonly json?: boolean;

@@ -2,10 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { AddressBook } from '../../discovery/address-book.ts';
-import { hex, type PeerId } from '../../lib/ids.ts';
 import { type Network, networkHash } from '../../lib/crypto/network-key.ts';
-import type { KnownMachine } from '../../peer/doctor/examine.ts';
-import { Known } from '../../peer/transport/known-peers.ts';
+import { hex, type PeerId } from '../../lib/ids.ts';
+import { Known, type KnownMachine } from '../../peer/transport/known-peers.ts';
 import { openDatabase } from '../../storage/database.ts';
 
 /** @returns a row for each address; none where the folder is in use, or missing */

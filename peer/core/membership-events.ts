@@ -1,14 +1,25 @@
 // Tells the neighbours of a session each beat, and answers when they say something, come or go.
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { type Beat, heardName } from '../../lib/protocol/messages.ts';
+import type { Duties } from '../coordination/duties.ts';
 import type { DutyTraffic } from '../coordination/duty-traffic.ts';
-import type { Heard } from '../transport/transport.ts';
-import type { MemberChange, Said } from '../transport/presence.ts';
+import type { Suggestions } from '../recommendations/suggestions.ts';
+import type { OtherNetworks } from '../replication/other-networks.ts';
+import type { Replica } from '../replication/replica.ts';
 import type { Settled } from '../replication/settled.ts';
-import type { Session } from './session.ts';
+import type { MemberChange, Said } from '../transport/presence.ts';
+import type { Heard, Neighbourhood } from '../transport/transport.ts';
+import type { Music } from './music.ts';
 
 export interface NeighbourTalkOptions {
-  readonly session: Session;
+  readonly session: {
+    readonly neighbours: Neighbourhood;
+    readonly replica: Replica;
+    readonly music: Music;
+    readonly duties: Duties;
+    readonly otherNetworks: OtherNetworks;
+    readonly suggestions: Suggestions;
+  };
   readonly bootId: BootId;
   /** Port of this machine for other peers. */
   readonly port: number;

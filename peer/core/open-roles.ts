@@ -1,13 +1,21 @@
 // Connects the duties of this machine with the rest of its session: neighbours, music, and what people are told.
-import type { NetworkStores } from './stores.ts';
-import type { Session, SessionOptions } from './session.ts';
 import { Duties } from '../coordination/duties.ts';
 import { DutyTraffic } from '../coordination/duty-traffic.ts';
 import { CoordinationReports } from '../coordination/reports.ts';
+import type { Replica } from '../replication/replica.ts';
+import type { Neighbourhood } from '../transport/transport.ts';
+import type { Music } from './music.ts';
+import type { SessionOptions } from './options.ts';
+import type { NetworkStores } from './stores.ts';
 
 export interface OpenDutiesOptions {
   /** Only its neighbours and its replica have to be there already. */
-  readonly session: Session;
+  readonly session: {
+    readonly neighbours: Neighbourhood;
+    readonly replica: Replica;
+    readonly music: Music;
+    readonly behind: number;
+  };
   readonly options: SessionOptions;
   readonly stores: NetworkStores;
   readonly trouble: (what: string) => (error: unknown) => void;

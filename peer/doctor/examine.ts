@@ -1,15 +1,16 @@
 // An examination of the network, in three steps: who is here, who is missing, and how well each way works. It takes
 // some three seconds, and four where a machine is missing.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, isPrivate } from '../../discovery/address.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, numberOf, ownAddresses } from '../../discovery/interfaces.ts';
-import { codeOf } from '../../lib/errors.ts';
-import type { PeerId } from '../../lib/ids.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
+import { codeOf } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { KnownMachine } from '../transport/known-peers.ts';
 import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, findingsOf } from './findings.ts';
@@ -29,13 +30,6 @@ import {
 } from './this-computer.ts';
 import { blockedNetworks } from './windows-firewall.ts';
 import { Wire, type WireOptions } from './wire.ts';
-
-/** A machine that was here before, and the address it had. */
-export interface KnownMachine {
-  readonly peer: PeerId;
-  readonly name: string;
-  readonly address: Address;
-}
 
 export interface ExamineOptions {
   readonly network: Network;

@@ -9,8 +9,8 @@ import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
+import type { Wish } from '../user-data/queue.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { Wish } from './remote-control.ts';
 import type { HouseQueue, Remote } from './remote.ts';
 
 export interface PartyOptions {

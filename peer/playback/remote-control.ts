@@ -1,28 +1,11 @@
 // Remote control: a wish about a queue becomes changes of the shared data. Whoever takes a device away from another
 // queue pauses that one where it is.
-import type { DeviceId, SongId } from '../../lib/ids.ts';
+import type { DeviceId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { NamedProfile, Profile } from '../user-data/profile.ts';
-import type { OwnedQueue, QueueChange, Repeat } from '../user-data/queue.ts';
+import type { OwnedQueue, QueueChange, Wish } from '../user-data/queue.ts';
 import { devicesOf, type LengthOf, placeNow, queueOfEach } from './position.ts';
-
-/** All that is undefined stays as it is at this moment. */
-export interface Wish {
-  readonly songs?: readonly SongId[] | undefined;
-  readonly index?: number | undefined;
-  /** The song at `index`, as far as the device knows. */
-  readonly song?: SongId | undefined;
-  readonly positionMs?: Millis | undefined;
-  /** Time of the house's clock for the position. Default: now. */
-  readonly placeAt?: Millis | undefined;
-  readonly playing?: boolean | undefined;
-  readonly devices?: readonly DeviceId[] | undefined;
-  readonly repeat?: Repeat | undefined;
-  /** Time at which the song began, as far as the device knows that corrects its place. If somebody has pressed anything
-   *  meanwhile, that counts and the correction does not. */
-  readonly ifBeganAt?: Millis | undefined;
-}
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;

@@ -4,16 +4,16 @@ import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
 import { indexAtParty, isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
-import type { People } from '../user-data/user-data.ts';
 import { type NamedProfile, PARTY } from '../user-data/profile.ts';
-import type { OwnedQueue, Queue, QueueOwner } from '../user-data/queue.ts';
-import { type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
-import { changesFor, type Wish, without } from './remote-control.ts';
-import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { OwnedQueue, Queue, QueueOwner, Wish } from '../user-data/queue.ts';
+import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
 import type { OpenDevice } from './open-devices.ts';
+import { type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
+import { changesFor, without } from './remote-control.ts';
 
 export interface RemoteOptions {
   /** Waits until everything that was written so far is shown. */

@@ -3,18 +3,16 @@
 import { checker } from '../../lib/check.ts';
 import { encode } from '../../lib/codec.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { type EpochId, type NetworkId, type PeerId, idToBytes, randomId } from '../../lib/ids.ts';
+import { type EpochId, idToBytes, type NetworkId, type PeerId, randomId } from '../../lib/ids.ts';
 import { DELTA_BYTES_MAX, NETWORKS_MAX, OPERATIONS_PER_FRAME, ORIGINS_MAX } from '../../lib/limits.ts';
 import { fromTuple, type Operation, toTuple } from '../../lib/protocol/operation.ts';
 import { covers, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/protocol/vector.ts';
-import type { Connection, Handler, RequestContext } from '../transport/stream/connection.ts';
+import type { SyncLink } from '../transport/paths.ts';
+import type { Handler, RequestContext } from '../transport/stream/connection.ts';
 import { deltaFrames, operationsOf, unframe } from './delta-frames.ts';
 import { type Answer, ORIGINS_PER_QUESTION, pull, type Question } from './pull.ts';
 import type { Replica } from './replica.ts';
 import type { Delta } from './transaction.ts';
-
-/** What it needs of the other peer. */
-export type SyncLink = Pick<Connection, 'request' | 'requestStream' | 'notify'>;
 
 const check = checker('BAD_MESSAGE');
 

@@ -4,8 +4,9 @@ import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Alarms } from '../../lib/timers.ts';
+import type { ChunkLink } from '../transport/paths.ts';
 import { SILENT_MS } from './provider.ts';
-import { type ChunkLink, isFinal } from './requests.ts';
+import { isFinal } from './requests.ts';
 
 /** A provider may return, or another one announce its copy. */
 export const PROVIDERS_WAIT_MS: Millis = 5_000;

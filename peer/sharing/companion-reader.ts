@@ -2,23 +2,18 @@
 // machine that has the music. They have no size in the catalog, so pieces are asked for until one is short, and the
 // whole is checked by its id.
 import { LRUCache } from 'lru-cache';
-import { companionsOf, isCompanion } from '../../lib/music/sidecars.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, REQUEST_TIMEOUT_MS, TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
+import { companionsOf, isCompanion } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
+import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
+import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn } from './ask-in-turn.ts';
-import {
-  type ChunkLink,
-  COMPANION_METHOD,
-  companionParams,
-  parseCompanionParams,
-  type Providers,
-} from './requests.ts';
+import { COMPANION_METHOD, companionParams, parseCompanionParams, type Providers } from './requests.ts';
 import type { ByteHandler } from './server.ts';
 
 /** A page is shown without a picture rather than late. Older versions refuse to give one. */

@@ -11,14 +11,9 @@
 // CHUNK_UNAVAILABLE (a partly cached song without that chunk), FILE_CHANGED (it was here until just now).
 import { encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type FileId, ID_BYTES, idFromBytes, idToBytes, type PayloadId, type PeerId } from '../../lib/ids.ts';
+import { type FileId, ID_BYTES, idFromBytes, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import type { Edge } from '../../storage/local-files.ts';
-
-/** A connection to one provider. */
-export interface ChunkLink {
-  readonly peer: PeerId;
-  requestBytes(method: string, params: unknown, options?: { readonly signal?: AbortSignal; readonly timeoutMs?: number }): Promise<Uint8Array>;
-}
+import type { ChunkLink } from '../transport/paths.ts';
 
 /** Machines that can be asked at this moment. */
 export interface Providers {

@@ -1,17 +1,26 @@
 // Brings the sound of one song from the machines that have it, chunk by chunk, each checked by its hash. What a reader waits for comes
 // first, from the machine that will deliver it soonest. The rest of the song follows into the cache, so that the music outlives the
 // machine that it comes from. Readers of one song share a fetch.
-import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/music/content.ts';
 import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
+import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/music/content.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { Evictable } from '../../storage/cache/entry.ts';
-import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Alarms } from '../../lib/timers.ts';
+import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import type { Evictable } from '../../storage/cache/entry.ts';
+import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn, LOOK_MS, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
 import type { Provider } from './provider.ts';
-import { CHUNK_METHOD, type ChunkLink, chunkParams, isFinal, MANIFEST_METHOD, manifestParams, type Providers, type Urgency } from './requests.ts';
+import {
+  CHUNK_METHOD,
+  chunkParams,
+  isFinal,
+  MANIFEST_METHOD,
+  manifestParams,
+  type Providers,
+  type Urgency,
+} from './requests.ts';
 
 /** A machine that could not give a chunk may have it a little later. */
 const REFUSAL_MS: Millis = 1_000;

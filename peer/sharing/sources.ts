@@ -3,7 +3,8 @@
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Song } from '../../storage/library/song-view.ts';
-import type { ChunkLink, Providers } from './requests.ts';
+import type { ChunkLink } from '../transport/paths.ts';
+import type { Providers } from './requests.ts';
 
 /** Machines that have all of a payload or a file, for each of a song. */
 type Holders = ReadonlyMap<PayloadId | FileId, ReadonlySet<PeerId>>;

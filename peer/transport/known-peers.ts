@@ -1,11 +1,19 @@
 // Other peers as this one remembers them over restarts: what they call themselves, where they were reached, and where
 // their web pages are.
 import type { AddressTuple } from '../../discovery/address-book.ts';
+import type { Address } from '../../discovery/address.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { NAME_CHARACTERS_MAX, PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { type Database, section, type Section, written } from '../../storage/database.ts';
 import type { PageTuple } from './http-addresses.ts';
-import { type Database, type Section, section, written } from '../../storage/database.ts';
+
+/** A machine that was here before, and the address it had. */
+export interface KnownMachine {
+  readonly peer: PeerId;
+  readonly name: string;
+  readonly address: Address;
+}
 
 const ROW_BYTES_MAX = 1024 * 1024;
 

@@ -4,9 +4,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { ChunkLink } from '../sharing/requests.ts';
-import type { SyncLink } from '../replication/sync.ts';
 import type { Connection } from './stream/connection.ts';
+
+/** What synchronising needs of a connection to another peer. */
+export type SyncLink = Pick<Connection, 'request' | 'requestStream' | 'notify'>;
+
+/** A connection to one provider. */
+export interface ChunkLink {
+  readonly peer: PeerId;
+  requestBytes(method: string, params: unknown, options?: { readonly signal?: AbortSignal; readonly timeoutMs?: number }): Promise<Uint8Array>;
+}
 
 /** An answer is waited for until the connection has brought nothing for so long, not even the answer to a ping. */
 const SILENT_MS: Millis = 2_000;

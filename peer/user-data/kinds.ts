@@ -1,13 +1,13 @@
 // The table of all kinds of data that people make. A new kind is a file in this folder and a line here.
-import type { Kind, Register } from './kind.ts';
 import { accounts } from './accounts/account.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
-import { plays } from './play.ts';
+import type { Kind, Register } from './kind.ts';
 import { party } from './party.ts';
+import { plays } from './play.ts';
 import { playlists } from './playlists/playlist.ts';
-import { profiles } from './profile.ts';
+import { profiles } from './profiles.ts';
 import { queues } from './queue.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';

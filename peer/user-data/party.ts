@@ -18,9 +18,8 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './kind.ts';
 import { newest, setOrDelete, setWithin, type Stamped } from './merge.ts';
-import { type NamedProfile, PARTY, parseProfilePart, type Profile, profileNamed, profilePart } from './profile.ts';
-import type { Queue, QueueChange, QueueOwner } from './queue.ts';
-import type { Wish } from '../playback/remote-control.ts';
+import { type NamedProfile, parseProfilePart, PARTY, type Profile, profileNamed, profilePart } from './profile.ts';
+import type { Queue, QueueChange, QueueOwner, Wish } from './queue.ts';
 
 const PARTY_DEVICE = contentId<DeviceId>('party');
 /** Names the party's queue. */

@@ -1,15 +1,11 @@
 // Profiles: the people who listen, on a network without passwords. A profile is identified by its name in lower case.
 // So if two machines that cannot reach each other both create 'Anna', there is one profile afterwards.
-//
-// `profile/<profile>` -> [name as shown, …]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import { comparable, typedName } from '../../lib/typed-names.ts';
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setOrDelete } from './merge.ts';
 
 export type Profile = string & { readonly __brand: 'Profile' };
 
@@ -86,25 +82,3 @@ export function decodeProfile(profile: Profile, value: Value): string {
   }
   return check.fail('a name of another profile');
 }
-
-export const profiles = defineKind({
-  registers: {
-    profile: defineRegister<Map<Profile, string>, { readonly profile: Profile }>({
-      parts: (key) => {
-        const profile = parseProfileKey(key);
-        return profile && { profile };
-      },
-      put: (names, { profile }, winners) => setOrDelete(names, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
-      facts: (value, { profile }) => ({ profileName: decodeProfile(profile, value) }),
-      sentence: { needs: ['profile'], words: ({ profile, profileName = profile }, { deleted }) => `${deleted ? 'deleted' : 'made'} profile ${profileName}` },
-    }),
-  },
-  empty: () => new Map<Profile, string>(),
-  actions: (_writer, names) => ({
-    /** All profiles, sorted by name. */
-    all: (): readonly NamedProfile[] => [...names()].map(([profile, name]) => ({ profile, name })).sort((a, b) => (a.profile < b.profile ? -1 : 1)),
-
-    /** Name as its owner typed it. */
-    nameOf: (profile: Profile): string => names().get(profile) ?? profile,
-  }),
-});

@@ -19,6 +19,23 @@ import { newest, readable, setWithin, type Winners } from './merge.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
 import type { Writer } from './writer.ts';
 
+/** All that is undefined stays as it is at this moment. */
+export interface Wish {
+  readonly songs?: readonly SongId[] | undefined;
+  readonly index?: number | undefined;
+  /** The song at `index`, as far as the device knows. */
+  readonly song?: SongId | undefined;
+  readonly positionMs?: Millis | undefined;
+  /** Time of the house's clock for the position. Default: now. */
+  readonly placeAt?: Millis | undefined;
+  readonly playing?: boolean | undefined;
+  readonly devices?: readonly DeviceId[] | undefined;
+  readonly repeat?: Repeat | undefined;
+  /** Time at which the song began, as far as the device knows that corrects its place. If somebody has pressed anything
+   *  meanwhile, that counts and the correction does not. */
+  readonly ifBeganAt?: Millis | undefined;
+}
+
 export type Repeat = (typeof REPEATS)[number];
 
 /** Devices that a queue sounds on, and since when. */

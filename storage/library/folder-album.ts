@@ -1,14 +1,20 @@
 // Songs of one folder that name the same album. Some of them name no album artist, and then the others show whose album
 // it is: most songs of an album are by its artist, and where nobody has most of them it is a compilation.
-import type { Album, Artist, Spelling } from './album-artist-genre.ts';
 import { mostUsed } from './most-used.ts';
 import { artistIdOf, VARIOUS_ARTISTS } from './names.ts';
 import { isFirstTrack } from './search/songs.ts';
 
+/** The name of an artist or album, as one song's tags spell it. */
+interface TaggedName {
+  readonly of: { readonly id: string };
+  readonly text: string;
+  readonly by: string;
+}
+
 export interface FolderSong {
-  readonly artists: readonly Spelling<Artist>[];
-  readonly album: Spelling<Album> | undefined;
-  readonly albumArtists: readonly Spelling<Artist>[];
+  readonly artists: readonly TaggedName[];
+  readonly album: TaggedName | undefined;
+  readonly albumArtists: readonly TaggedName[];
   /** Whether its tags name an album artist. */
   readonly namesAlbumArtist: boolean;
   /** Disc and track in one number; 0 when the track is unknown. */

@@ -1,10 +1,14 @@
 // One recording in two encodings is one row of an album, with versions. They have the same place, the same title, and
 // last equally long but for the silence that encoders add.
-import type { LibrarySong } from './album-artist-genre.ts';
+
 
 const SAME_LENGTH_MS = 2_000;
 
-type Recording = Pick<LibrarySong, 'place' | 'titleHash' | 'durationMs'>;
+interface Recording {
+  readonly place: number;
+  readonly titleHash: number;
+  readonly durationMs: number;
+}
 
 /** Songs of one album by recording. */
 export function recordingsOf<T extends Recording>(songs: Iterable<T>): [T, ...T[]][] {

@@ -4,6 +4,12 @@
 import { readSync } from 'node:fs';
 import { SCAN_BLOCK_BYTES } from '../../lib/limits.ts';
 
+export interface Range {
+  readonly start: number;
+  /** Exclusive. */
+  readonly end: number;
+}
+
 export interface ByteSource {
   readonly size: number;
   /** @returns up to `length` bytes at `offset`: fewer at the end of the file, none beyond it. Later reads leave them as they are. */

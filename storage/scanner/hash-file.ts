@@ -1,15 +1,15 @@
 // The one pass over a file: hashes of prefix, payload chunks and suffix, and what can be learned on the way (the length of
 // a stream of frames, the page bodies of an Ogg stream). Memory does not depend on the file.
 import { createHash, type Hash } from 'node:crypto';
-import { HASH_BYTES, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { contentId, type PayloadId, type SongId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
-import { type ByteSource, readFully } from './byte-source.ts';
+import { HASH_BYTES, payloadIdOf, sha256 } from '../../lib/music/content.ts';
+import { type ByteSource, type Range, readFully } from './byte-source.ts';
 import { flacDurationMs } from './formats/flac-length.ts';
 import { FrameCounter } from './formats/frame-counter.ts';
 import type { OggStream } from './formats/layout-ogg.ts';
-import type { Layout, Range } from './formats/layout.ts';
+import type { Layout } from './formats/layout.ts';
 import { FRAME_HEADER_BYTES, parseFrame } from './formats/mpeg-frames.ts';
 import { OggBodies } from './formats/ogg-bodies.ts';
 

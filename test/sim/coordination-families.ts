@@ -2,8 +2,21 @@
 import { integerBetween, type Random } from '../../lib/random.ts';
 import type { Millis } from '../../lib/time.ts';
 import { chance, pick } from './chance.ts';
-import { type Draw, type Family, type FaultKind, faults, host, lasting, lossy, mild, quickDisk, someHosts, time } from './families.ts';
-import { CALM, type NetworkModel } from './network.ts';
+import {
+  type Draw,
+  type Family,
+  type FaultKind,
+  faults,
+  host,
+  lasting,
+  lossy,
+  mild,
+  quickDisk,
+  someHosts,
+  time,
+} from './families.ts';
+import type { NetworkModel } from './network-model.ts';
+import { CALM } from './network.ts';
 import type { Fault, Scenario } from './scenario.ts';
 
 type Troubles = (draw: Draw) => readonly Fault[];

@@ -6,7 +6,7 @@ import { DATAGRAM_BYTES_MAX } from '../../lib/limits.ts';
 import type { Random } from '../../lib/random.ts';
 import type { Millis } from '../../lib/time.ts';
 import { chance, momentary, pick } from './chance.ts';
-import type { NetworkModel, NetworkOptions } from './network.ts';
+import type { NetworkModel, NetworkOptions } from './network-model.ts';
 import type { Paths } from './paths.ts';
 import type { Host, SimInput } from './peer.ts';
 import { hostName } from './trace.ts';

@@ -4,7 +4,8 @@ import { integerBetween, type Random } from '../../lib/random.ts';
 import type { Millis } from '../../lib/time.ts';
 import { chance, pick } from './chance.ts';
 import type { DiskModel } from './disk.ts';
-import { CALM, type NetworkModel } from './network.ts';
+import type { NetworkModel } from './network-model.ts';
+import { CALM } from './network.ts';
 import type { Host } from './peer.ts';
 import type { Fault, Scenario, Step } from './scenario.ts';
 

@@ -2,7 +2,7 @@
 // from a seed (families.ts), printed, shrunk (shrink.ts) and played again. All times are virtual milliseconds from the start.
 import type { Millis } from '../../lib/time.ts';
 import type { DiskModel } from './disk.ts';
-import type { NetworkModel } from './network.ts';
+import type { NetworkModel } from './network-model.ts';
 import type { Host } from './peer.ts';
 
 /** What happens to a process that ended: it starts again after so long, or is gone for good (null). */

@@ -1,7 +1,8 @@
 // Makes a scenario that fails as small as it gets: by delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
 // Failure-Inducing Input", 2002) over its faults and its workload, then without peers that are not needed, with a calmer network,
 // in less time. What is left fails in the same way with the same seed, and is data to be played again.
-import { CALM, type NetworkModel } from './network.ts';
+import type { NetworkModel } from './network-model.ts';
+import { CALM } from './network.ts';
 import type { Host } from './peer.ts';
 import { type Fault, hostsOf, hostsOfStep, type Scenario, type Step } from './scenario.ts';
 

@@ -4,7 +4,7 @@
 import type { Random } from '../../lib/random.ts';
 import type { Millis } from '../../lib/time.ts';
 import { momentary } from './chance.ts';
-import type { NetworkModel, NetworkOptions } from './network.ts';
+import type { NetworkModel, NetworkOptions } from './network-model.ts';
 import { Paths, type Way } from './paths.ts';
 import type { Host, SimInput, StreamId } from './peer.ts';
 import { hostName } from './trace.ts';

@@ -1,8 +1,7 @@
 // How long a FLAC file plays whose header does not say: an encoder that writes to a pipe cannot go back to fill the length in.
 // Every frame's header (RFC 9639, section 9.1) says where the frame stands, so the last one gives the length.
 import { FLAC_TAIL_BYTES_MAX, SCAN_BLOCK_BYTES } from '../../../lib/limits.ts';
-import type { ByteSource } from '../byte-source.ts';
-import type { Range } from './layout.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 import { leadingTags } from './layout-tags.ts';
 
 /** 4 bytes, a number of up to 7, block size and sample rate of up to 2 each, and the checksum. */

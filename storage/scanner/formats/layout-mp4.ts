@@ -1,8 +1,7 @@
 // MP4, M4A, M4B, QuickTime (ISO/IEC 14496-12): boxes of size and name. The encoded audio is in `mdat`; a retagger rewrites
 // `moov` and the offsets in it, never the audio. With several `mdat` (fragments, edits) they are not one range.
 import { CONTAINER_PARTS_MAX } from '../../../lib/limits.ts';
-import type { ByteSource } from '../byte-source.ts';
-import type { Range } from './layout.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 
 interface Box {
   readonly name: string;

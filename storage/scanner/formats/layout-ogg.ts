@@ -2,8 +2,7 @@
 // logical stream are headers (3 for Vorbis, 2 for Opus by RFC 7845, 1 + n for FLAC, 2 + n for Speex), comments among them.
 // Every codec begins its audio on a page of its own.
 import { CONTAINER_PARTS_MAX } from '../../../lib/limits.ts';
-import type { ByteSource } from '../byte-source.ts';
-import type { Range } from './layout.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 
 export const OGG_HEADER_BYTES = 27;
 export const OGG_BEGINS = 0x02;

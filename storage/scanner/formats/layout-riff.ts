@@ -1,8 +1,7 @@
 // WAV (RIFF, and RF64/BW64 of EBU Tech 3306 beyond 4 GiB) and AIFF (IFF, big-endian): chunks of name and size, padded to even
 // offsets. The audio is in `data` or `SSND`; recorders that crash, or write to a pipe, leave its size 0 or all ones.
 import { CONTAINER_PARTS_MAX } from '../../../lib/limits.ts';
-import type { ByteSource } from '../byte-source.ts';
-import type { Range } from './layout.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 
 const UNKNOWN = 0xffff_ffff;
 

@@ -2,7 +2,7 @@
 // which differ in tags alone share their payload, and a cover in front of the music delays nothing. The content decides what
 // a file is; its name says nothing. What is not understood is one payload as a whole: always right, only less shared.
 import { PREFIX_BYTES_MAX } from '../../../lib/limits.ts';
-import type { ByteSource } from '../byte-source.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 import { type Container, containerAt } from './formats.ts';
 import { findFlacFrames } from './layout-flac.ts';
 import { findMdat } from './layout-mp4.ts';
@@ -16,12 +16,6 @@ export interface Layout {
   readonly payload: Range;
   /** Whether audio was recognised; without it (an MP3 that ends within its tags) only a title makes it a song. */
   readonly audio: boolean;
-}
-
-export interface Range {
-  readonly start: number;
-  /** Exclusive. */
-  readonly end: number;
 }
 
 const wholeFile = (source: ByteSource): Range => ({ start: 0, end: source.size });

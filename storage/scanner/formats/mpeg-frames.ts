@@ -1,8 +1,7 @@
 // MPEG audio frames (ISO/IEC 11172-3 and 13818-3) and ADTS (13818-7): both are chains of frames, each with a sync word and its
 // length. A sync word alone is found in any file; three headers in a row that agree are not.
 import { FRAME_SEARCH_BYTES } from '../../../lib/limits.ts';
-import type { ByteSource } from '../byte-source.ts';
-import type { Range } from './layout.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 
 export interface Frame {
   readonly kind: 'mp3' | 'aac';

@@ -1,9 +1,8 @@
 // Encoders put silent samples in front of a song and behind it. Whoever plays an album without gaps drops them, so their number is
 // read from where each format keeps it.
-import type { ByteSource } from '../byte-source.ts';
+import type { ByteSource, Range } from '../byte-source.ts';
 import { boxesIn } from '../formats/layout-mp4.ts';
 import type { OpenFile } from '../known-hashes.ts';
-import type { Range } from '../formats/layout.ts';
 import type { ParsedTags } from './parse-tags.ts';
 
 /** In samples; both 0 when the file does not say. */

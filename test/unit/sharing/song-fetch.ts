@@ -3,20 +3,33 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { chunkCount, chunkLength, fileIdOf, payloadIdOf, sha256 } from '../../../lib/music/content.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
-import { CACHE_WRITES_MAX, CHUNK_BYTES, EDGES_CACHED_BYTES, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS } from '../../../lib/limits.ts';
+import {
+  CACHE_WRITES_MAX,
+  CHUNK_BYTES,
+  EDGES_CACHED_BYTES,
+  PIECE_BYTES_MAX,
+  READ_AHEAD_CHUNKS,
+} from '../../../lib/limits.ts';
+import { chunkCount, chunkLength, fileIdOf, payloadIdOf, sha256 } from '../../../lib/music/content.ts';
+import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
-import { chunkHandlers } from '../../../peer/sharing/server.ts';
 import type { Alarms } from '../../../lib/timers.ts';
+import { PROVIDERS_WAIT_MS } from '../../../peer/sharing/ask-in-turn.ts';
 import { EdgeReader } from '../../../peer/sharing/edge-reader.ts';
+import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
 import { FileReader, playbackRange } from '../../../peer/sharing/file-reader.ts';
 import { PayloadReader } from '../../../peer/sharing/payload-reader.ts';
-import { PROVIDERS_WAIT_MS } from '../../../peer/sharing/ask-in-turn.ts';
-import { type ChunkLink, chunkParams, edgeParams, manifestParams, parseChunkParams, type Providers } from '../../../peer/sharing/requests.ts';
-import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
+import {
+  chunkParams,
+  edgeParams,
+  manifestParams,
+  parseChunkParams,
+  type Providers,
+} from '../../../peer/sharing/requests.ts';
+import { chunkHandlers } from '../../../peer/sharing/server.ts';
+import type { ChunkLink } from '../../../peer/transport/paths.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles, type StoredFile } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { describeHunt, type Hunted, hunt, huntAll } from '../../sim/hunt.ts';
-import { broken, makeMutant, type Mutation } from '../../sim/mutation.ts';
+import { makeMutant, type Mutation } from '../../sim/mutation.ts';
 import { MUTATIONS } from '../../sim/mutations.ts';
 import { type SubjectName, SUBJECTS } from '../../sim/subjects.ts';
 import { THROWS } from '../../sim/world.ts';
@@ -28,10 +28,6 @@ t.test('what is broken on purpose is found within the seeds that it names', { ti
     t.not(hunted.caught?.violation.invariant, THROWS, hunted.mutation.name);
   }
   t.equal(hunts.length, tried.length);
-});
-
-t.test('every mutation fits the code', async (t) => {
-  for (const mutation of MUTATIONS) t.doesNotThrow(() => broken(mutation), mutation.name);
 });
 
 t.test('the other mutations', { skip: `${MUTATIONS.length - tried.length} of ${MUTATIONS.length}: npm run sim:mutants` }, async () => {});

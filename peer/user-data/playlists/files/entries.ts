@@ -3,6 +3,13 @@ import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_ENTRIES_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { pathIn } from './location.ts';
 
+/** The result of a reader of one format. */
+export interface Listing {
+  /** Name of the playlist. Empty when the file has none. */
+  readonly name: string;
+  readonly entries: Entries;
+}
+
 /** One song, as the file describes it. Fields that the file does not have are missing. */
 export interface PlaylistEntry {
   /** Path of the song, absolute or relative to the playlist's folder. The separators are those of the computer that

@@ -7,9 +7,8 @@
 //
 // There is no standard. Radio programs put attributes between the length and the comma.
 import { creditIn } from './credit.ts';
-import { Entries, tidy } from './entries.ts';
+import { Entries, type Listing, tidy } from './entries.ts';
 import { pathIn } from './location.ts';
-import type { Listing } from './read.ts';
 
 /** The description of the next path, gathered from the comments before it. */
 interface Description {

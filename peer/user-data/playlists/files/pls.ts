@@ -1,9 +1,8 @@
 // Reads PLS, an INI file in which File1, Title1 and Length1 describe the first song. The keys may come in any order,
 // and some numbers may be missing.
 import { creditIn } from './credit.ts';
-import { Entries, tidy } from './entries.ts';
+import { Entries, type Listing, tidy } from './entries.ts';
 import { pathIn, unquoted } from './location.ts';
-import type { Listing } from './read.ts';
 
 const KEY = /^\s*(File|Title|Length)\s*(\d{1,9})\s*=(.*)$/i;
 /** The name of the playlist, as GNOME's programs write it. */

@@ -2,7 +2,7 @@
 // which format it is, since the name may be wrong.
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
-import { type Entries, type PlaylistEntry, tidy } from './entries.ts';
+import { type Listing, type PlaylistEntry, tidy } from './entries.ts';
 import { textOf } from './file-text.ts';
 import { readM3u } from './m3u.ts';
 import { readPls } from './pls.ts';
@@ -15,13 +15,6 @@ export interface PlaylistFile {
   readonly entries: readonly PlaylistEntry[];
   /** Number of web addresses, such as radio stations, that were left out. */
   readonly streams: number;
-}
-
-/** The result of a reader of one format. */
-export interface Listing {
-  /** Name of the playlist. Empty when the file has none. */
-  readonly name: string;
-  readonly entries: Entries;
 }
 
 /** Characters at the beginning of a file that are checked to see whether it is text. */

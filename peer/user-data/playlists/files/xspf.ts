@@ -1,6 +1,5 @@
 // Reads XSPF (https://xspf.org/spec), an XML file with a <track> for each song.
-import { Entries } from './entries.ts';
-import type { Listing } from './read.ts';
+import { Entries, type Listing } from './entries.ts';
 import { xmlParts } from './xml-parts.ts';
 
 const FIELDS = new Set(['location', 'title', 'creator', 'album', 'tracknum', 'duration']);

@@ -1,0 +1,209 @@
+// The API keeps its contract: the description is the published one, every route answers as it declares, and the compiler
+// catches mistakes on both sides.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { routes } from '../../../lib/api/index.ts';
+import { type AnyInput, type InputArguments, type JsonRoute, type Output, prepare } from '../../../lib/api/request.ts';
+import type { starRoutes } from '../../../lib/api/stars.ts';
+import { USER_KINDS } from '../../../lib/protocol/kinds.ts';
+import { openapiOf } from '../../../peer/http/openapi.ts';
+import type { Handlers } from '../../../peer/http/route.ts';
+import { ratingHandlers } from '../../../peer/http/routes/ratings.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import { REGISTERS } from '../../../peer/user-data/kinds.ts';
+import { wav } from '../../fixtures/audio.ts';
+import { responseProblem, validatedRoutes } from '../../fixtures/response-check.ts';
+import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+t.setTimeout(180_000);
+
+/** Enough for a daily mix. */
+const SONGS = 12;
+const SNAPSHOT = new URL('../../../../test/fixtures/openapi.json', import.meta.url);
+
+/** One line for each operation, with everything sorted whose order means nothing. */
+function canonical({ paths, ...rest }: any): string {
+  const sorted = (key: string, value: any) => {
+    if (key === 'required' && Array.isArray(value)) return value.toSorted();
+    if (key === 'parameters') return value.toSorted((a: any, b: any) => (a.name < b.name ? -1 : 1));
+    if (value?.constructor !== Object) return value;
+    return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+  };
+  const operations = Object.entries<object>(paths).flatMap(([path, methods]) =>
+    Object.entries(methods).map(([method, operation]) => [`${path} ${method}`, operation]),
+  );
+  const lines = [...Object.entries(rest), ...operations].map(([key, value]) => `"${key}": ${JSON.stringify(value, sorted)}`);
+  return `{\n${lines.sort().join(',\n')}\n}\n`;
+}
+
+t.test('the OpenAPI document changes only on purpose (UPDATE=1 rewrites the snapshot)', async (t) => {
+  const current = canonical(openapiOf('0'));
+  if (process.env['UPDATE']) writeFileSync(SNAPSHOT, current);
+  t.strictSame(JSON.parse(current), JSON.parse(readFileSync(SNAPSHOT, 'utf8')));
+});
+
+t.test('the kinds that the API lists are the kinds that exist', async (t) => {
+  t.same(USER_KINDS, [...REGISTERS.keys()]);
+});
+
+t.test('a response that breaks its schema is noticed', async (t) => {
+  t.match(responseProblem('GET /api/time', 200, '{"houseMs":"noon"}'), /houseMs must be number/);
+  t.match(responseProblem('GET /api/time', 404, '{"error":"gone"}'), /error must be object/);
+});
+
+t.test('a path is filled in and encoded, and absent query values are left out', async (t) => {
+  const { path } = prepare('GET /api/queues/:person/:id', { params: { person: 'A/B?', id: '1' }, query: { a: undefined, b: 'x&y' } });
+  t.equal(path, '/api/queues/A%2FB%3F/1?b=x%26y');
+});
+
+function clientOf(peer: Peer, token = peer.core.token) {
+  const send = async (name: JsonRoute, input?: AnyInput): Promise<any> => {
+    const { method, path, body } = prepare(name, input);
+    const headers = { authorization: `Bearer ${token}`, ...(body && { 'content-type': 'application/json' }) };
+    const response = await fetch(peer.httpUrl + path, { method, headers, body });
+    if (!response.ok) throw new Error(`${name}: ${await response.text()}`);
+    return response.json();
+  };
+  return send as <Name extends JsonRoute>(name: Name, ...input: InputArguments<Name>) => Promise<Output<Name>>;
+}
+
+/** Never called. `npm run types` fails if one of these mistakes compiles. */
+export function mistakes(api: ReturnType<typeof clientOf>): Handlers<typeof starRoutes> {
+  // @ts-expect-error a misspelt path
+  void api('POST /api/starz', { body: { profile: 'Anna', starred: true } });
+  // @ts-expect-error a misspelt field in a request
+  void api('POST /api/stars', { body: { profile: 'Anna', starred: true, song: [] } });
+  // @ts-expect-error a missing path parameter
+  void api('GET /api/albums/:id');
+  return {
+    // @ts-expect-error the response of another route
+    'GET /api/stars': ratingHandlers['GET /api/ratings'],
+    // @ts-expect-error a misspelt field in a handler
+    'POST /api/stars': ({ body }) => ({ acknowledged: body.stared ? 'replicated' : 'local only' }),
+  };
+}
+
+t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, async (t) => {
+  const folders = await home(t);
+  for (let track = 1; track <= SONGS; track++) {
+    const tags = { title: `Song ${track}`, artist: 'Band', album: 'Album', genre: 'Folk' };
+    writeFileSync(join(folders.music, `${track}.wav`), wav({ seconds: 1, frequency: 200 * track, tags }));
+    writeFileSync(join(folders.music, `${track}.lrc`), '[00:00.10]Hello');
+  }
+  const peer = await startPeerOf(t, folders);
+  const api = clientOf(peer);
+  const { value: all } = await until('the songs are scanned', SOON_MS, () => songsOf(peer), ({ length }) => length === SONGS);
+  const songs = all.map(({ id }) => id);
+  const [song, other] = songs as [string, string];
+  const profile = 'Anna';
+  const device = 'd'.repeat(32);
+  validatedRoutes.clear();
+
+  // The library.
+  const idOf = ([first]: readonly { id: string }[]) => ({ params: { id: first?.id ?? '' } });
+  const one = { params: { id: song } };
+  await api('GET /api/albums/:id', idOf((await api('GET /api/albums')).albums));
+  const artist = idOf((await api('GET /api/artists')).artists);
+  await api('GET /api/artists/:id', artist);
+  await api('GET /api/artists/:id/songs', artist);
+  const genre = idOf((await api('GET /api/genres')).genres);
+  await api('GET /api/genres/:id', genre);
+  await api('GET /api/genres/:id/songs', genre);
+  await api('GET /api/songs/:id', one);
+  await api('GET /api/songs/:id/lyrics', one);
+  await api('GET /api/songs/:id/similar', one);
+  await api('GET /api/songs/:id/path', { ...one, query: { to: other } });
+  await api('POST /api/radio', { body: { from: [song] } });
+  await api('POST /api/play', { body: { song } });
+  await api('POST /api/songs/paths', { body: { songs } });
+
+  // User data.
+  await api('POST /api/stars', { body: { profile, songs, starred: true } });
+  await api('POST /api/ratings', { body: { profile, song, rating: 4 } });
+  await api('POST /api/plays', { body: { profile, song, listenedMs: 1_000 } });
+  await api('POST /api/skips', { body: { profile, song: other, listenedMs: 10 } });
+  await api('POST /api/history', { body: { profile, counts: true } });
+  await api('POST /api/hidden', { body: { profile: 'Ben', songs: [song], hidden: true } });
+  await api('GET /api/hidden', { query: { profile: 'Ben' } });
+  await api('POST /api/corrections', { body: { profile, songs: [song], title: 'Better', year: 1999 } });
+  await api('POST /api/playback-sessions', { body: { profile, device, queue: songs, index: 0, positionMs: 0, playing: false } });
+  for (const name of ['stars', 'ratings', 'plays', 'history', 'playback-sessions'] as const) await api(`GET /api/${name}`, { query: { profile } });
+  await api('GET /api/mixes/:id', { ...idOf((await api('GET /api/mixes', { query: { profile } })).mixes), query: { profile } });
+
+  // Playlists.
+  const rules = { all: [{ field: 'genre', op: 'is', value: 'Folk' }] };
+  const { id, items } = await api('POST /api/playlists', { body: { profile, name: 'Song list', songs } });
+  const params = { id };
+  await api('POST /api/playlists/:id/add', { params, body: { songs: [song] } });
+  await api('POST /api/playlists/:id/move', { params, body: { item: items[0] ?? '', to: 1 } });
+  await api('POST /api/playlists/:id/remove', { params, body: { items: items.slice(0, 1) } });
+  await api('POST /api/playlists/:id/rename', { params, body: { name: 'Songs' } });
+  await api('GET /api/playlists/:id', { params });
+  await api('GET /api/search', { query: { q: 'song', groups: true } });
+  await api('POST /api/playlists/:id/delete', { params });
+  await api('POST /api/playlists/preview', { body: { profile, rules, limit: 1 } });
+  const smart = await api('POST /api/playlists', { body: { profile, name: 'Smart', rules } });
+  await api('POST /api/playlists/:id/rules', { ...idOf([smart]), body: { rules } });
+  await api('POST /api/playlists/import', { body: { profile, path: 'a.m3u', content: btoa('1.wav\nlost.mp3\n') } });
+
+  // Playback, with a connected device.
+  const events = new AbortController();
+  await fetch(peer.httpUrl + prepare('GET /api/events', { query: { device, profile } }).path, { signal: events.signal });
+  const queue = { params: { person: profile, id: device } };
+  await api('POST /api/queues/:person/:id', { ...queue, body: { songs, playing: true, devices: [device] } });
+  await api('GET /api/queues/:person/:id', queue);
+  await api('GET /api/queues/:person/:id/songs', queue);
+  await api('POST /api/devices/:id', { params: { id: device }, body: { name: 'Kitchen', volume: 50 } });
+  await api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs: 1.5 } });
+  await api('GET /api/devices/:id', { params: { id: device } });
+  await api('POST /api/playing', { body: { player: 'p', profile, song, state: 'playing', positionMs: 0 } });
+
+  // This machine.
+  await api('POST /api/pins', { body: { song, pinned: true } });
+  await api('POST /api/leave', { body: { leaving: false } });
+  await api('POST /api/network/set', { body: { copies: 2 } });
+  await api('POST /api/login-link');
+  await api('GET /api/house/:id/off', { params: { id: peer.core.id } });
+
+  // Every GET that needs no input, now that there is something to list.
+  for (const [name, route] of Object.entries<any>(routes)) {
+    if (name.startsWith('GET') && route.response && !route.params && !route.query?.required) await api(name as 'GET /api/status');
+  }
+  events.abort();
+  await api('POST /api/corrections/undo', { body: { profile, songs: [song] } });
+  await api('POST /api/history/forget', { body: { profile } });
+
+  const visitor = await startPeerOf(t, await home(t));
+  await until('they meet', SOON_MS, () => peer.core.status(), ({ members }) => members.length > 0);
+  await visitor.stop();
+  await api('POST /api/forget', { body: { peer: visitor.core.id } });
+
+  // A closed network, with accounts and a party.
+  const { code } = await api('POST /api/network/close');
+  const password = 'long enough password';
+  await api('POST /api/users/add', { body: { name: profile, password, rank: 'owner' } });
+  const asAnna = clientOf(peer, (await api('POST /api/login', { body: { name: profile, password } })).pass);
+  await asAnna('POST /api/users/add', { body: { name: 'Ben', password } });
+  await asAnna('POST /api/users/app-password', { body: { user: 'Ben', label: 'Phone' } });
+  await asAnna('GET /api/users');
+  await asAnna('POST /api/users/app-remove', { body: { user: 'Ben', app: 'Phone' } });
+  await asAnna('POST /api/users/password', { body: { user: 'Ben', password } });
+  await asAnna('POST /api/users/remove', { body: { user: 'Ben' } });
+  await asAnna('POST /api/party', { body: { profile, songs: [song], devices: [device] } });
+  await asAnna('POST /api/party/songs', { body: { profile, songs: [other] } });
+  await asAnna('POST /api/party/votes', { body: { profile, song: other } });
+  await asAnna('GET /api/party/search', { query: { q: 'song' } });
+  await api('POST /api/party/enter', { body: { name: 'Gil', key: (await asAnna('GET /api/party')).link ?? '' } });
+  await asAnna('POST /api/party/guests', { body: { name: 'Gil', songsMax: 1 } });
+  await asAnna('POST /api/party/remove', { body: { songs: [other] } });
+  await asAnna('POST /api/party/end');
+  await asAnna('POST /api/logout');
+  await api('POST /api/network/open');
+  await api('POST /api/network/back');
+  await api('POST /api/network/join', { body: { code: code ?? '' } });
+
+  const untried = Object.entries(routes).filter(([name, route]) => 'response' in route && !validatedRoutes.has(name));
+  t.same(untried.map(([name]) => name), [], 'a new route needs a call in this test');
+});

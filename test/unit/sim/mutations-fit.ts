@@ -1,0 +1,8 @@
+// Mutations patch exact lines of the built code. This quick check notices when a change or a move leaves one behind.
+import t from 'tap';
+import { broken } from '../../sim/mutation.ts';
+import { MUTATIONS } from '../../sim/mutations.ts';
+
+t.test('every mutation fits the code', async (t) => {
+  for (const mutation of MUTATIONS) t.doesNotThrow(() => broken(mutation), mutation.name);
+});

@@ -1,4 +1,4 @@
-// /metrics, read as Prometheus reads it, of a fake peer and of two real ones.
+// /metrics, read as Prometheus reads it, of a made-up status and of real peers.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
@@ -8,11 +8,12 @@ import { CHUNK_BYTES } from '../../../lib/limits.ts';
 import { payloadIdOf, sha256 } from '../../../lib/music/content.ts';
 import { metricsOf } from '../../../peer/http/metrics.ts';
 import type { Peer } from '../../../peer/peer.ts';
+import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
 import { PayloadReader, RATE_TOLD_MS } from '../../../peer/sharing/payload-reader.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles } from '../../../storage/local-files.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { fakePeer } from '../../fixtures/fake-peer.ts';
+import { STATUS } from '../../fixtures/example-json.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -67,11 +68,11 @@ function valueOf(families: ReadonlyMap<string, Family>, name: string, wanted: Re
   return undefined;
 }
 
-const peerText = async (change: Partial<StatusJson> = {}, peer = fakePeer()): Promise<string> =>
-  (await metricsOf({ status: { ...(await peer.status()), ...change }, stats: peer.stats, version: '1.2.3' })).text;
+const peerText = async (change: Partial<StatusJson> = {}, stats = new ExchangeStats()): Promise<string> =>
+  (await metricsOf({ status: { ...STATUS, ...change }, stats, version: '1.2.3' })).text;
 
 t.test('every figure has a name, a type and a help as Prometheus wants them', async (t) => {
-  const { network } = await fakePeer().status();
+  const { network } = STATUS;
   const families = parse(await peerText({ network: { ...network, version: 4, dropped: { forged: 3, badFrames: 0 } } }));
   t.ok(families.size > 25);
   for (const [name, { type, help, samples }] of families) {
@@ -98,8 +99,7 @@ t.test('every figure has a name, a type and a help as Prometheus wants them', as
 });
 
 t.test('what was counted before the first scrape is in it, and nothing twice', async (t) => {
-  const peer = fakePeer();
-  const { stats } = peer;
+  const stats = new ExchangeStats();
   for (const time of [0.5, 1, 15, 90, 20_000]) stats.firstByte(time);
   stats.stalled(1_500);
   stats.failed();
@@ -109,7 +109,7 @@ t.test('what was counted before the first scrape is in it, and nothing twice', a
   stats.hedged();
   stats.wrong();
   stats.gaveOthers(64);
-  for (const text of [await peerText({}, peer), await peerText({}, peer)]) {
+  for (const text of [await peerText({}, stats), await peerText({}, stats)]) {
     const families = parse(text);
     const first = 'spotify_peer_play_first_byte_seconds';
     t.equal(families.get(first)?.type, 'histogram');
@@ -127,11 +127,11 @@ const shownName = (name: string): string => name.toWellFormed().replace(/[\x00-\
 const HOSTILE = 'a"} 1\n# TYPE owned counter\nowned_total{x="\\';
 
 t.test('a provider cannot write figures by its name', async (t) => {
-  const peer = fakePeer();
+  const stats = new ExchangeStats();
   const playback = { plays: 1, failures: 0, firstByteMs: { p50: 1, p99: 1 }, stalls: 0, stalledMs: 0, bytes: { own: 0, cache: 0, peers: 1 }, hedges: 0, wrongChunks: 0 };
   const id = 'ab'.repeat(16);
   for (const [i, name] of [HOSTILE, '\\', '\\n', '"', '\r\n', '\ud800', '{}', '\u2028', '\u0000', ''].entries()) {
-    const text = await peerText({ playback: { ...playback, providers: [{ id, name, bytesPerSecond: 7 }] } }, peer);
+    const text = await peerText({ playback: { ...playback, providers: [{ id, name, bytesPerSecond: 7 }] } }, stats);
     const families = parse(Buffer.from(text).toString());
     t.same(families.get('spotify_peer_provider_bytes_per_second')?.samples.map(({ labels, value }) => [labels, value]), [[{ peer: id, name: shownName(name) }, 7]], `name ${i}`);
     t.notOk(families.has('owned'));

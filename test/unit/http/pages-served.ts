@@ -4,7 +4,12 @@ import { request } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server.ts';
-import { fakePeer } from '../../fixtures/fake-peer.ts';
+import { startLonePeer } from '../../fixtures/lone-peer.ts';
+
+t.setTimeout(120_000);
+
+const openPeer = await startLonePeer(t, { songs: [] });
+const closedPeer = await startLonePeer(t, { songs: [], open: false });
 
 interface Answer {
   readonly status: number | undefined;
@@ -16,7 +21,8 @@ interface Answer {
 type Get = (path: string, headers?: Record<string, string>, method?: string) => Promise<Answer>;
 
 async function serve(t: Test, { open }: { readonly open: boolean }): Promise<Get> {
-  const server = await openHttp({ peer: fakePeer({ open }), address: { host: '127.0.0.1', port: 0 }, version: '0' });
+  const { core } = open ? openPeer : closedPeer;
+  const server = await openHttp({ core, address: { host: '127.0.0.1', port: 0 }, version: '0' });
   t.teardown(() => server.close());
   return (path, headers = {}, method = 'GET') =>
     new Promise((resolve, reject) => {

@@ -1,13 +1,16 @@
 // Who gets in under /rest, as docs/SECURITY.md claims it: music apps with the password, from whatever site and by
-// whatever name; nobody else. The machine behind the server is made up.
+// whatever name; nobody else.
 import { createHash } from 'node:crypto';
 import { request } from 'node:http';
 import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
-import { type FakePeer, type FakePeerOptions, fakePeer } from '../../fixtures/fake-peer.ts';
+import { type LonePeer, startLonePeer } from '../../fixtures/lone-peer.ts';
+import { recordCalls, replace } from '../../fixtures/replace.ts';
 
-/** As the made-up machine has it. */
+t.setTimeout(120_000);
+
+/** Replaces the network's random password, so that tests can spell out its variants. */
 const PASSWORD = 'lusab-babad';
 const FOREIGN = 'https://evil.example';
 const WRONG_MS = 1_000;
@@ -27,7 +30,7 @@ interface Ask {
 }
 
 interface World {
-  readonly peer: FakePeer;
+  readonly peer: LonePeer;
   readonly ask: (path: string, ask?: Ask) => Promise<Answer>;
   /** Calls ping. @returns 'ok' or the code of the refusal */
   readonly ping: (parameters: Readonly<Record<string, string>>, ask?: Ask) => Promise<'ok' | number>;
@@ -35,9 +38,14 @@ interface World {
   readonly cookie: () => Promise<string>;
 }
 
-async function serve(t: Test, options: FakePeerOptions = {}): Promise<World> {
-  const peer = fakePeer(options);
-  const server = await openHttp({ peer, address: { host: '127.0.0.1', port: 0 }, version: '0' });
+const openPeer = await startLonePeer(t);
+const closedPeer = await startLonePeer(t, { open: false });
+
+async function serve(t: Test, { open = true } = {}): Promise<World> {
+  const peer = open ? openPeer : closedPeer;
+  const { core } = peer;
+  replace(t, core, 'appPasswords', async () => [PASSWORD]);
+  const server = await openHttp({ core, address: { host: '127.0.0.1', port: 0 }, version: '0' });
   t.teardown(() => server.close());
   const ask: World['ask'] = (path, { method = 'GET', headers = {}, body } = {}) =>
     new Promise((resolve, reject) => {
@@ -142,8 +150,9 @@ t.test('a wrong password is refused after a second, and keeps no right one waiti
 t.test('a page of another site reads and changes nothing without the password', async (t) => {
   const { peer, ask } = await serve(t);
   const song = `so-${peer.ids[0]}`;
-  const starred = (): number => peer.made.people.stars.of(profileNamed('anna').profile).length;
-  const before = starred();
+  const starred = (): Promise<number> => peer.core.people(({ stars }) => stars.of(profileNamed('anna').profile).length);
+  const before = await starred();
+  const played = recordCalls(t, peer.core, 'audio');
   const headers = { origin: FOREIGN, referer: `${FOREIGN}/` };
   const changes = [`star?id=${song}`, `createPlaylist?name=Hers&songId=${song}`];
   const calls = ['getArtists', 'getUser', `stream?id=${song}`, `getCoverArt?id=${song}`, ...changes];
@@ -159,8 +168,8 @@ t.test('a page of another site reads and changes nothing without the password', 
     t.match([status, error.code], ['failed', /^(10|40)$/]);
     t.same(Object.keys(rest), ['version', 'type', 'serverVersion', 'openSubsonic'], 'and nothing beside the refusal');
   }
-  t.same(peer.calls, [], 'no song was asked for');
-  t.equal(starred(), before);
+  t.same(played, [], 'no song was asked for');
+  t.equal(await starred(), before);
   // the password itself is not to be had there either
   const { headers: sent } = await ask('/api/status', { headers });
   t.equal(sent['access-control-allow-origin'], undefined);
@@ -174,7 +183,7 @@ t.test('under the name of a stranger /rest answers who has the password, and /ap
     t.equal(await ping(ANNA, { headers }), 'ok', host);
     t.equal(await ping({ u: 'anna' }, { headers }), 10, host);
     for (const path of ['/api/status', '/api/search', '/', '/metrics']) {
-      const authorization = `Bearer ${peer.token}`;
+      const authorization = `Bearer ${peer.core.token}`;
       t.equal((await ask(path, { headers: { host, authorization } })).status, 403, `${path} as ${host}`);
     }
   }
@@ -184,13 +193,13 @@ for (const open of [true, false]) {
   const where = open ? 'an open' : 'a closed';
   t.test(`the machine's own token and cookies count for nothing under /rest, on ${where} network`, async (t) => {
     const { peer, ask, ping, cookie } = await serve(t, { open });
-    const authorization = `Bearer ${peer.token}`;
+    const authorization = `Bearer ${peer.core.token}`;
     const logins: readonly NonNullable<Ask['headers']>[] = [{ authorization }, { cookie: await cookie() }];
     for (const headers of logins) t.equal((await ask('/api/files', { headers })).status, 200, 'the API takes it');
     for (const headers of logins) {
       t.equal(await ping({}, { headers }), 10);
       t.equal(await ping({ u: 'anna' }, { headers }), 10);
-      t.equal(await ping({ u: 'anna', p: peer.token }, { headers }), 40);
+      t.equal(await ping({ u: 'anna', p: peer.core.token }, { headers }), 40);
     }
     t.equal(await ping(ANNA), 'ok', 'the password does without them');
     t.equal((await ask(`/api/files?${new URLSearchParams(ANNA)}`)).status, 403, 'and opens nothing else');

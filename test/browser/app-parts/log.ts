@@ -6,8 +6,8 @@ import type { Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
-import { fakePeer } from '../../fixtures/fake-peer.ts';
-import { openHttp } from '../../../peer/http/server.ts';
+import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { scriptLog } from '../../fixtures/scripted-log.ts';
 import { type Home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { addAlbums } from './house.ts';
@@ -70,12 +70,11 @@ export async function testLog(t: Test, { page, kitchen, attic, atticHome }: Hous
 
 export async function testLongLog(t: Test, page: Page): Promise<void> {
   await t.test('a log of a hundred thousand events costs what is looked at', async (t) => {
-    const peer = fakePeer();
-    const [song] = peer.ids;
-    for (let i = 1; i <= 100_000; i += 1) peer.happen(i, `play/${i % 2 ? 'anna' : 'ben'}/${song}/${String(i).padStart(16, '0')}`);
-    const server = await openHttp({ peer, address: { host: '127.0.0.1', port: 0 }, version: '0' });
-    t.teardown(() => server.close());
-    await visit(page, `${server.url}/log`);
+    const { peer, core, ids } = await startLonePeer(t);
+    const [song] = ids;
+    const log = scriptLog(t, core);
+    for (let i = 1; i <= 100_000; i += 1) log.add(i, `play/${i % 2 ? 'anna' : 'ben'}/${song}/${String(i).padStart(16, '0')}`);
+    await visit(page, `${peer.httpUrl}/log`);
     const entries = page.getByRole('listitem').filter({ has: page.locator('.entry-told') });
     await entries.first().waitFor();
     const heightOf = (): Promise<number> => page.evaluate('document.body.scrollHeight');
@@ -90,8 +89,8 @@ export async function testLongLog(t: Test, page: Page): Promise<void> {
     const before = await read();
     const rowsOf = async (): Promise<number> => (await page.locator('.long-list').boundingBox())?.height ?? 0;
     const rows = await rowsOf();
-    peer.happen(100_001, `play/cleo/${song}/${'f'.repeat(16)}`);
-    peer.emit({ kind: 'userData' });
+    log.add(100_001, `play/cleo/${song}/${'f'.repeat(16)}`);
+    core.emit('userData');
     await until('the new event is there', SOON_MS, rowsOf, (now) => now > rows);
     t.same(await read(), before, 'nothing moves while somebody reads');
     await page.goto('about:blank');

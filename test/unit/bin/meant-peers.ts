@@ -2,41 +2,41 @@
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { isMeant } from '../../../bin/resolve/peer.ts';
+import type { MemberJson } from '../../../lib/api/status.ts';
 import { quickly } from '../../fixtures/command.ts';
-import { serveHere } from '../../fixtures/fake-here.ts';
-import { fakePeer } from '../../fixtures/fake-peer.ts';
+import { STATUS } from '../../fixtures/example-json.ts';
+import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { replace } from '../../fixtures/replace.ts';
 
 t.setTimeout(60_000);
 
+const { peer: kitchen, core, data } = await startLonePeer(t, { songs: [] });
+
 t.test('without a peer here a command says which other one it asks', async (t) => {
-  const { port } = await serveHere(t, fakePeer());
   const said = t.capture(process.stderr, 'write', () => true);
-  const h3 = { host: '127.0.0.1', httpPort: port, name: 'h3' };
+  const h3 = { host: '127.0.0.1', httpPort: kitchen.httpPort, name: 'h3' };
   const client = await Client.any('/nowhere', async () => [{ ...h3, httpPort: 1 }, h3]);
   t.equal((await client.status()).peer.name, 'kitchen');
   t.same(said().map(({ args }) => args[0]), ['no spotify-peer runs here; asking h3\n']);
 });
 
 t.test('of two machines with one name forget takes the one that is gone', async (t) => {
-  const peer = fakePeer();
-  const status = peer.status.bind(peer);
+  const studio = STATUS.members[0] as MemberJson;
   const gone = 'abcd1234'.repeat(4);
-  let more: object[] = [];
-  peer.status = async () => {
-    const all = await status();
-    return { ...all, members: [...all.members, { ...all.members[0], id: gone, state: 'dead' }, ...more] } as typeof all;
-  };
-  const { data } = await serveHere(t, peer);
+  const members: MemberJson[] = [...STATUS.members, { ...studio, id: gone, state: 'dead' }];
+  const forgotten: string[] = [];
+  replace(t, core, 'status', async () => ({ ...STATUS, members }));
+  replace(t, core, 'forget', async (id) => void forgotten.push(id));
   t.match(await quickly('forget', 'studio', '--data', data), { code: 0, stdout: /^the songs that only studio had are dropped/ });
-  t.same(peer.calls, [`forget ${gone}`]);
+  t.same(forgotten, [gone]);
   const other = 'beef5678'.repeat(4);
-  more = [{ ...(await status()).members[0], id: other, state: 'left' }];
+  members.push({ ...studio, id: other, state: 'left' });
   const both = await quickly('forget', 'studio', '--data', data);
   t.match(both, { code: 2, stderr: /several machines are called 'studio'; give an id instead: abcd1234 \(studio, dead\), beef5678 \(studio, left\)\n$/ });
   const shown = (await quickly('status', '--data', data)).stdout;
   t.match(shown, /studio +left .* beef5678$/m, 'status shows the ids');
   t.match(await quickly('forget', 'beef5678', '--data', data), { code: 0 });
-  t.equal(peer.calls.at(-1), `forget ${other}`);
+  t.equal(forgotten.at(-1), other);
   t.match(await quickly('forget', "Nora's", 'laptop', '--data', data), { code: 0 }, 'a name of two words needs no quotes');
 });
 

@@ -3,8 +3,8 @@ import t from 'tap';
 import { bestSong } from '../../../bin/resolve/songs.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { quickly, run } from '../../fixtures/command.ts';
-import { serveHere } from '../../fixtures/fake-here.ts';
-import { fakePeer } from '../../fixtures/fake-peer.ts';
+import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { replace } from '../../fixtures/replace.ts';
 
 t.setTimeout(60_000);
 
@@ -23,23 +23,21 @@ t.test('a title that is typed in full wins, then the best hit', async (t) => {
 });
 
 t.test('a pipe gets whole titles', async (t) => {
-  const peer = fakePeer({ songs: 1 });
   const title = 'Rain '.repeat(40).trim();
-  const [one] = (await peer.search('', { limit: 1, offset: 0 })).songs;
-  peer.search = async () => ({ total: 1, songs: [{ ...(one as SongJson), title }] });
-  const { data } = await serveHere(t, peer);
+  const { data } = await startLonePeer(t, { songs: [{ title }] });
   t.ok((await run('search', '--data', data)).stdout.includes(title));
 });
 
 t.test('every command takes the same song, and lists the other hits on stderr', async (t) => {
-  const peer = fakePeer({ songs: 4 });
-  const [first, , exactly] = peer.ids;
-  const songs = (await peer.search('', { limit: 9, offset: 0 })).songs.map((one, i) => ({ ...one, artist: 'Nora', album: 'Blue Hour', title: ['Rain dance', 'Rain song', 'Rain', 'Sun'][i] as string }));
-  peer.search = async (words, { limit }) => {
+  const tags = ['Rain dance', 'Rain song', 'Rain', 'Sun'].map((title) => ({ title, artist: 'Nora', album: 'Blue Hour' }));
+  const { core, data, ids } = await startLonePeer(t, { songs: tags });
+  const [first, , exactly] = ids;
+  const songs = (await core.songs(ids)).filter((one) => one !== null);
+  // The exact title has to be the last hit, whatever the real search would rank first.
+  replace(t, core, 'search', async (words, { limit }) => {
     const matches = songs.filter(({ title }) => title.toLowerCase().includes(words.toLowerCase()));
     return { total: matches.length, songs: matches.slice(0, limit) };
-  };
-  const { data } = await serveHere(t, peer);
+  });
   const does = (...args: string[]): ReturnType<typeof quickly> => quickly(...args, '--data', data, '--profile', 'Eva');
   for (const command of ['star', 'hide']) {
     const exact = await does(command, 'rain');

@@ -5,9 +5,10 @@ import { readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
-import { serveHere } from '../../fixtures/fake-here.ts';
-import { fakePeer, memorySource } from '../../fixtures/fake-peer.ts';
+import { startLonePeer } from '../../fixtures/lone-peer.ts';
+import { memorySource, replaceAudio } from '../../fixtures/memory-source.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -15,12 +16,13 @@ t.setTimeout(100_000);
 
 const SONG = Buffer.from('a whole song');
 
+const { core, data, ids } = await startLonePeer(t);
+
 t.test('an output that is a folder is explained, and scripts overwrite files without a question', async (t) => {
-  const peer = fakePeer();
-  peer.source = memorySource(SONG);
-  const { data } = await serveHere(t, peer);
-  const folder = join(data, '..');
-  const writes = (path: string): ReturnType<typeof run> => run('play', peer.ids[0] as string, '--data', data, '--output', path);
+  replaceAudio(t, core, memorySource(SONG));
+  const folder = t.testdir();
+  await core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Road trip', songs: ids }));
+  const writes = (path: string): ReturnType<typeof run> => run('play', ids[0] as string, '--data', data, '--output', path);
   t.match(await writes(folder), { code: 2, stderr: `spotify-peer: ${folder} is a folder; name a file in it, as ${join(folder, 'Sigur Rós – "Svefn-g-englar".mp3')}\n` });
   t.match(await writes(join(folder, 'nowhere', 'x.mp3')), { code: 2, stderr: /there is no folder .*nowhere; make it first/ });
   t.match(await writes(`${folder}/new/`), { code: 2, stderr: /there is no folder .*\/new\/; make it first/ });
@@ -29,37 +31,35 @@ t.test('an output that is a folder is explained, and scripts overwrite files wit
   await symlink('old', join(folder, 'link'));
   t.match(await writes(join(folder, 'link')), { code: 0, stdout: '', stderr: '' });
   t.same(await readFile(join(folder, 'old')), SONG, 'a link stays one');
-  t.same(await readdir(folder), ['data', 'link', 'old']);
+  t.same(await readdir(folder), ['link', 'old']);
 });
 
 t.test('Ctrl-C leaves nothing of a song that was being written', async (t) => {
-  const peer = fakePeer();
   const endless = { ...memorySource(SONG), bytes: 2 * SONG.length };
-  peer.source = {
+  replaceAudio(t, core, {
     ...endless,
     async *read(_start, _end, signal) {
       yield SONG;
       await once(signal, 'abort');
     },
-  };
-  const { data } = await serveHere(t, peer);
-  const output = join(data, 'song.mp3');
-  const child = spawn(process.execPath, [PROGRAM, 'play', peer.ids[0] as string, '--data', data, '--output', output], { stdio: 'inherit' });
+  });
+  const folder = t.testdir();
+  const output = join(folder, 'song.mp3');
+  const child = spawn(process.execPath, [PROGRAM, 'play', ids[0] as string, '--data', data, '--output', output], { stdio: 'inherit' });
   const exit = once(child, 'exit');
-  await until('it writes', SOON_MS, () => readdir(data), (names) => names.includes('song.mp3.part'));
+  await until('it writes', SOON_MS, () => readdir(folder), (names) => names.includes('song.mp3.part'));
   child.kill('SIGINT');
   t.same((await exit)[0], 130);
-  t.same((await readdir(data)).filter((name) => name.startsWith('song')), []);
+  t.same((await readdir(folder)).filter((name) => name.startsWith('song')), []);
 });
 
 const script = await findProgram('script');
 t.test('in a terminal a file is overwritten only by a yes', { skip: (script === undefined || process.platform !== 'linux') && 'no util-linux here, which makes terminals' }, async (t) => {
-  const peer = fakePeer();
-  peer.source = memorySource(SONG);
-  const { data } = await serveHere(t, peer);
-  const output = join(data, 'song.mp3');
+  replaceAudio(t, core, memorySource(SONG));
+  const folder = t.testdir();
+  const output = join(folder, 'song.mp3');
   const answers = async (answer: string): Promise<number> => {
-    const command = [process.execPath, PROGRAM, 'play', peer.ids[0], '--data', data, '--output', output].map((word) => `'${word}'`).join(' ');
+    const command = [process.execPath, PROGRAM, 'play', ids[0], '--data', data, '--output', output].map((word) => `'${word}'`).join(' ');
     const child = spawn(script as string, ['-qec', command, '/dev/null'], { stdio: ['pipe', 'pipe', 'inherit'] });
     for await (const text of child.stdout) if (String(text).includes('exists; overwrite it?')) child.stdin.write(answer);
     if (child.exitCode === null) await once(child, 'exit');

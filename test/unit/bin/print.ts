@@ -25,7 +25,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { PASSWORD_HASH_BYTES } from '../../../lib/crypto/passwords.ts';
 import { formatDuration } from '../../../lib/duration-text.ts';
-import type { BootId, EpochId, NetworkId, PeerId, SongId } from '../../../lib/ids.ts';
+import type { BootId, EpochId, NetworkId, PeerId } from '../../../lib/ids.ts';
 import { installLine, type System } from '../../../lib/programs.ts';
 import { electionKey, encodeElection, encodeHandover, handoverKey } from '../../../lib/protocol/coordination-events.ts';
 import type { Pulse } from '../../../lib/protocol/coordination-messages.ts';
@@ -39,7 +39,7 @@ import { encodePassword } from '../../../peer/user-data/accounts/account-records
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import type { Names } from '../../../peer/user-data/kind.ts';
 import { encodeMark } from '../../../peer/user-data/marks.ts';
-import { fakePeer } from '../../fixtures/fake-peer.ts';
+import { ROLE_HOLDERS, SONGS, STATUS } from '../../fixtures/example-json.ts';
 import { ManualAlarms } from '../../fixtures/manual-alarms.ts';
 import { NO_OFFER, NO_PULSE } from '../../sim/pulse.ts';
 
@@ -71,7 +71,7 @@ t.test('whatever the text, a fitted one is exactly as wide as asked', async (t) 
 
 t.test('a title cannot command the terminal', async (t) => {
   t.equal(printable('a\x1b[2Jb\x07\r\n\u202ec\u009b31m'), 'a [2Jb    c 31m');
-  const [song] = (await fakePeer().search('', { limit: 1, offset: 0 })).songs;
+  const [song] = SONGS;
   const text = songTable([{ ...(song as NonNullable<typeof song>), title: '\x1b]0;owned\x07', artist: 'x\ny' }], { width: 100, colors: plain, total: 1, machines: [1] });
   t.notMatch(text, /[\x00-\x09\x0b-\x1f\x7f-\x9f]/);
   t.equal(text.split('\n').length, 2);
@@ -92,7 +92,7 @@ t.test('sizes are understood as typed', async (t) => {
 });
 
 t.test('a table of songs fits its terminal, and says how many more there are', async (t) => {
-  const { songs } = await fakePeer().search('', { limit: 60, offset: 0 });
+  const songs = SONGS;
   const machines = songs.map((_, i) => i % 3);
   for (const width of [40, 69, 70, 80, 133]) {
     for (const line of songTable(songs, { width, colors: plain, total: 75, machines }).split('\n')) t.ok(widthOf(line) <= width, `${width}: ${line}`);
@@ -105,16 +105,16 @@ t.test('a table of songs fits its terminal, and says how many more there are', a
 });
 
 t.test('status names the peers by name, and what is wrong', async (t) => {
-  const text = statusText(await fakePeer().status(), { width: 90, colors: plain });
+  const text = statusText(STATUS, { width: 90, colors: plain });
   for (const part of [/kitchen/, /open/, /over multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +nobody$/m, /^web page +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files/, /2 files cannot be shared/, /1.6 GB of 10.7 GB/, /studio +alive +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +dead .* heard 2 min ago/]) {
     t.match(text, part);
   }
   for (const line of text.split('\n')) t.ok(widthOf(line) <= 90, line);
-  t.match(statusText({ ...(await fakePeer().status()), members: [] }, { width: 90, colors: plain }), /no other peer/);
+  t.match(statusText({ ...STATUS, members: [] }, { width: 90, colors: plain }), /no other peer/);
 });
 
 t.test('status tells how music apps log in, unless the machine has no server for them', async (t) => {
-  const status = await fakePeer().status();
+  const status = STATUS;
   const textOf = (appPassword: string | null | undefined): string => {
     const network = { ...status.network, appPassword } as StatusJson['network'];
     return statusText({ ...status, network }, { width: 90, colors: plain });
@@ -160,7 +160,7 @@ t.test('the password of a closed network stays out of the lines of start', async
 });
 
 t.test('status tells whose beats are late, who is behind, and who coordinates when nobody does', async (t) => {
-  const status = await fakePeer().status();
+  const status = STATUS;
   const [studio, laptop] = status.members as [StatusJson['members'][number], StatusJson['members'][number]];
   const textOf = (change: Partial<StatusJson>, width = 100): string => statusText({ ...status, ...change }, { width, colors: plain });
   t.match(textOf({}), /^coordinator kitchen, term 3$/m, 'a beat of the last second says nothing');
@@ -182,7 +182,7 @@ t.test('status tells whose beats are late, who is behind, and who coordinates wh
 });
 
 t.test('status says what listening was like, once somebody has listened', async (t) => {
-  const status = await fakePeer().status();
+  const status = STATUS;
   const playback = { plays: 1_234, failures: 0, firstByteMs: { p50: 3.2, p99: 61 }, stalls: 0, stalledMs: 0, bytes: { own: 6e8, cache: 5e8, peers: 1e8 }, hedges: 2, wrongChunks: 0, providers: [] };
   const playedOf = (change: Partial<typeof playback> | { readonly providers: readonly { id: string; name: string; bytesPerSecond: number }[] }, width = 100): string => {
     const text = statusText({ ...status, playback: { ...playback, ...change } as StatusJson['playback'] }, { width, colors: plain });
@@ -202,7 +202,7 @@ t.test('status says what listening was like, once somebody has listened', async 
 });
 
 t.test('the table of roles says what is wrong with a service, and names the gateway by its address', async (t) => {
-  const roles = await fakePeer().roles();
+  const roles = ROLE_HOLDERS;
   const lines = roleTable(roles, { width: 100, colors: plain }).split('\n');
   t.match(lines[0], /^ROLE +HOLDER +SINCE +SERVICE +TOKEN$/);
   t.match(lines[1], /^gateway +studio +2 h +well +3\.1a2b3c4d\.1$/);
@@ -230,7 +230,7 @@ const lineOf = (event: Partial<EventJson>, before?: Partial<EventJson>): Promise
   eventLine({ ...EVENT, ...event } as EventJson, { names: NAMES, colors: plain, ...(before && { before: { ...EVENT, ...before } as EventJson }) });
 
 t.test('status says in words how far all have the same', async (t) => {
-  const status = await fakePeer().status();
+  const status = STATUS;
   const [studio, laptop] = status.members as [StatusJson['members'][number], StatusJson['members'][number]];
   const id = 'e6fd8869'.repeat(4);
   const changesOf = (change: { readonly members?: StatusJson['members']; readonly behind?: number; readonly localOnly?: number; readonly network?: Partial<StatusJson['network']> }): string => {
@@ -359,7 +359,7 @@ t.test('every election and hand-over stands in the event log as a sentence with 
 t.test('what the log named once is named again, and asked for once', async (t) => {
   const asked: string[] = [];
   const names = await EventNames.of({
-    status: async () => fakePeer().status(),
+    status: async () => STATUS,
     get: async <T>(path: string) => {
       asked.push(path);
       return [{ id: 'aa', name: 'Road trip' }] as T;
@@ -613,9 +613,8 @@ t.test('a name of the web page that somebody else has is told, with the name tha
 });
 
 t.test('a playlist fits its terminal, numbered, with what is not here marked', async (t) => {
-  const { ids, song } = fakePeer();
-  const [first, gone] = [ids[0] as SongId, 'f'.repeat(32)];
-  const items = [{ songId: first, song: await song(first) }, { songId: gone, song: null }].map((item, i) => ({ ...item, id: String(i).repeat(16), addedAtMs: 0 }));
+  const [first, gone] = [SONGS[0] as SongJson, 'f'.repeat(32)];
+  const items = [{ songId: first.id, song: first }, { songId: gone, song: null }].map((item, i) => ({ ...item, id: String(i).repeat(16), addedAtMs: 0 }));
   const page: PlaylistPageJson = { id: 'e'.repeat(32), name: 'Road trip', owner: 'Anna', songs: 2, createdAtMs: 0, items };
   const hostile = { ...page, name: '\x1b[2Jx', owner: 'a\nb' };
   for (const width of [40, 69, 70, 100]) {

@@ -11,6 +11,8 @@ export const RatingsSchema = object({
 export type RatingsJson = Infer<typeof RatingsSchema>;
 export type RatingJson = RatingsJson['ratings'][number];
 
+const rating = orNull(integer<1 | 2 | 3 | 4 | 5>({ minimum: 1, maximum: 5, description: 'Rating from 1 to 5. Null removes it.' }));
+
 export const ratingRoutes = {
   'GET /api/ratings': {
     summary: 'List the rated songs of a profile. The best come first.',
@@ -21,14 +23,7 @@ export const ratingRoutes = {
   'POST /api/ratings': {
     summary: 'Rate a song, or remove its rating',
     audience: 'member',
-    body: input({
-      profile,
-      song: songId,
-      rating: {
-        ...orNull(integer<1 | 2 | 3 | 4 | 5>({ minimum: 1, maximum: 5 })),
-        description: 'Rating from 1 to 5. Null removes it.',
-      },
-    }),
+    body: input({ profile, song: songId, rating }),
     response: WrittenSchema,
   },
 } as const satisfies Routes;

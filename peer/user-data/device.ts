@@ -1,5 +1,5 @@
 // Devices: names of phones, browsers and loudspeakers, how loud each is, and how late its sound comes out.
-// Shared data does not tell if a device is on: the machine that it is connected to knows that (house/open-devices.ts).
+// Shared data does not tell if a device is on: the machine that it is connected to knows that (playback/open-devices.ts).
 //
 // `device/<device>` -> [name or null, volume in percent or null, ms that its sound is late, …]
 import { checker } from '../../lib/check.ts';

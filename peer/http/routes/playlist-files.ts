@@ -60,10 +60,11 @@ async function importSmart(
   const { id: playlist, acknowledged: how } = await core.people(({ playlists }) =>
     playlists.create(profileNamed(who), wanted),
   );
+  const { smartLists } = await core.session();
   return {
     id: playlist,
     name: wanted.name,
-    songs: (await (await core.session()).smartLists.songs(playlist)).length,
+    songs: (await smartLists.songs(playlist)).length,
     missing: [],
     streams: 0,
     acknowledged: how,

@@ -143,7 +143,7 @@ t.test('every section of the database is in ARCHITECTURE.md, and no other', asyn
 });
 
 t.test('every room of peer and storage is in ARCHITECTURE.md, and no other', async (t) => {
-  const documented = rowsOf(section(architecture, 'Rooms'), 'folder').flatMap(([cell]) => [...(cell as string).matchAll(/`((?:peer|storage)\/\w+)\/`/g)].map(([, folder]) => folder as string));
+  const documented = rowsOf(section(architecture, 'Folders'), 'folder').flatMap(([cell]) => [...(cell as string).matchAll(/`((?:peer|storage)\/[\w-]+)\/`/g)].map(([, folder]) => folder as string));
   const folders = ['peer', 'storage'].flatMap((layer) => readdirSync(join(root, layer), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => `${layer}/${name}`));
   t.same([...documented].sort(), folders.sort());
 });
@@ -168,7 +168,7 @@ t.test('every kind of register is in CONSISTENCY.md, and no other', async (t) =>
 });
 
 t.test('every kind that people make says its key at the head of its file', async (t) => {
-  const heads = sources.filter(({ path }) => path.startsWith('peer/people/')).map(({ text }) => text.slice(0, text.indexOf('\nimport ')));
+  const heads = sources.filter(({ path }) => path.startsWith('peer/user-data/')).map(({ text }) => text.slice(0, text.indexOf('\nimport ')));
   for (const kind of REGISTERS.keys()) t.ok(heads.some((head) => head.includes(`\n// \`${kind}/`)), kind);
 });
 

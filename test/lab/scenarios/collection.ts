@@ -2,13 +2,15 @@
 // five machines.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
+import { effort } from '../effort.ts';
 import { Lab } from '../lab.ts';
 import { collectionMissing, deal } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';
 import { programMissing, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-const GOOD_LAN = { withinMs: 5_000, playMs: 20_000 };
+/** The soak holds the peers to five seconds. The short form must also pass on a busy CI machine. */
+const GOOD_LAN = { withinMs: effort({ short: 20_000, long: 5_000 }), playMs: 20_000 };
 const SCAN_MS = 60_000;
 /** Only what hangs is stopped by it. */
 const TEST_MS = 120_000;

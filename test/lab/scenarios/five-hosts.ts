@@ -5,6 +5,7 @@ import t from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { Song } from '../api.ts';
 import { avahiMissing, browse, startAvahi } from '../avahi.ts';
+import { effort } from '../effort.ts';
 import { Lab } from '../lab.ts';
 import { generate, type Original, sha256 } from '../music.ts';
 import { claimWhole, killAll, startAll } from '../network.ts';
@@ -15,8 +16,9 @@ import { skip } from '../world.ts';
 const HOSTS = 5;
 /** Several chunks, and not a whole number of them. */
 const MUSIC = { each: 2, soundBytes: 300_001 };
-const GOOD_LAN = { withinMs: 5_000, playMs: 20_000 };
-const NO_MULTICAST = { withinMs: 15_000, playMs: 20_000 };
+/** The soak holds the peers to five seconds. The short form must also pass on a busy CI machine. */
+const GOOD_LAN = { withinMs: effort({ short: 20_000, long: 5_000 }), playMs: 20_000 };
+const NO_MULTICAST = { withinMs: effort({ short: 30_000, long: 15_000 }), playMs: 20_000 };
 /** Only what hangs is stopped by it. */
 const TEST_MS = 120_000;
 

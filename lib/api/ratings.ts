@@ -11,7 +11,9 @@ export const RatingsSchema = object({
 export type RatingsJson = Infer<typeof RatingsSchema>;
 export type RatingJson = RatingsJson['ratings'][number];
 
-const rating = orNull(integer<1 | 2 | 3 | 4 | 5>({ minimum: 1, maximum: 5, description: 'Rating from 1 to 5. Null removes it.' }));
+const rating = orNull(
+  integer<1 | 2 | 3 | 4 | 5>({ minimum: 1, maximum: 5, description: 'Rating from 1 to 5. Null removes it.' }),
+);
 
 export const ratingRoutes = {
   'GET /api/ratings': {

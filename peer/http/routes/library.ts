@@ -17,22 +17,32 @@ export const libraryHandlers: Handlers<typeof libraryRoutes> = {
     return library.albums({ words: wordsOf(query), order, seed, artist, genre, ...pageOf(query) });
   },
 
-  'GET /api/albums/:id': async ({ params, core }) =>
-    found(await (await core.session()).library.album(params.id), 'album'),
+  'GET /api/albums/:id': async ({ params, core }) => {
+    const { library } = await core.session();
+    return found(await library.album(params.id), 'album');
+  },
 
   'GET /api/artists': async ({ query, core }) => (await core.session()).library.artists(wordsOf(query), pageOf(query)),
 
-  'GET /api/artists/:id': async ({ params, core }) =>
-    found(await (await core.session()).library.artist(params.id), 'artist'),
+  'GET /api/artists/:id': async ({ params, core }) => {
+    const { library } = await core.session();
+    return found(await library.artist(params.id), 'artist');
+  },
 
-  'GET /api/artists/:id/songs': async ({ params, query, core }) =>
-    found(await (await core.session()).library.songsOfArtist(params.id, pageOf(query)), 'artist'),
+  'GET /api/artists/:id/songs': async ({ params, query, core }) => {
+    const { library } = await core.session();
+    return found(await library.songsOfArtist(params.id, pageOf(query)), 'artist');
+  },
 
   'GET /api/genres': async ({ query, core }) => (await core.session()).library.genres(wordsOf(query), pageOf(query)),
 
-  'GET /api/genres/:id': async ({ params, query, core }) =>
-    found(await (await core.session()).library.genre(params.id, pageOf(query)), 'genre'),
+  'GET /api/genres/:id': async ({ params, query, core }) => {
+    const { library } = await core.session();
+    return found(await library.genre(params.id, pageOf(query)), 'genre');
+  },
 
-  'GET /api/genres/:id/songs': async ({ params, query, core }) =>
-    found(await (await core.session()).library.tracksOfGenre(params.id, pageOf(query)), 'genre'),
+  'GET /api/genres/:id/songs': async ({ params, query, core }) => {
+    const { library } = await core.session();
+    return found(await library.tracksOfGenre(params.id, pageOf(query)), 'genre');
+  },
 };

@@ -27,8 +27,8 @@ function checkCalled(called: object): CalledSong {
 
 /** Songs of a playlist. Rules of a newer version find nothing here; opening the playlist shows the reason. */
 async function contentOf(core: Core, { id: playlist, rules: wanted }: Playlist): Promise<Content> {
-  if (wanted !== null)
-    return { songs: await (await core.session()).smartLists.songs(playlist).catch(() => []), adders: [] };
+  const { smartLists } = await core.session();
+  if (wanted !== null) return { songs: await smartLists.songs(playlist).catch(() => []), adders: [] };
   const all = await core.people(({ playlists }) => playlists.items(playlist));
   return { songs: all.map((item) => item.song), adders: all.map((item) => item.addedBy) };
 }
@@ -117,7 +117,8 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
       const content = { songs: all.map((item) => item.song), adders: all.map((item) => item.addedBy) };
       return { ...(await toJson(core, playlist, content)), items: await shownItems(core, pageOf(all, query)) };
     }
-    const found = await (await core.session()).smartLists.songs(playlist.id);
+    const { smartLists } = await core.session();
+    const found = await smartLists.songs(playlist.id);
     const page = pageOf(found, query).map((songId) => ({
       id: songId.slice(0, 16),
       songId,
@@ -151,11 +152,12 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
 
   'POST /api/playlists/preview': async ({ body, core }) => {
     const { profile: who, rules: wanted, limit = 0 } = body;
+    const { smartLists } = await core.session();
     const {
       songs: found,
       durationMs,
       counts,
-    } = await (await core.session()).smartLists.preview(profileNamed(who).profile, decodeRules(wanted));
+    } = await smartLists.preview(profileNamed(who).profile, decodeRules(wanted));
     const { left, fitting, songs: library } = counts;
     return {
       total: found.length,

@@ -37,7 +37,8 @@ function byLetter(artists: readonly ArtistJson[], shown: readonly Content[]): Co
 
 /** Artists of albums. Guests of single songs are found by searching. */
 async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
-  const { artists } = await (await call.peer.session()).library.artists('', ALL);
+  const { library } = await call.peer.session();
+  const { artists } = await library.artists('', ALL);
   const unknown = await unknownArtist(call);
   return [...artists, unknown.artist].filter(({ albums, otherSongs }) => albums > 0 || otherSongs);
 }
@@ -48,7 +49,8 @@ async function artistIndex(call: Call): Promise<Content[]> {
 }
 
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
-  const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
+  const { library } = await call.peer.session();
+  const { album, tracks } = found(await library.album(id), 'album');
   const [shown] = await albumsShown(call, [album]);
   return { album: shown as Content, song: await songsShown(call, tracks) };
 }
@@ -58,7 +60,8 @@ type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
 /** Whoever made the albums and songs that name no artist. */
 async function unknownArtist({ peer }: Call): Promise<ArtistWithAlbums> {
   const query = { words: '', order: 'name', seed: 0, otherSongs: true, artist: NO_ARTIST, ...ALL } as const;
-  const { albums } = await (await peer.session()).library.albums(query);
+  const { library } = await peer.session();
+  const { albums } = await library.albums(query);
   return { artist: { id: NO_ARTIST, name: '', albums: albums.length, songs: 0, cover: null }, albums };
 }
 
@@ -99,7 +102,8 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters, who } = call;
   const count = parameters.maybeWhole('count') ?? TOP_SONGS;
   const id = parameters.maybeText('id') ?? artistIdNamed(parameters.maybeText('artist') ?? '');
-  const songs = await (await peer.session()).library.songsOfArtist(id, ALL);
+  const { library } = await peer.session();
+  const songs = await library.songsOfArtist(id, ALL);
   const histories = await peer.people(({ plays }) => [...plays.shared().values()]);
   const timesOf = ({ id: song }: SongJson): number =>
     histories.reduce((sum, times) => sum + (times.get(song as SongId)?.length ?? 0), 0);
@@ -130,7 +134,8 @@ export const browsing: Endpoints = {
   },
   getMusicDirectory: async (call) => ({ directory: await directory(call, call.parameters.text('id')) }),
   getGenres: async ({ peer }) => {
-    const { genres } = await (await peer.session()).library.genres('', ALL);
+    const { library } = await peer.session();
+    const { genres } = await library.genres('', ALL);
     return {
       genres: {
         genre: genres.map(({ name, songs, albums }) => ({ value: name, songCount: songs, albumCount: albums })),
@@ -147,6 +152,7 @@ export const browsing: Endpoints = {
 };
 
 async function lastAdded({ peer }: Call): Promise<number> {
-  const { albums } = await (await peer.session()).library.albums({ words: '', order: 'newest', seed: 0, limit: 1, offset: 0 });
+  const { library } = await peer.session();
+  const { albums } = await library.albums({ words: '', order: 'newest', seed: 0, limit: 1, offset: 0 });
   return albums[0]?.addedAtMs ?? 0;
 }

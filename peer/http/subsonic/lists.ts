@@ -123,7 +123,8 @@ export const lists: Endpoints = {
     const { parameters, peer, who } = call;
     const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
     const genre = parameters.maybeText('genre');
-    const ids = await (await peer.session()).library.randomSongs({
+    const { library } = await peer.session();
+    const ids = await library.randomSongs({
       count: pageIn(call).limit,
       genre: genre ? genreIdOf(genre) : undefined,
       years: { from, to },
@@ -133,7 +134,8 @@ export const lists: Endpoints = {
   },
   getSongsByGenre: async (call) => {
     const { parameters, peer } = call;
-    const ids = await (await peer.session()).library.songsOfGenre(genreIdOf(parameters.text('genre')), pageIn(call, { size: 'count' }));
+    const { library } = await peer.session();
+    const ids = await library.songsOfGenre(genreIdOf(parameters.text('genre')), pageIn(call, { size: 'count' }));
     return { songsByGenre: { song: await songsShown(call, await songsOf(call, ids)) } };
   },
   search: async (call) => {

@@ -39,15 +39,16 @@ const small = new SmallPictures();
 /** Id of the cover that an app means: apps also ask by the ids of songs, albums, artists and playlists. */
 async function coverMeant({ peer }: Call, shown: string): Promise<string | null> {
   const thing = thingOf(shown);
+  const { library } = await peer.session();
   switch (thing?.kind) {
     case 'cover':
       return thing.id;
     case 'song':
       return (await peer.song(thing.id as SongId))?.cover ?? null;
     case 'album':
-      return (await (await peer.session()).library.album(thing.id))?.album.cover ?? null;
+      return (await library.album(thing.id))?.album.cover ?? null;
     case 'artist':
-      return (await (await peer.session()).library.artist(thing.id))?.artist.cover ?? null;
+      return (await library.artist(thing.id))?.artist.cover ?? null;
     case 'playlist':
       // A deleted playlist has the placeholder too.
       return coverOfPlaylist({ peer }, playlistIdOf(shown)).catch(() => null);

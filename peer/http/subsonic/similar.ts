@@ -26,7 +26,8 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   if (thing === undefined || limit === 0) return [];
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
   const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
-  const found = await (await peer.session()).suggestions.radio(query).catch((error: unknown) => {
+  const { suggestions } = await peer.session();
+  const found = await suggestions.radio(query).catch((error: unknown) => {
     if (codeOf(error) === 'NOT_FOUND') return [];
     throw error;
   });
@@ -51,11 +52,13 @@ export const similar: Endpoints = {
   getSonicSimilarTracks: async (call) => {
     const { peer, parameters, who } = call;
     const query = { limit: countIn(call, ALIKE), profile: who.profile, bySound: true };
-    return matches(call, await (await peer.session()).suggestions.similar(songIdOf(parameters.text('id')), query));
+    const { suggestions } = await peer.session();
+    return matches(call, await suggestions.similar(songIdOf(parameters.text('id')), query));
   },
   findSonicPath: async (call) => {
     const { peer, parameters, who } = call;
     const [from, to] = [songIdOf(parameters.text('startSongId')), songIdOf(parameters.text('endSongId'))];
-    return matches(call, await (await peer.session()).suggestions.path(from, to, { limit: countIn(call, PATH), profile: who.profile }));
+    const { suggestions } = await peer.session();
+    return matches(call, await suggestions.path(from, to, { limit: countIn(call, PATH), profile: who.profile }));
   },
 };

@@ -47,7 +47,8 @@ export const system: Endpoints = {
   ping: () => ({}),
   getLicense: () => ({ license: { valid: true } }),
   getOpenSubsonicExtensions: async ({ peer }) => {
-    const { size } = await (await peer.session()).music.transcoder.formats();
+    const { transcoder } = (await peer.session()).music;
+    const { size } = await transcoder.formats();
     const extensions = { ...EXTENSIONS, ...(size > 0 && TRANSCODING) };
     return { openSubsonicExtensions: Object.entries(extensions).map(([name, versions]) => ({ name, versions })) };
   },

@@ -156,18 +156,21 @@ export const transcoding: Endpoints = {
     const fromSeconds = parameters.maybeWhole('timeOffset') ?? 0;
     if (['', 'raw'].includes(format) && kbpsMax === 0 && fromSeconds === 0) return sendAsItIs(call, { id });
     const song = found(await peer.song(id), 'song');
-    const able = await (await peer.session()).music.transcoder.formats();
+    const { transcoder } = (await peer.session()).music;
+    const able = await transcoder.formats();
     return send(call, song, fromSeconds, targetFor(song, { format, kbpsMax }, able));
   },
   getTranscodeStream: async (call) => {
     const { parameters, peer } = call;
     const target = targetDecided(parameters.text('transcodeParams'));
-    const able = await (await peer.session()).music.transcoder.formats();
+    const { transcoder } = (await peer.session()).music;
+    const able = await transcoder.formats();
     const isAble = target !== undefined && able.has(target.format);
     return send(call, await mediaOf(call), parameters.maybeWhole('offset') ?? 0, isAble ? target : undefined);
   },
   getTranscodeDecision: async (call) => {
-    const able = await (await call.peer.session()).music.transcoder.formats();
+    const { transcoder } = (await call.peer.session()).music;
+    const able = await transcoder.formats();
     return { transcodeDecision: decisionOf(await mediaOf(call), call.request.body, able) };
   },
 };

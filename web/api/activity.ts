@@ -1,19 +1,19 @@
 // Who listens where, and what is on its way between the machines. Asked for once a second while somebody sees the page.
 import { effect, signal } from '@preact/signals';
-import type { HouseNow } from './answers.ts';
+import type { HouseJson } from '../../lib/api/house.ts';
 import { get } from './client.ts';
 import { isIn } from './session.ts';
 
 const EVERY_MS = 1_000;
 
-export const activity = signal<HouseNow>([]);
+export const activity = signal<HouseJson>([]);
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 async function look(): Promise<void> {
   clearTimeout(timer);
   if (document.hidden || !isIn.peek()) return;
-  const now = await get<HouseNow>('/api/house').catch((): HouseNow => []);
+  const now = await get<HouseJson>('/api/house').catch((): HouseJson => []);
   // Most seconds nothing happens, and nothing has to be drawn.
   if (JSON.stringify(now) !== JSON.stringify(activity.peek())) activity.value = now;
   clearTimeout(timer);

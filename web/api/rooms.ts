@@ -1,13 +1,14 @@
 // The house as people see it: each computer is a room, with whoever listens there and the music that it holds.
 import { computed } from '@preact/signals';
+import type { HouseJson } from '../../lib/api/house.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { activity } from './activity.ts';
-import type { HouseNow, Status } from './answers.ts';
 import { type Computer, computers, status, statusAt } from './status.ts';
 
-export type Listener = HouseNow[number]['listeners'][number];
+export type Listener = HouseJson[number]['listeners'][number];
 
 /** What a machine does for all. The caretaker hands out the other jobs. */
-export type Job = 'caretaker' | keyof Status['roles'];
+export type Job = 'caretaker' | keyof StatusJson['roles'];
 export const JOBS: readonly Job[] = ['gateway', 'caretaker', 'music', 'users', 'recommendations'];
 
 export interface Room extends Computer {

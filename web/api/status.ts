@@ -1,12 +1,12 @@
 // Status of all machines, for the parts of the page that show them.
 import { computed, effect, signal } from '@preact/signals';
-import type { Status } from './answers.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { get } from './client.ts';
 import { changes } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 import { isIn, lookAround, openSession } from './session.ts';
 
-export const status = signal<Status | undefined>(undefined);
+export const status = signal<StatusJson | undefined>(undefined);
 
 export interface Computer {
   readonly id: string;
@@ -33,7 +33,7 @@ export const nameOf = (id: string): string | undefined => computers.value.find((
 export let statusAt = 0;
 
 const askStatus = oneAtATime(async () => {
-  const now = await get<Status>('/api/status');
+  const now = await get<StatusJson>('/api/status');
   statusAt = Date.now();
   status.value = now;
 });

@@ -1,7 +1,7 @@
 // The list of devices: where the music sounds, and where else it can.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Device, HouseQueue } from '../api/answers.ts';
+import type { DeviceJson, QueueJson } from '../../lib/api/playback.ts';
 import { post } from '../api/client.ts';
 import { isGuest, profile } from '../api/session.ts';
 import { device as here } from '../api/this-device.ts';
@@ -28,10 +28,10 @@ const LOOK_MS = 2_000;
 const ICONS = { computer: 'computer', phone: 'phone', tablet: 'phone', speaker: 'speaker' } as const;
 
 /** Queue of somebody else that sounds on a device. */
-const otherQueueOn = (device: string): HouseQueue | undefined =>
+const otherQueueOn = (device: string): QueueJson | undefined =>
   queues.value.find((queue) => queue.playing && queue.devices.includes(device) && !isSame(queue, shown.value));
 
-function NameField({ device, onClose }: { readonly device: Device; readonly onClose: () => void }) {
+function NameField({ device, onClose }: { readonly device: DeviceJson; readonly onClose: () => void }) {
   const typed = useSignal(device.name ?? '');
   const save = async (event: Event): Promise<void> => {
     event.preventDefault();
@@ -56,7 +56,7 @@ function NameField({ device, onClose }: { readonly device: Device; readonly onCl
 }
 
 /** Corrects a loudspeaker by ear. */
-const Delay = ({ device, name }: { readonly device: Device; readonly name: string }) => (
+const Delay = ({ device, name }: { readonly device: DeviceJson; readonly name: string }) => (
   <>
     <p class="device-more soft small">{words.lateMore}</p>
     <label class="device-slider">
@@ -78,7 +78,7 @@ const Delay = ({ device, name }: { readonly device: Device; readonly name: strin
   </>
 );
 
-function Row({ device }: { readonly device: Device }) {
+function Row({ device }: { readonly device: DeviceJson }) {
   const isNaming = useSignal(false);
   const name = nameOfDevice(device);
   const isOn = sounding.value.includes(device.id);
@@ -88,7 +88,7 @@ function Row({ device }: { readonly device: Device }) {
     soundOn([device.id]);
     closeSheet();
   };
-  const takeControl = (queue: HouseQueue): void => {
+  const takeControl = (queue: QueueJson): void => {
     control(queue).then(closeSheet, tellTrouble);
   };
   const isTogether = isOn && !isEmpty && sounding.value.length > 1;
@@ -154,7 +154,7 @@ function DevicesSheet() {
     return () => clearInterval(timer);
   }, []);
   // Guests play on devices that they brought along.
-  const isOffered = ({ person }: Device): boolean => !isGuest.value || isSameName(person, profile.value);
+  const isOffered = ({ person }: DeviceJson): boolean => !isGuest.value || isSameName(person, profile.value);
   const ordered = devices.value.filter(isOffered).sort((a, b) => Number(b.id === here) - Number(a.id === here));
   return (
     <Sheet title={words.title} onClose={closeSheet}>

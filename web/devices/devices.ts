@@ -1,6 +1,6 @@
 // The devices of the house: what they are called, and how loud they are.
 import { computed, effect, signal } from '@preact/signals';
-import type { Device } from '../api/answers.ts';
+import type { DeviceJson } from '../../lib/api/playback.ts';
 import { get, post } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
@@ -13,9 +13,9 @@ import { number } from '../i18n/language.ts';
 import { devices as words } from './words.ts';
 
 /** Devices that are on. */
-export const devices = signal<readonly Device[]>([]);
+export const devices = signal<readonly DeviceJson[]>([]);
 
-export function nameOfDevice({ id, name, person, type, machine }: Device): string {
+export function nameOfDevice({ id, name, person, type, machine }: DeviceJson): string {
   if (name !== null) return name;
   if (type === 'speaker') return nameOf(machine) ?? words.of.speaker;
   return id === here ? words.thisOne : words.ofPerson(person, words.of[type]);
@@ -36,7 +36,7 @@ export const elsewhere = computed<string | undefined>(() => {
 });
 
 export const askDevices = oneAtATime(async () => {
-  devices.value = await get<readonly Device[]>('/api/devices');
+  devices.value = await get<readonly DeviceJson[]>('/api/devices');
   devicesOn.value = devices.value.map(({ id }) => id);
 });
 
@@ -52,7 +52,7 @@ effect(() => {
   return () => clearTimeout(timer);
 });
 
-type Wish = Partial<Pick<Device, 'lateMs' | 'volume'>>;
+type Wish = Partial<Pick<DeviceJson, 'lateMs' | 'volume'>>;
 
 /** Wishes on their way to the house. A slider that moves tells its place when the last one has arrived. */
 const untold = new Map<string, Wish>();
@@ -93,7 +93,7 @@ export const loudest = computed(() => (isHere.value ? here : (sounding.value[0] 
 
 /** Takes over the volume that somebody chose for this device elsewhere. */
 const follow = oneAtATime(async () => {
-  const { volume: wanted, lateMs: late } = await get<Pick<Device, 'lateMs' | 'volume'>>(`/api/devices/${here}`);
+  const { volume: wanted, lateMs: late } = await get<Pick<DeviceJson, 'lateMs' | 'volume'>>(`/api/devices/${here}`);
   if (untold.has(here)) return;
   lateMs.value = late;
   if (wanted !== null && Math.round(volume.peek() * 100) !== wanted) volume.value = wanted / 100;

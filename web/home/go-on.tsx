@@ -1,8 +1,9 @@
 // Where somebody stopped, here or on another device, and how to go on.
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { namesOf } from '../devices/devices.ts';
-import type { HouseQueue, Song, WholeQueue } from '../api/answers.ts';
 import { get } from '../api/client.ts';
 import { hasName, profile } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
@@ -31,8 +32,8 @@ import { home as words } from './words.ts';
 const FOLLOWING = 2;
 
 interface Stopped {
-  readonly song: Song;
-  readonly then: readonly Song[];
+  readonly song: SongJson;
+  readonly then: readonly SongJson[];
   readonly told: string;
   /** Words on the button that goes on. */
   readonly button: string;
@@ -59,13 +60,13 @@ function stoppedHere(): Stopped | undefined {
 }
 
 /** The queue that this person played last on another device. */
-const latestElsewhere = (): HouseQueue | undefined => {
-  const isOwn = (one: HouseQueue): boolean => isSameName(one.person, profile.value) && !isSame(one, shown.value);
+const latestElsewhere = (): QueueJson | undefined => {
+  const isOwn = (one: QueueJson): boolean => isSameName(one.person, profile.value) && !isSame(one, shown.value);
   // People who have not said their names share one.
   return hasName.value ? queues.value.find((one) => isOwn(one) && one.song !== null) : undefined;
 };
 
-function stoppedElsewhere(place: HouseQueue, then: readonly Song[]): Stopped | undefined {
+function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped | undefined {
   const { song, savedAtMs } = place;
   if (song == null) return undefined;
   const isOn = place.playing && place.devices.length > 0;
@@ -79,17 +80,17 @@ function stoppedElsewhere(place: HouseQueue, then: readonly Song[]): Stopped | u
   };
 }
 
-async function followingOf(place: HouseQueue): Promise<readonly Song[]> {
-  const { songs, index } = await get<WholeQueue>(pathOfQueue(place));
+async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
+  const { songs, index } = await get<WholeQueueJson>(pathOfQueue(place));
   const next = songs.slice(index + 1, index + 1 + FOLLOWING);
-  const found = await Promise.all(next.map((id) => get<Song>(`/api/songs/${id}`).catch(() => undefined)));
+  const found = await Promise.all(next.map((id) => get<SongJson>(`/api/songs/${id}`).catch(() => undefined)));
   return found.filter((song) => song !== undefined);
 }
 
 /** Draws nothing for somebody who has not played anything yet. */
 export function GoOn() {
   const elsewhere = useComputed(latestElsewhere).value;
-  const then = useSignal<readonly Song[]>([]);
+  const then = useSignal<readonly SongJson[]>([]);
   /** Music that begins later must not push the page down under the finger that began it. */
   const isShown = useRef(current.peek() !== undefined);
   if (elsewhere !== undefined) isShown.current = true;

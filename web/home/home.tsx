@@ -1,6 +1,6 @@
 // The first page: where somebody stopped, what is new, and what the house plays most.
 import { useRef } from 'preact/hooks';
-import type { Albums } from '../api/answers.ts';
+import type { AlbumsJson } from '../../lib/api/library.ts';
 import { pathOf } from '../api/client.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { profile } from '../api/session.ts';
@@ -24,7 +24,7 @@ const DAY_MS = 24 * 60 * 60_000;
 const seedOfDay = (): number => Math.floor(Date.now() / DAY_MS);
 
 const AlbumRow = ({ query }: { readonly query: Readonly<Record<string, string | number>> }) => {
-  const albums = useAnswer<Albums>(pathOf('/api/albums', { ...query, limit: ALBUMS })).value.value?.albums;
+  const albums = useAnswer<AlbumsJson>(pathOf('/api/albums', { ...query, limit: ALBUMS })).value.value?.albums;
   const list = useRef<HTMLUListElement>(null);
   useRowKeys(list, true);
   return (

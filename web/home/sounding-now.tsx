@@ -1,7 +1,8 @@
 // What others in the house listen to right now, and where.
 import { computed } from '@preact/signals';
+import type { QueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { type Listener, type Room, rooms } from '../api/rooms.ts';
-import type { HouseQueue, Song } from '../api/answers.ts';
 import { get } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
@@ -19,7 +20,7 @@ import { home as words } from './words.ts';
 const SHOWN = 3;
 
 const playToo = (id: string): Promise<void> =>
-  playWhenHere(get<Song>(`/api/songs/${id}`).then((song) => ({ songs: [song], isShuffled: false })));
+  playWhenHere(get<SongJson>(`/api/songs/${id}`).then((song) => ({ songs: [song], isShuffled: false })));
 
 /** Music that a device of the house plays goes on here in step. An app only tells which song it plays. */
 function join({ player, song }: Listener): Promise<void> {
@@ -28,7 +29,7 @@ function join({ player, song }: Listener): Promise<void> {
 }
 
 /** Guests change nothing, so they play the song for themselves. */
-const queueOn = (player: string): HouseQueue | undefined =>
+const queueOn = (player: string): QueueJson | undefined =>
   isGuest.value ? undefined : queues.value.find(({ devices }) => devices.includes(player));
 
 const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: Listener }) => {

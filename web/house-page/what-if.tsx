@@ -1,7 +1,7 @@
 // The question about one computer: may it be switched off, and what would happen then?
 import { useSignal, useSignalEffect } from '@preact/signals';
+import type { OffJson } from '../../lib/api/house.ts';
 import { activity } from '../api/activity.ts';
-import type { Off } from '../api/answers.ts';
 import { get } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import type { Room } from '../api/rooms.ts';
@@ -15,22 +15,22 @@ import { jobs as jobNames } from '../i18n/jobs.ts';
 import { words } from './words.ts';
 
 /** What would happen without this computer, asked again whenever the house changes. */
-export function useOff(id: string): Off | undefined {
+export function useOff(id: string): OffJson | undefined {
   const wanted = useSignal(id);
-  const answer = useSignal<{ readonly id: string; readonly off: Off } | undefined>(undefined);
+  const answer = useSignal<{ readonly id: string; readonly off: OffJson } | undefined>(undefined);
   wanted.value = id;
   useSignalEffect(() => {
     const asked = wanted.value;
     void activity.value;
     void changes.members.value;
-    get<Off>(`/api/house/${asked}/off`)
+    get<OffJson>(`/api/house/${asked}/off`)
       .then((off) => (answer.value = { id: asked, off }))
       .catch(console.warn);
   });
   return answer.value?.id === id ? answer.value.off : undefined;
 }
 
-function sentencesOf(off: Off, room: Room): readonly string[] {
+function sentencesOf(off: OffJson, room: Room): readonly string[] {
   const people = off.listeners.map(({ person, silent, from }) => {
     const isMe = person === profile.value;
     if (silent) return isMe ? words.youSilent : words.silent(person);
@@ -47,7 +47,7 @@ function sentencesOf(off: Off, room: Room): readonly string[] {
   return sentences.length > 0 || room.only > 0 ? sentences : [words.nobodyNotices];
 }
 
-function Answer({ room, off }: { readonly room: Room; readonly off: Off | undefined }) {
+function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | undefined }) {
   const isLast = computers.value.every(({ id, isOn }) => !isOn || id === room.id);
   const isSafe = room.only === 0 && !(room.isOn && isLast);
   const verdict = room.only > 0 ? (room.isOn ? words.wait(room.only) : words.isOff) : room.isOn ? words.safe : words.isOff;
@@ -69,7 +69,7 @@ function Answer({ room, off }: { readonly room: Room; readonly off: Off | undefi
 interface WhatIfProps {
   readonly room: Room;
   /** Undefined until a machine has answered. */
-  readonly off: Off | undefined;
+  readonly off: OffJson | undefined;
   readonly isRehearsal: boolean;
   /** Begins or ends the rehearsal; undefined if there is nothing to show. */
   readonly onShow: (() => void) | undefined;

@@ -1,5 +1,5 @@
 // Keys that work on every page, unless somebody types. "?" shows them all.
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { isGuest } from '../api/session.ts';
 import { toggleLove } from '../library/marks.ts';
 import { addToPlaylist } from '../library/song-menu.ts';
@@ -57,7 +57,7 @@ const goToSearch = (): void => {
 };
 
 /** Keys that act on the song that plays. A song that is chosen in a list takes them first. Guests change nothing. */
-const onCurrent = (act: (song: Song) => unknown) => (): void =>
+const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
   void (current.value !== undefined && !isGuest.value && act(current.value));
 
 const ACTIONS: Readonly<Record<string, () => void>> = {

@@ -1,12 +1,12 @@
 // Where an album is kept, who brought it, and how it sounds.
-import type { AlbumPage, Track } from '../api/answers.ts';
+import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
 import { computers, nameOf } from '../api/status.ts';
 import { Panes } from '../components/panes.tsx';
 import { day, number } from '../i18n/language.ts';
 import { albumPage as words } from './words.ts';
 
 /** Names of the computers that are on and have every song. */
-const holdersOf = (tracks: readonly Track[]): string[] =>
+const holdersOf = (tracks: readonly TrackJson[]): string[] =>
   computers.value
     .filter(({ id, isOn }) => isOn && tracks.every(({ providers }) => providers.includes(id)))
     .map(({ name }) => name);
@@ -14,7 +14,7 @@ const holdersOf = (tracks: readonly Track[]): string[] =>
 const sizeOf = (bytes: number): string =>
   bytes < 1e9 ? `${number(Math.max(1, Math.round(bytes / 1e6)))} MB` : `${number(Math.round(bytes / 1e8) / 10)} GB`;
 
-const soundOf = (tracks: readonly Track[]): string => {
+const soundOf = (tracks: readonly TrackJson[]): string => {
   const formats = [...new Set(tracks.map(({ codec }) => codec.toUpperCase()))];
   const rates = [...new Set(tracks.map(({ samplesPerSecond = 0 }) => samplesPerSecond))];
   const [rate = 0] = rates;
@@ -23,7 +23,7 @@ const soundOf = (tracks: readonly Track[]): string => {
     .join(', ');
 };
 
-export function AlbumFacts({ album, tracks }: AlbumPage) {
+export function AlbumFacts({ album, tracks }: AlbumPageJson) {
   const holders = holdersOf(tracks);
   const copies = Math.min(...tracks.map(({ machines = 0 }) => machines));
   const from = album.addedBy === null ? undefined : nameOf(album.addedBy);

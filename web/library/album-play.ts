@@ -1,5 +1,5 @@
 // Actions for a whole album.
-import type { Album, AlbumPage, Track } from '../api/answers.ts';
+import type { AlbumJson, AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
 import { get } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { startRadio } from '../recommendations/radio.ts';
@@ -13,17 +13,17 @@ import { isLoved, toggleLove, withoutHidden } from './marks.ts';
 import { addToPlaylist, addToQueue, correct, playNext } from './song-menu.ts';
 import { songMenu as words } from './words.ts';
 
-export const sourceOf = ({ id, name }: Pick<Album, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
+export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
 
 /** Plays an album of which only the cover is on the page. */
-export const playAlbum = (album: Pick<Album, 'id' | 'name'>): Promise<void> =>
+export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
   playWhenHere(
-    get<AlbumPage>(`/api/albums/${album.id}`).then(({ tracks }) => {
+    get<AlbumPageJson>(`/api/albums/${album.id}`).then(({ tracks }) => {
       return { songs: withoutHidden(tracks), source: sourceOf(album), isShuffled: false };
     }),
   );
 
-export function albumMenuOf(album: Album, tracks: readonly Track[]): MenuItem[] {
+export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
   const [artist] = album.artists;
   const everywhere: MenuItem[] = [
     { icon: 'queue', text: words.playNext, act: () => playNext(withoutHidden(tracks)) },

@@ -1,5 +1,5 @@
 // An album as a tile, with a way to play it on its cover.
-import type { Album } from '../api/answers.ts';
+import type { AlbumJson } from '../../lib/api/library.ts';
 import { Tile } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
 import { playAlbum, sourceOf } from './album-play.ts';
@@ -10,7 +10,7 @@ export function AlbumTile({
   album,
   detail = album.artist || common.unknownArtist,
 }: {
-  readonly album: Album;
+  readonly album: AlbumJson;
   readonly detail?: string;
 }) {
   const source = sourceOf(album);

@@ -1,7 +1,8 @@
 // One album: its cover, what is known about it, and its songs.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
-import type { Album as AlbumJson, AlbumPage, Albums, Song, Track } from '../api/answers.ts';
+import type { AlbumJson, AlbumPageJson, AlbumsJson, TrackJson } from '../../lib/api/library.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { get, isGone, pathOf } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
@@ -23,7 +24,7 @@ import { SongList } from './song-list.tsx';
 import { addToPlaylist, addToQueue } from './song-menu.ts';
 import { albumPage as words, songMenu } from './words.ts';
 
-function Actions({ album, tracks }: AlbumPage) {
+function Actions({ album, tracks }: AlbumPageJson) {
   const source = sourceOf(album);
   return (
     <div class="line wrap actions">
@@ -54,16 +55,16 @@ function Actions({ album, tracks }: AlbumPage) {
 }
 
 /** Songs of each disc. */
-function discsOf(tracks: readonly Track[]): readonly (readonly [disc: number, tracks: readonly Track[]])[] {
-  const discs = new Map<number, Track[]>();
+function discsOf(tracks: readonly TrackJson[]): readonly (readonly [disc: number, tracks: readonly TrackJson[]])[] {
+  const discs = new Map<number, TrackJson[]>();
   for (const track of tracks)
     discs.set(Math.max(track.disc, 1), [...(discs.get(Math.max(track.disc, 1)) ?? []), track]);
   return [...discs];
 }
 
-function Songs({ album, tracks }: AlbumPage) {
+function Songs({ album, tracks }: AlbumPageJson) {
   const discs = discsOf(tracks);
-  const artist = (song: Track): string | undefined => (song.artist === album.artist ? undefined : song.artist);
+  const artist = (song: TrackJson): string | undefined => (song.artist === album.artist ? undefined : song.artist);
   return (
     <>
       {discs.map(([disc, songs]) => (
@@ -100,7 +101,7 @@ function OtherAlbums({ album }: { readonly album: AlbumJson }) {
   const [artist] = album.artists;
   const path =
     artist === undefined ? null : pathOf('/api/albums', { artist: artist.id, order: 'year', limit: OTHERS + 1 });
-  const others = useAnswer<Albums>(path).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
+  const others = useAnswer<AlbumsJson>(path).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
   if (artist === undefined || others.length === 0) return null;
   return (
     <section>
@@ -144,9 +145,9 @@ const Waiting = () => (
 );
 
 /** An album that may have got another id, since its tags were corrected. Old ids lead to it too. */
-function useAlbum(id: string): { readonly page?: AlbumPage | undefined; readonly error?: Error | undefined } {
+function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; readonly error?: Error | undefined } {
   const { route } = useLocation();
-  const { value: page, error } = useAnswer<AlbumPage>(`/api/albums/${id}`, ['catalog', 'members']).value;
+  const { value: page, error } = useAnswer<AlbumPageJson>(`/api/albums/${id}`, ['catalog', 'members']).value;
   const now = page?.album.id;
   useEffect(() => {
     const path = `/albums/${now}`;
@@ -156,7 +157,7 @@ function useAlbum(id: string): { readonly page?: AlbumPage | undefined; readonly
   const song = isGone(error) ? page?.tracks[0]?.id : undefined;
   useEffect(() => {
     if (song === undefined) return;
-    get<Song>(`/api/songs/${song}`).then(
+    get<SongJson>(`/api/songs/${song}`).then(
       ({ albumId }) => albumId != null && route(`/albums/${albumId}`, true),
       console.warn,
     );

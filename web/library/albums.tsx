@@ -1,5 +1,5 @@
 // All albums of the house.
-import type { Albums as Answer } from '../api/answers.ts';
+import type { AlbumsJson } from '../../lib/api/library.ts';
 import { Nothing } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
 import { AlbumTile } from './album-tile.tsx';
@@ -35,7 +35,7 @@ const NoAlbums = ({ q, only, order }: Choice) => {
 
 export function Albums() {
   const [{ order = 'newest', ...choice }, choose] = useChoice();
-  const chosen = useChosen('/api/albums', ({ albums }: Answer) => albums, { ...choice, order });
+  const chosen = useChosen('/api/albums', ({ albums }: AlbumsJson) => albums, { ...choice, order });
   return (
     <ListPage
       {...chosen}

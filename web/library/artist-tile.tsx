@@ -1,9 +1,9 @@
 // An artist as a tile: people are doors.
-import type { Artist } from '../api/answers.ts';
+import type { ArtistJson } from '../../lib/api/library.ts';
 import { Tile } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
 
-export const ArtistTile = ({ artist: { id, name, albums, songs, cover } }: { readonly artist: Artist }) => (
+export const ArtistTile = ({ artist: { id, name, albums, songs, cover } }: { readonly artist: ArtistJson }) => (
   <Tile
     href={`/artists/${id}`}
     name={name}

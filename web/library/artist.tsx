@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
-import type { Album, Artist as ArtistJson, ArtistPage, Track, Tracks } from '../api/answers.ts';
+import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson, TracksJson } from '../../lib/api/library.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { isGone } from '../api/client.ts';
 import { CloseArtists } from '../recommendations/close-artists.tsx';
@@ -34,7 +34,7 @@ function Actions({
   source,
 }: {
   readonly artist: ArtistJson;
-  readonly songs: readonly Track[];
+  readonly songs: readonly TrackJson[];
   readonly source: Source;
 }) {
   const play = (isShuffled: boolean): void => playSongs(withoutHidden(songs), { source, isShuffled });
@@ -49,12 +49,12 @@ function Actions({
 }
 
 /** Line below an album: its other artists, or the number of songs. */
-function detailOf({ artists, songs }: Album, { id }: ArtistJson): string {
+function detailOf({ artists, songs }: AlbumJson, { id }: ArtistJson): string {
   const others = artists.filter((one) => one.id !== id).map(({ name }) => name);
   return others.length > 0 ? words.with(others.join(', ')) : common.songs(songs);
 }
 
-function ByYear({ artist, albums }: ArtistPage) {
+function ByYear({ artist, albums }: ArtistPageJson) {
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list, true);
   return (
@@ -72,7 +72,7 @@ function ByYear({ artist, albums }: ArtistPage) {
   );
 }
 
-function Songs({ songs, source }: { readonly songs: readonly Track[]; readonly source: Source }) {
+function Songs({ songs, source }: { readonly songs: readonly TrackJson[]; readonly source: Source }) {
   const isLovedOnly = useSignal(false);
   const areAll = useSignal(false);
   const loved = songs.filter(({ id }) => isLoved(id));
@@ -104,7 +104,7 @@ function Songs({ songs, source }: { readonly songs: readonly Track[]; readonly s
   );
 }
 
-const AppearsOn = ({ albums }: { readonly albums: readonly Album[] }) => (
+const AppearsOn = ({ albums }: { readonly albums: readonly AlbumJson[] }) => (
   <section>
     <h2>{words.appearsOn}</h2>
     <Tiles>
@@ -128,8 +128,8 @@ const Waiting = () => (
 
 export function Artist() {
   const { id = '' } = useRoute().params;
-  const { value: page, error } = useAnswer<ArtistPage>(`/api/artists/${id}`).value;
-  const { value: tracks } = useAnswer<Tracks>(`/api/artists/${id}/songs?limit=${SONGS}`, ['catalog', 'members']).value;
+  const { value: page, error } = useAnswer<ArtistPageJson>(`/api/artists/${id}`).value;
+  const { value: tracks } = useAnswer<TracksJson>(`/api/artists/${id}/songs?limit=${SONGS}`, ['catalog', 'members']).value;
   if (error !== undefined && (page === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />;
   if (page === undefined) return <Waiting />;

@@ -2,7 +2,8 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { AlbumPage, Song, Track } from '../api/answers.ts';
+import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { base64Of, reasonOf, Refusal } from '../api/client.ts';
 import { Button } from '../components/controls.tsx';
@@ -31,10 +32,10 @@ const NUMBERS: readonly Field[] = ['track', 'year'];
 const FOR_ONE: readonly Field[] = ['title', 'artist', 'album', 'track', 'year'];
 const FOR_SEVERAL: readonly Field[] = ['album', 'artist', 'year'];
 
-const shown = (song: Song, field: Field): string => String(song[field] || '');
+const shown = (song: SongJson, field: Field): string => String(song[field] || '');
 
 /** The value that all songs share; undefined if they differ. */
-function sharedBy(songs: readonly Song[], field: Field): string | undefined {
+function sharedBy(songs: readonly SongJson[], field: Field): string | undefined {
   const values = new Set(songs.map((song) => shown(song, field)));
   return values.size === 1 ? [...values][0] : undefined;
 }
@@ -80,7 +81,7 @@ function troubleOf(error: unknown): string {
 }
 
 interface FormProps {
-  readonly songs: readonly (Song | Track)[];
+  readonly songs: readonly (SongJson | TrackJson)[];
   readonly earlier: readonly Correction[];
 }
 
@@ -206,10 +207,10 @@ function CorrectForm({ songs, earlier }: FormProps) {
   );
 }
 
-function CorrectSheet({ songs }: { readonly songs: readonly (Song | Track)[] }) {
+function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJson)[] }) {
   const single = songs.length === 1 ? songs[0] : undefined;
   const isWhole = useSignal(false);
-  const album = useAnswer<AlbumPage>(single?.albumId == null ? null : `/api/albums/${single.albumId}`).value.value;
+  const album = useAnswer<AlbumPageJson>(single?.albumId == null ? null : `/api/albums/${single.albumId}`).value.value;
   const corrections =
     useAnswer<{ readonly corrections: readonly Correction[] }>('/api/corrections', ['userData']).value.value
       ?.corrections ?? [];
@@ -247,4 +248,4 @@ function CorrectSheet({ songs }: { readonly songs: readonly (Song | Track)[] }) 
 }
 
 /** The dialog for one song, or for several of an album. */
-export const correctSheet = (songs: readonly (Song | Track)[]): VNode => <CorrectSheet songs={songs} />;
+export const correctSheet = (songs: readonly (SongJson | TrackJson)[]): VNode => <CorrectSheet songs={songs} />;

@@ -1,5 +1,6 @@
 // Corrections of tags, and the way back from them.
-import type { Song, Track } from '../api/answers.ts';
+import type { TrackJson } from '../../lib/api/library.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { base64Of, inGroups, post } from '../api/client.ts';
 import { ask } from '../api/machines.ts';
 import { profile } from '../api/session.ts';
@@ -27,7 +28,7 @@ export interface Correction {
 }
 
 /** Ids of some songs and of their other encodings, which belong to the same album. */
-export const idsOf = (songs: readonly (Song | Track)[]): string[] =>
+export const idsOf = (songs: readonly (SongJson | TrackJson)[]): string[] =>
   songs.flatMap((song) => [song.id, ...('versions' in song ? song.versions : [])]);
 
 export async function correctTags(ids: readonly string[], tags: Tags): Promise<void> {

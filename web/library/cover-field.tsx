@@ -1,13 +1,13 @@
 // The cover in a form, and a way to choose another picture.
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { Button } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
 import { correctPage as words } from './words.ts';
 
 interface CoverFieldProps {
-  readonly song: Song;
+  readonly song: SongJson;
   /** The picture that was chosen. */
   readonly picture: File | undefined;
   readonly onChoose: (picture: File) => void;

@@ -1,7 +1,7 @@
 // One genre: its years, its albums, and the genres that stand next to it.
 import { useSignal } from '@preact/signals';
 import { useRoute } from 'preact-iso';
-import type { Album, Genre as GenreJson, GenrePage, Genres, Tracks } from '../api/answers.ts';
+import type { AlbumJson, GenreJson, GenrePageJson, GenresJson, TracksJson } from '../../lib/api/library.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { get, isGone } from '../api/client.ts';
 import { RadioButton } from '../recommendations/radio-button.tsx';
@@ -34,15 +34,15 @@ const songsPath = (id: string, limit: number, offset = 0): string =>
 /** Plays songs from anywhere in the genre. */
 function play({ id, songs }: GenreJson, source: Source): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
-  const coming = get<Tracks>(songsPath(id, SONGS, offset));
+  const coming = get<TracksJson>(songsPath(id, SONGS, offset));
   return playWhenHere(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
 }
 
-const decadeOf = ({ year }: Album): number => Math.floor(year / 10) * 10;
+const decadeOf = ({ year }: AlbumJson): number => Math.floor(year / 10) * 10;
 
 interface YearsProps {
   readonly name: string;
-  readonly albums: readonly Album[];
+  readonly albums: readonly AlbumJson[];
   readonly chosen: number | undefined;
   readonly onChoose: (decade: number | undefined) => void;
 }
@@ -84,8 +84,8 @@ function Years({ name, albums, chosen, onChoose }: YearsProps) {
 }
 
 /** Genres that share most albums with this one. */
-function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly Album[] }) {
-  const known = useAnswer<Genres>(`/api/genres?limit=${ALL}`, []).value.value?.genres ?? [];
+function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly AlbumJson[] }) {
+  const known = useAnswer<GenresJson>(`/api/genres?limit=${ALL}`, []).value.value?.genres ?? [];
   const shared = new Map<string, number>();
   for (const { genres } of albums) for (const other of genres) shared.set(other, (shared.get(other) ?? 0) + 1);
   shared.delete(name);
@@ -109,7 +109,7 @@ function NextToIt({ name, albums }: { readonly name: string; readonly albums: re
 }
 
 function LooseSongs({ genre, source }: { readonly genre: GenreJson; readonly source: Source }) {
-  const songs = useAnswer<Tracks>(songsPath(genre.id, SHOWN_SONGS)).value.value?.songs ?? [];
+  const songs = useAnswer<TracksJson>(songsPath(genre.id, SHOWN_SONGS)).value.value?.songs ?? [];
   return (
     <section>
       <h2>{common.songsPage}</h2>
@@ -124,7 +124,7 @@ function Music({
   source,
 }: {
   readonly genre: GenreJson;
-  readonly albums: readonly Album[];
+  readonly albums: readonly AlbumJson[];
   readonly source: Source;
 }) {
   const decade = useSignal<number | undefined>(undefined);
@@ -160,7 +160,7 @@ const Waiting = () => (
 
 export function Genre() {
   const { id = '' } = useRoute().params;
-  const { value: page, error } = useAnswer<GenrePage>(`/api/genres/${id}?limit=${ALL}`).value;
+  const { value: page, error } = useAnswer<GenrePageJson>(`/api/genres/${id}?limit=${ALL}`).value;
   if (error !== undefined && (page === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
   if (page === undefined) return <Waiting />;

@@ -1,7 +1,7 @@
 // All genres, on shelves. The wider a shelf is, the more songs stand on it.
 import { useSignal } from '@preact/signals';
+import type { AlbumsJson, GenreJson, GenresJson } from '../../lib/api/library.ts';
 import { Shelves } from '../layout/side.tsx';
-import type { Albums, Genre, Genres as Answer } from '../api/answers.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Cover } from '../components/cover.tsx';
 import { hueOf } from '../components/hue.ts';
@@ -20,8 +20,8 @@ const FIRST_SMALL = 24;
 const COVERS = 5;
 
 /** @param most songs of the largest genre */
-function Shelf({ genre: { id, name, songs }, most }: { readonly genre: Genre; readonly most: number }) {
-  const albums = useAnswer<Albums>(`/api/albums?genre=${id}&order=year&limit=${COVERS}`, []).value.value?.albums;
+function Shelf({ genre: { id, name, songs }, most }: { readonly genre: GenreJson; readonly most: number }) {
+  const albums = useAnswer<AlbumsJson>(`/api/albums?genre=${id}&order=year&limit=${COVERS}`, []).value.value?.albums;
   const cover = albums?.find((album) => album.cover !== null)?.cover;
   return (
     <a class="shelf" href={`/genres/${id}`} style={{ '--share': Math.sqrt(songs / most), '--hue': hueOf(name) }}>
@@ -36,7 +36,7 @@ function Shelf({ genre: { id, name, songs }, most }: { readonly genre: Genre; re
   );
 }
 
-function SmallOnes({ genres }: { readonly genres: readonly Genre[] }) {
+function SmallOnes({ genres }: { readonly genres: readonly GenreJson[] }) {
   const areAll = useSignal(false);
   const most = Math.max(...genres.map(({ songs }) => songs));
   const shown = areAll.value ? genres : genres.slice(0, FIRST_SMALL);
@@ -77,7 +77,7 @@ const Waiting = () => (
 );
 
 export function Genres() {
-  const { value, error } = useAnswer<Answer>(`/api/genres?limit=${ALL}`).value;
+  const { value, error } = useAnswer<GenresJson>(`/api/genres?limit=${ALL}`).value;
   const genres = [...(value?.genres ?? [])].sort((a, b) => b.songs - a.songs);
   const [large, small] = [genres.slice(0, LARGE), genres.slice(LARGE)];
   return (

@@ -1,6 +1,6 @@
 // Songs, albums and artists that this person loves, or never wants to hear again.
 import { computed, effect, signal } from '@preact/signals';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { get, inGroups, post } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
@@ -30,7 +30,7 @@ export const isLoved = (id: string): boolean => loved.value.has(id);
 export const isHidden = (id: string): boolean => hidden.value.has(id);
 
 /** Songs that are left out whenever something is played that was not chosen one by one. */
-export const withoutHidden = (songs: readonly Song[]): Song[] => songs.filter(({ id }) => !hidden.peek().has(id));
+export const withoutHidden = (songs: readonly SongJson[]): SongJson[] => songs.filter(({ id }) => !hidden.peek().has(id));
 
 async function lovedBy(name: string): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
@@ -80,18 +80,18 @@ export async function love(kind: Lovable, ids: readonly string[], isWanted: bool
 
 export const toggleLove = (kind: Lovable, id: string): Promise<void> => love(kind, [id], !isLoved(id));
 
-async function saveHidden(songs: readonly Song[], areHidden: boolean): Promise<void> {
+async function saveHidden(songs: readonly SongJson[], areHidden: boolean): Promise<void> {
   for (const some of inGroups(songs.map(({ id }) => id)))
     await post('/api/hidden', { profile: profile.value, songs: some, hidden: areHidden });
 }
 
 /** Never plays some songs to this person again. */
-export async function hide(songs: readonly Song[]): Promise<void> {
+export async function hide(songs: readonly SongJson[]): Promise<void> {
   await saveHidden(songs, true);
   tell(words.hidden(songs.length), () => saveHidden(songs, false));
 }
 
-export async function unhide(songs: readonly Song[]): Promise<void> {
+export async function unhide(songs: readonly SongJson[]): Promise<void> {
   await saveHidden(songs, false);
   tell(words.heardAgain(songs.length), () => saveHidden(songs, true));
 }

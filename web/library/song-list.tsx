@@ -1,7 +1,7 @@
 // Songs below each other. A press plays the list from there on.
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useRowKeys } from '../components/row-keys.ts';
 import { playSongs } from '../player/player.ts';
 import type { Source } from '../player/queue.ts';
@@ -9,13 +9,13 @@ import { withoutHidden } from './marks.ts';
 import { SongRow } from './song-row.tsx';
 
 /** Plays a list from one of its songs on. Hidden songs are left out, unless somebody pressed one. */
-function playFrom<T extends Song>(songs: readonly T[], song: T, source: Source): void {
-  const wanted = new Set<Song>(withoutHidden(songs));
+function playFrom<T extends SongJson>(songs: readonly T[], song: T, source: Source): void {
+  const wanted = new Set<SongJson>(withoutHidden(songs));
   const playable = songs.filter((one) => one === song || wanted.has(one));
   playSongs(playable, { at: playable.indexOf(song), source });
 }
 
-interface SongListProps<T extends Song> {
+interface SongListProps<T extends SongJson> {
   readonly songs: readonly T[];
   /** Songs that play when one is pressed, if the page has more than this list. */
   readonly queue?: readonly T[];
@@ -32,7 +32,7 @@ interface SongListProps<T extends Song> {
   readonly columns?: string;
 }
 
-export function SongList<T extends Song>(props: SongListProps<T>) {
+export function SongList<T extends SongJson>(props: SongListProps<T>) {
   const { songs, queue = songs, source, detail, isNumbered = false, marked, more, columns } = props;
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list, columns !== undefined);

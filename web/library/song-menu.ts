@@ -1,5 +1,5 @@
 // Actions for songs, in the menu of each song and of a selection.
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { isGuest } from '../api/session.ts';
 import { startSongRadio } from '../recommendations/radio.ts';
 import { near, radio } from '../recommendations/words.ts';
@@ -15,9 +15,9 @@ import { common } from '../i18n/common.ts';
 import { hide, isHidden, isLoved, love, unhide } from './marks.ts';
 import { songMenu as words } from './words.ts';
 
-export const playNext = (songs: readonly Song[]): void =>
+export const playNext = (songs: readonly SongJson[]): void =>
   changeQueue((queue) => withNext(queue, songs), words.isNext(songs.length));
-export const addToQueue = (songs: readonly Song[]): void =>
+export const addToQueue = (songs: readonly SongJson[]): void =>
   changeQueue((queue) => withAdded(queue, songs), words.isInQueue(songs.length));
 
 const adding = later(() => import('../playlists/add-sheet.tsx'));
@@ -25,13 +25,13 @@ const making = later(() => import('../playlists/making.ts'));
 const correcting = later(() => import('./correct-sheet.tsx'));
 
 /** Opens the dialog that adds songs to a playlist. */
-export async function addToPlaylist(songs: readonly Song[]): Promise<void> {
+export async function addToPlaylist(songs: readonly SongJson[]): Promise<void> {
   const { addSheet } = await adding();
   openSheet(addSheet(songs));
 }
 
 /** Adds songs to the playlist that was used last. */
-async function addToLast(songs: readonly Song[]): Promise<void> {
+async function addToLast(songs: readonly SongJson[]): Promise<void> {
   const { addChosen } = await making();
   if (lastUsed.value !== null)
     await addChosen(
@@ -41,20 +41,20 @@ async function addToLast(songs: readonly Song[]): Promise<void> {
 }
 
 /** Opens the dialog that puts tags right for the whole house. */
-export async function correct(songs: readonly Song[]): Promise<void> {
+export async function correct(songs: readonly SongJson[]): Promise<void> {
   const { correctSheet } = await correcting();
   openSheet(correctSheet(songs));
 }
 
 /** Hides songs, also from what is playing. */
-async function neverPlay(songs: readonly Song[]): Promise<void> {
+async function neverPlay(songs: readonly SongJson[]): Promise<void> {
   await hide(songs);
   const ids = new Set(songs.map(({ id }) => id));
   changeQueue((queue) => withoutSongs(queue, ids));
 }
 
 /** Menu items for one song or several. Guests get those that change nothing. */
-export function songMenuOf(songs: readonly Song[]): MenuItem[] {
+export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const [song] = songs;
   if (song === undefined) return [];
   const ids = songs.map(({ id }) => id);
@@ -101,7 +101,7 @@ export function songMenuOf(songs: readonly Song[]): MenuItem[] {
 }
 
 /** Does what a key of the menu says, for the songs that are chosen. */
-export function songKeys(event: KeyboardEvent, songs: readonly Song[]): void {
+export function songKeys(event: KeyboardEvent, songs: readonly SongJson[]): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const item = songMenuOf(songs).find(({ key }) => key === event.key.toUpperCase());
   if (item === undefined) return;

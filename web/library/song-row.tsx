@@ -1,6 +1,6 @@
 // One song in a list. The line under it is as long as the song, so that an album shows its shape.
 import type { ComponentChildren } from 'preact';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { Cover } from '../components/cover.tsx';
 import { IconButton } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
@@ -18,11 +18,11 @@ import { songMenu as words } from './words.ts';
 /** Songs of this length and longer have a whole line. */
 const LONGEST_MS = 7 * 60_000;
 
-export const titleOf = ({ title }: Song): string => title || common.unknownTitle;
-export const artistOf = ({ artist }: Song): string => artist || common.unknownArtist;
+export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
+export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
 
 /** Title and artist below each other. */
-export const SongNames = ({ song }: { readonly song: Song }) => (
+export const SongNames = ({ song }: { readonly song: SongJson }) => (
   <span class="cut">
     <b class="cut" dir="auto">
       {titleOf(song)}
@@ -49,7 +49,7 @@ export const Bars = () => (
 );
 
 interface SongRowProps {
-  readonly song: Song;
+  readonly song: SongJson;
   /** Number to show in front; without one the row has a cover. */
   readonly number?: number | undefined;
   readonly onPlay: () => void;

@@ -1,7 +1,7 @@
 // Events as the page has read them: from the latest one back to where somebody has scrolled. They come in pages, each
 // from where the last one ended, so a log of any length costs what is looked at.
 import { signal } from '@preact/signals';
-import type { LogAnswer, LogEvent } from './answers.ts';
+import type { EventJson, LogJson } from '../../lib/api/log.ts';
 import { placeAt, placeOf } from './place.ts';
 import { entriesOf, type Entry } from './tale.ts';
 
@@ -19,7 +19,7 @@ const ANSWERS_MAX = 4;
 /** Rows at the end that say that more is coming. */
 const WAITING_ROWS = 8;
 
-const isSameThing = (a: LogEvent, b: LogEvent): boolean => a.key === b.key && a.origin === b.origin;
+const isSameThing = (a: EventJson, b: EventJson): boolean => a.key === b.key && a.origin === b.origin;
 
 export class LogEvents {
   /** Rows, with some that still have to come. */
@@ -27,20 +27,20 @@ export class LogEvents {
   /** Grows with each answer. */
   readonly version = signal(0);
   readonly error = signal<Error | undefined>(undefined);
-  readonly #ask: (question: Question) => Promise<LogAnswer>;
+  readonly #ask: (question: Question) => Promise<LogJson>;
   /** The latest first. */
-  #events: readonly LogEvent[] = [];
+  #events: readonly EventJson[] = [];
   #entries: readonly Entry[] = [];
   /** Where earlier events begin; null: there are none. */
   #end: string | null | undefined;
   /** Logical time before which no machine can add anything. */
   #settled = 0;
   /** Events that newer ones have replaced, by their keys. They tell what the newer ones changed. */
-  readonly #former = new Map<string, LogEvent>();
+  readonly #former = new Map<string, EventJson>();
   #work: Promise<void> = Promise.resolve();
   #isLoading = false;
 
-  constructor(ask: (question: Question) => Promise<LogAnswer>) {
+  constructor(ask: (question: Question) => Promise<LogJson>) {
     this.#ask = ask;
   }
 
@@ -81,7 +81,7 @@ export class LogEvents {
       const known = this.#events;
       const [latest] = known;
       const unsettled = latest && placeAt(Math.min(this.#settled, latest.lamport));
-      const news: LogEvent[] = [];
+      const news: EventJson[] = [];
       let end: string | null = null;
       for (let answers = 0; answers < ANSWERS_MAX; answers += 1) {
         const answer = await this.#ask({ last: latest && answers === 0 ? NEWS : PAGE, before: end ?? undefined });

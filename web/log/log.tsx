@@ -2,6 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLocation } from 'preact-iso';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { LogJson } from '../../lib/api/log.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { get, pathOf } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
@@ -10,7 +11,6 @@ import { computers, status } from '../api/status.ts';
 import { LongList } from '../components/long-list.tsx';
 import { Nothing, Trouble } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
-import type { LogAnswer } from './answers.ts';
 import { EntryLine } from './entry.tsx';
 import { CHOICES, type Choice, kindsOf } from './kinds.ts';
 import { LogEvents } from './log-events.ts';
@@ -42,7 +42,7 @@ function keptFor(question: string, network: string | undefined): LogEvents {
   const isSame = kept?.question === question && (kept.network ?? network) === (network ?? kept.network);
   if (kept === undefined || !isSame) {
     const ask = ({ last, before }: { readonly last: number; readonly before?: string | undefined }) =>
-      get<LogAnswer>(`${question}&${new URLSearchParams({ last: String(last), ...(before && { before }) })}`);
+      get<LogJson>(`${question}&${new URLSearchParams({ last: String(last), ...(before && { before }) })}`);
     kept = { question, network, events: new LogEvents(ask) };
   }
   kept.network ??= network;

@@ -1,6 +1,6 @@
 // Sentences about events, and the names that stand in them.
+import type { EventJson } from '../../lib/api/log.ts';
 import { common } from '../i18n/common.ts';
-import type { LogEvent } from './answers.ts';
 import { log as words } from './words.ts';
 
 /** A text with places in braces, and what stands there. */
@@ -14,9 +14,9 @@ export type Part = Sentence | { readonly name: string; readonly href?: string | 
 
 /** An event with what those before it tell. */
 export interface Read {
-  readonly event: LogEvent;
+  readonly event: EventJson;
   /** What was said of the same thing before. */
-  readonly before: LogEvent | undefined;
+  readonly before: EventJson | undefined;
   /** Whether a playlist, or a song in it, was there already. */
   readonly isEdit: boolean;
 }
@@ -26,7 +26,7 @@ export type Group = readonly [Read, ...Read[]];
 
 export const say = (text: string, parts: Sentence['parts'] = {}): Sentence => ({ text, parts });
 
-export const textIn = (event: LogEvent | undefined, field: string): string | undefined =>
+export const textIn = (event: EventJson | undefined, field: string): string | undefined =>
   typeof event?.[field] === 'string' ? event[field] : undefined;
 
 const nameOr = (name: string | undefined, otherwise: string, href?: string): Part =>
@@ -35,22 +35,22 @@ const nameOr = (name: string | undefined, otherwise: string, href?: string): Par
 export const isSame = (values: readonly unknown[]): boolean => new Set(values).size === 1;
 
 /** Name of the person who did it; undefined if the event does not say. */
-export const personOf = (event: LogEvent): string | undefined => event.names?.['profile'] ?? textIn(event, 'profile');
+export const personOf = (event: EventJson): string | undefined => event.names?.['profile'] ?? textIn(event, 'profile');
 
 /** For events that tell where they happened, but not who it was. */
-export const somebodyAt = ({ name }: LogEvent): Part => say(words.somebody, { machine: nameOr(name, words.aComputer) });
+export const somebodyAt = ({ name }: EventJson): Part => say(words.somebody, { machine: nameOr(name, words.aComputer) });
 
-export function who(event: LogEvent): Part {
+export function who(event: EventJson): Part {
   const name = personOf(event);
   return name === undefined ? somebodyAt(event) : { name };
 }
 
 /** Name in a field of an event. */
-export const nameIn = (event: LogEvent, field: string, otherwise: string): Part =>
+export const nameIn = (event: EventJson, field: string, otherwise: string): Part =>
   nameOr(textIn(event, field), otherwise);
 
 /** Machine whose id is in a field. */
-export const machineIn = (event: LogEvent, field: string): Part => nameOr(event.names?.[field], words.aComputer);
+export const machineIn = (event: EventJson, field: string): Part => nameOr(event.names?.[field], words.aComputer);
 
 /** '<song>', '4 songs of <album>' or '12 songs'. */
 export function songsIn(group: Group): Part {

@@ -1,6 +1,6 @@
 // Makes the lines of the log. Events that belong together are told in one: six songs that somebody put into a playlist,
 // or the jobs that moved when a computer went off.
-import type { LogEvent } from './answers.ts';
+import type { EventJson } from '../../lib/api/log.ts';
 import { placeOf } from './place.ts';
 import type { Group, Read, Sentence } from './sentence.ts';
 import { type Telling, TELLINGS } from './tellings.ts';
@@ -9,7 +9,7 @@ export interface Entry {
   /** Place of its first event, which stays the same when more happens. */
   readonly place: string;
   /** The latest first. */
-  readonly events: readonly LogEvent[];
+  readonly events: readonly EventJson[];
   readonly icon: Telling['icon'];
   /** Person who did it; undefined for what computers do, and where only the computer is known. */
   readonly person: string | undefined;
@@ -23,12 +23,12 @@ const BIRTH_MAX = 100;
 /** Events of one command carry times that differ by less. */
 const COMMAND_MS = 2_000;
 
-const timeOf = ({ at }: LogEvent): number => (at === null ? 0 : Date.parse(at));
+const timeOf = ({ at }: EventJson): number => (at === null ? 0 : Date.parse(at));
 
 /** Finds out what was there before. A playlist and its songs keep the time of their making for ever. So an event of them
  *  is an edit if its machine had told of later times already.
  *  @param events the latest first */
-export function readAll(events: readonly LogEvent[], former: ReadonlyMap<string, LogEvent> = new Map()): readonly Read[] {
+export function readAll(events: readonly EventJson[], former: ReadonlyMap<string, EventJson> = new Map()): readonly Read[] {
   const last = new Map(former);
   const clocks = new Map<string, number>();
   const read = [...events].reverse().map((event): Read => {
@@ -43,11 +43,11 @@ export function readAll(events: readonly LogEvent[], former: ReadonlyMap<string,
   return read.reverse();
 }
 
-const isMade = ({ kind, deleted }: LogEvent): boolean => (kind === 'item' || kind === 'playlist') && !deleted;
+const isMade = ({ kind, deleted }: EventJson): boolean => (kind === 'item' || kind === 'playlist') && !deleted;
 
 /** @param events the latest first
  *  @param former what the page knows of events that others have replaced, by their keys */
-export function entriesOf(events: readonly LogEvent[], former?: ReadonlyMap<string, LogEvent>): readonly Entry[] {
+export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<string, EventJson>): readonly Entry[] {
   const groups: { readonly together: string; readonly group: [Read, ...Read[]] }[] = [];
   for (const read of readAll(events, former)) {
     const { kind } = read.event;

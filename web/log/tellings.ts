@@ -1,7 +1,7 @@
 // How each kind of event is told. A kind without an entry is one of a newer version, and is left out.
+import type { EventJson } from '../../lib/api/log.ts';
 import { common } from '../i18n/common.ts';
 import type { IconName } from '../components/icon.tsx';
-import type { LogEvent } from './answers.ts';
 import {
   type Group,
   isSame,
@@ -38,7 +38,7 @@ const listening = (icon: IconName, text: string): Telling => ({
 });
 
 /** Somebody marks songs, albums or artists, or takes the mark back. */
-const marking = (icon: IconName, text: (event: LogEvent) => string, undone: string): Telling => ({
+const marking = (icon: IconName, text: (event: EventJson) => string, undone: string): Telling => ({
   icon,
   together: ({ event }) =>
     personOf(event) === undefined || textIn(event, 'id') === undefined
@@ -116,7 +116,7 @@ const LOSSES = new Map<unknown, string>([
 ]);
 
 /** What one event says of a job: its name, the reason, and the fields with its old and its new holder. */
-function jobIn(event: LogEvent) {
+function jobIn(event: EventJson) {
   const [job, why, from, to] =
     event.kind === 'election'
       ? ['caretaker', event['reason'], 'before', 'coordinator']
@@ -145,7 +145,7 @@ const job: Telling = {
   },
 };
 
-const account = (text: (event: LogEvent) => string): Telling =>
+const account = (text: (event: EventJson) => string): Telling =>
   alone('key', 'accountName', ({ event }) => say(text(event), { who: nameIn(event, 'accountName', '') }));
 
 export const TELLINGS: Readonly<Record<string, Telling>> = {

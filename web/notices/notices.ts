@@ -1,7 +1,7 @@
 // Notices of what changed in the house while somebody was busy with music.
 import { effect } from '@preact/signals';
+import type { AlbumJson, AlbumsJson } from '../../lib/api/library.ts';
 import type { SafeJson } from '../../lib/api/copies.ts';
-import type { Album, Albums } from '../api/answers.ts';
 import { get } from '../api/client.ts';
 import { changes, type Kind } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
@@ -31,8 +31,8 @@ const ALONE = 'alone';
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-const albumsBy = async (limit: number): Promise<readonly Album[]> =>
-  (await get<Albums>('/api/albums', { order: 'newest', limit })).albums;
+const albumsBy = async (limit: number): Promise<readonly AlbumJson[]> =>
+  (await get<AlbumsJson>('/api/albums', { order: 'newest', limit })).albums;
 
 /** What is wrong, with the time for which it may be so. */
 function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<string, number> {
@@ -42,7 +42,7 @@ function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<stri
 }
 
 /** One message for all albums that came together. */
-function musicOf(albums: readonly Album[]): string {
+function musicOf(albums: readonly AlbumJson[]): string {
   const machines = new Set(albums.map(({ addedBy }) => nameOf(addedBy ?? '')).filter((name) => name !== undefined));
   return words.added([...machines], albums.map(({ name }) => name));
 }

@@ -1,7 +1,9 @@
 // The page of the party: what plays, what waits with its votes, and a field that adds songs.
 import { useSignal } from '@preact/signals';
+import type { PartyJson } from '../../lib/api/party.ts';
+import type { QueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import type { HouseQueue, Party, Song } from '../api/answers.ts';
 import { pathOf, post } from '../api/client.ts';
 import { beCalled, hasName, profile, session } from '../api/session.ts';
 import { SongNames, titleOf } from '../library/song-row.tsx';
@@ -57,7 +59,7 @@ const NoParty = () => (
   </section>
 );
 
-const Playing = ({ queue, song }: { readonly queue: HouseQueue | undefined; readonly song: Song }) => (
+const Playing = ({ queue, song }: { readonly queue: QueueJson | undefined; readonly song: SongJson }) => (
   <section class="party-playing" aria-label={words.plays}>
     <Cover id={song.cover} name={song.album || song.title} pixels={320} />
     <div>
@@ -79,8 +81,8 @@ function AddSong() {
   const typed = useSignal('');
   const asked = typed.value.trim();
   const path = asked === '' ? null : pathOf('/api/party/search', { q: asked });
-  const { value: found } = useAnswer<{ readonly songs: readonly Song[] }>(path, []).value;
-  const add = async (song: Song): Promise<void> => {
+  const { value: found } = useAnswer<{ readonly songs: readonly SongJson[] }>(path, []).value;
+  const add = async (song: SongJson): Promise<void> => {
     await addToParty([song]);
     typed.value = '';
   };
@@ -117,7 +119,7 @@ function AddSong() {
   );
 }
 
-function Waiting({ one: { id, song, by, votes } }: { readonly one: Party['songs'][number] }) {
+function Waiting({ one: { id, song, by, votes } }: { readonly one: PartyJson['songs'][number] }) {
   if (song === null) return null;
   const hasVoted = votes.some((name) => isSameName(name, profile.value));
   return (

@@ -1,7 +1,8 @@
 // The party of the house, as this page knows it. Its queue is shown and played like any other one. Votes decide what
 // comes next in it, so songs are added here, and not put into the queue.
 import { computed, effect, signal } from '@preact/signals';
-import type { Party, Song } from '../api/answers.ts';
+import type { PartyJson } from '../../lib/api/party.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { get, post } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
@@ -10,15 +11,15 @@ import { tell, tellTrouble } from '../components/toast.tsx';
 import { isSame, showOwn, shown } from '../player/shared-queue.ts';
 import { party as words } from './words.ts';
 
-const NONE: Party = { queue: null, playing: null, songs: [], people: [], guests: [], link: null, you: null };
-export const party = signal<Party>(NONE);
+const NONE: PartyJson = { queue: null, playing: null, songs: [], people: [], guests: [], link: null, you: null };
+export const party = signal<PartyJson>(NONE);
 
 /** True if this person may begin a party, end it, and take songs out. */
 export const mayChange = computed(() => isIn.value && !isGuest.value);
 
 export const askParty = oneAtATime(async () => {
   const before = party.peek().queue;
-  party.value = await get<Party>('/api/party');
+  party.value = await get<PartyJson>('/api/party');
   // Songs that somebody adds after the end belong to their own queue, and begin no party.
   if (before && party.value.queue === null && isSame(before, shown.peek())) showOwn();
 });
@@ -31,9 +32,9 @@ effect(() => {
 /** True if the player shows the party's queue. */
 export const isAtParty = computed(() => party.value.queue !== null && isSame(party.value.queue, shown.value));
 
-const idsOf = (songs: readonly Song[]): string[] => songs.map(({ id }) => id);
+const idsOf = (songs: readonly SongJson[]): string[] => songs.map(({ id }) => id);
 
-export async function addToParty(songs: readonly Song[]): Promise<void> {
+export async function addToParty(songs: readonly SongJson[]): Promise<void> {
   await post('/api/party/songs', { profile: profile.peek(), songs: idsOf(songs) });
   askParty();
   tell(words.isAdded(songs.length));
@@ -47,7 +48,7 @@ export async function vote(song: string, isFor: boolean): Promise<void> {
 export const takeOut = (songs: readonly string[]): Promise<unknown> => post('/api/party/remove', { songs });
 
 /** Does for the party what somebody wanted to do with its queue. */
-export function changeParty(before: readonly Song[], wanted: readonly Song[]): void {
+export function changeParty(before: readonly SongJson[], wanted: readonly SongJson[]): void {
   const [old, now] = [before, wanted].map((songs) => new Set(idsOf(songs))) as [Set<string>, Set<string>];
   const added = wanted.filter(({ id }) => !old.has(id));
   // Whoever clears a queue, or begins a radio, does not mean the songs of everybody.

@@ -1,5 +1,5 @@
 // The play button while nothing is chosen: it begins with any music of the house.
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { get } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { status } from '../api/status.ts';
@@ -16,7 +16,7 @@ export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0;
 async function playAnything(): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, (status.value?.catalog.songs ?? 0) - SONGS));
   const query = { profile: profile.value, offset, limit: SONGS };
-  const coming = get<{ readonly songs: readonly Song[] }>('/api/songs', query);
+  const coming = get<{ readonly songs: readonly SongJson[] }>('/api/songs', query);
   await playWhenHere(coming.then(({ songs }) => ({ songs: shuffle(songs) })));
 }
 

@@ -1,6 +1,6 @@
 // The colour that a cover has on the whole, for the light behind it.
 import { signal } from '@preact/signals';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { ask } from '../api/machines.ts';
 import { hueOf } from '../components/hue.ts';
 
@@ -19,7 +19,7 @@ async function look(cover: string): Promise<void> {
 }
 
 /** Colour of the song's cover. Until it is known, and without a cover, that of the drawn one. */
-export function lightOf({ cover, album, title }: Song): string {
+export function lightOf({ cover, album, title }: SongJson): string {
   const known = cover == null ? undefined : lights.value.get(cover);
   if (cover != null && known === undefined) look(cover).catch(console.warn);
   return known ?? `hsl(${hueOf(album || title)} 32% 40%)`;

@@ -1,23 +1,23 @@
 // Has the house record what this page plays, and what its listener skips.
 import { signal } from '@preact/signals';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { HeardSong } from '../../lib/music/play-rule.ts';
 import { Listened } from '../../lib/music/listened.ts';
-import type { Song } from '../api/answers.ts';
 import { post } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 
 /** The song that its listener skipped last. */
-export const skipped = signal<Song | null>(null);
+export const skipped = signal<SongJson | null>(null);
 
 /** Measures one song after the other by where it stands. */
 export class Heard {
-  #song: Song | undefined;
+  #song: SongJson | undefined;
   #heard = new HeardSong();
   readonly #listened = new Listened();
 
   /** A song begins. The one before was skipped if its listener left it early.
    *  @param isLeft whether the listener chose to go on */
-  begin(song: Song | undefined, isLeft: boolean): void {
+  begin(song: SongJson | undefined, isLeft: boolean): void {
     const skippedMs = isLeft && this.#song !== undefined ? this.#heard.leave(this.#song.durationMs) : 0;
     if (skippedMs > 0) {
       this.#record('skips', skippedMs);

@@ -1,7 +1,7 @@
 // The words of a song. With times they follow the music, and a press on a line goes there.
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { useRowKeys } from '../components/row-keys.ts';
 import './lyrics.css';
@@ -44,7 +44,7 @@ function TimedLines({ lines }: Pick<Lyrics, 'lines'>) {
   );
 }
 
-export function Words({ song }: { readonly song: Song }) {
+export function Words({ song }: { readonly song: SongJson }) {
   const { value: lyrics, error } = useAnswer<Lyrics>(`/api/songs/${song.id}/lyrics`, []).value;
   if (lyrics === undefined) return error === undefined ? <div /> : <p class="soft">{words.noLyrics}</p>;
   if (lyrics.synced) return <TimedLines lines={lyrics.lines} />;

@@ -1,7 +1,7 @@
 // Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
 import { batch, computed, effect, signal } from '@preact/signals';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { gainOf } from '../../lib/music/loudness.ts';
-import type { Song } from '../api/answers.ts';
 import { handover } from '../api/machines.ts';
 import { needsLogin } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
@@ -52,7 +52,7 @@ const LOOK_MS = 250;
 const TROUBLES_MAX = 5;
 let troubles = 0;
 
-const playable = (song: Song, neighbour?: Song): Playable => ({
+const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
   id: song.id,
   codec: song.codec,
   ...(song.suffix !== undefined && { suffix: song.suffix }),

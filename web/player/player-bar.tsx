@@ -1,6 +1,6 @@
 // The player at the foot of every page.
 import { useLocation } from 'preact-iso';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { elsewhere, loudest, setVolume, volumeOf } from '../devices/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
 import { VolumeSlider } from '../devices/volume-slider.tsx';
@@ -21,7 +21,7 @@ import { SleepButton } from './sleep-button.tsx';
 import { NewSource, SaidSource, Source } from './source.tsx';
 import { player as words } from './words.ts';
 
-const Playing = ({ song }: { readonly song: Song }) => (
+const Playing = ({ song }: { readonly song: SongJson }) => (
   <div class="playing-song">
     <a href="/playing" aria-label={words.open}>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />

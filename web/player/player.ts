@@ -1,5 +1,5 @@
 // Buttons of the player. Pages call these functions, and show the signals of now.ts.
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { device, soundInThisTab } from '../api/this-device.ts';
 import { changeParty, isAtParty } from '../party/party.ts';
 import { tell } from '../components/toast.tsx';
@@ -26,7 +26,7 @@ function soundWhereShown(): void {
 let choices = 0;
 
 /** Plays a list from one of its songs on. */
-export function playSongs(songs: readonly Song[], start: queues.Start = {}): void {
+export function playSongs(songs: readonly SongJson[], start: queues.Start = {}): void {
   if (songs.length === 0) return;
   choices += 1;
   queue.value = queues.started(queue.value, songs, start);
@@ -38,7 +38,7 @@ export function playSongs(songs: readonly Song[], start: queues.Start = {}): voi
 }
 
 export interface Wish extends queues.Start {
-  readonly songs: readonly Song[];
+  readonly songs: readonly SongJson[];
 }
 
 /** Plays a list that has to come first. Whoever chooses something else meanwhile hears only that. */
@@ -49,7 +49,7 @@ export async function playWhenHere(coming: Promise<Wish>): Promise<void> {
 }
 
 /** Adds more songs of the list that is playing, for lists that come page by page. */
-export function extendQueue(songs: readonly Song[]): void {
+export function extendQueue(songs: readonly SongJson[]): void {
   queue.value = queues.extended(queue.value, songs);
   keep();
 }
@@ -101,7 +101,7 @@ function replaceQueue(now: queues.Queue): void {
   keep();
 }
 
-const songsAhead = ({ entries, index }: queues.Queue): readonly Song[] =>
+const songsAhead = ({ entries, index }: queues.Queue): readonly SongJson[] =>
   entries.slice(index + 1).map(({ song }) => song);
 
 /** Changes the queue in a way that one press takes back. */

@@ -1,9 +1,9 @@
 // The song that plays, in large: its cover, its words, and the songs that follow.
+import type { SongJson } from '../../lib/api/songs.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
 import { devices } from '../devices/words.ts';
 import { machines } from '../api/machines.ts';
 import { computers, nameOf } from '../api/status.ts';
-import type { Song } from '../api/answers.ts';
 import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
 import { songMenuOf } from '../library/song-menu.ts';
@@ -29,7 +29,7 @@ import { player as words } from './words.ts';
 const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
 
 /** Which other computers could go on with the song. */
-function Safety({ song }: { readonly song: Song }) {
+function Safety({ song }: { readonly song: SongJson }) {
   const [serving] = machines.value;
   const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOn);
   const others = song.providers.filter((id) => isOn(id) && nameOf(id) !== serving?.name).map(nameOf);
@@ -43,7 +43,7 @@ function Safety({ song }: { readonly song: Song }) {
   );
 }
 
-const Song = ({ song }: { readonly song: Song }) => (
+const Song = ({ song }: { readonly song: SongJson }) => (
   <section class="playing-disc">
     <Cover id={song.cover} name={song.album || song.title} pixels={800} />
     <div class="line">

@@ -1,12 +1,12 @@
 // The queue as plain data: what is playing, what follows, and what was. Each change makes a new queue, so that undo
 // only has to take the one before. What a listener added stands before the rest of the list that playing began from.
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import type { Radio } from '../recommendations/radio-state.ts';
 
 export interface Entry {
   /** Tells this entry from others with the same song. */
   readonly key: number;
-  readonly song: Song;
+  readonly song: SongJson;
   /** Whether a listener put it there. */
   readonly isAdded: boolean;
 }
@@ -30,7 +30,7 @@ export interface Queue {
 export const EMPTY: Queue = { entries: [], index: -1, source: null, isShuffled: false };
 
 let nextKey = 0;
-const entriesOf = (songs: readonly Song[], isAdded: boolean): Entry[] =>
+const entriesOf = (songs: readonly SongJson[], isAdded: boolean): Entry[] =>
   songs.map((song) => ({ key: nextKey++, song, isAdded }));
 
 /** A queue of an earlier visit, with keys that differ from all new ones. */
@@ -39,7 +39,7 @@ export const renewed = (queue: Queue): Queue => ({
   entries: queue.entries.map((entry) => ({ ...entry, key: nextKey++ })),
 });
 
-export const currentOf = ({ entries, index }: Queue): Song | undefined => entries[index]?.song;
+export const currentOf = ({ entries, index }: Queue): SongJson | undefined => entries[index]?.song;
 
 /** Fisher and Yates. */
 export function shuffle<T>(list: readonly T[], random: () => number = Math.random): T[] {
@@ -64,7 +64,7 @@ export interface Start {
 }
 
 /** Begins a list. What a listener had added before still comes first. */
-export function started(queue: Queue, songs: readonly Song[], start: Start = {}): Queue {
+export function started(queue: Queue, songs: readonly SongJson[], start: Start = {}): Queue {
   const { isShuffled = queue.isShuffled, source = null } = start;
   const { at = start.isShuffled ? Math.floor(Math.random() * songs.length) : 0 } = start;
   const added = queue.entries.slice(queue.index + 1).filter((entry) => entry.isAdded);
@@ -77,14 +77,14 @@ export function started(queue: Queue, songs: readonly Song[], start: Start = {})
 }
 
 /** Adds songs right after the current one. */
-export const withNext = ({ entries, index, ...rest }: Queue, songs: readonly Song[]): Queue => ({
+export const withNext = ({ entries, index, ...rest }: Queue, songs: readonly SongJson[]): Queue => ({
   ...rest,
   entries: [...entries.slice(0, index + 1), ...entriesOf(songs, true), ...entries.slice(index + 1)],
   index: Math.max(0, index),
 });
 
 /** Adds songs after those that were added before. */
-export function withAdded({ entries, index, ...rest }: Queue, songs: readonly Song[]): Queue {
+export function withAdded({ entries, index, ...rest }: Queue, songs: readonly SongJson[]): Queue {
   let at = index + 1;
   while (entries[at]?.isAdded) at += 1;
   return {
@@ -95,7 +95,7 @@ export function withAdded({ entries, index, ...rest }: Queue, songs: readonly So
 }
 
 /** Adds songs of the list that playing began from, at its end. */
-export function extended(queue: Queue, songs: readonly Song[]): Queue {
+export function extended(queue: Queue, songs: readonly SongJson[]): Queue {
   const more = entriesOf(songs, false);
   return { ...queue, entries: [...queue.entries, ...(queue.isShuffled ? shuffle(more) : more)] };
 }

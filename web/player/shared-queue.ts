@@ -1,7 +1,8 @@
 // The queue of this page, as the whole house knows it. Any device can show it, control it and take it over. What the
 // listener of this page does is told to the house, and what others did is told to the player.
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { HouseQueue, Song, WholeQueue } from '../api/answers.ts';
+import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { get, isGone, post, reasonOf } from '../api/client.ts';
 import { tell } from '../components/toast.tsx';
 import { changes, returns } from '../api/live.ts';
@@ -12,12 +13,12 @@ import { hearTime, houseNow, isTimed, learnTime } from '../api/time.ts';
 import type { Repeat } from './queue.ts';
 
 /** A person and the device that began the queue. Together they name it. */
-export type Owner = Pick<HouseQueue, 'id' | 'person'>;
+export type Owner = Pick<QueueJson, 'id' | 'person'>;
 
 /** Queues of the house, the latest first. */
-export const queues = signal<readonly HouseQueue[]>([]);
+export const queues = signal<readonly QueueJson[]>([]);
 
-type Timeline = Pick<HouseQueue, 'placeAtMs' | 'playing' | 'positionMs'>;
+type Timeline = Pick<QueueJson, 'placeAtMs' | 'playing' | 'positionMs'>;
 
 /** Second of the song at which a queue is now. */
 export const secondsOf = ({ positionMs, placeAtMs, playing }: Timeline): number =>
@@ -58,14 +59,14 @@ export interface Heard extends Place {
   /** True if this page knew of that place, and plays. Its sound may still be on the way there. */
   readonly isKnownPlace: boolean;
   /** The songs themselves, where their ids are others than before. */
-  readonly found?: readonly Song[];
+  readonly found?: readonly SongJson[];
 }
 
 /** Time in which several devices get ready for a new place. */
 const READY_MS = 100;
 
 /** Place of the queue at a time of the house, as all its devices know it. */
-let timeline: (Timeline & Pick<HouseQueue, 'index'>) | undefined;
+let timeline: (Timeline & Pick<QueueJson, 'index'>) | undefined;
 
 /** Second at which the song with this index should sound now; undefined while this page plays for itself. */
 export function wantedSecond(index: number): number | undefined {
@@ -83,7 +84,7 @@ function placeAt(seconds: number, inMs = 0): Pick<Timeline, 'placeAtMs' | 'posit
 export const SAME_SECONDS = 0.3;
 
 /** True if the house says of the queue what this page knew before, and the sound stays here. */
-const isKnownPlace = (queue: WholeQueue): boolean =>
+const isKnownPlace = (queue: WholeQueueJson): boolean =>
   isHere.peek() &&
   queue.devices.includes(device) &&
   timeline?.playing === queue.playing &&
@@ -116,7 +117,7 @@ let tells = 0;
 let untold: { readonly owner: Owner; readonly wish: Wish } | undefined;
 /** The latest state of the queue that this page knows of. */
 let known = '';
-const stateOf = ({ person, id, savedAtMs, index, playing, devices }: HouseQueue): string =>
+const stateOf = ({ person, id, savedAtMs, index, playing, devices }: QueueJson): string =>
   JSON.stringify([person, id, savedAtMs, index, playing, devices]);
 
 async function tellAll(): Promise<void> {
@@ -243,13 +244,13 @@ export function followQueue(one: Player): void {
 /** Asks for a queue, and has the player do what others did with it. */
 async function followWhole(owner: Owner): Promise<void> {
   const asked = tells;
-  const queue = await get<WholeQueue>(pathOf(owner));
+  const queue = await get<WholeQueueJson>(pathOf(owner));
   const isStale = (): boolean => untold !== undefined || tells !== asked || !isSame(queue, shown.peek());
   // Votes at a party change the order, and nothing else.
   if (isStale() || (stateOf(queue) === known && queue.songs.join() === knownSongs)) return;
   const { songs, index, playing: isPlaying, repeat, devices } = queue;
   const isNew = songs.join() !== player?.place().songs.join();
-  const found = isNew ? await get<readonly Song[]>(`${pathOf(queue)}/songs`) : undefined;
+  const found = isNew ? await get<readonly SongJson[]>(`${pathOf(queue)}/songs`) : undefined;
   if (isStale()) return;
   known = stateOf(queue);
   knownSongs = songs.join();
@@ -268,7 +269,7 @@ const look = oneAtATime(async () => {
   // The queue that is shown is mostly the one that has changed, and its devices should not have to wait.
   if (hasLooked && queues.peek().some(isShown)) await followWhole(shown.peek());
   const [asked, askedAt] = [tells, performance.now()];
-  const all = await get<readonly HouseQueue[]>('/api/queues');
+  const all = await get<readonly QueueJson[]>('/api/queues');
   if (all[0]) hearTime(all[0].placeAtMs, askedAt);
   else if (!isTimed()) await learnTime();
   if (untold !== undefined || tells !== asked) return;
@@ -295,7 +296,7 @@ const look = oneAtATime(async () => {
 let hasLooked = false;
 
 /** The page was closed while it played, and nobody could tell. It does not start again by itself. */
-async function stayPaused(queue: HouseQueue): Promise<void> {
+async function stayPaused(queue: QueueJson): Promise<void> {
   // Until the house has it paused, another look would go on with it.
   known = stateOf(queue);
   const others = queue.devices.filter((one) => one !== device);
@@ -306,7 +307,7 @@ async function stayPaused(queue: HouseQueue): Promise<void> {
 }
 
 /** Shows what another queue plays, and controls it. */
-export async function control(queue: HouseQueue): Promise<void> {
+export async function control(queue: QueueJson): Promise<void> {
   show(queue);
   isLent = false;
   await followWhole(queue);

@@ -1,8 +1,9 @@
 // The dialog that adds songs to a playlist.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
+import type { PlaylistJson } from '../../lib/api/playlists.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import type { Song } from '../api/answers.ts';
 import { pathOf, reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { artistOf, titleOf } from '../library/song-row.tsx';
@@ -13,19 +14,18 @@ import { closeSheet, Sheet } from '../components/sheet.tsx';
 import { tellTrouble } from '../components/toast.tsx';
 import { common } from '../i18n/common.ts';
 import { plain } from '../i18n/found.ts';
-import type { Playlist } from './answers.ts';
 import { lastUsed } from './last-used.ts';
 import { addChosen, makePlaylist } from './making.ts';
 import { isOwn, peopleOf } from './playlists.tsx';
 import './sheets.css';
 import { playlists as words } from './words.ts';
 
-export const addSheet = (songs: readonly Song[]): VNode => <AddSheet songs={songs} />;
+export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
 
 /** On a phone the keyboard would hide the playlists. */
 const hasKeyboard = matchMedia('(pointer: fine)').matches;
 
-const What = ({ songs: [song, ...others] }: { readonly songs: readonly Song[] }) =>
+const What = ({ songs: [song, ...others] }: { readonly songs: readonly SongJson[] }) =>
   song === undefined ? null : (
     <div class="line chosen-songs">
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
@@ -40,7 +40,7 @@ const What = ({ songs: [song, ...others] }: { readonly songs: readonly Song[] })
     </div>
   );
 
-function Choice({ playlist, onChoose }: { readonly playlist: Playlist; readonly onChoose: () => void }) {
+function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; readonly onChoose: () => void }) {
   const { id, name, songs, has = false } = playlist;
   return (
     <li>
@@ -66,18 +66,18 @@ function Choice({ playlist, onChoose }: { readonly playlist: Playlist; readonly 
   );
 }
 
-function AddSheet({ songs }: { readonly songs: readonly Song[] }) {
+function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
   const ids = songs.map(({ id }) => id);
   const path = pathOf('/api/playlists', { song: ids.length === 1 ? ids[0] : undefined });
-  const { value: all, error } = useAnswer<readonly Playlist[]>(path, ['userData']).value;
+  const { value: all, error } = useAnswer<readonly PlaylistJson[]>(path, ['userData']).value;
   const name = typed.value.trim();
   const found = (all ?? [])
     .filter((one) => one.rules === undefined && plain(one.name).includes(plain(name)))
     .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
   const isTaken = found.some((one) => one.owner === profile.value && plain(one.name) === plain(name));
 
-  const add = async (playlist: Pick<Playlist, 'id' | 'name'>): Promise<void> => {
+  const add = async (playlist: Pick<PlaylistJson, 'id' | 'name'>): Promise<void> => {
     closeSheet();
     await addChosen(playlist, ids);
   };

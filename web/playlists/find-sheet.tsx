@@ -1,14 +1,14 @@
 // The dialog that finds songs for a playlist. It stays open, so that several can be added.
 import { useSignal } from '@preact/signals';
+import type { PlaylistJson } from '../../lib/api/playlists.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import type { Song } from '../api/answers.ts';
 import { pathOf } from '../api/client.ts';
 import { SongNames } from '../library/song-row.tsx';
 import { Cover } from '../components/cover.tsx';
 import { Icon } from '../components/icon.tsx';
 import { closeSheet, Sheet } from '../components/sheet.tsx';
 import { tellTrouble } from '../components/toast.tsx';
-import type { Playlist } from './answers.ts';
 import { addTo, use } from './last-used.ts';
 import { addSongs, takeOut } from './making.ts';
 import './sheets.css';
@@ -17,10 +17,10 @@ import { playlists as words } from './words.ts';
 const SHOWN = 30;
 
 interface Found {
-  readonly songs: readonly Song[];
+  readonly songs: readonly SongJson[];
 }
 
-export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playlist }) {
+export function FindSheet({ playlist: { id, name } }: { readonly playlist: PlaylistJson }) {
   const typed = useSignal('');
   /** Items that were added here, by their songs. Another press takes a song out again. */
   const added = useSignal<ReadonlyMap<string, readonly string[]>>(new Map());
@@ -30,7 +30,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
     [],
   ).value;
 
-  const toggle = async ({ id: song }: Song): Promise<void> => {
+  const toggle = async ({ id: song }: SongJson): Promise<void> => {
     const items = added.value.get(song);
     // Still on its way.
     if (items?.length === 0) return;

@@ -2,12 +2,12 @@
 import { useSignal } from '@preact/signals';
 import type { TargetedKeyboardEvent, TargetedPointerEvent } from 'preact';
 import { useRef } from 'preact/hooks';
+import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import { songKeys, songMenuOf } from '../library/song-menu.ts';
 import { LongList } from '../components/long-list.tsx';
 import type { MenuItem } from '../components/menu.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
 import { common } from '../i18n/common.ts';
-import type { Item, Playlist } from './answers.ts';
 import './item-list.css';
 import { ItemRow, nameOfItem, WaitingRow } from './item-row.tsx';
 import { type OpenPlaylist, ROW_PIXELS } from './opened.ts';
@@ -16,7 +16,7 @@ import { playlists as words } from './words.ts';
 
 /** An item in somebody's hand. */
 interface Held {
-  readonly item: Item;
+  readonly item: ItemJson;
   readonly from: number;
   /** Number of songs that would stand before it. */
   readonly gap: number;
@@ -32,7 +32,7 @@ const heightOf = (name: string): number => document.querySelector(name)?.getBoun
 
 interface ItemListProps {
   readonly playlist: OpenPlaylist;
-  readonly about: Playlist;
+  readonly about: PlaylistJson;
   readonly canEdit: boolean;
 }
 
@@ -57,7 +57,7 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps) {
     requestAnimationFrame(() => at.peek() === index && focus());
   };
 
-  const move = async (item: Item, to: number): Promise<void> => {
+  const move = async (item: ItemJson, to: number): Promise<void> => {
     const from = playlist.indexOf(item.id);
     if (from === to || to < 0 || to >= playlist.total.peek()) return;
     const saved = playlist.move(item.id, to);
@@ -66,12 +66,12 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps) {
     await saved;
   };
   /** The items that an action on one of them is meant for: all selected ones, if it is selected. */
-  const meant = (item: Item): readonly Item[] => {
+  const meant = (item: ItemJson): readonly ItemJson[] => {
     if (!selected.value.has(item.id)) return [item];
     const places = [...selected.value].map((id) => playlist.indexOf(id)).sort((a, b) => a - b);
     return places.map((place) => playlist.at(place)).filter((one) => one !== undefined);
   };
-  const takeOut = async (items: readonly Item[]): Promise<void> => {
+  const takeOut = async (items: readonly ItemJson[]): Promise<void> => {
     const [first] = items;
     selected.value = new Set();
     const { saved, undo } = playlist.takeOut(items);
@@ -127,7 +127,7 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps) {
   };
 
   const grip =
-    (item: Item, index: number) =>
+    (item: ItemJson, index: number) =>
     (event: TargetedPointerEvent<HTMLElement>): void => {
       if (event.button !== 0) return;
       event.preventDefault();
@@ -163,7 +163,7 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps) {
       place();
     };
 
-  const menuOf = (item: Item, index: number) => (): readonly MenuItem[] => {
+  const menuOf = (item: ItemJson, index: number) => (): readonly MenuItem[] => {
     const items = meant(item);
     const own: MenuItem[] = [{ icon: 'less', text: words.takeOut, key: 'Del', act: () => takeOut(items) }];
     if (items.length === 1 && index > 0) own.push({ icon: 'queue', text: words.toTop, act: () => move(item, 0) });
@@ -172,7 +172,7 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps) {
 
   const { first, last } = playlist.seen.value;
   const stop = Math.min(Math.max(at.value, first), last);
-  const row = (item: Item | undefined, index: number) =>
+  const row = (item: ItemJson | undefined, index: number) =>
     item === undefined ? (
       <WaitingRow key={`waiting ${index}`} index={index} />
     ) : (

@@ -1,5 +1,6 @@
 // One song of a playlist: with a handle to move it, and the person who added it.
 import type { TargetedPointerEvent } from 'preact';
+import type { ItemJson } from '../../lib/api/playlists.ts';
 import { artistOf, Bars, lineOf, titleOf } from '../library/song-row.tsx';
 import { isHidden, isLoved } from '../library/marks.ts';
 import { IconButton } from '../components/controls.tsx';
@@ -12,11 +13,10 @@ import { current, isPlaying } from '../player/now.ts';
 import { toggle } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
 import { clock } from '../i18n/language.ts';
-import type { Item } from './answers.ts';
 import { playlists as words } from './words.ts';
 
 interface ItemRowProps {
-  readonly item: Item;
+  readonly item: ItemJson;
   readonly index: number;
   /** Whether the keyboard reaches this row. A list is one stop. */
   readonly isStop: boolean;
@@ -34,7 +34,7 @@ interface ItemRowProps {
   readonly onGrip?: ((event: TargetedPointerEvent<HTMLElement>) => void) | undefined;
 }
 
-export const nameOfItem = ({ song, called }: Item): string =>
+export const nameOfItem = ({ song, called }: ItemJson): string =>
   song ? titleOf(song) : called?.title || common.unknownTitle;
 
 export function ItemRow({

@@ -1,16 +1,16 @@
 // Making playlists, filling them, and taking that back.
+import type { AddedJson, CreatedJson, ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import { inGroups, isGone, post, SONGS_MAX } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { tell } from '../components/toast.tsx';
-import type { Added, Created, Item, Playlist } from './answers.ts';
 import { lastUsed, use } from './last-used.ts';
 import { playlists as words } from './words.ts';
 
 /** A song by its id, or by its names if nobody has it yet. */
-export type Addable = string | NonNullable<Item['called']>;
+export type Addable = string | NonNullable<ItemJson['called']>;
 
 /** Songs that can be put into a playlist again. A song without names that left the house is lost. */
-export const addable = (items: readonly Item[]): Addable[] =>
+export const addable = (items: readonly ItemJson[]): Addable[] =>
   items.flatMap(({ songId, song, called }) => called ?? (song === null ? [] : songId));
 
 /** Songs of one request that are known by their names only. */
@@ -46,7 +46,7 @@ export async function addSongs(
   for (const request of requestsOf(songs)) {
     const place = at === undefined ? {} : { at: at + added.length };
     added.push(
-      ...(await post<Added>(`/api/playlists/${playlist}/add`, { ...request, ...place, profile: by ?? profile.value }))
+      ...(await post<AddedJson>(`/api/playlists/${playlist}/add`, { ...request, ...place, profile: by ?? profile.value }))
         .items,
     );
   }
@@ -66,7 +66,7 @@ interface NewPlaylist {
 
 /** @returns the id of the new playlist */
 export async function makePlaylist({ name, songs = [], rules, owner = profile.value }: NewPlaylist): Promise<string> {
-  const { id } = await post<Created>('/api/playlists', { profile: owner, name, ...(rules && { rules }) });
+  const { id } = await post<CreatedJson>('/api/playlists', { profile: owner, name, ...(rules && { rules }) });
   await addSongs(id, songs);
   return id;
 }
@@ -74,7 +74,7 @@ export async function makePlaylist({ name, songs = [], rules, owner = profile.va
 export const removePlaylist = (id: string): Promise<unknown> => post(`/api/playlists/${id}/delete`);
 
 /** Adds songs that somebody chose, and tells it. */
-export async function addChosen(playlist: Pick<Playlist, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
+export async function addChosen(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
   const { id, name } = playlist;
   const items = await addSongs(id, songs).catch((error: Error) => {
     // Nobody can use a playlist that is gone.

@@ -1,13 +1,13 @@
 // The dialog that makes a playlist: empty, smart, or from a file of another program.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
+import type { ImportedJson } from '../../lib/api/playlist-files.ts';
 import { base64Of, post, reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { navigate } from '../components/navigate.ts';
 import { closeSheet, Sheet } from '../components/sheet.tsx';
-import type { Imported } from './answers.ts';
 import { makePlaylist } from './making.ts';
 import './sheets.css';
 import { playlists as words } from './words.ts';
@@ -24,7 +24,7 @@ const open = (id: string): void => {
 function NewSheet() {
   const name = useSignal('');
   const isBusy = useSignal(false);
-  const imported = useSignal<Imported | null>(null);
+  const imported = useSignal<ImportedJson | null>(null);
   const trouble = useSignal('');
 
   /** Does one thing at a time. What goes wrong is told in the dialog, where it can be mended. */
@@ -38,7 +38,7 @@ function NewSheet() {
   const make = async (): Promise<void> => open(await makePlaylist({ name: name.value }));
   const read = async (file: File): Promise<void> => {
     const wanted = name.value.trim();
-    const answer = await post<Imported>('/api/playlists/import', {
+    const answer = await post<ImportedJson>('/api/playlists/import', {
       profile: profile.value,
       path: file.name,
       content: await base64Of(file),
@@ -115,7 +115,7 @@ function NewSheet() {
 }
 
 /** Songs that a file names and the house does not have. */
-const Report = ({ imported: { id, name, songs, missing, streams } }: { readonly imported: Imported }) => (
+const Report = ({ imported: { id, name, songs, missing, streams } }: { readonly imported: ImportedJson }) => (
   <Sheet title={name} onClose={closeSheet}>
     {missing.length > 0 && (
       <>

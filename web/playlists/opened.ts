@@ -2,10 +2,10 @@
 // others come in without moving the reader's place.
 import { signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
 import { get, post } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { profile } from '../api/session.ts';
-import type { Item, Playlist, PlaylistPage } from './answers.ts';
 import { addable, addSongs, takeOut } from './making.ts';
 
 /** Items that are asked for together, and kept beyond both edges of the screen. */
@@ -22,7 +22,7 @@ interface Place {
 
 export class OpenPlaylist {
   readonly id: string;
-  readonly about = signal<Playlist | undefined>(undefined);
+  readonly about = signal<PlaylistJson | undefined>(undefined);
   readonly error = signal<Error | undefined>(undefined);
   readonly total = signal(0);
   /** Grows with each change of the items. */
@@ -34,7 +34,7 @@ export class OpenPlaylist {
   /** Rows that are drawn. */
   readonly seen = signal<Place>({ first: 0, last: 0 });
   /** Holes stand for items that have not come yet. */
-  #items: (Item | undefined)[] = [];
+  #items: (ItemJson | undefined)[] = [];
   #asked = new Map<number, Promise<void>>();
   /** Grows when answers to older questions no longer count. */
   #turn = 0;
@@ -46,7 +46,7 @@ export class OpenPlaylist {
     this.id = id;
   }
 
-  at(index: number): Item | undefined {
+  at(index: number): ItemJson | undefined {
     return this.#items[index];
   }
 
@@ -63,7 +63,7 @@ export class OpenPlaylist {
   }
 
   /** Items between two places, also those that nobody has looked at yet. */
-  async slice(first: number, last: number): Promise<readonly Item[]> {
+  async slice(first: number, last: number): Promise<readonly ItemJson[]> {
     for (let block = Math.floor(first / BLOCK); block * BLOCK <= last; block += 1) await this.#ask(block);
     return this.#items.slice(first, last + 1).filter((item) => item !== undefined);
   }
@@ -103,7 +103,7 @@ export class OpenPlaylist {
   /** Takes items out.
    *  @param items in the order of the list
    *  @returns `undo` puts them back where they were; undefined if nobody could find their songs again */
-  takeOut(items: readonly Item[]): { readonly saved: Promise<void>; readonly undo: (() => Promise<void>) | undefined } {
+  takeOut(items: readonly ItemJson[]): { readonly saved: Promise<void>; readonly undo: (() => Promise<void>) | undefined } {
     const places = items.map(({ id }) => this.indexOf(id));
     const saved = this.#change(
       () => items.forEach(({ id }) => this.#cut(id)),
@@ -126,13 +126,13 @@ export class OpenPlaylist {
     return { saved, undo: addable(items).length === 0 ? undefined : () => this.#change(() => undefined, putBack) };
   }
 
-  #cut(item: string): (Item | undefined)[] {
+  #cut(item: string): (ItemJson | undefined)[] {
     const at = this.indexOf(item);
     return at < 0 ? [] : this.#items.splice(at, 1);
   }
 
   /** Shows a change at once, and saves it. */
-  async #change(show: (items: (Item | undefined)[]) => unknown, save: () => Promise<unknown>): Promise<void> {
+  async #change(show: (items: (ItemJson | undefined)[]) => unknown, save: () => Promise<unknown>): Promise<void> {
     this.#turn += 1;
     this.#saving += 1;
     show(this.#items);
@@ -165,11 +165,11 @@ export class OpenPlaylist {
     }
   }
 
-  #read(offset: number, limit: number): Promise<PlaylistPage> {
-    return get<PlaylistPage>(`/api/playlists/${this.id}`, { offset, limit });
+  #read(offset: number, limit: number): Promise<PlaylistPageJson> {
+    return get<PlaylistPageJson>(`/api/playlists/${this.id}`, { offset, limit });
   }
 
-  #put({ items, ...about }: PlaylistPage, offset: number): void {
+  #put({ items, ...about }: PlaylistPageJson, offset: number): void {
     for (const [i, item] of items.entries()) this.#items[offset + i] = item;
     this.#items.length = about.songs;
     const end = offset + items.length;
@@ -183,7 +183,7 @@ export class OpenPlaylist {
   }
 
   /** Marks what came between rows that were on the screen before. */
-  #welcome(before: readonly (Item | undefined)[]): void {
+  #welcome(before: readonly (ItemJson | undefined)[]): void {
     const { first, last } = this.seen.peek();
     const known = new Set(before.map((item) => item?.id));
     const arrived = this.#items
@@ -195,7 +195,7 @@ export class OpenPlaylist {
   }
 
   /** The first item that is still there tells how far all moved. */
-  #shiftOf(items: readonly (Item | undefined)[], top: number): number {
+  #shiftOf(items: readonly (ItemJson | undefined)[], top: number): number {
     for (const [i, item] of items.entries()) {
       const now = item === undefined ? -1 : this.indexOf(item.id);
       if (now >= 0) return now - top - i;

@@ -1,31 +1,31 @@
 // Plays a playlist of any length: the first songs at once, and the others as they come.
-import type { Song } from '../api/answers.ts';
+import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { get } from '../api/client.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { queue } from '../player/now.ts';
 import { extendQueue, playWhenHere, type Wish } from '../player/player.ts';
 import { shuffle, type Source } from '../player/queue.ts';
-import type { Item, Playlist, PlaylistPage } from './answers.ts';
 
 /** The most that one answer holds. */
 const PAGE = 1_000;
 
-const itemsFrom = async (id: string, offset: number): Promise<readonly Item[]> =>
-  (await get<PlaylistPage>(`/api/playlists/${id}`, { offset, limit: PAGE })).items;
+const itemsFrom = async (id: string, offset: number): Promise<readonly ItemJson[]> =>
+  (await get<PlaylistPageJson>(`/api/playlists/${id}`, { offset, limit: PAGE })).items;
 
 /** All items of a playlist. */
-export async function allItems({ id, songs }: Pick<Playlist, 'id' | 'songs'>): Promise<Item[]> {
-  const items: Item[] = [];
+export async function allItems({ id, songs }: Pick<PlaylistJson, 'id' | 'songs'>): Promise<ItemJson[]> {
+  const items: ItemJson[] = [];
   for (let offset = 0; offset < songs; offset += PAGE) items.push(...(await itemsFrom(id, offset)));
   return items;
 }
 
-const songsOf = (items: readonly Item[]): Song[] => items.flatMap(({ song }) => song ?? []);
+const songsOf = (items: readonly ItemJson[]): SongJson[] => items.flatMap(({ song }) => song ?? []);
 
-export const sourceOf = ({ id, name }: Pick<Playlist, 'id' | 'name'>): Source => ({ name, href: `/playlists/${id}` });
+export const sourceOf = ({ id, name }: Pick<PlaylistJson, 'id' | 'name'>): Source => ({ name, href: `/playlists/${id}` });
 
 /** The songs of one page, from the chosen one on. It plays although it may be hidden. */
-function wishOf(items: readonly Item[], chosen?: Item): Omit<Wish, 'source'> {
+function wishOf(items: readonly ItemJson[], chosen?: ItemJson): Omit<Wish, 'source'> {
   const wanted = new Set(withoutHidden(songsOf(items)));
   const playable = items.flatMap((item) => (item.song && (item === chosen || wanted.has(item.song)) ? item : []));
   const songs = songsOf(playable);
@@ -34,7 +34,7 @@ function wishOf(items: readonly Item[], chosen?: Item): Omit<Wish, 'source'> {
 
 /** @param at index of the item to begin with */
 export async function playPlaylist(
-  { id, name, songs }: Pick<Playlist, 'id' | 'name' | 'songs'>,
+  { id, name, songs }: Pick<PlaylistJson, 'id' | 'name' | 'songs'>,
   { at, isShuffled = false }: { readonly at?: number; readonly isShuffled?: boolean },
 ): Promise<void> {
   const source = sourceOf({ id, name });

@@ -1,4 +1,5 @@
 // Actions for a whole playlist.
+import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { post } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { withoutHidden } from '../library/marks.ts';
@@ -8,7 +9,6 @@ import { radio } from '../recommendations/words.ts';
 import type { MenuItem } from '../components/menu.tsx';
 import { navigate } from '../components/navigate.ts';
 import { tell, tellTrouble } from '../components/toast.tsx';
-import type { Playlist } from './answers.ts';
 import { lastUsed, use } from './last-used.ts';
 import { addable, makePlaylist, removePlaylist } from './making.ts';
 import { editName } from './name.tsx';
@@ -16,7 +16,7 @@ import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
 import { playlists as words } from './words.ts';
 
-export async function rename({ id, name }: Playlist, wanted: string): Promise<void> {
+export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> => post(`/api/playlists/${id}/rename`, { name: text });
   try {
     await save(wanted);
@@ -28,7 +28,7 @@ export async function rename({ id, name }: Playlist, wanted: string): Promise<vo
 }
 
 /** Deletes a playlist. Undo makes a new one with the same songs. */
-async function remove(playlist: Playlist): Promise<void> {
+async function remove(playlist: PlaylistJson): Promise<void> {
   const { id, name, owner, rules } = playlist;
   const songs = rules === undefined ? addable(await allItems(playlist)) : [];
   // The page must not look for a playlist that is gone.
@@ -39,7 +39,7 @@ async function remove(playlist: Playlist): Promise<void> {
   );
 }
 
-export function playlistMenu(playlist: Playlist): MenuItem[] {
+export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
   const own: MenuItem[] = [
     { icon: 'pen', text: words.rename, act: editName },

@@ -1,5 +1,6 @@
 // One playlist: what it is called, what can be done with it, and its songs.
 import { lazy, useLocation, useRoute } from 'preact-iso';
+import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { isGone } from '../api/client.ts';
 import { isGuest, profile } from '../api/session.ts';
 import { PlayButtons } from '../library/play-lamp.tsx';
@@ -10,7 +11,6 @@ import { openMenu } from '../components/menu.tsx';
 import { Nothing } from '../components/nothing.tsx';
 import { openSheet } from '../components/sheet.tsx';
 import { common } from '../i18n/common.ts';
-import type { Playlist as About } from './answers.ts';
 import { ArchedWindow } from './arched-window.tsx';
 import { FindSheet } from './find-sheet.tsx';
 import { ItemList } from './item-list.tsx';
@@ -49,7 +49,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
   );
 }
 
-function Head({ about }: { readonly about: About }) {
+function Head({ about }: { readonly about: PlaylistJson }) {
   const { id, name, owner, rules, songs, durationMs } = about;
   const isMine = owner === profile.value;
   const isSmart = rules !== undefined;
@@ -94,7 +94,7 @@ function Head({ about }: { readonly about: About }) {
   );
 }
 
-const Empty = ({ about }: { readonly about: About }) =>
+const Empty = ({ about }: { readonly about: PlaylistJson }) =>
   about.rules === undefined ? (
     <Nothing title={words.empty} text={words.emptyMore}>
       {!isGuest.value && (

@@ -1,4 +1,5 @@
 // All playlists of the house.
+import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { Shelves } from '../layout/side.tsx';
 import { useAnswer } from '../api/use-query.ts';
 import { isGuest, profile } from '../api/session.ts';
@@ -8,7 +9,6 @@ import { Nothing, Trouble } from '../components/nothing.tsx';
 import { Person } from '../components/person.tsx';
 import { openSheet } from '../components/sheet.tsx';
 import { common } from '../i18n/common.ts';
-import type { Playlist } from './answers.ts';
 import { ArchedTile } from './arched-tile.tsx';
 import { ArchedWindow } from './arched-window.tsx';
 import { newSheet } from './new-sheet.tsx';
@@ -17,12 +17,12 @@ import './states.css';
 import { playlists as words } from './words.ts';
 
 /** People who own or changed a playlist, its owner first. */
-export const peopleOf = ({ owner, editors = [] }: Playlist): readonly string[] => [...new Set([owner, ...editors])];
+export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string[] => [...new Set([owner, ...editors])];
 
 /** Whether only this person made a playlist. */
-export const isOwn = (playlist: Playlist): boolean => peopleOf(playlist).every((name) => name === profile.value);
+export const isOwn = (playlist: PlaylistJson): boolean => peopleOf(playlist).every((name) => name === profile.value);
 
-const Tile = ({ playlist }: { readonly playlist: Playlist }) => (
+const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
   <li>
     <ArchedTile
       href={`/playlists/${playlist.id}`}
@@ -48,7 +48,7 @@ const Tiles = ({
 }: {
   readonly title: string;
   readonly more?: string;
-  readonly playlists: readonly Playlist[];
+  readonly playlists: readonly PlaylistJson[];
 }) =>
   playlists.length === 0 ? null : (
     <section>
@@ -85,7 +85,7 @@ const None = () => (
 );
 
 export function Playlists() {
-  const { value: all, error } = useAnswer<readonly Playlist[]>('/api/playlists', ['userData', 'catalog']).value;
+  const { value: all, error } = useAnswer<readonly PlaylistJson[]>('/api/playlists', ['userData', 'catalog']).value;
   return (
     <>
       <Shelves />

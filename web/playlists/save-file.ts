@@ -1,7 +1,7 @@
 // Saves a playlist as an M3U8 file, which other players read.
+import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import { inGroups, post } from '../api/client.ts';
 import { session } from '../api/session.ts';
-import type { Item, Playlist } from './answers.ts';
 import { allItems } from './play.ts';
 
 /** Paths of songs on the machine that serves this page. Only its owner may ask for them. */
@@ -18,7 +18,7 @@ async function pathsOf(ids: readonly string[]): Promise<ReadonlyMap<string, stri
 /** A name as a part of a path that every system accepts. */
 const part = (name: string): string => name.replace(/[\p{Cc}/\\:*?"<>|#]/gu, '_').trim() || '_';
 
-function linesOf({ songId, song, called }: Item, paths: ReadonlyMap<string, string>): string[] {
+function linesOf({ songId, song, called }: ItemJson, paths: ReadonlyMap<string, string>): string[] {
   const { artist, title, album, durationMs } = song ?? called ?? { artist: '', title: '', album: '', durationMs: 0 };
   const folders = [artist, album].filter((name) => name !== '').map(part);
   // Most people keep their files like this, so other players find them too.
@@ -34,7 +34,7 @@ function linesOf({ songId, song, called }: Item, paths: ReadonlyMap<string, stri
   ];
 }
 
-export async function saveFile(playlist: Playlist): Promise<void> {
+export async function saveFile(playlist: PlaylistJson): Promise<void> {
   const items = await allItems(playlist);
   const paths = await pathsOf([...new Set(items.map(({ songId }) => songId))]);
   const text = ['#EXTM3U', `#PLAYLIST:${playlist.name}`, ...items.flatMap((item) => linesOf(item, paths)), ''].join(

@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
+import type { PlaylistPageJson, PreviewJson } from '../../lib/api/playlists.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { post, Refusal } from '../api/client.ts';
 import { profile } from '../api/session.ts';
@@ -12,7 +13,6 @@ import { tell, tellTrouble } from '../components/toast.tsx';
 import { playWhenHere } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
 import { number } from '../i18n/language.ts';
-import type { PlaylistPage, Preview } from './answers.ts';
 import { makePlaylist } from './making.ts';
 import { editName, Name } from './name.tsx';
 import { rename } from './playlist-menu.ts';
@@ -43,7 +43,7 @@ const FIRST: Rules = {
 
 /** @param id playlist to change; missing: a new one */
 export function SmartEditor({ id }: { readonly id?: string }) {
-  const { value: known, error } = useAnswer<PlaylistPage>(id === undefined ? null : `/api/playlists/${id}?limit=1`, [
+  const { value: known, error } = useAnswer<PlaylistPageJson>(id === undefined ? null : `/api/playlists/${id}?limit=1`, [
     'userData',
   ]).value;
   if (id === undefined) return <Editor />;
@@ -52,7 +52,7 @@ export function SmartEditor({ id }: { readonly id?: string }) {
   return <NoPlaylist error={error ?? new Refusal(400, 'NO_RULES', words.noRules)} />;
 }
 
-function Editor({ known }: { readonly known?: PlaylistPage }) {
+function Editor({ known }: { readonly known?: PlaylistPageJson }) {
   const rules = useSignal<Rules>((known?.rules as Rules | undefined) ?? FIRST);
   const { query, route } = useLocation();
   const name = useSignal(known?.name ?? (query['name'] || words.newName));
@@ -188,7 +188,7 @@ function Most({
 }
 
 interface FoundProps {
-  readonly preview: Preview | undefined;
+  readonly preview: PreviewJson | undefined;
   readonly rules: Rules | undefined;
   readonly name: string;
   readonly href: string;
@@ -203,7 +203,7 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
   if (preview === undefined) return <div class="preview" aria-busy="true" />;
   const songs = preview.songs.filter((song) => song !== null);
   const play = (at: number): Promise<void> => {
-    const coming = post<Preview>('/api/playlists/preview', { profile: owner, rules, limit: TRIED });
+    const coming = post<PreviewJson>('/api/playlists/preview', { profile: owner, rules, limit: TRIED });
     const source = { name, href };
     return playWhenHere(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
   };
@@ -229,7 +229,7 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
 }
 
 interface Finding {
-  readonly preview: Preview;
+  readonly preview: PreviewJson;
   readonly counts: Counts;
 }
 
@@ -248,7 +248,7 @@ function usePreview(rules: Rules, owner: string) {
     if (asking.current || wanted === undefined) return;
     asking.current = true;
     try {
-      const preview = await post<Preview>('/api/playlists/preview', { profile: owner, rules: wanted, limit: SHOWN });
+      const preview = await post<PreviewJson>('/api/playlists/preview', { profile: owner, rules: wanted, limit: SHOWN });
       const left = new Map(conditionsOf(asked).map((condition, i) => [condition, preview.left[i] ?? 0]));
       found.value = { preview, counts: { left, library: preview.library } };
     } catch (error) {

@@ -1,14 +1,14 @@
 // A list of songs, each with the reason why it is there.
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import { SongList } from '../library/song-list.tsx';
 import type { Source } from '../player/queue.ts';
-import type { Suggestion } from './answers.ts';
 import { WhyThis } from './why.tsx';
 
 export const Because = ({
   suggestions,
   source,
 }: {
-  readonly suggestions: readonly Suggestion[];
+  readonly suggestions: readonly SuggestionJson[];
   readonly source: Source;
 }) => (
   <div class="because">

@@ -1,8 +1,8 @@
 // Songs with the people who played them, and how often.
+import type { ChartsJson } from '../../lib/api/recommendations.ts';
 import { SongList } from '../library/song-list.tsx';
 import { Person } from '../components/person.tsx';
 import type { Source } from '../player/queue.ts';
-import type { Charts } from './answers.ts';
 import './charts.css';
 import { charts as words } from './words.ts';
 
@@ -19,7 +19,7 @@ export const Listeners = ({ people, times }: { readonly people: readonly string[
 );
 
 interface ChartSongsProps {
-  readonly songs: Charts['songs'];
+  readonly songs: ChartsJson['songs'];
   readonly source: Source;
   readonly columns?: string;
 }

@@ -1,12 +1,12 @@
 // Charts of a month or a year in the house: songs, artists, hours.
 import { useSignal } from '@preact/signals';
+import type { ChartsJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { pathOf } from '../api/client.ts';
 import { Trouble } from '../components/nothing.tsx';
 import { Tile, Tiles } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
 import { month } from '../i18n/language.ts';
-import type { Charts as ChartsJson } from './answers.ts';
 import { ChartSongs, Listeners } from './chart-songs.tsx';
 import { charts as words } from './words.ts';
 

@@ -1,10 +1,10 @@
 // Artists whose songs are like those of one artist.
-import type { Artist } from '../api/answers.ts';
+import type { ArtistJson } from '../../lib/api/library.ts';
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { pathOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Tile, Tiles } from '../components/tile.tsx';
-import type { Suggestion } from './answers.ts';
 import { sayWhy } from './why.tsx';
 import { near as words } from './words.ts';
 
@@ -13,10 +13,10 @@ const ARTISTS = 6;
 
 /** Draws nothing if nobody is close.
  *  @param song one of the artist's songs, which speaks for all */
-export function CloseArtists({ artist, song }: { readonly artist: Artist; readonly song: string }) {
+export function CloseArtists({ artist, song }: { readonly artist: ArtistJson; readonly song: string }) {
   const path = pathOf(`/api/songs/${song}/similar`, { limit: SONGS, profile: profile.value });
-  const found = useAnswer<readonly Suggestion[]>(path, []).value.value ?? [];
-  const artists = new Map<string, Suggestion & { readonly name: string }>();
+  const found = useAnswer<readonly SuggestionJson[]>(path, []).value.value ?? [];
+  const artists = new Map<string, SuggestionJson & { readonly name: string }>();
   for (const suggestion of found) {
     const [first] = suggestion.song.artists ?? [];
     const isClose = suggestion.reason.kind !== 'rest';

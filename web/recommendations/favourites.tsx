@@ -1,7 +1,7 @@
 // Favourites of the house lately, on the first page.
+import type { ChartsJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { pathOf } from '../api/client.ts';
-import type { Charts } from './answers.ts';
 import { ChartSongs } from './chart-songs.tsx';
 import { charts as words } from './words.ts';
 
@@ -17,7 +17,7 @@ function daysAgo(days: number): number {
 /** Draws nothing before something was played. */
 export function Favourites() {
   const path = pathOf('/api/charts', { from: daysAgo(DAYS), limit: SONGS });
-  const songs = useAnswer<Charts>(path, ['catalog', 'userData']).value.value?.songs ?? [];
+  const songs = useAnswer<ChartsJson>(path, ['catalog', 'userData']).value.value?.songs ?? [];
   if (songs.length === 0) return null;
   return (
     <section>

@@ -1,16 +1,16 @@
 // Whether suggestions may use what somebody hears, and the way to have it forgotten.
+import type { HistoryJson } from '../../lib/api/plays.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { pathOf, post } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
 import { askFirst } from '../settings/ask-sheet.tsx';
-import type { History } from './answers.ts';
 import { history as words } from './words.ts';
 
 export function HistoryChoice() {
   const name = profile.value;
-  const known = useAnswer<History>(pathOf('/api/history', { profile: name }), ['userData']).value.value;
+  const known = useAnswer<HistoryJson>(pathOf('/api/history', { profile: name }), ['userData']).value.value;
   const forget = async (): Promise<void> => {
     await post('/api/history/forget', { profile: name });
     tell(words.forgotten);

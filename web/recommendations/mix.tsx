@@ -1,5 +1,6 @@
 // One mix of the day: its songs with their reasons, and what it was made from.
 import { useRoute } from 'preact-iso';
+import type { MixJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { isGone, pathOf } from '../api/client.ts';
 import { hasName, isGuest, profile } from '../api/session.ts';
@@ -15,7 +16,6 @@ import { ArchedWindow } from '../playlists/arched-window.tsx';
 import '../playlists/playlist.css';
 import { Waiting } from '../playlists/states.tsx';
 import { common } from '../i18n/common.ts';
-import type { MixPage } from './answers.ts';
 import { Because } from './because.tsx';
 import { HistoryChoice } from './history-choice.tsx';
 import { keep } from './keep.ts';
@@ -24,7 +24,7 @@ import { nameOf } from './mixes-shelf.tsx';
 import { RadioButton } from './radio-button.tsx';
 import { mixes as words, radio } from './words.ts';
 
-const Basis = ({ mix, described }: MixPage) => (
+const Basis = ({ mix, described }: MixJson) => (
   <section class="basis">
     <h2>{words.basis}</h2>
     <p>
@@ -38,7 +38,7 @@ const Basis = ({ mix, described }: MixPage) => (
 export function Mix() {
   const { id = '' } = useRoute().params;
   // Songs keep their places while somebody listens, so other changes are left for the next visit.
-  const { value: page, error } = useAnswer<MixPage>(pathOf(`/api/mixes/${id}`, { profile: profile.value }), []).value;
+  const { value: page, error } = useAnswer<MixJson>(pathOf(`/api/mixes/${id}`, { profile: profile.value }), []).value;
   if (error !== undefined && (page === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
   if (page === undefined) return <Waiting />;

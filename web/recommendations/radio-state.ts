@@ -1,11 +1,11 @@
 // A radio as plain data: what it began with, what it chose so far, and what its listener made of that. It belongs to
 // the queue that it fills. So it survives a reload, and ends when other music begins.
+import type { ReasonJson, SuggestionJson } from '../../lib/api/recommendations.ts';
 import { type Entry, extended, type Queue } from '../player/queue.ts';
-import type { Reason, Suggestion } from './answers.ts';
 
 interface Chosen {
   readonly id: string;
-  readonly reason: Reason;
+  readonly reason: ReasonJson;
   /** Whether the listener loved the song before. Love that began here teaches the radio. */
   readonly wasLoved: boolean;
 }
@@ -65,14 +65,14 @@ function withoutAhead(queue: Queue, { isLoved }: Answered): Queue {
   return withRadio(left, ({ chosen }) => ({ chosen: chosen.filter(({ id }) => !ids.has(id)) }));
 }
 
-export const choicesOf = (found: readonly Suggestion[], isLoved: Answered['isLoved']): Chosen[] =>
+export const choicesOf = (found: readonly SuggestionJson[], isLoved: Answered['isLoved']): Chosen[] =>
   found.map(({ song, reason }) => ({ id: song.id, reason, wasLoved: isLoved(song.id) }));
 
 /** The queue to fill, without the songs that others replace. */
 export const unfilled = (queue: Queue, how: Answered): Queue => (how.isAnew ? withoutAhead(queue, how) : queue);
 
 /** Puts songs of an answer behind the others. */
-export function filled(queue: Queue, answer: readonly Suggestion[], how: Answered): Queue {
+export function filled(queue: Queue, answer: readonly SuggestionJson[], how: Answered): Queue {
   // One that was to come next may have begun since the question.
   const found = answer.filter(({ song }) => song.id !== queue.entries[queue.index]?.song.id);
   if (found.length === 0) return queue;

@@ -1,7 +1,8 @@
 // The radio of this browser. It keeps a few songs ahead in the queue, and asks the house for more as they are played. A
 // question that fails is asked again: until then, the songs that wait play on.
 import { effect } from '@preact/signals';
-import type { Song } from '../api/answers.ts';
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { post } from '../api/client.ts';
 import { returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
@@ -13,7 +14,6 @@ import { current, isPlaying, queue } from '../player/now.ts';
 import { changeQueue, next, playSongs, playWhenHere, toggle } from '../player/player.ts';
 import { cleared, type Entry, type Source, without } from '../player/queue.ts';
 import { common } from '../i18n/common.ts';
-import type { Suggestion } from './answers.ts';
 import {
   ahead,
   choicesOf,
@@ -50,7 +50,7 @@ const sourceOf = (beginning: Beginning, chosen: Radio['chosen'] = []): Source =>
   return { name: words.radioOf(name), href: hrefOf(beginning), radio };
 };
 
-const ask = (question: object, limit: number): Promise<readonly Suggestion[]> =>
+const ask = (question: object, limit: number): Promise<readonly SuggestionJson[]> =>
   post('/api/radio', { ...question, limit, profile: profile.peek() });
 
 /** Whether the next answer replaces the songs that wait. */
@@ -87,7 +87,7 @@ function chooseAnew(): void {
 }
 
 /** Learns from a song that was skipped. Whoever begins with a song may have just heard it, so that one says nothing. */
-function learn({ id }: Song): void {
+function learn({ id }: SongJson): void {
   const radio = radioOf(queue.peek());
   const chosen = radio?.chosen.findLast((one) => one.id === id);
   if (chosen === undefined || chosen.reason.kind === 'start' || radio?.skipped.at(-1) === id) return;
@@ -112,7 +112,7 @@ export async function startRadio(beginning: Beginning): Promise<void> {
 }
 
 /** Begins with a song that is here already. If it plays, it plays on. */
-export function startSongRadio(song: Song): void {
+export function startSongRadio(song: SongJson): void {
   const beginning = { from: [song.id], name: song.title || common.unknownTitle };
   const source = sourceOf(beginning, [{ id: song.id, reason: { kind: 'start' }, wasLoved: true }]);
   if (current.peek()?.id === song.id) {

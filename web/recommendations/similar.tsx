@@ -1,6 +1,7 @@
 // Songs like one song, each with its reason.
 import { useRoute } from 'preact-iso';
-import type { Song } from '../api/answers.ts';
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { get, isGone, pathOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
@@ -13,7 +14,6 @@ import { tellTrouble } from '../components/toast.tsx';
 import { current } from '../player/now.ts';
 import { playSongs } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
-import type { Suggestion } from './answers.ts';
 import { Because } from './because.tsx';
 import { startSongRadio } from './radio.ts';
 import { near as words, radio } from './words.ts';
@@ -23,9 +23,9 @@ const SONGS = 30;
 const STEPS = 7;
 
 /** Plays songs next that lead from the current one to another, each a little closer to it. */
-async function leadTo(song: Song): Promise<void> {
+async function leadTo(song: SongJson): Promise<void> {
   const query = { to: song.id, limit: STEPS, profile: profile.peek() };
-  const path = await get<readonly Suggestion[]>(`/api/songs/${current.peek()?.id}/path`, query);
+  const path = await get<readonly SuggestionJson[]>(`/api/songs/${current.peek()?.id}/path`, query);
   playNext(path.slice(1).map((step) => step.song));
 }
 
@@ -41,9 +41,9 @@ const Waiting = () => (
 
 export function Similar() {
   const { id = '' } = useRoute().params;
-  const { value: song, error } = useAnswer<Song>(`/api/songs/${id}`, []).value;
+  const { value: song, error } = useAnswer<SongJson>(`/api/songs/${id}`, []).value;
   const path = pathOf(`/api/songs/${id}/similar`, { limit: SONGS, profile: profile.value });
-  const found = useAnswer<readonly Suggestion[]>(path, []).value.value;
+  const found = useAnswer<readonly SuggestionJson[]>(path, []).value.value;
   if (error !== undefined && (song === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/songs" others={common.songsPage} />;
   if (song === undefined) return <Waiting />;

@@ -1,11 +1,11 @@
 // Picture of why a song is there. A door is a person who played it, a wave is its sound, and lines are its tags.
-import type { Song } from '../api/answers.ts';
+import type { ReasonJson } from '../../lib/api/recommendations.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { profile } from '../api/session.ts';
 import { Icon, type IconName } from '../components/icon.tsx';
 import { Person } from '../components/person.tsx';
 import { common } from '../i18n/common.ts';
 import { month } from '../i18n/language.ts';
-import type { Reason } from './answers.ts';
 import './why.css';
 import { reasons as words } from './words.ts';
 
@@ -13,7 +13,7 @@ import { reasons as words } from './words.ts';
 const nameOf = (person = ''): string | null => (person.toLowerCase() === profile.value.toLowerCase() ? null : person);
 
 /** The reason as the end of a sentence that the song begins. */
-export function sayWhy(reason: Reason, song: Song): string {
+export function sayWhy(reason: ReasonJson, song: SongJson): string {
   const { kind, title: named, times = 0, genre = '', year = 0, lastAtMs = 0 } = reason;
   const title = named || common.unknownTitle;
   const person = nameOf(reason.person);
@@ -28,7 +28,7 @@ export function sayWhy(reason: Reason, song: Song): string {
   return words[kind];
 }
 
-const ICONS: Partial<Record<Reason['kind'], IconName>> = { sound: 'wave', artist: 'genre', genre: 'genre' };
+const ICONS: Partial<Record<ReasonJson['kind'], IconName>> = { sound: 'wave', artist: 'genre', genre: 'genre' };
 
 interface WhyProps {
   readonly text: string;
@@ -43,7 +43,7 @@ export const Why = ({ text, person, icon }: WhyProps) => (
   </span>
 );
 
-export const WhyThis = ({ reason, song }: { readonly reason: Reason; readonly song: Song }) => (
+export const WhyThis = ({ reason, song }: { readonly reason: ReasonJson; readonly song: SongJson }) => (
   <Why
     text={sayWhy(reason, song)}
     person={reason.kind === 'start' ? profile.value : reason.person}

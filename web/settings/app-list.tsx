@@ -1,15 +1,15 @@
 // Music apps of a person, each with its own password, which can be taken back.
+import type { UserJson } from '../../lib/api/users.ts';
 import { post } from '../api/client.ts';
 import { Button } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { tell } from '../components/toast.tsx';
 import { day } from '../i18n/language.ts';
-import type { User } from './answers.ts';
 import { askFirst } from './ask-sheet.tsx';
 import { apps as words } from './words.ts';
 
 /** @param isChangeable whether this browser may take passwords back */
-export const AppList = ({ user, isChangeable }: { readonly user: User; readonly isChangeable: boolean }) => (
+export const AppList = ({ user, isChangeable }: { readonly user: UserJson; readonly isChangeable: boolean }) => (
   <>
     {(user.apps ?? []).map(({ id, label, lastUsedOn }) => (
       <li key={id} class="setting">

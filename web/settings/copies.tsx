@@ -1,6 +1,6 @@
 // Space for songs of other computers, and on how many of them each song is kept.
 import { useSignal } from '@preact/signals';
-import type { Status } from '../api/answers.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { get, post } from '../api/client.ts';
 import { session } from '../api/session.ts';
 import { computers, status } from '../api/status.ts';
@@ -20,7 +20,7 @@ function Wanted({ wanted }: { readonly wanted: number }) {
     asked.value = copies;
     return attempt(async () => {
       await post('/api/network/set', { copies });
-      status.value = await get<Status>('/api/status');
+      status.value = await get<StatusJson>('/api/status');
     });
   };
   return (

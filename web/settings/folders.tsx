@@ -1,11 +1,10 @@
 // Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
+import type { FileProblem, StatusJson } from '../../lib/api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
-import type { Status } from '../api/answers.ts';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { Trouble } from '../components/nothing.tsx';
 import { number } from '../i18n/language.ts';
-import type { FileProblem } from './answers.ts';
 import { Meter } from './meter.tsx';
 import { Part } from './part.tsx';
 import { folders as words } from './words.ts';
@@ -39,7 +38,7 @@ function Problems({ count }: { readonly count: number }) {
 }
 
 /** Progress of this computer with describing songs. */
-function Sounds({ sounds, songs }: { readonly sounds: NonNullable<Status['sounds']>; readonly songs: number }) {
+function Sounds({ sounds, songs }: { readonly sounds: NonNullable<StatusJson['sounds']>; readonly songs: number }) {
   const { described, working, resting } = sounds;
   if (!working || described >= songs) return null;
   return (

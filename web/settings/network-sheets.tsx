@@ -1,13 +1,14 @@
 // Dialogs that change the network of this computer. Each says first what it means.
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import type { NetworkJson } from '../../lib/api/network.ts';
+import type { UserJson } from '../../lib/api/users.ts';
 import { get, post } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { beCalled, openSession, session } from '../api/session.ts';
 import { computers } from '../api/status.ts';
 import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
-import type { Network, User } from './answers.ts';
 import { useAttempt } from './attempt.tsx';
 import { openFirstOwner } from './person-sheets.tsx';
 import { network as words, page } from './words.ts';
@@ -20,14 +21,14 @@ type How = 'back' | 'close' | 'join' | 'open';
 /** The latest change, with its answer, which says what stayed behind. */
 export interface Change {
   readonly how: How;
-  readonly network: Network;
+  readonly network: NetworkJson;
 }
 export const changed = signal<Change | null>(null);
 
 /** Changes the network, and asks what this browser may do in the new one. */
 export async function change(how: How, body: object = {}): Promise<void> {
   const { user } = session.value ?? {};
-  const network = await post<Network>(`/api/network/${how}`, body);
+  const network = await post<NetworkJson>(`/api/network/${how}`, body);
   changed.value = { how, network };
   // A login ends with its network. The name goes on.
   if (user != null && network.open) beCalled(user.name);
@@ -76,7 +77,7 @@ function ChangeSheet({
 
 async function close(passphrase: string): Promise<void> {
   await change('close', passphrase === '' ? {} : { passphrase });
-  const users = await get<readonly User[]>('/api/users');
+  const users = await get<readonly UserJson[]>('/api/users');
   if (users.length === 0) openFirstOwner();
   else closeSheet();
 }

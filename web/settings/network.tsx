@@ -1,4 +1,5 @@
 // The network of this computer: open or closed, its code, and the way into another one.
+import type { NetworkJson } from '../../lib/api/network.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { post } from '../api/client.ts';
 import { changes } from '../api/live.ts';
@@ -6,7 +7,6 @@ import { session } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { Trouble } from '../components/nothing.tsx';
 import { tell } from '../components/toast.tsx';
-import type { Network as NetworkAnswer } from './answers.ts';
 import { useAttempt } from './attempt.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { type Change, change, changed, openClose, openJoin, openOpen, others } from './network-sheets.tsx';
@@ -65,7 +65,7 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
 
 /** For those who may manage this computer. */
 function Manage() {
-  const { value: network, error } = useAnswer<NetworkAnswer>('/api/network', ['network', 'members']).value;
+  const { value: network, error } = useAnswer<NetworkJson>('/api/network', ['network', 'members']).value;
   if (network === undefined) return error === undefined ? null : <Trouble error={error} />;
   return (
     <>

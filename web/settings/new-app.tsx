@@ -1,9 +1,9 @@
 // Makes a password for one music app of a person, and shows it once.
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import type { AppPasswordJson } from '../../lib/api/users.ts';
 import { post } from '../api/client.ts';
 import { Button } from '../components/controls.tsx';
-import type { AppPassword } from './answers.ts';
 import { AppCard } from './app-card.tsx';
 import { useAttempt } from './attempt.tsx';
 import { apps as words } from './words.ts';
@@ -12,7 +12,7 @@ const LABEL_CHARACTERS_MAX = 64;
 
 /** @param user id of the person */
 export function NewApp({ user }: { readonly user: string }) {
-  const made = useSignal<AppPassword | null>(null);
+  const made = useSignal<AppPasswordJson | null>(null);
   const { isBusy, attempt, fault } = useAttempt();
   const place = useRef<HTMLDivElement>(null);
   const isShown = made.value !== null;

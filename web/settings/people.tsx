@@ -1,5 +1,6 @@
 // People of a closed network. Owners see and manage everybody, and all others themselves.
 import { useSignal } from '@preact/signals';
+import type { UserJson } from '../../lib/api/users.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { post } from '../api/client.ts';
 import { isGuest, logOut, NOBODY, session } from '../api/session.ts';
@@ -9,7 +10,6 @@ import { Person } from '../components/person.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
 import { common } from '../i18n/common.ts';
 import { date } from '../i18n/language.ts';
-import type { User } from './answers.ts';
 import { AppList } from './app-list.tsx';
 import { askFirst } from './ask-sheet.tsx';
 import { Part } from './part.tsx';
@@ -23,10 +23,10 @@ const LogOut = ({ text }: { readonly text: string }) => (
   </Button>
 );
 
-const rankOf = ({ rank, endsAtMs }: User): string =>
+const rankOf = ({ rank, endsAtMs }: UserJson): string =>
   `${words.ranks[rank]}${endsAtMs === null ? '' : ` ${words.until(date(endsAtMs))}`}`;
 
-const Me = ({ user }: { readonly user: User }) => (
+const Me = ({ user }: { readonly user: UserJson }) => (
   <li class="setting">
     <Person name={user.name} isBig />
     <span class="setting-text">
@@ -43,7 +43,7 @@ const Me = ({ user }: { readonly user: User }) => (
   </li>
 );
 
-const askToRemove = ({ id, name }: User): void =>
+const askToRemove = ({ id, name }: UserJson): void =>
   askFirst({
     title: words.removeAsk(name),
     text: words.removeMore(name),
@@ -55,7 +55,7 @@ const askToRemove = ({ id, name }: User): void =>
   });
 
 /** Somebody else, with what can be changed behind "More". */
-function Other({ user, isManager }: { readonly user: User; readonly isManager: boolean }) {
+function Other({ user, isManager }: { readonly user: UserJson; readonly isManager: boolean }) {
   const isOpen = useSignal(false);
   const { name, apps = [], changeable = false, wanted } = user;
   return (
@@ -101,7 +101,7 @@ function Other({ user, isManager }: { readonly user: User; readonly isManager: b
 const comparable = (name: string): string => name.normalize('NFKC').toLowerCase();
 
 /** Names without an account: from before the house was closed, or of people who were removed. */
-function Former({ all }: { readonly all: readonly User[] }) {
+function Former({ all }: { readonly all: readonly UserJson[] }) {
   const profiles = useAnswer<readonly { readonly id: string; readonly name: string }[]>('/api/profiles', ['userData']);
   const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
   const others = (profiles.value.value ?? []).filter(({ name }) => !known.has(comparable(name)));

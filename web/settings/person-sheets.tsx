@@ -1,6 +1,7 @@
 // Dialogs that give people names and passwords.
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import type { UserJson } from '../../lib/api/users.ts';
 import { post } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { rememberName } from '../api/names-here.ts';
@@ -8,12 +9,11 @@ import { hasName, logIn, openSession, profile, session } from '../api/session.ts
 import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { tell } from '../components/toast.tsx';
-import type { User } from './answers.ts';
 import { useAttempt } from './attempt.tsx';
 import { NewApp } from './new-app.tsx';
 import { people as words } from './words.ts';
 
-type Rank = User['rank'];
+type Rank = UserJson['rank'];
 
 const NAME_CHARACTERS_MAX = 32;
 const PASSWORD_CHARACTERS_MIN = 8;
@@ -35,7 +35,7 @@ async function enter(name: string, password: string): Promise<void> {
 
 /** Changes the password of the person at this browser. That ends the login before the next one is here. Meanwhile the
  *  page keeps what it knows of the person: otherwise it would show the door for a moment. */
-async function renew({ id, name }: User, password: string): Promise<void> {
+async function renew({ id, name }: UserJson, password: string): Promise<void> {
   const before = session.peek();
   const stop = session.subscribe((now) => {
     if (now?.user === null) session.value = before;
@@ -199,7 +199,7 @@ const FirstOwner = () => (
 );
 export const openFirstOwner = (): void => openSheet(<FirstOwner />);
 
-const PasswordSheet = ({ user, isMe }: { readonly user: User; readonly isMe: boolean }) => (
+const PasswordSheet = ({ user, isMe }: { readonly user: UserJson; readonly isMe: boolean }) => (
   <FormSheet
     title={isMe ? words.newPassword : words.newPasswordOf(user.name)}
     action={words.newPassword}
@@ -213,9 +213,9 @@ const PasswordSheet = ({ user, isMe }: { readonly user: User; readonly isMe: boo
     <p class="soft small">{isMe ? words.yours : words.tell}</p>
   </FormSheet>
 );
-export const openPassword = (user: User, isMe: boolean): void => openSheet(<PasswordSheet user={user} isMe={isMe} />);
+export const openPassword = (user: UserJson, isMe: boolean): void => openSheet(<PasswordSheet user={user} isMe={isMe} />);
 
-export const openNewApp = (user: User): void =>
+export const openNewApp = (user: UserJson): void =>
   openSheet(
     <Sheet title={`${words.appPassword}: ${user.name}`} isWide onClose={closeSheet}>
       <NewApp user={user.id} />

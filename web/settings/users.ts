@@ -1,12 +1,12 @@
 // People of a closed network, and what this browser may do with them.
+import type { UserJson } from '../../lib/api/users.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { session } from '../api/session.ts';
-import type { User } from './answers.ts';
 
 export interface Users {
   /** Undefined before the first answer. */
-  readonly all: readonly User[] | undefined;
-  readonly me: User | undefined;
+  readonly all: readonly UserJson[] | undefined;
+  readonly me: UserJson | undefined;
   /** Whether this browser may add and remove people: as an owner, or with the computer's login until there is one. */
   readonly isManager: boolean;
   readonly error: Error | undefined;
@@ -14,7 +14,7 @@ export interface Users {
 
 export function useUsers(): Users {
   const { open = true, owner = false, user } = session.value ?? {};
-  const { value: all, error } = useAnswer<readonly User[]>(open ? null : '/api/users', ['userData', 'network']).value;
+  const { value: all, error } = useAnswer<readonly UserJson[]>(open ? null : '/api/users', ['userData', 'network']).value;
   const hasOwner = all?.some(({ rank }) => rank === 'owner') ?? true;
   return {
     all,

@@ -1,6 +1,6 @@
 // The long list of songs: its order, its filters, and which songs are selected.
 import { computed, signal } from '@preact/signals';
-import type { Song } from '../api/answers.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { get } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Pages } from '../components/pages.ts';
@@ -8,7 +8,7 @@ import { Pages } from '../components/pages.ts';
 export type Order = 'added' | 'album' | 'artist' | 'length' | 'plays' | 'title';
 export type Only = 'alone' | 'loved' | 'unplayed';
 
-export interface ListedSong extends Song {
+export interface ListedSong extends SongJson {
   readonly plays: number;
 }
 

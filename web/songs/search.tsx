@@ -1,7 +1,8 @@
 // Results as somebody types: songs, artists, albums and playlists.
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
-import type { Album, Artist, Song } from '../api/answers.ts';
+import type { AlbumJson, ArtistJson } from '../../lib/api/library.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 import { pathOf } from '../api/client.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { SongList } from '../library/song-list.tsx';
@@ -25,9 +26,9 @@ const ALBUMS = 6;
 
 interface Found {
   readonly total: number | null;
-  readonly songs: readonly Song[];
-  readonly albums: readonly Album[];
-  readonly artists: readonly Artist[];
+  readonly songs: readonly SongJson[];
+  readonly albums: readonly AlbumJson[];
+  readonly artists: readonly ArtistJson[];
   readonly playlists?: readonly { readonly id: string; readonly name: string; readonly owner: string }[];
 }
 
@@ -35,7 +36,7 @@ interface Found {
 function bestOf(
   { artists, albums }: Found,
   query: string,
-): { readonly artist: Artist } | { readonly album: Album } | undefined {
+): { readonly artist: ArtistJson } | { readonly album: AlbumJson } | undefined {
   const begins = ({ name }: { readonly name: string }): boolean => name.toLowerCase().startsWith(query.toLowerCase());
   const artist = artists.find(begins);
   const album = albums.find(begins);

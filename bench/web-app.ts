@@ -5,6 +5,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { prepare } from '../lib/api/request.ts';
+import type { StatusJson } from '../lib/api/status.ts';
 import { type NetworkId, randomId } from '../lib/ids.ts';
 import { findChromium } from '../test/browser/chromium.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';
@@ -39,7 +41,7 @@ const WATCH = `
 /** With this catalog a peer counts copies for some seconds after its start. */
 async function counted(http: string): Promise<void> {
   const isCounting = async (): Promise<boolean> => {
-    const { copies } = (await (await fetch(`${http}/api/status`)).json()) as { readonly copies: object | null };
+    const { copies } = (await (await fetch(http + prepare('GET /api/status').path)).json()) as StatusJson;
     return copies === null;
   };
   while (await isCounting()) await new Promise((resolve) => setTimeout(resolve, 200));
@@ -88,7 +90,7 @@ const network = `web-app-${process.pid}`;
 await writeForeignLogs(folder, { network, id: randomId<NetworkId>(), logs: foreignLogs(readCatalog(CATALOG), 3) });
 const peer = await startProgram(['--data', folder, '--network', network]);
 // the catalog is read first
-await fetch(`${peer.http}/api/search?limit=1`);
+await fetch(peer.http + prepare('GET /api/search', { query: { limit: 1 } }).path);
 const browser = await openBrowser(chromium);
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });

@@ -1,7 +1,7 @@
 // Who listens where, and what is on its way between the machines. Asked for once a second while somebody sees the page.
 import { effect, signal } from '@preact/signals';
 import type { HouseJson } from '../../lib/api/house.ts';
-import { get } from './client.ts';
+import { api } from './client.ts';
 import { isIn } from './session.ts';
 
 const EVERY_MS = 1_000;
@@ -13,7 +13,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 async function look(): Promise<void> {
   clearTimeout(timer);
   if (document.hidden || !isIn.peek()) return;
-  const now = await get<HouseJson>('/api/house').catch((): HouseJson => []);
+  const now = await api('GET /api/house').catch((): HouseJson => []);
   // Most seconds nothing happens, and nothing has to be drawn.
   if (JSON.stringify(now) !== JSON.stringify(activity.peek())) activity.value = now;
   clearTimeout(timer);

@@ -1,4 +1,14 @@
-// Questions to the house, in JSON.
+// The typed API client. Paths, inputs and responses all come from the routes in lib/api.
+import type { ErrorJson } from '../../lib/api/fields.ts';
+import {
+  type Input,
+  type InputArguments,
+  type JsonRoute,
+  type Output,
+  prepare,
+  type PreparedRequest,
+  type RouteName,
+} from '../../lib/api/request.ts';
 import { common } from '../i18n/common.ts';
 import { ask, NoAnswer } from './machines.ts';
 
@@ -25,37 +35,37 @@ export function reasonOf(error: unknown): string {
   return error instanceof NoAnswer ? common.nobodyAnswered : common.wentWrong;
 }
 
-type Values = Readonly<Record<string, string | number | boolean | null | undefined>>;
-
-/** Path with a query, without the values that are absent. */
-export function pathOf(path: string, query: Values = {}): string {
-  const wanted = Object.entries(query).flatMap(([name, value]) => (value == null ? [] : [[name, String(value)]]));
-  return wanted.length === 0 ? path : `${path}?${new URLSearchParams(wanted)}`;
-}
-
-interface Said {
-  readonly error?: { readonly code: string; readonly message: string };
-}
-
 /** Reads why a machine refused. */
 export async function refusalOf(answer: Response): Promise<Refusal> {
-  const said = (await answer.json().catch(() => undefined)) as Said | undefined;
+  const said = (await answer.json().catch(() => undefined)) as Partial<ErrorJson> | undefined;
   return new Refusal(answer.status, said?.error?.code ?? 'INTERNAL', said?.error?.message ?? answer.statusText);
 }
 
-async function read<T>(answer: Response): Promise<T> {
-  if (!answer.ok) throw await refusalOf(answer);
-  return (await answer.json()) as T;
+export type GetRoute = Extract<RouteName, `GET ${string}`>;
+export type QueryOf<Name extends RouteName> = NonNullable<Input<Name>['query']>;
+export type BodyOf<Name extends RouteName> = NonNullable<Input<Name>['body']>;
+
+/** Sends a request and parses the JSON response. Use `api` unless the request is already prepared. */
+export async function send({ method, path, body }: PreparedRequest, signal?: AbortSignal): Promise<unknown> {
+  const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
+  const response = await ask(path, { ...content, signal });
+  if (!response.ok) throw await refusalOf(response);
+  return response.json();
 }
 
-export const get = async <T>(path: string, query?: Values, signal?: AbortSignal): Promise<T> =>
-  read(await ask(pathOf(path, query), { signal }));
+export interface RequestOptions {
+  readonly signal?: AbortSignal;
+}
 
-/** Changes something. */
-export const post = async <T>(path: string, body: object = {}): Promise<T> =>
-  read(
-    await ask(path, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
-  );
+/** Calls a route. Throws a Refusal for an API error, and NoAnswer if no machine responds. */
+export const api = <Name extends JsonRoute>(
+  name: Name,
+  ...[input]: InputArguments<Name, RequestOptions>
+): Promise<Output<Name>> => send(prepare(name, input), input?.signal) as Promise<Output<Name>>;
+
+/** The path and query of a GET request, for media, event streams and cache keys. */
+export const urlOf = <Name extends GetRoute>(name: Name, ...[input]: InputArguments<Name>): string =>
+  prepare(name, input).path;
 
 /** The most songs that one request may name. */
 export const SONGS_MAX = 400;

@@ -1,17 +1,16 @@
 // News from the house: which kind of data has changed. Whoever shows such data asks for it again.
 import { batch, type Signal, signal } from '@preact/signals';
-import { pathOf } from './client.ts';
+import type { ApiEventKind } from '../../lib/api/events.ts';
+import { type QueryOf, urlOf } from './client.ts';
 import { ask } from './machines.ts';
 import { entered, openSession, profile } from './session.ts';
 import { device, deviceType, isPlayerTab, tabsAsked } from './this-device.ts';
 
-export type Kind = 'cache' | 'catalog' | 'members' | 'network' | 'playing' | 'scan' | 'userData';
-
-const KINDS: readonly Kind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
+const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
 
 /** A number for each kind, which grows with each change. */
 export const changes = Object.fromEntries(KINDS.map((kind) => [kind, signal(0)])) as Readonly<
-  Record<Kind, Signal<number>>
+  Record<ApiEventKind, Signal<number>>
 >;
 
 /** Whether some machine of the house answers. */
@@ -89,8 +88,10 @@ export async function listen(): Promise<never> {
   await tabsAsked;
   for (let isFirst = true; ; isFirst = false) {
     await Promise.all([following(), entered()]);
-    const me = isPlayerTab.peek() ? { device, type: deviceType, profile: profile.peek() } : {};
-    const answer = await ask(pathOf('/api/events', me), { isStream: true }).catch(() => undefined);
+    const me: QueryOf<'GET /api/events'> = isPlayerTab.peek()
+      ? { device, type: deviceType, profile: profile.peek() }
+      : {};
+    const answer = await ask(urlOf('GET /api/events', { query: me }), { isStream: true }).catch(() => undefined);
     isConnected.value = answer !== undefined;
     // The house was closed, or the login has ended: the page shows the door.
     if (answer?.status === FORBIDDEN) await openSession().catch(console.warn);

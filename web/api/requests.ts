@@ -1,6 +1,7 @@
 // Questions to machines, and how long to wait. A machine that was killed refuses at once, but a pulled cable says
 // nothing. So a machine that lets a question wait is asked for a sign of life. Without one, all questions to it end
 // together, and the page waits once rather than once for each of its parts.
+import { prepare } from '../../lib/api/request.ts';
 
 /** Time without an answer after which a machine is asked for a sign of life. */
 const PATIENCE_MS = 500;
@@ -11,7 +12,7 @@ const SIGNS_OF_LAST = 3;
 /** Longest wait for an answer from a machine that lives. */
 const ANSWER_MS = 30_000;
 /** Quickest answer that every page of the house may read. */
-const SIGN = '/api/session';
+const SIGN = prepare('GET /api/session').path;
 
 interface Asked extends RequestInit {
   readonly signal?: AbortSignal | undefined;

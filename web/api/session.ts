@@ -1,16 +1,9 @@
 // The listener of this browser, and the rights that come with the login.
 import { computed, signal } from '@preact/signals';
-import { get, post } from './client.ts';
-import { learnMachines, type Machine, pass } from './machines.ts';
+import type { Output } from '../../lib/api/request.ts';
+import { api } from './client.ts';
+import { learnMachines, pass } from './machines.ts';
 import { store, stored } from './stored.ts';
-
-export interface Session {
-  /** Whether everybody may listen. A closed network asks for a login. */
-  readonly open: boolean;
-  /** Whether this browser may manage the machine. */
-  readonly owner: boolean;
-  readonly user: { readonly name: string; readonly rank: 'guest' | 'member' | 'owner' } | null;
-}
 
 /** For a listener who has not said who it is. */
 export const NOBODY = 'Guest';
@@ -18,7 +11,7 @@ export const NOBODY = 'Guest';
 const STORED = 'profile';
 
 /** Undefined until the house has answered. */
-export const session = signal<Session | undefined>(undefined);
+export const session = signal<Output<'GET /api/session'> | undefined>(undefined);
 
 const chosen = signal(stored(STORED));
 
@@ -53,10 +46,10 @@ export function beCalled(name: string): void {
 
 /** Asks who is logged in. */
 export async function openSession(): Promise<void> {
-  const now = await get<Session>('/api/session');
+  const now = await api('GET /api/session');
   // A QR code leads guests to the party, who are none of the house.
   if (now.open && chosen.peek() === null && location.pathname !== '/party') {
-    const names = await get<{ readonly name: string }[]>('/api/profiles');
+    const names = await api('GET /api/profiles');
     const [only] = names;
     if (only !== undefined && names.length === 1) beCalled(only.name);
   }
@@ -65,18 +58,18 @@ export async function openSession(): Promise<void> {
 
 /** Learns where else the page can go if this machine stops. */
 export async function lookAround(): Promise<void> {
-  const known = await get<{ readonly machines: readonly Machine[]; readonly pass: string | null }>('/api/machines');
+  const known = await api('GET /api/machines');
   pass.value = known.pass;
   learnMachines(known.machines);
 }
 
 /** Throws Refusal for a wrong name or password. */
 export async function logIn(name: string, password: string): Promise<void> {
-  session.value = await post<Session>('/api/login', { name, password });
+  session.value = await api('POST /api/login', { body: { name, password } });
 }
 
 export async function logOut(): Promise<void> {
-  await post('/api/logout');
+  await api('POST /api/logout');
   pass.value = null;
   location.assign('/');
 }

@@ -1,7 +1,7 @@
 // Status of all machines, for the parts of the page that show them.
 import { computed, effect, signal } from '@preact/signals';
 import type { StatusJson } from '../../lib/api/status.ts';
-import { get } from './client.ts';
+import { api } from './client.ts';
 import { changes } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 import { isIn, lookAround, openSession } from './session.ts';
@@ -33,7 +33,7 @@ export const nameOf = (id: string): string | undefined => computers.value.find((
 export let statusAt = 0;
 
 const askStatus = oneAtATime(async () => {
-  const now = await get<StatusJson>('/api/status');
+  const now = await api('GET /api/status');
   statusAt = Date.now();
   status.value = now;
 });

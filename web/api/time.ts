@@ -1,7 +1,6 @@
 // The clock that all machines and pages of the house share. Rooms that play in step start by it.
-import type { TimeJson } from '../../lib/api/house.ts';
 import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
-import { get } from './client.ts';
+import { api } from './client.ts';
 
 const clock = new FollowingClock(() => performance.now(), Date.now());
 
@@ -31,7 +30,7 @@ export function hearTime(houseMs: number, askedAt: number): void {
   if (!isKept && (most - least) / 2 < errorNow()) correct({ least, most });
 }
 
-const askHouse = async (): Promise<number> => (await get<TimeJson>('/api/time')).houseMs;
+const askHouse = async (): Promise<number> => (await api('GET /api/time')).houseMs;
 
 /** Asks for the time once, where no other answer tells it. */
 export async function learnTime(): Promise<void> {

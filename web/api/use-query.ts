@@ -1,7 +1,9 @@
 // Answers of the house that parts of the page show. An answer is kept, and asked for again when it may have changed.
 import { effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
-import { get } from './client.ts';
-import { changes, type Kind, returns } from './live.ts';
+import type { ApiEventKind } from '../../lib/api/events.ts';
+import { type Input, type JsonRoute, type Output, prepare } from '../../lib/api/request.ts';
+import { type GetRoute, send } from './client.ts';
+import { changes, returns } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 
 export interface Answer<T> {
@@ -22,11 +24,16 @@ function keep(path: string, value: unknown): void {
   if (kept.size > KEPT_MAX && oldest !== undefined) kept.delete(oldest);
 }
 
-/** Asks for a path, and again after each change of these kinds.
- *  @param path null: there is nothing to ask yet */
-export function useAnswer<T>(path: string | null, kinds: readonly Kind[] = ['catalog']): ReadonlySignal<Answer<T>> {
+/** Fetches a route, and fetches it again after each change of these kinds.
+ *  @param input null if there is nothing to fetch yet */
+export function useAnswer<Name extends GetRoute & JsonRoute>(
+  name: Name,
+  input: Input<Name> | null,
+  kinds: readonly ApiEventKind[] = ['catalog'],
+): ReadonlySignal<Answer<Output<Name>>> {
+  const path = input === null ? null : prepare(name, input).path;
   const wanted = useSignal(path);
-  const known = (): Answer<T> => ({ value: kept.get(path ?? '') as T | undefined });
+  const known = (): Answer<Output<Name>> => ({ value: kept.get(path ?? '') as Output<Name> | undefined });
   const answer = useSignal(known());
   if (wanted.peek() !== path) {
     wanted.value = path;
@@ -40,7 +47,7 @@ export function useAnswer<T>(path: string | null, kinds: readonly Kind[] = ['cat
     const isWanted = (): boolean => !gone.signal.aborted && wanted.peek() === asked;
     const ask = oneAtATime(async () => {
       try {
-        const value = await get<T>(asked, {}, gone.signal);
+        const value = (await send({ method: 'GET', path: asked }, gone.signal)) as Output<Name>;
         keep(asked, value);
         if (isWanted()) answer.value = { value };
       } catch (error) {

@@ -1,6 +1,7 @@
 // The cover of a song or an album. Music without one gets a drawn window, coloured by its name.
 import { computed, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { urlOf } from '../api/client.ts';
 import { returns } from '../api/live.ts';
 import { ask, machines } from '../api/machines.ts';
 import './cover.css';
@@ -79,10 +80,10 @@ function Picture({ path }: { readonly path: string }) {
 }
 
 export function Cover({ id, name, pixels = 320 }: CoverProps) {
-  const path = `/api/covers/${id}?size=${pixels}`;
+  const path = id == null ? null : urlOf('GET /api/covers/:id', { params: { id }, query: { size: pixels } });
   return (
     <span class="cover" style={{ '--hue': hueOf(name) }}>
-      {id != null && <Picture key={path} path={path} />}
+      {path !== null && <Picture key={path} path={path} />}
     </span>
   );
 }

@@ -16,3 +16,9 @@ export function goBack(): void {
   if (history.length > lengthAtStart) history.back();
   else navigate('/');
 }
+
+/** The address of a page of this app, with the query values that are defined. */
+export function withQuery(path: string, query: Readonly<Record<string, string | undefined>>): string {
+  const given = Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
+  return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`;
+}

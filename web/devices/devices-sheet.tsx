@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { DeviceJson, QueueJson } from '../../lib/api/playback.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { isGuest, profile } from '../api/session.ts';
 import { device as here } from '../api/this-device.ts';
 import { titleOf } from '../library/song-row.tsx';
@@ -35,7 +35,7 @@ function NameField({ device, onClose }: { readonly device: DeviceJson; readonly 
   const typed = useSignal(device.name ?? '');
   const save = async (event: Event): Promise<void> => {
     event.preventDefault();
-    await post(`/api/devices/${device.id}`, { name: typed.value });
+    await api('POST /api/devices/:id', { params: { id: device.id }, body: { name: typed.value } });
     onClose();
   };
   return (

@@ -1,7 +1,7 @@
 // The devices of the house: what they are called, and how loud they are.
 import { computed, effect, signal } from '@preact/signals';
 import type { DeviceJson } from '../../lib/api/playback.ts';
-import { get, post } from '../api/client.ts';
+import { api, type BodyOf } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isGuest, isIn } from '../api/session.ts';
@@ -36,7 +36,7 @@ export const elsewhere = computed<string | undefined>(() => {
 });
 
 export const askDevices = oneAtATime(async () => {
-  devices.value = await get<readonly DeviceJson[]>('/api/devices');
+  devices.value = await api('GET /api/devices');
   devicesOn.value = devices.value.map(({ id }) => id);
 });
 
@@ -52,7 +52,7 @@ effect(() => {
   return () => clearTimeout(timer);
 });
 
-type Wish = Partial<Pick<DeviceJson, 'lateMs' | 'volume'>>;
+type Wish = Pick<BodyOf<'POST /api/devices/:id'>, 'lateMs' | 'volume'>;
 
 /** Wishes on their way to the house. A slider that moves tells its place when the last one has arrived. */
 const untold = new Map<string, Wish>();
@@ -68,7 +68,7 @@ function change(device: string, wish: Wish): void {
 async function tell(device: string): Promise<void> {
   for (let told: Wish | undefined; told !== untold.get(device);) {
     told = untold.get(device);
-    await post(`/api/devices/${device}`, told).catch(console.warn);
+    await api('POST /api/devices/:id', { params: { id: device }, body: told }).catch(console.warn);
   }
   untold.delete(device);
 }
@@ -93,7 +93,7 @@ export const loudest = computed(() => (isHere.value ? here : (sounding.value[0] 
 
 /** Takes over the volume that somebody chose for this device elsewhere. */
 const follow = oneAtATime(async () => {
-  const { volume: wanted, lateMs: late } = await get<Pick<DeviceJson, 'lateMs' | 'volume'>>(`/api/devices/${here}`);
+  const { volume: wanted, lateMs: late } = await api('GET /api/devices/:id', { params: { id: here } });
   if (untold.has(here)) return;
   lateMs.value = late;
   if (wanted !== null && Math.round(volume.peek() * 100) !== wanted) volume.value = wanted / 100;

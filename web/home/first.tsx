@@ -1,5 +1,6 @@
 // The first visit, while there is no music yet.
 import { useSignal } from '@preact/signals';
+import { urlOf } from '../api/client.ts';
 import { Mark } from '../layout/mark.tsx';
 import { beCalled, session } from '../api/session.ts';
 import { computers, status } from '../api/status.ts';
@@ -29,7 +30,7 @@ function Sample() {
   return (
     <div class="line wrap">
       {isPlaying.value ? (
-        <audio src="/api/sample" controls autoplay />
+        <audio src={urlOf('GET /api/sample')} controls autoplay />
       ) : (
         <Button icon="play" onClick={() => (isPlaying.value = true)}>
           {words.sample}

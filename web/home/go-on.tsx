@@ -1,10 +1,10 @@
 // Where somebody stopped, here or on another device, and how to go on.
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { namesOf } from '../devices/devices.ts';
-import { get } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { hasName, profile } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
 import { artistOf, titleOf } from '../library/song-row.tsx';
@@ -18,7 +18,6 @@ import {
   isHere,
   isSame,
   isSameName,
-  pathOf as pathOfQueue,
   queues,
   secondsOf,
   shown,
@@ -81,9 +80,11 @@ function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped 
 }
 
 async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
-  const { songs, index } = await get<WholeQueueJson>(pathOfQueue(place));
+  const { songs, index } = await api('GET /api/queues/:person/:id', { params: place });
   const next = songs.slice(index + 1, index + 1 + FOLLOWING);
-  const found = await Promise.all(next.map((id) => get<SongJson>(`/api/songs/${id}`).catch(() => undefined)));
+  const found = await Promise.all(
+    next.map((id) => api('GET /api/songs/:id', { params: { id } }).catch(() => undefined)),
+  );
   return found.filter((song) => song !== undefined);
 }
 

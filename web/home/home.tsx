@@ -1,7 +1,6 @@
 // The first page: where somebody stopped, what is new, and what the house plays most.
 import { useRef } from 'preact/hooks';
-import type { AlbumsJson } from '../../lib/api/library.ts';
-import { pathOf } from '../api/client.ts';
+import type { QueryOf } from '../api/client.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { profile } from '../api/session.ts';
 import { status } from '../api/status.ts';
@@ -23,8 +22,8 @@ const DAY_MS = 24 * 60 * 60_000;
 /** The same albums all day long, and others tomorrow. */
 const seedOfDay = (): number => Math.floor(Date.now() / DAY_MS);
 
-const AlbumRow = ({ query }: { readonly query: Readonly<Record<string, string | number>> }) => {
-  const albums = useAnswer<AlbumsJson>(pathOf('/api/albums', { ...query, limit: ALBUMS })).value.value?.albums;
+const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => {
+  const albums = useAnswer('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums;
   const list = useRef<HTMLUListElement>(null);
   useRowKeys(list, true);
   return (

@@ -1,9 +1,8 @@
 // What others in the house listen to right now, and where.
 import { computed } from '@preact/signals';
 import type { QueueJson } from '../../lib/api/playback.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
 import { type Listener, type Room, rooms } from '../api/rooms.ts';
-import { get } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
 import { Button } from '../components/controls.tsx';
@@ -20,7 +19,7 @@ import { home as words } from './words.ts';
 const SHOWN = 3;
 
 const playToo = (id: string): Promise<void> =>
-  playWhenHere(get<SongJson>(`/api/songs/${id}`).then((song) => ({ songs: [song], isShuffled: false })));
+  playWhenHere(api('GET /api/songs/:id', { params: { id } }).then((song) => ({ songs: [song], isShuffled: false })));
 
 /** Music that a device of the house plays goes on here in step. An app only tells which song it plays. */
 function join({ player, song }: Listener): Promise<void> {

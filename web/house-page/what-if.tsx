@@ -2,7 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { OffJson } from '../../lib/api/house.ts';
 import { activity } from '../api/activity.ts';
-import { get } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import type { Room } from '../api/rooms.ts';
 import { profile } from '../api/session.ts';
@@ -23,7 +23,7 @@ export function useOff(id: string): OffJson | undefined {
     const asked = wanted.value;
     void activity.value;
     void changes.members.value;
-    get<OffJson>(`/api/house/${asked}/off`)
+    api('GET /api/house/:id/off', { params: { id: asked } })
       .then((off) => (answer.value = { id: asked, off }))
       .catch(console.warn);
   });

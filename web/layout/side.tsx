@@ -41,12 +41,6 @@ const places = (): readonly Place[] => [
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
 
-interface Playlist {
-  readonly id: string;
-  readonly name: string;
-  readonly owner: string;
-}
-
 const sheets = later(() => import('../playlists/new-sheet.tsx'));
 const newPlaylist = async (): Promise<void> => {
   const { newSheet } = await sheets();
@@ -60,7 +54,7 @@ const Account = () => (
 );
 
 function Playlists({ path }: { readonly path: string }) {
-  const lists = useAnswer<readonly Playlist[]>('/api/playlists', ['userData']).value.value;
+  const lists = useAnswer('GET /api/playlists', {}, ['userData']).value.value;
   return (
     <nav class="side-lists" aria-label={common.playlistsPage}>
       <h2>

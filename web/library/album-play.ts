@@ -1,6 +1,6 @@
 // Actions for a whole album.
-import type { AlbumJson, AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
-import { get } from '../api/client.ts';
+import type { AlbumJson, TrackJson } from '../../lib/api/library.ts';
+import { api } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { startRadio } from '../recommendations/radio.ts';
 import { radio } from '../recommendations/words.ts';
@@ -18,7 +18,7 @@ export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source =
 /** Plays an album of which only the cover is on the page. */
 export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
   playWhenHere(
-    get<AlbumPageJson>(`/api/albums/${album.id}`).then(({ tracks }) => {
+    api('GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
       return { songs: withoutHidden(tracks), source: sourceOf(album), isShuffled: false };
     }),
   );

@@ -1,10 +1,9 @@
 // One album: its cover, what is known about it, and its songs.
 import { useEffect } from 'preact/hooks';
 import { useLocation, useRoute } from 'preact-iso';
-import type { AlbumJson, AlbumPageJson, AlbumsJson, TrackJson } from '../../lib/api/library.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
+import type { AlbumJson, AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { get, isGone, pathOf } from '../api/client.ts';
+import { api, isGone } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
@@ -99,9 +98,11 @@ const OTHERS = 12;
 
 function OtherAlbums({ album }: { readonly album: AlbumJson }) {
   const [artist] = album.artists;
-  const path =
-    artist === undefined ? null : pathOf('/api/albums', { artist: artist.id, order: 'year', limit: OTHERS + 1 });
-  const others = useAnswer<AlbumsJson>(path).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
+  const others =
+    useAnswer(
+      'GET /api/albums',
+      artist === undefined ? null : { query: { artist: artist.id, order: 'year', limit: OTHERS + 1 } },
+    ).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
   if (artist === undefined || others.length === 0) return null;
   return (
     <section>
@@ -147,7 +148,7 @@ const Waiting = () => (
 /** An album that may have got another id, since its tags were corrected. Old ids lead to it too. */
 function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; readonly error?: Error | undefined } {
   const { route } = useLocation();
-  const { value: page, error } = useAnswer<AlbumPageJson>(`/api/albums/${id}`, ['catalog', 'members']).value;
+  const { value: page, error } = useAnswer('GET /api/albums/:id', { params: { id } }, ['catalog', 'members']).value;
   const now = page?.album.id;
   useEffect(() => {
     const path = `/albums/${now}`;
@@ -157,7 +158,7 @@ function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; read
   const song = isGone(error) ? page?.tracks[0]?.id : undefined;
   useEffect(() => {
     if (song === undefined) return;
-    get<SongJson>(`/api/songs/${song}`).then(
+    api('GET /api/songs/:id', { params: { id: song } }).then(
       ({ albumId }) => albumId != null && route(`/albums/${albumId}`, true),
       console.warn,
     );

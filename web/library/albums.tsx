@@ -1,5 +1,4 @@
 // All albums of the house.
-import type { AlbumsJson } from '../../lib/api/library.ts';
 import { Nothing } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
 import { AlbumTile } from './album-tile.tsx';
@@ -15,7 +14,7 @@ function Order({ order, choose }: { readonly order: string; readonly choose: (ch
       class="button"
       aria-label={words.order}
       value={order}
-      onChange={({ currentTarget }) => choose({ order: currentTarget.value })}
+      onChange={({ currentTarget }) => choose({ order: ORDERS[currentTarget.selectedIndex] })}
     >
       {ORDERS.map((one) => (
         <option key={one} value={one}>
@@ -35,7 +34,7 @@ const NoAlbums = ({ q, only, order }: Choice) => {
 
 export function Albums() {
   const [{ order = 'newest', ...choice }, choose] = useChoice();
-  const chosen = useChosen('/api/albums', ({ albums }: AlbumsJson) => albums, { ...choice, order });
+  const chosen = useChosen('GET /api/albums', { q: choice.q, order }, ({ albums }) => albums, choice.only);
   return (
     <ListPage
       {...chosen}

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
-import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson, TracksJson } from '../../lib/api/library.ts';
+import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson } from '../../lib/api/library.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { isGone } from '../api/client.ts';
 import { CloseArtists } from '../recommendations/close-artists.tsx';
@@ -128,8 +128,11 @@ const Waiting = () => (
 
 export function Artist() {
   const { id = '' } = useRoute().params;
-  const { value: page, error } = useAnswer<ArtistPageJson>(`/api/artists/${id}`).value;
-  const { value: tracks } = useAnswer<TracksJson>(`/api/artists/${id}/songs?limit=${SONGS}`, ['catalog', 'members']).value;
+  const { value: page, error } = useAnswer('GET /api/artists/:id', { params: { id } }).value;
+  const { value: tracks } = useAnswer('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS } }, [
+    'catalog',
+    'members',
+  ]).value;
   if (error !== undefined && (page === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />;
   if (page === undefined) return <Waiting />;

@@ -1,5 +1,4 @@
 // All artists of the house, by name.
-import type { ArtistsJson } from '../../lib/api/library.ts';
 import { Nothing } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
 import { ArtistTile } from './artist-tile.tsx';
@@ -15,7 +14,7 @@ const NoArtists = ({ q, only }: Choice) => {
 
 export function Artists() {
   const [{ q, only }] = useChoice();
-  const chosen = useChosen('/api/artists', ({ artists }: ArtistsJson) => artists, { q, only });
+  const chosen = useChosen('GET /api/artists', { q }, ({ artists }) => artists, only);
   return (
     <ListPage
       {...chosen}

@@ -1,15 +1,17 @@
 // Order and filters of a long list. The address of the page keeps them, so that "back" finds them again.
 import { useLocation } from 'preact-iso';
+import type { Input, Output } from '../../lib/api/request.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { get, pathOf } from '../api/client.ts';
+import { api, type QueryOf, type RequestOptions, urlOf } from '../api/client.ts';
 import { allOf, type Items } from '../components/long-tiles.tsx';
+import { withQuery } from '../components/navigate.ts';
 import { usePages } from '../components/use-pages.ts';
 import { isLoved } from './marks.ts';
 
 export interface Choice {
   /** Words that names have to contain. */
   readonly q?: string | undefined;
-  readonly order?: string | undefined;
+  readonly order?: QueryOf<'GET /api/albums'>['order'];
   /** 'loved', or nothing for all. */
   readonly only?: string | undefined;
 }
@@ -20,7 +22,7 @@ export function useChoice(): readonly [Choice, (change: Choice) => void] {
   const choice = query as Choice;
   const choose = (change: Choice): void => {
     const { q, order, only } = { ...choice, ...change };
-    route(pathOf(path, { q: q || undefined, order, only }), true);
+    route(withQuery(path, { q: q || undefined, order, only }), true);
   };
   return [choice, choose];
 }
@@ -37,17 +39,21 @@ const WAITING: Items<never> = { total: { value: 0 }, isWaiting: true, at: () => 
 
 /** Albums or artists as they were chosen. The house can not tell the loved ones apart yet, so the page does.
  *  @param itemsOf finds the items in an answer */
-export function useChosen<A extends { readonly total: number }, T extends { readonly id: string }>(
-  path: string,
-  itemsOf: (answer: A) => readonly T[],
-  { q, order, only }: Choice,
+export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T extends { readonly id: string }>(
+  name: Name,
+  query: QueryOf<Name>,
+  itemsOf: (answer: Output<Name>) => readonly T[],
+  only: Choice['only'],
 ): Chosen<T> {
   const isLovedOnly = only === 'loved';
-  const pages = usePages<T>(pathOf(path, { q, order }), async (offset, limit) => {
-    const answer = await get<A>(path, { q, order, offset, limit });
+  // Both routes support paging, but the compiler can't see that while the route is generic.
+  const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset'>) =>
+    ({ query: { ...query, ...page } }) as Input<Name> & RequestOptions;
+  const pages = usePages(urlOf(name, inputOf()), async (offset, limit) => {
+    const answer = await api(name, inputOf({ offset, limit }));
     return { total: answer.total, items: itemsOf(answer) };
   });
-  const { value, error } = useAnswer<A>(isLovedOnly ? pathOf(path, { q, order, limit: ALL }) : null).value;
+  const { value, error } = useAnswer(name, isLovedOnly ? inputOf({ limit: ALL }) : null).value;
   if (!isLovedOnly) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
   return value === undefined
     ? { items: WAITING, error }

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
+import type { TrackJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { base64Of, reasonOf, Refusal } from '../api/client.ts';
@@ -210,10 +210,9 @@ function CorrectForm({ songs, earlier }: FormProps) {
 function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJson)[] }) {
   const single = songs.length === 1 ? songs[0] : undefined;
   const isWhole = useSignal(false);
-  const album = useAnswer<AlbumPageJson>(single?.albumId == null ? null : `/api/albums/${single.albumId}`).value.value;
-  const corrections =
-    useAnswer<{ readonly corrections: readonly Correction[] }>('/api/corrections', ['userData']).value.value
-      ?.corrections ?? [];
+  const album = useAnswer('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
+    .value.value;
+  const corrections = useAnswer('GET /api/corrections', {}, ['userData']).value.value?.corrections ?? [];
   // A track knows the other encodings of its song.
   const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
   const wanted = isWhole.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;

@@ -5,13 +5,13 @@ import { Button } from '../components/controls.tsx';
 import { Person } from '../components/person.tsx';
 import { common } from '../i18n/common.ts';
 import { day } from '../i18n/language.ts';
-import type { Correction, Tags } from './corrections.ts';
+import type { Correction } from './corrections.ts';
 import { correctPage as words } from './words.ts';
 
 interface Earlier {
   /** Id of the person. */
   readonly by: string;
-  readonly fields: readonly (keyof Tags)[];
+  readonly fields: readonly string[];
   readonly songs: readonly string[];
   readonly atMs: number;
 }
@@ -35,7 +35,8 @@ interface CorrectedBeforeProps {
 }
 
 export function CorrectedBefore({ corrections, onUndo }: CorrectedBeforeProps) {
-  const people = useAnswer<readonly { readonly id: string; readonly name: string }[]>('/api/profiles', []).value.value;
+  const people = useAnswer('GET /api/profiles', {}, []).value.value;
+  const labels: Readonly<Record<string, string>> = words.fields;
   const isOwn = (name: string): boolean => name.toLowerCase() === profile.value.toLowerCase();
   return (
     <section class="corrected-before">
@@ -47,7 +48,7 @@ export function CorrectedBefore({ corrections, onUndo }: CorrectedBeforeProps) {
             <li key={by} class="line">
               <Person name={name} />
               <span>
-                {words.corrected(fields.map((field) => words.fields[field]).join(', '), songs.length)}
+                {words.corrected(fields.map((field) => labels[field]).join(', '), songs.length)}
                 <br />
                 <span class="soft small">
                   {name}, {day(atMs)}

@@ -1,43 +1,29 @@
 // Corrections of tags, and the way back from them.
+import type { CorrectionsJson } from '../../lib/api/corrections.ts';
 import type { TrackJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { base64Of, inGroups, post } from '../api/client.ts';
+import { api, base64Of, type BodyOf, inGroups, urlOf } from '../api/client.ts';
 import { ask } from '../api/machines.ts';
 import { profile } from '../api/session.ts';
 
-/** Corrected tags. Numbers are 0 for none. */
-export interface Tags {
-  readonly title?: string;
-  readonly artist?: string;
-  readonly album?: string;
-  readonly track?: number;
-  readonly year?: number;
-  /** Picture in base64. */
-  readonly cover?: string;
-}
+/** Corrected tags. Numbers are 0 for none, and the cover is in base64. */
+export type Tags = Omit<BodyOf<'POST /api/corrections'>, 'profile' | 'songs'>;
 
-/** Correction of a song, as the house keeps it. */
-export interface Correction {
-  readonly songId: string;
-  readonly fields: readonly {
-    readonly field: keyof Tags;
-    readonly value: string | number;
-    readonly by: string;
-    readonly correctedAtMs: number;
-  }[];
-}
+export type Correction = CorrectionsJson['corrections'][number];
 
 /** Ids of some songs and of their other encodings, which belong to the same album. */
 export const idsOf = (songs: readonly (SongJson | TrackJson)[]): string[] =>
   songs.flatMap((song) => [song.id, ...('versions' in song ? song.versions : [])]);
 
 export async function correctTags(ids: readonly string[], tags: Tags): Promise<void> {
-  for (const songs of inGroups(ids)) await post('/api/corrections', { profile: profile.value, songs, ...tags });
+  for (const songs of inGroups(ids))
+    await api('POST /api/corrections', { body: { profile: profile.value, songs, ...tags } });
 }
 
 /** Takes back all that this person corrected of some songs. */
 export async function takeBack(ids: readonly string[]): Promise<void> {
-  for (const songs of inGroups(ids)) await post('/api/corrections/undo', { profile: profile.value, songs });
+  for (const songs of inGroups(ids))
+    await api('POST /api/corrections/undo', { body: { profile: profile.value, songs } });
 }
 
 /** Makes corrections again that somebody took back. */
@@ -49,7 +35,8 @@ export async function correctAgain(before: readonly Correction[]): Promise<void>
   }
   for (const [text, songs] of songsOf) {
     const tags = JSON.parse(text) as Tags;
-    const picture = tags.cover === undefined ? undefined : await (await ask(`/api/covers/${tags.cover}`)).blob();
+    const url = tags.cover === undefined ? undefined : urlOf('GET /api/covers/:id', { params: { id: tags.cover } });
+    const picture = url === undefined ? undefined : await (await ask(url)).blob();
     await correctTags(songs, { ...tags, ...(picture && { cover: await base64Of(picture) }) });
   }
 }

@@ -1,9 +1,9 @@
 // One genre: its years, its albums, and the genres that stand next to it.
 import { useSignal } from '@preact/signals';
 import { useRoute } from 'preact-iso';
-import type { AlbumJson, GenreJson, GenrePageJson, GenresJson, TracksJson } from '../../lib/api/library.ts';
+import type { AlbumJson, GenreJson } from '../../lib/api/library.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { get, isGone } from '../api/client.ts';
+import { api, isGone } from '../api/client.ts';
 import { RadioButton } from '../recommendations/radio-button.tsx';
 import { hueOf } from '../components/hue.ts';
 import { allOf, LongTiles } from '../components/long-tiles.tsx';
@@ -28,13 +28,10 @@ const SHOWN_SONGS = 100;
 /** Genres that stand next to this one. */
 const NEXT = 8;
 
-const songsPath = (id: string, limit: number, offset = 0): string =>
-  `/api/genres/${id}/songs?limit=${limit}&offset=${offset}`;
-
 /** Plays songs from anywhere in the genre. */
 function play({ id, songs }: GenreJson, source: Source): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, songs - SONGS));
-  const coming = get<TracksJson>(songsPath(id, SONGS, offset));
+  const coming = api('GET /api/genres/:id/songs', { params: { id }, query: { limit: SONGS, offset } });
   return playWhenHere(coming.then((tracks) => ({ songs: withoutHidden(tracks.songs), source, isShuffled: true })));
 }
 
@@ -85,7 +82,7 @@ function Years({ name, albums, chosen, onChoose }: YearsProps) {
 
 /** Genres that share most albums with this one. */
 function NextToIt({ name, albums }: { readonly name: string; readonly albums: readonly AlbumJson[] }) {
-  const known = useAnswer<GenresJson>(`/api/genres?limit=${ALL}`, []).value.value?.genres ?? [];
+  const known = useAnswer('GET /api/genres', { query: { limit: ALL } }, []).value.value?.genres ?? [];
   const shared = new Map<string, number>();
   for (const { genres } of albums) for (const other of genres) shared.set(other, (shared.get(other) ?? 0) + 1);
   shared.delete(name);
@@ -109,7 +106,9 @@ function NextToIt({ name, albums }: { readonly name: string; readonly albums: re
 }
 
 function LooseSongs({ genre, source }: { readonly genre: GenreJson; readonly source: Source }) {
-  const songs = useAnswer<TracksJson>(songsPath(genre.id, SHOWN_SONGS)).value.value?.songs ?? [];
+  const songs =
+    useAnswer('GET /api/genres/:id/songs', { params: { id: genre.id }, query: { limit: SHOWN_SONGS, offset: 0 } }).value
+      .value?.songs ?? [];
   return (
     <section>
       <h2>{common.songsPage}</h2>
@@ -160,7 +159,7 @@ const Waiting = () => (
 
 export function Genre() {
   const { id = '' } = useRoute().params;
-  const { value: page, error } = useAnswer<GenrePageJson>(`/api/genres/${id}?limit=${ALL}`).value;
+  const { value: page, error } = useAnswer('GET /api/genres/:id', { params: { id }, query: { limit: ALL } }).value;
   if (error !== undefined && (page === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/genres" others={words.allGenres} />;
   if (page === undefined) return <Waiting />;

@@ -1,6 +1,6 @@
 // All genres, on shelves. The wider a shelf is, the more songs stand on it.
 import { useSignal } from '@preact/signals';
-import type { AlbumsJson, GenreJson, GenresJson } from '../../lib/api/library.ts';
+import type { GenreJson } from '../../lib/api/library.ts';
 import { Shelves } from '../layout/side.tsx';
 import { useAnswer } from '../api/use-query.ts';
 import { Cover } from '../components/cover.tsx';
@@ -21,7 +21,8 @@ const COVERS = 5;
 
 /** @param most songs of the largest genre */
 function Shelf({ genre: { id, name, songs }, most }: { readonly genre: GenreJson; readonly most: number }) {
-  const albums = useAnswer<AlbumsJson>(`/api/albums?genre=${id}&order=year&limit=${COVERS}`, []).value.value?.albums;
+  const albums = useAnswer('GET /api/albums', { query: { genre: id, order: 'year', limit: COVERS } }, []).value.value
+    ?.albums;
   const cover = albums?.find((album) => album.cover !== null)?.cover;
   return (
     <a class="shelf" href={`/genres/${id}`} style={{ '--share': Math.sqrt(songs / most), '--hue': hueOf(name) }}>
@@ -77,7 +78,7 @@ const Waiting = () => (
 );
 
 export function Genres() {
-  const { value, error } = useAnswer<GenresJson>(`/api/genres?limit=${ALL}`).value;
+  const { value, error } = useAnswer('GET /api/genres', { query: { limit: ALL } }).value;
   const genres = [...(value?.genres ?? [])].sort((a, b) => b.songs - a.songs);
   const [large, small] = [genres.slice(0, LARGE), genres.slice(LARGE)];
   return (

@@ -1,7 +1,7 @@
 // Songs, albums and artists that this person loves, or never wants to hear again.
 import { computed, effect, signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { get, inGroups, post } from '../api/client.ts';
+import { api, type BodyOf, inGroups } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isIn, profile } from '../api/session.ts';
@@ -9,13 +9,6 @@ import { tell, tellTrouble } from '../components/toast.tsx';
 import { marks as words } from './words.ts';
 
 const STARS_PAGE = 500;
-
-interface Stars {
-  readonly total: number;
-  readonly stars: readonly { readonly songId: string }[];
-  readonly albums: readonly { readonly id: string }[];
-  readonly artists: readonly { readonly id: string }[];
-}
 
 const loved = signal<ReadonlySet<string>>(new Set());
 const hidden = signal<ReadonlySet<string>>(new Set());
@@ -30,16 +23,17 @@ export const isLoved = (id: string): boolean => loved.value.has(id);
 export const isHidden = (id: string): boolean => hidden.value.has(id);
 
 /** Songs that are left out whenever something is played that was not chosen one by one. */
-export const withoutHidden = (songs: readonly SongJson[]): SongJson[] => songs.filter(({ id }) => !hidden.peek().has(id));
+export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
+  songs.filter(({ id }) => !hidden.peek().has(id));
 
 async function lovedBy(name: string): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (let offset = 0; ; offset += STARS_PAGE) {
-    const { total, stars, albums, artists } = await get<Stars>('/api/stars', {
+    const { total, stars, albums, artists } = await api('GET /api/stars', { query: {
       profile: name,
       limit: STARS_PAGE,
       offset,
-    });
+    } });
     for (const { songId } of stars) ids.add(songId);
     for (const { id } of [...albums, ...artists]) ids.add(id);
     if (offset + STARS_PAGE >= total) return ids;
@@ -48,7 +42,7 @@ async function lovedBy(name: string): Promise<ReadonlySet<string>> {
 
 const read = oneAtATime(async () => {
   const name = profile.peek();
-  const { songs } = await get<{ readonly songs: readonly string[] }>('/api/hidden', { profile: name });
+  const { songs } = await api('GET /api/hidden', { query: { profile: name } });
   hidden.value = new Set(songs);
   loved.value = await lovedBy(name);
 });
@@ -59,7 +53,7 @@ effect(() => {
 });
 
 /** Kinds of things that can be loved, as the house names them. */
-export type Lovable = 'albums' | 'artists' | 'songs';
+export type Lovable = keyof Pick<BodyOf<'POST /api/stars'>, 'albums' | 'artists' | 'songs'>;
 
 /** Loves some things, or takes that back. The page shows it at once. */
 export async function love(kind: Lovable, ids: readonly string[], isWanted: boolean): Promise<void> {
@@ -71,7 +65,7 @@ export async function love(kind: Lovable, ids: readonly string[], isWanted: bool
   loved.value = now;
   try {
     for (const some of inGroups(ids))
-      await post('/api/stars', { profile: profile.value, [kind]: some, starred: isWanted });
+      await api('POST /api/stars', { body: { profile: profile.value, [kind]: some, starred: isWanted } });
   } catch (error) {
     loved.value = before;
     tellTrouble(error);
@@ -82,7 +76,7 @@ export const toggleLove = (kind: Lovable, id: string): Promise<void> => love(kin
 
 async function saveHidden(songs: readonly SongJson[], areHidden: boolean): Promise<void> {
   for (const some of inGroups(songs.map(({ id }) => id)))
-    await post('/api/hidden', { profile: profile.value, songs: some, hidden: areHidden });
+    await api('POST /api/hidden', { body: { profile: profile.value, songs: some, hidden: areHidden } });
 }
 
 /** Never plays some songs to this person again. */

@@ -1,8 +1,7 @@
 // The latest of what happened, for the page of the house.
 import { useMemo } from 'preact/hooks';
-import type { LogJson } from '../../lib/api/log.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf } from '../api/client.ts';
+import type { QueryOf } from '../api/client.ts';
 import { EntryLine } from './entry.tsx';
 import { kindsOf } from './kinds.ts';
 import { entriesOf } from './tale.ts';
@@ -11,10 +10,10 @@ import { log as words } from './words.ts';
 const SHOWN = 5;
 /** Many events may make one line. */
 const ASKED = 60;
-const QUESTION = pathOf('/api/log', { names: true, kinds: kindsOf(), last: ASKED });
+const QUERY: QueryOf<'GET /api/log'> = { names: true, kinds: kindsOf(), last: ASKED };
 
 export function LatestEvents() {
-  const { value } = useAnswer<LogJson>(QUESTION, ['userData', 'members']).value;
+  const { value } = useAnswer('GET /api/log', { query: QUERY }, ['userData', 'members']).value;
   const entries = useMemo(() => entriesOf([...(value?.events ?? [])].reverse()).slice(0, SHOWN), [value]);
   if (entries.length === 0) return null;
   return (

@@ -2,13 +2,13 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLocation } from 'preact-iso';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { LogJson } from '../../lib/api/log.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { get, pathOf } from '../api/client.ts';
+import { api, type QueryOf, urlOf } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { computers, status } from '../api/status.ts';
 import { LongList } from '../components/long-list.tsx';
+import { withQuery } from '../components/navigate.ts';
 import { Nothing, Trouble } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
 import { EntryLine } from './entry.tsx';
@@ -28,6 +28,8 @@ interface Chosen {
   readonly computer?: string | undefined;
 }
 
+type LogQuery = QueryOf<'GET /api/log'>;
+
 interface Kept {
   readonly question: string;
   /** Each network has a log of its own. Undefined until a machine has said which one this is. */
@@ -38,11 +40,11 @@ interface Kept {
 /** The list that was open last, for somebody who goes back to it. */
 let kept: Kept | undefined;
 
-function keptFor(question: string, network: string | undefined): LogEvents {
+function keptFor(question: string, filter: LogQuery, network: string | undefined): LogEvents {
   const isSame = kept?.question === question && (kept.network ?? network) === (network ?? kept.network);
   if (kept === undefined || !isSame) {
     const ask = ({ last, before }: { readonly last: number; readonly before?: string | undefined }) =>
-      get<LogJson>(`${question}&${new URLSearchParams({ last: String(last), ...(before && { before }) })}`);
+      api('GET /api/log', { query: { ...filter, last, before: before || undefined } });
     kept = { question, network, events: new LogEvents(ask) };
   }
   kept.network ??= network;
@@ -50,9 +52,10 @@ function keptFor(question: string, network: string | undefined): LogEvents {
 }
 
 function useEvents({ kind, person, computer }: Chosen): LogEvents {
-  const question = pathOf('/api/log', { names: true, kinds: kindsOf(kind), profile: person, peer: computer });
+  const filter: LogQuery = { names: true, kinds: kindsOf(kind), profile: person, peer: computer };
+  const question = urlOf('GET /api/log', { query: filter });
   const network = status.value?.network.id;
-  const events = useMemo(() => keptFor(question, network), [question, network]);
+  const events = useMemo(() => keptFor(question, filter, network), [question, network]);
   const refresh = useMemo(() => oneAtATime(() => events.refresh()), [events]);
   const current = useSignal(refresh);
   current.value = refresh;
@@ -85,7 +88,7 @@ function useStillRows(events: LogEvents, rowPixels: number) {
 
 /** Choice of a person or a computer. */
 function Who({ chosen: { person, computer }, choose }: { readonly chosen: Chosen; readonly choose: (who: Chosen) => void }) {
-  const people = useAnswer<readonly { readonly name: string }[]>('/api/profiles', ['userData']).value.value ?? [];
+  const people = useAnswer('GET /api/profiles', {}, ['userData']).value.value ?? [];
   const value = person === undefined ? (computer ?? '') : `person ${person}`;
   return (
     <select
@@ -120,7 +123,7 @@ function Who({ chosen: { person, computer }, choose }: { readonly chosen: Chosen
 export function Log() {
   const { path, query, route } = useLocation();
   const chosen = query as Chosen;
-  const choose = (change: Chosen): void => route(pathOf(path, { ...chosen, ...change }), true);
+  const choose = (change: Chosen): void => route(withQuery(path, { ...chosen, ...change }), true);
   const events = useEvents(chosen);
   const rowPixels = matchMedia('(max-width: 700px)').matches ? PHONE_ROW_PIXELS : ROW_PIXELS;
   const { top, box } = useStillRows(events, rowPixels);

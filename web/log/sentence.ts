@@ -38,7 +38,8 @@ export const isSame = (values: readonly unknown[]): boolean => new Set(values).s
 export const personOf = (event: EventJson): string | undefined => event.names?.['profile'] ?? textIn(event, 'profile');
 
 /** For events that tell where they happened, but not who it was. */
-export const somebodyAt = ({ name }: EventJson): Part => say(words.somebody, { machine: nameOr(name, words.aComputer) });
+export const somebodyAt = ({ name }: EventJson): Part =>
+  say(words.somebody, { machine: nameOr(name, words.aComputer) });
 
 export function who(event: EventJson): Part {
   const name = personOf(event);

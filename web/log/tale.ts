@@ -28,7 +28,10 @@ const timeOf = ({ at }: EventJson): number => (at === null ? 0 : Date.parse(at))
 /** Finds out what was there before. A playlist and its songs keep the time of their making for ever. So an event of them
  *  is an edit if its machine had told of later times already.
  *  @param events the latest first */
-export function readAll(events: readonly EventJson[], former: ReadonlyMap<string, EventJson> = new Map()): readonly Read[] {
+export function readAll(
+  events: readonly EventJson[],
+  former: ReadonlyMap<string, EventJson> = new Map(),
+): readonly Read[] {
   const last = new Map(former);
   const clocks = new Map<string, number>();
   const read = [...events].reverse().map((event): Read => {

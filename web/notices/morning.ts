@@ -1,7 +1,6 @@
 // Tells of the new mixes, once a day for each person in this browser.
 import { effect } from '@preact/signals';
-import type { MixesJson } from '../../lib/api/recommendations.ts';
-import { get } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isIn, profile } from '../api/session.ts';
@@ -18,7 +17,7 @@ const LOOK_MS = 30 * 60_000;
 const look = oneAtATime(async () => {
   const person = profile.peek();
   if (document.hidden || !isIn.peek()) return;
-  const { day, mixes } = await get<MixesJson>('/api/mixes', { profile: person });
+  const { day, mixes } = await api('GET /api/mixes', { query: { profile: person } });
   const told = storedJson<Readonly<Record<string, string>>>(STORED) ?? {};
   if (told[person] === day || mixes.length === 0) return;
   store(STORED, JSON.stringify({ ...told, [person]: day }));

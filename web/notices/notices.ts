@@ -1,9 +1,10 @@
 // Notices of what changed in the house while somebody was busy with music.
 import { effect } from '@preact/signals';
-import type { AlbumJson, AlbumsJson } from '../../lib/api/library.ts';
+import type { ApiEventKind } from '../../lib/api/events.ts';
+import type { AlbumJson } from '../../lib/api/library.ts';
 import type { SafeJson } from '../../lib/api/copies.ts';
-import { get } from '../api/client.ts';
-import { changes, type Kind } from '../api/live.ts';
+import { api } from '../api/client.ts';
+import { changes } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isIn, profile } from '../api/session.ts';
 import { nameOf } from '../api/status.ts';
@@ -14,9 +15,9 @@ import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
 import { notices as words } from './words.ts';
 
 const STORED = 'notices';
-const KINDS: readonly Kind[] = ['catalog', 'members', 'scan'];
+const KINDS: readonly ApiEventKind[] = ['catalog', 'members', 'scan'];
 /** Changes that say nothing of music. But nobody tells when a disk is pulled out, so these are a reason to look too. */
-const OTHER_KINDS: readonly Kind[] = ['cache', 'userData'];
+const OTHER_KINDS: readonly ApiEventKind[] = ['cache', 'userData'];
 /** Albums come one by one while a machine reads them. They are told together, when nothing has changed for so long. */
 const QUIET_MS = 2_000;
 const SELDOM_MS = 60_000;
@@ -32,7 +33,7 @@ const ALONE = 'alone';
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 const albumsBy = async (limit: number): Promise<readonly AlbumJson[]> =>
-  (await get<AlbumsJson>('/api/albums', { order: 'newest', limit })).albums;
+  (await api('GET /api/albums', { query: { order: 'newest', limit } })).albums;
 
 /** What is wrong, with the time for which it may be so. */
 function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<string, number> {
@@ -69,7 +70,7 @@ function lookWithin(ms: number): void {
 const look = oneAtATime(async () => {
   if (document.hidden || !isIn.value) return;
   const person = profile.value;
-  const safe = await get<SafeJson>('/api/safe');
+  const safe = await api('GET /api/safe');
   let albums = await albumsBy(SOME);
   const before = known()[person];
   if (before !== undefined && learnAlbums(before, albums).added.length === SOME) albums = await albumsBy(ALL);

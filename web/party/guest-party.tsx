@@ -1,8 +1,7 @@
 // The party for guests without an account. A link and a name let them in.
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { PartyJson } from '../../lib/api/party.ts';
-import { get, post, Refusal } from '../api/client.ts';
+import { api, Refusal } from '../api/client.ts';
 import { beCalled, lookAround, profile } from '../api/session.ts';
 import { PartyPage } from './party-page.tsx';
 import { party } from './party.ts';
@@ -16,7 +15,7 @@ const isLetIn = signal<boolean | undefined>(undefined);
 
 async function look(): Promise<void> {
   try {
-    const now = await get<PartyJson>('/api/party');
+    const now = await api('GET /api/party');
     if (now.you !== null && now.you !== profile.peek()) beCalled(now.you);
     party.value = now;
     isLetIn.value = true;
@@ -32,7 +31,7 @@ async function knock(): Promise<void> {
 }
 
 async function enter(name: string, key: string): Promise<void> {
-  await post('/api/party/enter', { name, key });
+  await api('POST /api/party/enter', { body: { name, key } });
   await knock();
 }
 

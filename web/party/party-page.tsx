@@ -4,7 +4,7 @@ import type { PartyJson } from '../../lib/api/party.ts';
 import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf, post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { beCalled, hasName, profile, session } from '../api/session.ts';
 import { SongNames, titleOf } from '../library/song-row.tsx';
 import { Button, IconButton, Lamp } from '../components/controls.tsx';
@@ -30,12 +30,12 @@ const act = (work: Promise<unknown>): void => void work.catch(tellTrouble);
 async function begin(): Promise<void> {
   const { entries, index } = own.peek();
   const songs = entries.slice(index, index + TAKEN_ALONG).map(({ song }) => song.id);
-  await post('/api/party', {
+  await api('POST /api/party', { body: {
     profile: profile.peek(),
     songs: [...new Set(songs)],
     positionMs: Math.max(0, Math.round(engine.position * 1_000)),
     devices: sounding.peek(),
-  });
+  } });
 }
 
 const NoParty = () => (
@@ -80,8 +80,7 @@ const Playing = ({ queue, song }: { readonly queue: QueueJson | undefined; reado
 function AddSong() {
   const typed = useSignal('');
   const asked = typed.value.trim();
-  const path = asked === '' ? null : pathOf('/api/party/search', { q: asked });
-  const { value: found } = useAnswer<{ readonly songs: readonly SongJson[] }>(path, []).value;
+  const { value: found } = useAnswer('GET /api/party/search', asked === '' ? null : { query: { q: asked } }, []).value;
   const add = async (song: SongJson): Promise<void> => {
     await addToParty([song]);
     typed.value = '';
@@ -171,14 +170,14 @@ const Guests = () => (
                 max={100}
                 value={songsMax}
                 onChange={({ currentTarget }) =>
-                  act(post('/api/party/guests', { name, songsMax: currentTarget.valueAsNumber || 0 }))
+                  act(api('POST /api/party/guests', { body: { name, songsMax: currentTarget.valueAsNumber || 0 } }))
                 }
               />
             </label>
             <IconButton
               icon="close"
               label={words.putOut(name)}
-              onClick={() => act(post('/api/party/guests', { name, isOut: true }))}
+              onClick={() => act(api('POST /api/party/guests', { body: { name, isOut: true } }))}
             />
           </span>
         )}
@@ -221,7 +220,7 @@ export function PartyPage() {
           <Guests />
           <p class="line">
             <a href="/party/screen">{words.screen}</a>
-            <button type="button" class="link" onClick={() => act(post('/api/party/end'))}>
+            <button type="button" class="link" onClick={() => act(api('POST /api/party/end'))}>
               {words.end}
             </button>
           </p>

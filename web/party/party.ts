@@ -3,7 +3,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { PartyJson } from '../../lib/api/party.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { get, post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isGuest, isIn, profile } from '../api/session.ts';
@@ -19,7 +19,7 @@ export const mayChange = computed(() => isIn.value && !isGuest.value);
 
 export const askParty = oneAtATime(async () => {
   const before = party.peek().queue;
-  party.value = await get<PartyJson>('/api/party');
+  party.value = await api('GET /api/party');
   // Songs that somebody adds after the end belong to their own queue, and begin no party.
   if (before && party.value.queue === null && isSame(before, shown.peek())) showOwn();
 });
@@ -35,17 +35,18 @@ export const isAtParty = computed(() => party.value.queue !== null && isSame(par
 const idsOf = (songs: readonly SongJson[]): string[] => songs.map(({ id }) => id);
 
 export async function addToParty(songs: readonly SongJson[]): Promise<void> {
-  await post('/api/party/songs', { profile: profile.peek(), songs: idsOf(songs) });
+  await api('POST /api/party/songs', { body: { profile: profile.peek(), songs: idsOf(songs) } });
   askParty();
   tell(words.isAdded(songs.length));
 }
 
 export async function vote(song: string, isFor: boolean): Promise<void> {
-  await post('/api/party/votes', { profile: profile.peek(), song, isFor });
+  await api('POST /api/party/votes', { body: { profile: profile.peek(), song, isFor } });
   askParty();
 }
 
-export const takeOut = (songs: readonly string[]): Promise<unknown> => post('/api/party/remove', { songs });
+export const takeOut = (songs: readonly string[]): Promise<unknown> =>
+  api('POST /api/party/remove', { body: { songs } });
 
 /** Does for the party what somebody wanted to do with its queue. */
 export function changeParty(before: readonly SongJson[], wanted: readonly SongJson[]): void {

@@ -1,6 +1,5 @@
 // The play button while nothing is chosen: it begins with any music of the house.
-import type { SongJson } from '../../lib/api/songs.ts';
-import { get } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { tellTrouble } from '../components/toast.tsx';
@@ -15,8 +14,7 @@ export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0;
 
 async function playAnything(): Promise<void> {
   const offset = Math.floor(Math.random() * Math.max(0, (status.value?.catalog.songs ?? 0) - SONGS));
-  const query = { profile: profile.value, offset, limit: SONGS };
-  const coming = get<{ readonly songs: readonly SongJson[] }>('/api/songs', query);
+  const coming = api('GET /api/songs', { query: { profile: profile.value, offset, limit: SONGS } });
   await playWhenHere(coming.then(({ songs }) => ({ songs: shuffle(songs) })));
 }
 

@@ -1,13 +1,14 @@
 // The colour that a cover has on the whole, for the light behind it.
 import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
+import { urlOf } from '../api/client.ts';
 import { ask } from '../api/machines.ts';
 import { hueOf } from '../components/hue.ts';
 
 const lights = signal<ReadonlyMap<string, string>>(new Map());
 
 async function look(cover: string): Promise<void> {
-  const answer = await ask(`/api/covers/${cover}?size=96`);
+  const answer = await ask(urlOf('GET /api/covers/:id', { params: { id: cover }, query: { size: 96 } }));
   if (!answer.ok) return;
   const picture = await createImageBitmap(await answer.blob());
   const canvas = document.createElement('canvas');

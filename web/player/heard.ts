@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { HeardSong } from '../../lib/music/play-rule.ts';
 import { Listened } from '../../lib/music/listened.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 
 /** The song that its listener skipped last. */
@@ -47,13 +47,14 @@ export class Heard {
   }
 
   #record(kind: 'plays' | 'skips', listenedMs: number): void {
-    const song = this.#song?.id;
-    const listened = {
-      profile: profile.peek(),
-      song,
-      listenedMs: Math.round(listenedMs),
-      at: Math.round(Date.now() - listenedMs),
-    };
-    post(`/api/${kind}`, listened).catch(console.warn);
+    if (this.#song === undefined) return;
+    api(`POST /api/${kind}`, {
+      body: {
+        profile: profile.peek(),
+        song: this.#song.id,
+        listenedMs: Math.round(listenedMs),
+        at: Math.round(Date.now() - listenedMs),
+      },
+    }).catch(console.warn);
   }
 }

@@ -1,6 +1,7 @@
 // The words of a song. With times they follow the music, and a press on a line goes there.
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import type { LyricsJson } from '../../lib/api/artwork.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { useRowKeys } from '../components/row-keys.ts';
@@ -9,13 +10,7 @@ import { position } from './now.ts';
 import { seek } from './player.ts';
 import { player as words } from './words.ts';
 
-interface Lyrics {
-  readonly synced: boolean;
-  readonly lines: readonly { readonly startMs: number | null; readonly text: string }[];
-  readonly language?: string;
-}
-
-function TimedLines({ lines }: Pick<Lyrics, 'lines'>) {
+function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
   const at = useComputed(() =>
     lines.findLastIndex(({ startMs }) => (startMs ?? Infinity) <= position.value * 1000),
   ).value;
@@ -45,7 +40,7 @@ function TimedLines({ lines }: Pick<Lyrics, 'lines'>) {
 }
 
 export function Words({ song }: { readonly song: SongJson }) {
-  const { value: lyrics, error } = useAnswer<Lyrics>(`/api/songs/${song.id}/lyrics`, []).value;
+  const { value: lyrics, error } = useAnswer('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
   if (lyrics === undefined) return error === undefined ? <div /> : <p class="soft">{words.noLyrics}</p>;
   if (lyrics.synced) return <TimedLines lines={lyrics.lines} />;
   return (

@@ -1,5 +1,6 @@
 // The keys of a keyboard or of headphones, the player on a locked screen, and the name of the browser's tab.
 import { effect } from '@preact/signals';
+import { urlOf } from '../api/client.ts';
 import { artistOf, titleOf } from '../library/song-row.tsx';
 import { current, isPlaying, jumps, position } from './now.ts';
 import { next, previous, seek, seekBy, toggle } from './player.ts';
@@ -37,8 +38,9 @@ export function followMediaKeys(): void {
   effect(() => {
     const song = current.value;
     if (song === undefined) return void (mediaSession.metadata = null);
-    const src = `${location.origin}/api/covers/${song.cover}?size=320`;
-    const artwork = song.cover == null ? [] : [{ src, sizes: '320x320' }];
+    const path =
+      song.cover == null ? null : urlOf('GET /api/covers/:id', { params: { id: song.cover }, query: { size: 320 } });
+    const artwork = path === null ? [] : [{ src: location.origin + path, sizes: '320x320' }];
     const names = { title: titleOf(song), artist: artistOf(song), album: song.album };
     mediaSession.metadata = new MediaMetadata({ ...names, artwork });
   });

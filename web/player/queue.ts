@@ -1,5 +1,6 @@
 // The queue as plain data: what is playing, what follows, and what was. Each change makes a new queue, so that undo
 // only has to take the one before. What a listener added stands before the rest of the list that playing began from.
+import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { Radio } from '../recommendations/radio-state.ts';
 
@@ -159,7 +160,7 @@ export function shuffled({ entries, index, source }: Queue, isShuffled: boolean)
   return { entries: [...before, ...added, ...list.slice(at)], index: before.length - 1, source, isShuffled };
 }
 
-export type Repeat = 'all' | 'off' | 'one';
+export type Repeat = QueueJson['repeat'];
 
 /** Index after the current one; undefined at the end.
  *  @param isAsked whether a listener pressed "next": then a single song on repeat gives way */

@@ -3,7 +3,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { get, isGone, post, reasonOf } from '../api/client.ts';
+import { api, type BodyOf, isGone, reasonOf } from '../api/client.ts';
 import { tell } from '../components/toast.tsx';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
@@ -40,7 +40,6 @@ export const isHere = computed(() => isPlayerTab.value && sounding.value.include
 
 export const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 export const isSame = (a: Owner, b: Owner): boolean => a.id === b.id && isSameName(a.person, b.person);
-export const pathOf = ({ person, id }: Owner): string => `/api/queues/${encodeURIComponent(person)}/${id}`;
 
 /** True if other devices play the same together with this page. */
 export const isTogether = computed(() => isHere.value && sounding.value.length > 1);
@@ -99,16 +98,23 @@ function wishOf({ songs, index, seconds, isPlaying, repeat }: Place, isJump: boo
   const { positionMs, placeAtMs } = placeAt(seconds, isJump && sounding.peek().length > 1 ? READY_MS : 0);
   timeline = { index, positionMs, placeAtMs, playing: isPlaying };
   // A machine that is told no time takes its own.
-  const place = { index, song: songs[index], positionMs, playing: isPlaying, ...(isTimed() && { placeAtMs }), repeat };
+  const place: Wish = {
+    index,
+    song: songs[index],
+    positionMs,
+    playing: isPlaying,
+    ...(isTimed() && { placeAtMs }),
+    repeat,
+  };
   // Somebody may take back a change that is still on its way.
   const isKnown = untold?.wish.songs === undefined && songs.join() === knownSongs;
   return isKnown ? place : { ...place, songs };
 }
 
-interface Wish {
-  readonly songs?: readonly string[];
-  readonly [what: string]: unknown;
-}
+type Wish = BodyOf<'POST /api/queues/:person/:id'>;
+
+const updateQueue = (owner: Owner, body: Wish): Promise<unknown> =>
+  api('POST /api/queues/:person/:id', { params: owner, body });
 
 let isTelling = false;
 /** Counts what was told. An answer that was asked for before says less than this page knows. */
@@ -126,7 +132,7 @@ async function tellAll(): Promise<void> {
   await Promise.resolve();
   try {
     for (let telling = untold; telling !== undefined; telling = untold) {
-      await post(pathOf(telling.owner), telling.wish);
+      await updateQueue(telling.owner, telling.wish);
       if (telling.wish.songs) knownSongs = telling.wish.songs.join();
       if (untold === telling) untold = undefined;
     }
@@ -180,7 +186,7 @@ export function correctPlace(seconds: number): void {
   timeline = { ...timeline, ...place };
   // An answer that is on its way tells of the place before.
   tells += 1;
-  post(pathOf(shown.peek()), { ...place, ifBeganAtMs }).then(look, console.warn);
+  updateQueue(shown.peek(), { ...place, ifBeganAtMs }).then(look, console.warn);
 }
 
 /** Time in which music goes on here, until it sounds on the device that takes it over. */
@@ -244,13 +250,13 @@ export function followQueue(one: Player): void {
 /** Asks for a queue, and has the player do what others did with it. */
 async function followWhole(owner: Owner): Promise<void> {
   const asked = tells;
-  const queue = await get<WholeQueueJson>(pathOf(owner));
+  const queue = await api('GET /api/queues/:person/:id', { params: owner });
   const isStale = (): boolean => untold !== undefined || tells !== asked || !isSame(queue, shown.peek());
   // Votes at a party change the order, and nothing else.
   if (isStale() || (stateOf(queue) === known && queue.songs.join() === knownSongs)) return;
   const { songs, index, playing: isPlaying, repeat, devices } = queue;
   const isNew = songs.join() !== player?.place().songs.join();
-  const found = isNew ? await get<readonly SongJson[]>(`${pathOf(queue)}/songs`) : undefined;
+  const found = isNew ? await api('GET /api/queues/:person/:id/songs', { params: queue }) : undefined;
   if (isStale()) return;
   known = stateOf(queue);
   knownSongs = songs.join();
@@ -269,7 +275,7 @@ const look = oneAtATime(async () => {
   // The queue that is shown is mostly the one that has changed, and its devices should not have to wait.
   if (hasLooked && queues.peek().some(isShown)) await followWhole(shown.peek());
   const [asked, askedAt] = [tells, performance.now()];
-  const all = await get<readonly QueueJson[]>('/api/queues');
+  const all = await api('GET /api/queues');
   if (all[0]) hearTime(all[0].placeAtMs, askedAt);
   else if (!isTimed()) await learnTime();
   if (untold !== undefined || tells !== asked) return;
@@ -302,7 +308,7 @@ async function stayPaused(queue: QueueJson): Promise<void> {
   const others = queue.devices.filter((one) => one !== device);
   const place = player?.place();
   if (others.length === 0 && place && isSame(queue, shown.peek())) return tellQueue({ ...place, isPlaying: false });
-  await post(pathOf(queue), others.length > 0 ? { devices: others } : { playing: false });
+  await updateQueue(queue, others.length > 0 ? { devices: others } : { playing: false });
   look();
 }
 

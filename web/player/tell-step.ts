@@ -1,5 +1,5 @@
 // Tells the house how far this page is from its place in the music, while several devices play together.
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { device } from '../api/this-device.ts';
 
 const EVERY_MS = 2_000;
@@ -12,5 +12,7 @@ export function tellStep(late: number | undefined): void {
   const isOver = late === undefined;
   if (isOver ? toldAt === NEVER : now - toldAt < EVERY_MS) return;
   toldAt = isOver ? NEVER : now;
-  post(`/api/devices/${device}/step`, isOver ? {} : { offMs: -late * 1000 }).catch(() => undefined);
+  api('POST /api/devices/:id/step', { params: { id: device }, body: isOver ? {} : { offMs: -late * 1000 } }).catch(
+    () => undefined,
+  );
 }

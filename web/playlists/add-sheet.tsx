@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf, reasonOf } from '../api/client.ts';
+import { reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { artistOf, titleOf } from '../library/song-row.tsx';
 import { Cover } from '../components/cover.tsx';
@@ -69,8 +69,11 @@ function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; reado
 function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const typed = useSignal('');
   const ids = songs.map(({ id }) => id);
-  const path = pathOf('/api/playlists', { song: ids.length === 1 ? ids[0] : undefined });
-  const { value: all, error } = useAnswer<readonly PlaylistJson[]>(path, ['userData']).value;
+  const { value: all, error } = useAnswer(
+    'GET /api/playlists',
+    { query: { song: ids.length === 1 ? ids[0] : undefined } },
+    ['userData'],
+  ).value;
   const name = typed.value.trim();
   const found = (all ?? [])
     .filter((one) => one.rules === undefined && plain(one.name).includes(plain(name)))

@@ -3,7 +3,6 @@ import { useSignal } from '@preact/signals';
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf } from '../api/client.ts';
 import { SongNames } from '../library/song-row.tsx';
 import { Cover } from '../components/cover.tsx';
 import { Icon } from '../components/icon.tsx';
@@ -16,17 +15,14 @@ import { playlists as words } from './words.ts';
 
 const SHOWN = 30;
 
-interface Found {
-  readonly songs: readonly SongJson[];
-}
-
 export function FindSheet({ playlist: { id, name } }: { readonly playlist: PlaylistJson }) {
   const typed = useSignal('');
   /** Items that were added here, by their songs. Another press takes a song out again. */
   const added = useSignal<ReadonlyMap<string, readonly string[]>>(new Map());
   const asked = typed.value.trim();
-  const { value: found } = useAnswer<Found>(
-    asked === '' ? null : pathOf('/api/search', { q: asked, limit: SHOWN }),
+  const { value: found } = useAnswer(
+    'GET /api/search',
+    asked === '' ? null : { query: { q: asked, limit: SHOWN } },
     [],
   ).value;
 

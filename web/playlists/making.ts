@@ -1,6 +1,6 @@
 // Making playlists, filling them, and taking that back.
-import type { AddedJson, CreatedJson, ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
-import { inGroups, isGone, post, SONGS_MAX } from '../api/client.ts';
+import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
+import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { tell } from '../components/toast.tsx';
 import { lastUsed, use } from './last-used.ts';
@@ -17,7 +17,7 @@ export const addable = (items: readonly ItemJson[]): Addable[] =>
 const NAMES_MAX = 25;
 
 /** Requests of which each holds either ids or names. */
-function* requestsOf(songs: readonly Addable[]): Generator<{ readonly songs?: string[]; readonly called?: object[] }> {
+function* requestsOf(songs: readonly Addable[]): Generator<BodyOf<'POST /api/playlists/:id/add'>> {
   for (let i = 0; i < songs.length;) {
     const kind = typeof songs[i];
     const some = songs.slice(i, i + (kind === 'string' ? SONGS_MAX : NAMES_MAX));
@@ -44,17 +44,18 @@ export async function addSongs(
 ): Promise<readonly string[]> {
   const added: string[] = [];
   for (const request of requestsOf(songs)) {
-    const place = at === undefined ? {} : { at: at + added.length };
-    added.push(
-      ...(await post<AddedJson>(`/api/playlists/${playlist}/add`, { ...request, ...place, profile: by ?? profile.value }))
-        .items,
-    );
+    const { items } = await api('POST /api/playlists/:id/add', {
+      params: { id: playlist },
+      body: { ...request, at: at === undefined ? undefined : at + added.length, profile: by ?? profile.value },
+    });
+    added.push(...items);
   }
   return added;
 }
 
 export async function takeOut(playlist: string, items: readonly string[]): Promise<void> {
-  for (const some of inGroups(items)) await post(`/api/playlists/${playlist}/remove`, { items: some });
+  for (const some of inGroups(items))
+    await api('POST /api/playlists/:id/remove', { params: { id: playlist }, body: { items: some } });
 }
 
 interface NewPlaylist {
@@ -66,12 +67,13 @@ interface NewPlaylist {
 
 /** @returns the id of the new playlist */
 export async function makePlaylist({ name, songs = [], rules, owner = profile.value }: NewPlaylist): Promise<string> {
-  const { id } = await post<CreatedJson>('/api/playlists', { profile: owner, name, ...(rules && { rules }) });
+  const { id } = await api('POST /api/playlists', { body: { profile: owner, name, rules } });
   await addSongs(id, songs);
   return id;
 }
 
-export const removePlaylist = (id: string): Promise<unknown> => post(`/api/playlists/${id}/delete`);
+export const removePlaylist = (id: string): Promise<unknown> =>
+  api('POST /api/playlists/:id/delete', { params: { id } });
 
 /** Adds songs that somebody chose, and tells it. */
 export async function addChosen(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { ImportedJson } from '../../lib/api/playlist-files.ts';
-import { base64Of, post, reasonOf } from '../api/client.ts';
+import { api, base64Of, reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
@@ -38,12 +38,12 @@ function NewSheet() {
   const make = async (): Promise<void> => open(await makePlaylist({ name: name.value }));
   const read = async (file: File): Promise<void> => {
     const wanted = name.value.trim();
-    const answer = await post<ImportedJson>('/api/playlists/import', {
+    const answer = await api('POST /api/playlists/import', { body: {
       profile: profile.value,
       path: file.name,
       content: await base64Of(file),
       ...(wanted !== '' && { name: wanted }),
-    });
+    } });
     if (answer.missing.length + answer.streams === 0) open(answer.id);
     else imported.value = answer;
   };

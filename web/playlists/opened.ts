@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
-import { get, post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { profile } from '../api/session.ts';
 import { addable, addSongs, takeOut } from './making.ts';
@@ -96,14 +96,17 @@ export class OpenPlaylist {
   move(item: string, to: number): Promise<void> {
     return this.#change(
       (items) => items.splice(to, 0, ...this.#cut(item)),
-      () => post(`/api/playlists/${this.id}/move`, { item, to }),
+      () => api('POST /api/playlists/:id/move', { params: { id: this.id }, body: { item, to } }),
     );
   }
 
   /** Takes items out.
    *  @param items in the order of the list
    *  @returns `undo` puts them back where they were; undefined if nobody could find their songs again */
-  takeOut(items: readonly ItemJson[]): { readonly saved: Promise<void>; readonly undo: (() => Promise<void>) | undefined } {
+  takeOut(items: readonly ItemJson[]): {
+    readonly saved: Promise<void>;
+    readonly undo: (() => Promise<void>) | undefined;
+  } {
     const places = items.map(({ id }) => this.indexOf(id));
     const saved = this.#change(
       () => items.forEach(({ id }) => this.#cut(id)),
@@ -166,7 +169,7 @@ export class OpenPlaylist {
   }
 
   #read(offset: number, limit: number): Promise<PlaylistPageJson> {
-    return get<PlaylistPageJson>(`/api/playlists/${this.id}`, { offset, limit });
+    return api('GET /api/playlists/:id', { params: { id: this.id }, query: { offset, limit } });
   }
 
   #put({ items, ...about }: PlaylistPageJson, offset: number): void {

@@ -1,7 +1,7 @@
 // Plays a playlist of any length: the first songs at once, and the others as they come.
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
+import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { get } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { queue } from '../player/now.ts';
 import { extendQueue, playWhenHere, type Wish } from '../player/player.ts';
@@ -11,7 +11,7 @@ import { shuffle, type Source } from '../player/queue.ts';
 const PAGE = 1_000;
 
 const itemsFrom = async (id: string, offset: number): Promise<readonly ItemJson[]> =>
-  (await get<PlaylistPageJson>(`/api/playlists/${id}`, { offset, limit: PAGE })).items;
+  (await api('GET /api/playlists/:id', { params: { id }, query: { offset, limit: PAGE } })).items;
 
 /** All items of a playlist. */
 export async function allItems({ id, songs }: Pick<PlaylistJson, 'id' | 'songs'>): Promise<ItemJson[]> {
@@ -22,7 +22,10 @@ export async function allItems({ id, songs }: Pick<PlaylistJson, 'id' | 'songs'>
 
 const songsOf = (items: readonly ItemJson[]): SongJson[] => items.flatMap(({ song }) => song ?? []);
 
-export const sourceOf = ({ id, name }: Pick<PlaylistJson, 'id' | 'name'>): Source => ({ name, href: `/playlists/${id}` });
+export const sourceOf = ({ id, name }: Pick<PlaylistJson, 'id' | 'name'>): Source => ({
+  name,
+  href: `/playlists/${id}`,
+});
 
 /** The songs of one page, from the chosen one on. It plays although it may be hidden. */
 function wishOf(items: readonly ItemJson[], chosen?: ItemJson): Omit<Wish, 'source'> {

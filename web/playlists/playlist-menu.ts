@@ -1,6 +1,6 @@
 // Actions for a whole playlist.
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { isGuest } from '../api/session.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { addToQueue, playNext } from '../library/song-menu.ts';
@@ -17,7 +17,8 @@ import { saveFile } from './save-file.ts';
 import { playlists as words } from './words.ts';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
-  const save = (text: string): Promise<unknown> => post(`/api/playlists/${id}/rename`, { name: text });
+  const save = (text: string): Promise<unknown> =>
+    api('POST /api/playlists/:id/rename', { params: { id }, body: { name: text } });
   try {
     await save(wanted);
     if (lastUsed.peek()?.id === id) use({ id, name: wanted });

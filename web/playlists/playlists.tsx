@@ -85,7 +85,7 @@ const None = () => (
 );
 
 export function Playlists() {
-  const { value: all, error } = useAnswer<readonly PlaylistJson[]>('/api/playlists', ['userData', 'catalog']).value;
+  const { value: all, error } = useAnswer('GET /api/playlists', {}, ['userData', 'catalog']).value;
   return (
     <>
       <Shelves />

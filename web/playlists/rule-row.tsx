@@ -1,6 +1,4 @@
 // One condition of a smart playlist, and groups of them.
-import type { GenresJson } from '../../lib/api/library.ts';
-import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Button, IconButton } from '../components/controls.tsx';
 import { number } from '../i18n/language.ts';
@@ -72,7 +70,7 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
 }
 
 function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
-  const { value: all = [] } = useAnswer<readonly PlaylistJson[]>('/api/playlists', ['userData']).value;
+  const { value: all = [] } = useAnswer('GET /api/playlists', {}, ['userData']).value;
   const names = new Set(all.filter(({ rules }) => rules === undefined).map(({ name }) => name));
   return (
     <select
@@ -90,7 +88,7 @@ function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'
 
 /** Genres of the house, which the browser suggests. */
 export function GenreNames() {
-  const { value } = useAnswer<GenresJson>('/api/genres').value;
+  const { value } = useAnswer('GET /api/genres', {}).value;
   return (
     <datalist id="genres">
       {value?.genres.map(({ name }) => (

@@ -1,6 +1,6 @@
 // Saves a playlist as an M3U8 file, which other players read.
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
-import { inGroups, post } from '../api/client.ts';
+import { api, inGroups } from '../api/client.ts';
 import { session } from '../api/session.ts';
 import { allItems } from './play.ts';
 
@@ -9,7 +9,7 @@ async function pathsOf(ids: readonly string[]): Promise<ReadonlyMap<string, stri
   const paths = new Map<string, string>();
   if (!session.peek()?.owner) return paths;
   for (const songs of inGroups(ids)) {
-    const answer = await post<{ readonly paths: Readonly<Record<string, string>> }>('/api/songs/paths', { songs });
+    const answer = await api('POST /api/songs/paths', { body: { songs } });
     for (const [id, path] of Object.entries(answer.paths)) paths.set(id, path);
   }
   return paths;

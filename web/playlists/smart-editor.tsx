@@ -3,8 +3,9 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { PlaylistPageJson, PreviewJson } from '../../lib/api/playlists.ts';
+import type { Input } from '../../lib/api/request.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { post, Refusal } from '../api/client.ts';
+import { api, Refusal } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { SongRow } from '../library/song-row.tsx';
 import { Button, Lamp } from '../components/controls.tsx';
@@ -43,9 +44,9 @@ const FIRST: Rules = {
 
 /** @param id playlist to change; missing: a new one */
 export function SmartEditor({ id }: { readonly id?: string }) {
-  const { value: known, error } = useAnswer<PlaylistPageJson>(id === undefined ? null : `/api/playlists/${id}?limit=1`, [
-    'userData',
-  ]).value;
+  const input: Input<'GET /api/playlists/:id'> | null =
+    id === undefined ? null : { params: { id }, query: { limit: 1 } };
+  const { value: known, error } = useAnswer('GET /api/playlists/:id', input, ['userData']).value;
   if (id === undefined) return <Editor />;
   if (known?.rules !== undefined) return <Editor known={known} />;
   if (known === undefined && error === undefined) return <Waiting />;
@@ -75,10 +76,11 @@ function Editor({ known }: { readonly known?: PlaylistPageJson }) {
   const save = async (): Promise<void> => {
     // The way back leads past the editor.
     if (known === undefined) return route(`/playlists/${await makePlaylist({ name: name.value, rules: draft })}`, true);
-    const write = (wanted: unknown): Promise<unknown> => post(`/api/playlists/${known.id}/rules`, { rules: wanted });
+    const write = (wanted: object): Promise<unknown> =>
+      api('POST /api/playlists/:id/rules', { params: { id: known.id }, body: { rules: wanted } });
     await write(draft);
     navigate(home);
-    tell(words.saved(name.value), () => write(known.rules));
+    tell(words.saved(name.value), () => write(known.rules ?? FIRST));
   };
   const sentence = whole(draft);
   return (
@@ -203,7 +205,10 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
   if (preview === undefined) return <div class="preview" aria-busy="true" />;
   const songs = preview.songs.filter((song) => song !== null);
   const play = (at: number): Promise<void> => {
-    const coming = post<PreviewJson>('/api/playlists/preview', { profile: owner, rules, limit: TRIED });
+    // The last preview stays on screen while the rules are incomplete. The server then rejects this request.
+    const coming = api('POST /api/playlists/preview', {
+      body: { profile: owner, rules: rules as Rules, limit: TRIED },
+    });
     const source = { name, href };
     return playWhenHere(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
   };
@@ -248,7 +253,9 @@ function usePreview(rules: Rules, owner: string) {
     if (asking.current || wanted === undefined) return;
     asking.current = true;
     try {
-      const preview = await post<PreviewJson>('/api/playlists/preview', { profile: owner, rules: wanted, limit: SHOWN });
+      const preview = await api('POST /api/playlists/preview', {
+        body: { profile: owner, rules: wanted, limit: SHOWN },
+      });
       const left = new Map(conditionsOf(asked).map((condition, i) => [condition, preview.left[i] ?? 0]));
       found.value = { preview, counts: { left, library: preview.library } };
     } catch (error) {

@@ -2,7 +2,6 @@
 import { useSignal } from '@preact/signals';
 import type { ChartsJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf } from '../api/client.ts';
 import { Trouble } from '../components/nothing.tsx';
 import { Tile, Tiles } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
@@ -63,8 +62,10 @@ const Artists = ({ artists }: Pick<ChartsJson, 'artists'>) => (
 export function Charts() {
   const chosen = useSignal(0);
   const { name, from, to } = times[chosen.value] as Time;
-  const path = pathOf('/api/charts', { from, to, limit: MOST });
-  const { value: charts, error } = useAnswer<ChartsJson>(path, ['catalog', 'userData']).value;
+  const { value: charts, error } = useAnswer('GET /api/charts', { query: { from, to, limit: MOST } }, [
+    'catalog',
+    'userData',
+  ]).value;
   return (
     <>
       <section>

@@ -2,7 +2,6 @@
 import type { ArtistJson } from '../../lib/api/library.ts';
 import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Tile, Tiles } from '../components/tile.tsx';
 import { sayWhy } from './why.tsx';
@@ -14,8 +13,12 @@ const ARTISTS = 6;
 /** Draws nothing if nobody is close.
  *  @param song one of the artist's songs, which speaks for all */
 export function CloseArtists({ artist, song }: { readonly artist: ArtistJson; readonly song: string }) {
-  const path = pathOf(`/api/songs/${song}/similar`, { limit: SONGS, profile: profile.value });
-  const found = useAnswer<readonly SuggestionJson[]>(path, []).value.value ?? [];
+  const found =
+    useAnswer(
+      'GET /api/songs/:id/similar',
+      { params: { id: song }, query: { limit: SONGS, profile: profile.value } },
+      [],
+    ).value.value ?? [];
   const artists = new Map<string, SuggestionJson & { readonly name: string }>();
   for (const suggestion of found) {
     const [first] = suggestion.song.artists ?? [];

@@ -1,7 +1,5 @@
 // Favourites of the house lately, on the first page.
-import type { ChartsJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf } from '../api/client.ts';
 import { ChartSongs } from './chart-songs.tsx';
 import { charts as words } from './words.ts';
 
@@ -16,8 +14,9 @@ function daysAgo(days: number): number {
 
 /** Draws nothing before something was played. */
 export function Favourites() {
-  const path = pathOf('/api/charts', { from: daysAgo(DAYS), limit: SONGS });
-  const songs = useAnswer<ChartsJson>(path, ['catalog', 'userData']).value.value?.songs ?? [];
+  const songs =
+    useAnswer('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, ['catalog', 'userData']).value.value
+      ?.songs ?? [];
   if (songs.length === 0) return null;
   return (
     <section>

@@ -1,7 +1,6 @@
 // Whether suggestions may use what somebody hears, and the way to have it forgotten.
-import type { HistoryJson } from '../../lib/api/plays.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf, post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
@@ -10,9 +9,9 @@ import { history as words } from './words.ts';
 
 export function HistoryChoice() {
   const name = profile.value;
-  const known = useAnswer<HistoryJson>(pathOf('/api/history', { profile: name }), ['userData']).value.value;
+  const known = useAnswer('GET /api/history', { query: { profile: name } }, ['userData']).value.value;
   const forget = async (): Promise<void> => {
-    await post('/api/history/forget', { profile: name });
+    await api('POST /api/history/forget', { body: { profile: name } });
     tell(words.forgotten);
   };
   const ask = (): void => {
@@ -29,7 +28,7 @@ export function HistoryChoice() {
           checked={known?.counts ?? true}
           disabled={known === undefined}
           onChange={({ currentTarget }) =>
-            void post('/api/history', { profile: name, counts: currentTarget.checked }).catch(tellTrouble)
+            void api('POST /api/history', { body: { profile: name, counts: currentTarget.checked } }).catch(tellTrouble)
           }
         />
         {words.counts}

@@ -2,7 +2,7 @@
 import { useRoute } from 'preact-iso';
 import type { MixJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { isGone, pathOf } from '../api/client.ts';
+import { isGone } from '../api/client.ts';
 import { hasName, isGuest, profile } from '../api/session.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { PlayLamp } from '../library/play-lamp.tsx';
@@ -38,7 +38,11 @@ const Basis = ({ mix, described }: MixJson) => (
 export function Mix() {
   const { id = '' } = useRoute().params;
   // Songs keep their places while somebody listens, so other changes are left for the next visit.
-  const { value: page, error } = useAnswer<MixJson>(pathOf(`/api/mixes/${id}`, { profile: profile.value }), []).value;
+  const { value: page, error } = useAnswer(
+    'GET /api/mixes/:id',
+    { params: { id }, query: { profile: profile.value } },
+    [],
+  ).value;
   if (error !== undefined && (page === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
   if (page === undefined) return <Waiting />;

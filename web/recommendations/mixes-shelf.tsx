@@ -1,7 +1,6 @@
 // The mixes of the day, on the first page.
 import type { MixesJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { ArchedTile } from '../playlists/arched-tile.tsx';
 import { ArchedWindow } from '../playlists/arched-window.tsx';
@@ -28,7 +27,7 @@ const Waiting = () => (
 
 /** Draws nothing in a house with too few songs. */
 export function MixesShelf() {
-  const { value, error } = useAnswer<MixesJson>(pathOf('/api/mixes', { profile: profile.value })).value;
+  const { value, error } = useAnswer('GET /api/mixes', { query: { profile: profile.value } }).value;
   const mixes = value?.mixes ?? (error === undefined ? Array.from({ length: MIXES }, () => undefined) : []);
   if (mixes.length === 0) return null;
   return (

@@ -1,6 +1,7 @@
 // A radio as plain data: what it began with, what it chose so far, and what its listener made of that. It belongs to
 // the queue that it fills. So it survives a reload, and ends when other music begins.
 import type { ReasonJson, SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { BodyOf } from '../api/client.ts';
 import { type Entry, extended, type Queue } from '../player/queue.ts';
 
 interface Chosen {
@@ -85,7 +86,7 @@ export function filled(queue: Queue, answer: readonly SuggestionJson[], how: Ans
 }
 
 /** Facts that the house needs to choose the next songs. */
-export function questionOf(queue: Queue, isLoved: Answered['isLoved']): object | undefined {
+export function questionOf(queue: Queue, isLoved: Answered['isLoved']): BodyOf<'POST /api/radio'> | undefined {
   const radio = radioOf(queue);
   if (radio === undefined) return undefined;
   const { from, far, chosen, skipped } = radio;

@@ -3,7 +3,7 @@
 import { effect } from '@preact/signals';
 import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { post } from '../api/client.ts';
+import { api, type BodyOf } from '../api/client.ts';
 import { returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { profile } from '../api/session.ts';
@@ -50,8 +50,8 @@ const sourceOf = (beginning: Beginning, chosen: Radio['chosen'] = []): Source =>
   return { name: words.radioOf(name), href: hrefOf(beginning), radio };
 };
 
-const ask = (question: object, limit: number): Promise<readonly SuggestionJson[]> =>
-  post('/api/radio', { ...question, limit, profile: profile.peek() });
+const ask = (question: BodyOf<'POST /api/radio'>, limit: number): Promise<readonly SuggestionJson[]> =>
+  api('POST /api/radio', { body: { ...question, limit, profile: profile.peek() } });
 
 /** Whether the next answer replaces the songs that wait. */
 let isAnew = false;

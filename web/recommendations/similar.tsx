@@ -1,9 +1,8 @@
 // Songs like one song, each with its reason.
 import { useRoute } from 'preact-iso';
-import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { get, isGone, pathOf } from '../api/client.ts';
+import { api, isGone } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { PlayLamp } from '../library/play-lamp.tsx';
 import { playNext } from '../library/song-menu.ts';
@@ -24,8 +23,12 @@ const STEPS = 7;
 
 /** Plays songs next that lead from the current one to another, each a little closer to it. */
 async function leadTo(song: SongJson): Promise<void> {
-  const query = { to: song.id, limit: STEPS, profile: profile.peek() };
-  const path = await get<readonly SuggestionJson[]>(`/api/songs/${current.peek()?.id}/path`, query);
+  const from = current.peek();
+  if (from === undefined) return;
+  const path = await api('GET /api/songs/:id/path', {
+    params: { id: from.id },
+    query: { to: song.id, limit: STEPS, profile: profile.peek() },
+  });
   playNext(path.slice(1).map((step) => step.song));
 }
 
@@ -41,9 +44,12 @@ const Waiting = () => (
 
 export function Similar() {
   const { id = '' } = useRoute().params;
-  const { value: song, error } = useAnswer<SongJson>(`/api/songs/${id}`, []).value;
-  const path = pathOf(`/api/songs/${id}/similar`, { limit: SONGS, profile: profile.value });
-  const found = useAnswer<readonly SuggestionJson[]>(path, []).value.value;
+  const { value: song, error } = useAnswer('GET /api/songs/:id', { params: { id } }, []).value;
+  const found = useAnswer(
+    'GET /api/songs/:id/similar',
+    { params: { id }, query: { limit: SONGS, profile: profile.value } },
+    [],
+  ).value.value;
   if (error !== undefined && (song === undefined || isGone(error)))
     return <Missing error={error} title={words.gone} text={words.goneMore} href="/songs" others={common.songsPage} />;
   if (song === undefined) return <Waiting />;

@@ -1,6 +1,6 @@
 // Music apps of a person, each with its own password, which can be taken back.
 import type { UserJson } from '../../lib/api/users.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { Button } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { tell } from '../components/toast.tsx';
@@ -31,7 +31,7 @@ export const AppList = ({ user, isChangeable }: { readonly user: UserJson; reado
                 text: words.takeBackMore,
                 action: words.takeBack,
                 act: async () => {
-                  await post('/api/users/app-remove', { user: user.id, app: id });
+                  await api('POST /api/users/app-remove', { body: { user: user.id, app: id } });
                   tell(words.takenBack(label));
                 },
               })

@@ -1,7 +1,6 @@
 // Space for songs of other computers, and on how many of them each song is kept.
 import { useSignal } from '@preact/signals';
-import type { StatusJson } from '../../lib/api/status.ts';
-import { get, post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { session } from '../api/session.ts';
 import { computers, status } from '../api/status.ts';
 import { common } from '../i18n/common.ts';
@@ -19,8 +18,8 @@ function Wanted({ wanted }: { readonly wanted: number }) {
   const set = (copies: number): Promise<boolean> => {
     asked.value = copies;
     return attempt(async () => {
-      await post('/api/network/set', { copies });
-      status.value = await get<StatusJson>('/api/status');
+      await api('POST /api/network/set', { body: { copies } });
+      status.value = await api('GET /api/status');
     });
   };
   return (

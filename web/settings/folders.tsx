@@ -1,5 +1,5 @@
 // Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
-import type { FileProblem, StatusJson } from '../../lib/api/status.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
@@ -13,7 +13,7 @@ const SHOWN_MAX = 100;
 
 /** Files with the reasons why nobody else can play them. */
 function Problems({ count }: { readonly count: number }) {
-  const { value: files = [], error } = useAnswer<readonly FileProblem[]>('/api/files', ['scan', 'catalog']).value;
+  const { value: files = [], error } = useAnswer('GET /api/files', {}, ['scan', 'catalog']).value;
   if (error !== undefined) return <Trouble error={error} />;
   return (
     <details>

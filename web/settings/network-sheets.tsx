@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { NetworkJson } from '../../lib/api/network.ts';
-import type { UserJson } from '../../lib/api/users.ts';
-import { get, post } from '../api/client.ts';
+import type { InputArguments } from '../../lib/api/request.ts';
+import { api, type RequestOptions } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { beCalled, openSession, session } from '../api/session.ts';
 import { computers } from '../api/status.ts';
@@ -26,9 +26,12 @@ export interface Change {
 export const changed = signal<Change | null>(null);
 
 /** Changes the network, and asks what this browser may do in the new one. */
-export async function change(how: How, body: object = {}): Promise<void> {
+export async function change<H extends How>(
+  how: H,
+  ...input: InputArguments<`POST /api/network/${H}`, RequestOptions>
+): Promise<void> {
   const { user } = session.value ?? {};
-  const network = await post<NetworkJson>(`/api/network/${how}`, body);
+  const network = await api(`POST /api/network/${how}` as const, ...input);
   changed.value = { how, network };
   // A login ends with its network. The name goes on.
   if (user != null && network.open) beCalled(user.name);
@@ -76,8 +79,8 @@ function ChangeSheet({
 }
 
 async function close(passphrase: string): Promise<void> {
-  await change('close', passphrase === '' ? {} : { passphrase });
-  const users = await get<readonly UserJson[]>('/api/users');
+  await change('close', { body: { passphrase: passphrase || undefined } });
+  const users = await api('GET /api/users');
   if (users.length === 0) openFirstOwner();
   else closeSheet();
 }
@@ -113,7 +116,11 @@ const OpenSheet = () => (
 );
 
 const JoinSheet = () => (
-  <ChangeSheet title={words.join} action={words.joinIt} onSend={(code) => change('join', { code }).then(closeSheet)}>
+  <ChangeSheet
+    title={words.join}
+    action={words.joinIt}
+    onSend={(code) => change('join', { body: { code } }).then(closeSheet)}
+  >
     <p>
       {words.joinMore} {words.joinLogin}
     </p>

@@ -1,7 +1,6 @@
 // The network of this computer: open or closed, its code, and the way into another one.
-import type { NetworkJson } from '../../lib/api/network.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { session } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
@@ -17,7 +16,7 @@ import { network as words } from './words.ts';
 function Changed({ how, network }: Change) {
   const { isBusy, attempt, fault } = useAttempt();
   const bring = async (): Promise<void> => {
-    await post('/api/network/join', { bring: true });
+    await api('POST /api/network/join', { body: { bring: true } });
     changed.value = null;
     tell(words.brought);
   };
@@ -48,7 +47,7 @@ function Changed({ how, network }: Change) {
 function Apart({ id, name }: { readonly id: string; readonly name: string }) {
   const { isBusy, attempt, fault } = useAttempt();
   const unite = async (): Promise<void> => {
-    await post('/api/network/join', { code: id });
+    await api('POST /api/network/join', { body: { code: id } });
     changes.network.value += 1;
     tell(words.united);
   };
@@ -65,7 +64,7 @@ function Apart({ id, name }: { readonly id: string; readonly name: string }) {
 
 /** For those who may manage this computer. */
 function Manage() {
-  const { value: network, error } = useAnswer<NetworkJson>('/api/network', ['network', 'members']).value;
+  const { value: network, error } = useAnswer('GET /api/network', {}, ['network', 'members']).value;
   if (network === undefined) return error === undefined ? null : <Trouble error={error} />;
   return (
     <>

@@ -1,6 +1,7 @@
 // Songs and artists that somebody never wants to hear, and the way back.
+import type { HiddenJson } from '../../lib/api/hidden.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { pathOf, post } from '../api/client.ts';
+import { api, type BodyOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { tellTrouble } from '../components/toast.tsx';
@@ -8,16 +9,17 @@ import { common } from '../i18n/common.ts';
 import { Part } from './part.tsx';
 import { page as words } from './words.ts';
 
-interface Hidden {
-  readonly hidden: readonly { readonly what: 'artist' | 'song'; readonly id: string; readonly name: string }[];
-}
-
 /** Draws nothing while nothing is hidden. */
 export function NeverPlayed() {
-  const things = useAnswer<Hidden>(pathOf('/api/hidden', { profile: profile.value }), ['userData']).value.value?.hidden ?? [];
+  const things =
+    useAnswer('GET /api/hidden', { query: { profile: profile.value } }, ['userData']).value.value?.hidden ?? [];
   if (things.length === 0) return null;
-  const show = (what: string, id: string): Promise<unknown> =>
-    post('/api/hidden', { profile: profile.value, [`${what}s`]: [id], hidden: false }).catch(tellTrouble);
+  const show = (what: HiddenJson['hidden'][number]['what'], id: string): Promise<unknown> => {
+    const kind: keyof BodyOf<'POST /api/hidden'> = `${what}s`;
+    return api('POST /api/hidden', { body: { profile: profile.value, [kind]: [id], hidden: false } }).catch(
+      tellTrouble,
+    );
+  };
   return (
     <Part id="never" title={words.never}>
       <ul>

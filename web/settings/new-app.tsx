@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { AppPasswordJson } from '../../lib/api/users.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { Button } from '../components/controls.tsx';
 import { AppCard } from './app-card.tsx';
 import { useAttempt } from './attempt.tsx';
@@ -32,7 +32,9 @@ export function NewApp({ user }: { readonly user: string }) {
           onSubmit={(event) => {
             event.preventDefault();
             const label = String(new FormData(event.currentTarget).get('label'));
-            void attempt(async () => (made.value = await post('/api/users/app-password', { user, label })));
+            void attempt(
+              async () => (made.value = await api('POST /api/users/app-password', { body: { user, label } })),
+            );
           }}
         >
           <label class="setting-field">

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { UserJson } from '../../lib/api/users.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { isGuest, logOut, NOBODY, session } from '../api/session.ts';
 import { Button, IconButton } from '../components/controls.tsx';
 import { Trouble } from '../components/nothing.tsx';
@@ -49,7 +49,7 @@ const askToRemove = ({ id, name }: UserJson): void =>
     text: words.removeMore(name),
     action: words.remove(name),
     act: async () => {
-      await post('/api/users/remove', { user: id });
+      await api('POST /api/users/remove', { body: { user: id } });
       tell(words.removed(name));
     },
   });
@@ -102,7 +102,7 @@ const comparable = (name: string): string => name.normalize('NFKC').toLowerCase(
 
 /** Names without an account: from before the house was closed, or of people who were removed. */
 function Former({ all }: { readonly all: readonly UserJson[] }) {
-  const profiles = useAnswer<readonly { readonly id: string; readonly name: string }[]>('/api/profiles', ['userData']);
+  const profiles = useAnswer('GET /api/profiles', {}, ['userData']);
   const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
   const others = (profiles.value.value ?? []).filter(({ name }) => !known.has(comparable(name)));
   if (others.length === 0) return null;

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { UserJson } from '../../lib/api/users.ts';
-import { post } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { rememberName } from '../api/names-here.ts';
 import { hasName, logIn, openSession, profile, session } from '../api/session.ts';
@@ -41,7 +41,7 @@ async function renew({ id, name }: UserJson, password: string): Promise<void> {
     if (now?.user === null) session.value = before;
   });
   try {
-    await post('/api/users/password', { user: id, password });
+    await api('POST /api/users/password', { body: { user: id, password } });
     await enter(name, password);
   } finally {
     stop();
@@ -134,7 +134,7 @@ function AddSheet({ name, rank: suggested }: { readonly name: string; readonly r
   const days = useSignal(2);
   const add = async (typed: { readonly name: string; readonly password: string }): Promise<void> => {
     const end = rank.value === 'guest' && days.value > 0 ? { days: days.value } : {};
-    await post('/api/users/add', { ...typed, rank: rank.value, ...end });
+    await api('POST /api/users/add', { body: { ...typed, rank: rank.value, ...end } });
     tell(words.added(typed.name));
   };
   return (
@@ -187,7 +187,7 @@ const FirstOwner = () => (
     title={words.firstTitle}
     action={words.comeIn}
     onSend={async ({ name, password }) => {
-      await post('/api/users/add', { name, password, rank: 'owner' });
+      await api('POST /api/users/add', { body: { name, password, rank: 'owner' } });
       await enter(name, password);
     }}
   >
@@ -204,7 +204,7 @@ const PasswordSheet = ({ user, isMe }: { readonly user: UserJson; readonly isMe:
     title={isMe ? words.newPassword : words.newPasswordOf(user.name)}
     action={words.newPassword}
     onSend={async ({ password }) => {
-      await (isMe ? renew(user, password) : post('/api/users/password', { user: user.id, password }));
+      await (isMe ? renew(user, password) : api('POST /api/users/password', { body: { user: user.id, password } }));
       tell(words.changed(user.name));
     }}
   >
@@ -213,7 +213,8 @@ const PasswordSheet = ({ user, isMe }: { readonly user: UserJson; readonly isMe:
     <p class="soft small">{isMe ? words.yours : words.tell}</p>
   </FormSheet>
 );
-export const openPassword = (user: UserJson, isMe: boolean): void => openSheet(<PasswordSheet user={user} isMe={isMe} />);
+export const openPassword = (user: UserJson, isMe: boolean): void =>
+  openSheet(<PasswordSheet user={user} isMe={isMe} />);
 
 export const openNewApp = (user: UserJson): void =>
   openSheet(

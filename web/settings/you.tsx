@@ -9,7 +9,7 @@ import { people as words } from './words.ts';
 
 /** Takes one of the names that the house knows, or a new one. */
 export function You() {
-  const names = useAnswer<readonly { readonly name: string }[]>('/api/profiles', ['userData']).value.value ?? [];
+  const names = useAnswer('GET /api/profiles', {}, ['userData']).value.value ?? [];
   const take = (name: string): void => {
     beCalled(name);
     tell(words.nameIs(name));

@@ -1,22 +1,18 @@
 // The first letters of the list, at the edge of the screen. A press jumps there.
 import { useEffect, useRef } from 'preact/hooks';
-import { pathOf } from '../api/client.ts';
 import { useAnswer } from '../api/use-query.ts';
 import './letters.css';
 import { order, query } from './list.ts';
 import { songs as words } from './words.ts';
 
-interface Letters {
-  readonly letters: readonly { readonly letter: string; readonly offset: number }[];
-}
-
-const HAVE_LETTERS = new Set(['title', 'artist', 'album']);
+const ORDERS_WITH_LETTERS = ['title', 'artist', 'album'] as const;
 
 /** @param top index of the first song on the screen */
 export function LetterRail({ top, onJump }: { readonly top: number; readonly onJump: (offset: number) => void }) {
-  const hasLetters = HAVE_LETTERS.has(order.value.by);
-  const letters =
-    useAnswer<Letters>(hasLetters ? pathOf('/api/songs/letters', query.value) : null).value.value?.letters ?? [];
+  const by = ORDERS_WITH_LETTERS.find((one) => one === order.value.by);
+  const hasLetters = by !== undefined;
+  const input = hasLetters ? { query: { ...query.value, order: by } } : null;
+  const letters = useAnswer('GET /api/songs/letters', input).value.value?.letters ?? [];
   const current = letters.findLast(({ offset }) => offset <= top);
   const rail = useRef<HTMLElement>(null);
   useEffect(() => {

@@ -1,16 +1,14 @@
 // The long list of songs: its order, its filters, and which songs are selected.
 import { computed, signal } from '@preact/signals';
-import type { SongJson } from '../../lib/api/songs.ts';
-import { get } from '../api/client.ts';
+import type { SongListJson } from '../../lib/api/song-list.ts';
+import { api, type QueryOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Pages } from '../components/pages.ts';
 
-export type Order = 'added' | 'album' | 'artist' | 'length' | 'plays' | 'title';
-export type Only = 'alone' | 'loved' | 'unplayed';
-
-export interface ListedSong extends SongJson {
-  readonly plays: number;
-}
+type SongsQuery = QueryOf<'GET /api/songs'>;
+export type Order = NonNullable<SongsQuery['order']>;
+export type Only = NonNullable<SongsQuery['only']>;
+export type ListedSong = SongListJson['songs'][number];
 
 export const words = signal('');
 export const order = signal<{ readonly by: Order; readonly isDescending: boolean }>({
@@ -21,22 +19,15 @@ export const only = signal<Only | null>(null);
 /** Length of all songs in the list. */
 export const lengthMs = signal(0);
 
-export const query = computed(() => ({
+export const query = computed((): SongsQuery => ({
   q: words.value.trim(),
   order: order.value.by,
   descending: order.value.isDescending,
-  only: only.value,
+  only: only.value ?? undefined,
   profile: profile.value,
 }));
 
-interface SongsAnswer {
-  /** Names the list as it was, so that it does not move while somebody scrolls. */
-  readonly version: number;
-  readonly total: number;
-  readonly durationMs: number;
-  readonly songs: readonly ListedSong[];
-}
-
+/** Identifies one state of the list, so that rows don't shift while somebody scrolls. */
 let version: number | undefined;
 
 /** All songs that match, in their order. */
@@ -45,7 +36,7 @@ export const pages = computed(() => {
   version = undefined;
   return new Pages<ListedSong>(async (offset, limit) => {
     const asked = version;
-    const answer = await get<SongsAnswer>('/api/songs', { ...wanted, version: asked, offset, limit });
+    const answer = await api('GET /api/songs', { query: { ...wanted, version: asked, offset, limit } });
     const { total, durationMs, songs } = answer;
     // An answer that was on its way when the list changed must not lead back.
     if (version === asked) version = answer.version;
@@ -75,7 +66,7 @@ export async function sample(count: number): Promise<readonly ListedSong[]> {
     Math.floor(((part + Math.random()) * Math.max(0, total - limit)) / parts),
   );
   const answers = await Promise.all(
-    offsets.map((offset) => get<SongsAnswer>('/api/songs', { ...query.value, offset, limit })),
+    offsets.map((offset) => api('GET /api/songs', { query: { ...query.value, offset, limit } })),
   );
   return [...new Map(answers.flatMap(({ songs }) => songs).map((song) => [song.id, song])).values()];
 }

@@ -1,5 +1,5 @@
 // The field that searches everything, as somebody types.
-import { get, pathOf } from '../api/client.ts';
+import { api } from '../api/client.ts';
 import { common } from '../i18n/common.ts';
 import { Icon } from '../components/icon.tsx';
 import { goBack } from '../components/navigate.ts';
@@ -13,7 +13,7 @@ let isWarm = false;
 function warmUp(): void {
   if (isWarm) return;
   isWarm = true;
-  get(pathOf('/api/search', { q: 'a', limit: 1, groups: true })).catch(() => (isWarm = false));
+  api('GET /api/search', { query: { q: 'a', limit: 1, groups: true } }).catch(() => (isWarm = false));
 }
 
 const press = (event: KeyboardEvent): void => {

@@ -2,8 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { AlbumJson, ArtistJson } from '../../lib/api/library.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
-import { pathOf } from '../api/client.ts';
+import type { Output } from '../../lib/api/request.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { SongList } from '../library/song-list.tsx';
 import { Lamp } from '../components/controls.tsx';
@@ -24,17 +23,11 @@ import { search as words } from './words.ts';
 const SONGS = 8;
 const ALBUMS = 6;
 
-interface Found {
-  readonly total: number | null;
-  readonly songs: readonly SongJson[];
-  readonly albums: readonly AlbumJson[];
-  readonly artists: readonly ArtistJson[];
-  readonly playlists?: readonly { readonly id: string; readonly name: string; readonly owner: string }[];
-}
+type Found = Output<'GET /api/search'>;
 
 /** The artist or album that somebody most likely means: one whose name begins with the words. */
 function bestOf(
-  { artists, albums }: Found,
+  { artists = [], albums = [] }: Found,
   query: string,
 ): { readonly artist: ArtistJson } | { readonly album: AlbumJson } | undefined {
   const begins = ({ name }: { readonly name: string }): boolean => name.toLowerCase().startsWith(query.toLowerCase());
@@ -93,7 +86,7 @@ function fieldHere(): HTMLElement | null {
 
 function Results({ found, query }: { readonly found: Found; readonly query: string }) {
   const best = bestOf(found, query);
-  const { songs, albums, artists, playlists = [], total } = found;
+  const { songs, albums = [], artists = [], playlists = [], total } = found;
   const source = { name: words.results(query), href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
   const results = useRef<HTMLDivElement>(null);
@@ -179,8 +172,9 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
 
 export function Search() {
   const query = searched.value.trim();
-  const { value, error } = useAnswer<Found>(
-    query === '' ? null : pathOf('/api/search', { q: query, limit: SONGS, groups: true }),
+  const { value, error } = useAnswer(
+    'GET /api/search',
+    query === '' ? null : { query: { q: query, limit: SONGS, groups: true } },
   ).value;
   // While somebody types, what was found last stays until there is more.
   const last = useRef<{ readonly found: Found; readonly of: string } | null>(null);
@@ -195,7 +189,7 @@ export function Search() {
   }, []);
   const isEmpty =
     found !== undefined &&
-    found.songs.length + found.albums.length + found.artists.length + (found.playlists?.length ?? 0) === 0;
+    [found.songs, found.albums, found.artists, found.playlists].every((group = []) => group.length === 0);
   return (
     <>
       <h1 class="unseen">{common.search}</h1>

@@ -2,6 +2,7 @@
 // and its samples are compared. Pages of the loopback interface are a secure context, so the recorder may be a
 // worklet, which misses nothing on a busy machine.
 import { seededRandom } from '../../../lib/random.ts';
+import { urlOf } from '../../../web/api/client.ts';
 import { type Machine, learnMachines, machines } from '../../../web/api/machines.ts';
 import { SongBytes } from '../../../web/player/engine/bytes.ts';
 import { NotCut } from '../../../web/player/engine/cutters/cutter.ts';
@@ -9,6 +10,8 @@ import { type Engine, openEngine } from '../../../web/player/engine/engine.ts';
 import { heardTime } from '../../../web/player/engine/in-step.ts';
 import { cutSong, decode } from '../../../web/player/engine/sound.ts';
 import type { Controlled, Damaged, Difference, Heard, SliceDifference, Stepped, TestSong } from './types.ts';
+
+const audioUrl = ({ id }: TestSong): string => urlOf('GET /api/songs/:id/audio', { params: { id } });
 
 const RECORDER = `registerProcessor('recorder', class extends AudioWorkletProcessor {
   parts = new Float32Array(1024);
@@ -83,7 +86,7 @@ const rateOf = ({ codec }: TestSong): number => (codec === 'opus' ? 48_000 : 44_
 
 /** The samples of a song as the browser decodes the whole file. */
 async function wholeSong(song: TestSong): Promise<Float32Array> {
-  const answer = await fetch(`/api/songs/${song.id}/audio`);
+  const answer = await fetch(audioUrl(song));
   const context = new OfflineAudioContext(2, 1, rateOf(song));
   return (await context.decodeAudioData(await answer.arrayBuffer())).getChannelData(0);
 }
@@ -326,7 +329,7 @@ export async function cutDamaged(
 ): Promise<Damaged> {
   const random = seededRandom(seed);
   const below = (end: number): number => Math.floor(random() * end);
-  const whole = new Uint8Array(await (await fetch(`/api/songs/${song.id}/audio`)).arrayBuffer());
+  const whole = new Uint8Array(await (await fetch(audioUrl(song))).arrayBuffer());
   let [refused, slices] = [0, 0];
   for (let round = 0; round < rounds; round += 1) {
     const file = whole.slice(0, round % 2 === 0 ? below(whole.length) : whole.length);

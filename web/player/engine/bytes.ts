@@ -1,6 +1,6 @@
 // Reads the bytes of a song from whatever machine answers, as fast as the engine needs them. If a machine dies or
 // falls silent, the next one goes on at the byte reached.
-import { Refusal, refusalOf } from '../../api/client.ts';
+import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
 import { ask, machines, passOver } from '../../api/machines.ts';
 
 /** A file from which cutters read. */
@@ -119,7 +119,10 @@ export class SongBytes implements Bytes {
 
   /** @returns the rest of the song, or undefined if another question has to be asked */
   async #ask(): Promise<ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined> {
-    const path = `/api/songs/${this.#song}/audio${this.#file && `?file=${this.#file}`}`;
+    const path = urlOf('GET /api/songs/:id/audio', {
+      params: { id: this.#song },
+      query: { file: this.#file || undefined },
+    });
     const answer = await ask(path, {
       headers: { range: `bytes=${this.#end}-` },
       signal: this.#life.signal,

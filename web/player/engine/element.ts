@@ -1,6 +1,6 @@
 // Plays a song through an <audio> element: for formats that slices cannot play, and for phones that stop Web Audio
 // when they are locked. Songs follow each other with a short gap.
-import { Refusal, post } from '../../api/client.ts';
+import { api, Refusal, urlOf } from '../../api/client.ts';
 import { machines, passOver } from '../../api/machines.ts';
 import type { Wanted } from './in-step.ts';
 import type { Emit, Playable, PlayOptions, State, Way } from './engine.ts';
@@ -24,7 +24,7 @@ const isSafeHere = (): boolean => machines.peek()[0]?.url === location.origin;
 
 /** Address of the song for an element, which cannot send a login to another machine. */
 async function addressElsewhere({ id }: Playable): Promise<string> {
-  const { url } = await post<{ readonly url: string }>('/api/play', { song: id });
+  const { url } = await api('POST /api/play', { body: { song: id } });
   return new URL(url, machines.peek()[0]?.url).href;
 }
 
@@ -72,7 +72,7 @@ export class ElementWay implements Way {
     this.#become(paused ? 'paused' : 'loading');
     if (song.codec === 'alac' && this.#audio.canPlayType('audio/mp4; codecs="alac"') === '')
       return this.#give(song, 'FORMAT', ALAC);
-    if (isSafeHere()) this.#open(`/api/songs/${song.id}/audio`);
+    if (isSafeHere()) this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: song.id } }));
     else void this.#goOn();
     clearInterval(this.#watch);
     this.#watch = setInterval(() => this.#look(), WATCH_MS);

@@ -105,7 +105,7 @@ t.test('the queue', async (t) => {
 });
 
 t.test('songs of one album keep their differences, and no sample gets louder than full scale', async (t) => {
-  const { gainOf } = await webModule('../lib/loudness.ts');
+  const { gainOf } = await webModule('../lib/music/loudness.ts');
   const [quiet, loud] = [{ gainDb: 6, peak: 0.25 }, { gainDb: 6, peak: 1 }];
   const song = { albumId: 'al', trackLoudness: quiet, albumLoudness: { gainDb: -3, peak: 0.9 } };
   t.equal(gainOf(song, { albumId: 'al' }), -3);
@@ -116,7 +116,7 @@ t.test('songs of one album keep their differences, and no sample gets louder tha
 });
 
 t.test('beginnings of words are marked, whatever their accents, and no letter is lost', async (t) => {
-  const { partsOf } = await webModule('words/found.ts');
+  const { partsOf } = await webModule('i18n/found.ts');
   const marked = (text: string, words: string): string =>
     partsOf(text, words).map((part: any) => (part.isFound ? `[${part.text}]` : part.text)).join('');
   t.equal(marked('Été (Live)', 'ete li'), '[Été] ([Li]ve)');
@@ -129,8 +129,8 @@ t.test('beginnings of words are marked, whatever their accents, and no letter is
 
 t.test('times and days are written as people say them, in their language', async (t) => {
   speaks('en-GB');
-  const { clock, day } = await webModule('words/language.ts');
-  const { common } = await webModule('words/common.ts');
+  const { clock, day } = await webModule('i18n/language.ts');
+  const { common } = await webModule('i18n/common.ts');
   speaks('ca', 'es-MX');
   const spanish = await webModule('songs/words.ts');
   t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
@@ -147,7 +147,7 @@ t.test('times and days are written as people say them, in their language', async
 });
 
 t.test('an answer that was overtaken never replaces a newer one, and a page that did not come is asked for again', async (t) => {
-  const { Pages } = await webModule('parts/pages.ts');
+  const { Pages } = await webModule('components/pages.ts');
   const asked: { readonly resolve: (answer: object) => void; readonly reject: (error: Error) => void }[] = [];
   const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   const pages = new Pages(() => new Promise((resolve, reject) => asked.push({ resolve, reject })), 2);
@@ -171,7 +171,7 @@ t.test('an answer that was overtaken never replaces a newer one, and a page that
 });
 
 t.test('work that is wanted again while it runs is done once more, and never twice at the same time', async (t) => {
-  const { oneAtATime } = await webModule('house/one-at-a-time.ts');
+  const { oneAtATime } = await webModule('api/one-at-a-time.ts');
   const ends: (() => void)[] = [];
   const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   const again = oneAtATime(() => new Promise<void>((resolve) => ends.push(resolve)));
@@ -197,7 +197,7 @@ t.test('a change is sent to one machine only, since it may have been made before
     Reflect.deleteProperty(globalThis, 'location');
   });
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
-  const { ask, learnMachines } = await webModule('house/machines.ts');
+  const { ask, learnMachines } = await webModule('api/machines.ts');
   learnMachines(['a', 'b'].map((name) => ({ name, url: `http://${name}` })));
   const asked: unknown[] = [];
   globalThis.fetch = async (url) => {
@@ -212,7 +212,7 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
   const { fetch } = globalThis;
   speaks('en');
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
-  const { hearTime, houseNow, isTimed, keepTime } = await webModule('house/time.ts');
+  const { hearTime, houseNow, isTimed, keepTime } = await webModule('api/time.ts');
   t.teardown(() => {
     keepTime(false);
     globalThis.fetch = fetch;

@@ -4,7 +4,7 @@ import { webModule } from '../../fixtures/web-module.ts';
 
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en'] }, configurable: true });
 
-const radios = await webModule('next/radio-state.ts');
+const radios = await webModule('recommendations/radio-state.ts');
 const queues = await webModule('player/queue.ts');
 
 const answer = (names: string): object[] => [...names].map((id) => ({ song: { id }, reason: { kind: 'sound' } }));

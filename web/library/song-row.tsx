@@ -13,13 +13,11 @@ import { clock } from '../i18n/language.ts';
 import { isHidden, isLoved } from './marks.ts';
 import { songKeys, songMenuOf } from './song-menu.ts';
 import './song-row.css';
+import { artistOf, titleOf } from './song-names.ts';
 import { songMenu as words } from './words.ts';
 
 /** Songs of this length and longer have a whole line. */
 const LONGEST_MS = 7 * 60_000;
-
-export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
-export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
 
 /** Title and artist below each other. */
 export const SongNames = ({ song }: { readonly song: SongJson }) => (

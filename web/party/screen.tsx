@@ -1,8 +1,8 @@
 // The party on a big screen: the cover, the words in step with the sound, what comes next, and the way in.
 import { useEffect } from 'preact/hooks';
-import { artistOf, titleOf } from '../library/song-row.tsx';
 import { Cover } from '../components/cover.tsx';
 import { tellTrouble } from '../components/toast.tsx';
+import { artistOf, titleOf } from '../library/song-names.ts';
 import { Words } from '../player/lyrics.tsx';
 import { control, isSame, queues } from '../player/shared-queue.ts';
 import { Invitation } from './invitation.tsx';

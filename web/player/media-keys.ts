@@ -1,7 +1,7 @@
 // The keys of a keyboard or of headphones, the player on a locked screen, and the name of the browser's tab.
 import { effect } from '@preact/signals';
 import { urlOf } from '../api/client.ts';
-import { artistOf, titleOf } from '../library/song-row.tsx';
+import { artistOf, titleOf } from '../library/song-names.ts';
 import { current, isPlaying, jumps, position } from './now.ts';
 import { next, previous, seek, seekBy, toggle } from './player.ts';
 

@@ -7,7 +7,7 @@ import { computers, nameOf } from '../api/status.ts';
 import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
 import { songMenuOf } from '../library/song-menu.ts';
-import { artistOf, titleOf } from '../library/song-row.tsx';
+import { artistOf, titleOf } from '../library/song-names.ts';
 import { songMenu } from '../library/words.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';

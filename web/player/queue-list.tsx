@@ -1,11 +1,12 @@
 // The queue. Songs are moved by dragging, or with Alt and the arrow keys, and taken out with Delete.
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
+import { titleOf } from '../library/song-names.ts';
 import type { Entry } from './queue.ts';
 import { Cover } from '../components/cover.tsx';
 import { IconButton } from '../components/controls.tsx';
 import { useRowKeys } from '../components/row-keys.ts';
-import { SongNames, titleOf } from '../library/song-row.tsx';
+import { SongNames } from '../library/song-row.tsx';
 import { clock } from '../i18n/language.ts';
 import { queue } from './now.ts';
 import { changeQueue, jump } from './player.ts';

@@ -2,7 +2,7 @@
 // only has to take the one before. What a listener added stands before the rest of the list that playing began from.
 import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import type { Radio } from '../recommendations/radio-state.ts';
+import type { Radio } from '../recommendations/radio-types.ts';
 
 export interface Entry {
   /** Tells this entry from others with the same song. */

@@ -1,7 +1,8 @@
 // One song of a playlist: with a handle to move it, and the person who added it.
 import type { TargetedPointerEvent } from 'preact';
 import type { ItemJson } from '../../lib/api/playlists.ts';
-import { artistOf, Bars, lineOf, titleOf } from '../library/song-row.tsx';
+import { artistOf, titleOf } from '../library/song-names.ts';
+import { Bars, lineOf } from '../library/song-row.tsx';
 import { isHidden, isLoved } from '../library/marks.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';

@@ -1,28 +1,9 @@
 // A radio as plain data: what it began with, what it chose so far, and what its listener made of that. It belongs to
 // the queue that it fills. So it survives a reload, and ends when other music begins.
-import type { ReasonJson, SuggestionJson } from '../../lib/api/recommendations.ts';
+import type { SuggestionJson } from '../../lib/api/recommendations.ts';
 import type { BodyOf } from '../api/client.ts';
 import { type Entry, extended, type Queue } from '../player/queue.ts';
-
-interface Chosen {
-  readonly id: string;
-  readonly reason: ReasonJson;
-  /** Whether the listener loved the song before. Love that began here teaches the radio. */
-  readonly wasLoved: boolean;
-}
-
-export interface Radio {
-  /** Ids of songs, albums, artists, genres and playlists. */
-  readonly from: readonly string[];
-  /** Name of what it began with. */
-  readonly name: string;
-  /** From 0, close to the beginning, to 100, far away. */
-  readonly far: number;
-  /** Songs that it chose, the latest last. */
-  readonly chosen: readonly Chosen[];
-  /** Songs that the listener did not want, the latest last. */
-  readonly skipped: readonly string[];
-}
+import type { Chosen, Radio } from './radio-types.ts';
 
 /** Songs that a radio remembers. One question names them all, and has to fit into 16 KiB. */
 export const FROM_MAX = 60;

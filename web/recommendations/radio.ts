@@ -20,12 +20,12 @@ import {
   filled,
   FROM_MAX,
   questionOf,
-  type Radio,
   radioOf,
   unfilled,
   withRadio,
   withSkipped,
 } from './radio-state.ts';
+import type { Radio } from './radio-types.ts';
 import { radio as words } from './words.ts';
 
 /** Songs that wait after an answer: enough for a quarter of an hour without the house. */

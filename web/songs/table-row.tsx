@@ -1,5 +1,6 @@
 // One song in the long table. A press plays it; Ctrl, Shift or a long press selects it.
-import { Bars, artistOf, titleOf } from '../library/song-row.tsx';
+import { artistOf, titleOf } from '../library/song-names.ts';
+import { Bars } from '../library/song-row.tsx';
 import { songKeys, songMenuOf } from '../library/song-menu.ts';
 import { songMenu } from '../library/words.ts';
 import { IconButton } from '../components/controls.tsx';

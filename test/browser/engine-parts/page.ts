@@ -6,9 +6,10 @@ import { urlOf } from '../../../web/api/client.ts';
 import { type Machine, learnMachines, machines } from '../../../web/api/machines.ts';
 import { SongBytes } from '../../../web/player/engine/bytes.ts';
 import { NotCut } from '../../../web/player/engine/cutters/cutter.ts';
-import { type Engine, openEngine } from '../../../web/player/engine/engine.ts';
+import { openEngine } from '../../../web/player/engine/engine.ts';
 import { heardTime } from '../../../web/player/engine/in-step.ts';
 import { cutSong, decode } from '../../../web/player/engine/sound.ts';
+import type { Engine } from '../../../web/player/engine/types.ts';
 import type { Controlled, Damaged, Difference, Heard, SliceDifference, Stepped, TestSong } from './types.ts';
 
 const audioUrl = ({ id }: TestSong): string => urlOf('GET /api/songs/:id/audio', { params: { id } });

@@ -3,7 +3,7 @@
 import { api, Refusal, urlOf } from '../../api/client.ts';
 import { machines, passOver } from '../../api/machines.ts';
 import type { Wanted } from './in-step.ts';
-import type { Emit, Playable, PlayOptions, State, Way } from './engine.ts';
+import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
 const SILENCE_MS = 2_500;

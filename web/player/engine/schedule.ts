@@ -2,7 +2,7 @@
 // missed.
 import { Refusal } from '../../api/client.ts';
 import { OtherFile, SongBytes } from './bytes.ts';
-import type { Emit, Playable, PlayOptions, State, Way } from './engine.ts';
+import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
 import type { Wanted } from './in-step.ts';
 import { cutSong, decode } from './sound.ts';
 import { Speaker } from './speaker.ts';

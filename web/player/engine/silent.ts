@@ -1,6 +1,6 @@
 // Plays nothing, and counts the time. Music that sounds on other devices is shown and controlled by the same player as
 // music that sounds here.
-import type { Emit, Playable, PlayOptions, Way } from './engine.ts';
+import type { Emit, Playable, PlayOptions, Way } from './types.ts';
 
 export class SilentWay implements Way {
   readonly #emit: Emit;

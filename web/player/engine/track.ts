@@ -1,7 +1,7 @@
 // A song on its way to the loudspeaker, and the pieces of sound that are scheduled for it.
 import type { SongBytes } from './bytes.ts';
 import type { Cut } from './cutters/cutter.ts';
-import type { Playable } from './engine.ts';
+import type { Playable } from './types.ts';
 import { heardTime } from './in-step.ts';
 import type { Speaker } from './speaker.ts';
 

@@ -1,0 +1,64 @@
+// The interface of the audio engine, shared by its playback backends.
+import type { Wanted } from './in-step.ts';
+
+/** A song, as far as the engine has to know it. */
+export interface Playable {
+  readonly id: string;
+  readonly codec: string;
+  readonly suffix?: string;
+  readonly durationMs: number;
+  /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
+  readonly gainDb: number;
+}
+
+export interface PlayOptions {
+  readonly atSeconds?: number;
+  /** Song that follows without a gap. */
+  readonly next?: Playable | undefined;
+  /** Get ready, and wait for resume(). */
+  readonly paused?: boolean;
+  /** The music runs already, on another device. The sound begins where that is by then. */
+  readonly isRunning?: boolean;
+}
+
+export type State = 'idle' | 'loading' | 'playing' | 'paused' | 'waiting';
+
+export type EngineEvent =
+  | { readonly kind: 'state'; readonly state: State }
+  /** The next song began by itself. */
+  | { readonly kind: 'song'; readonly song: Playable }
+  /** The last song is over. */
+  | { readonly kind: 'ended' }
+  /** A song cannot be played, or not to its end. The engine goes on to the next one by itself, or says `ended`. */
+  | { readonly kind: 'trouble'; readonly song: Playable; readonly code: string; readonly message: string };
+
+export interface Engine {
+  /** Call it from a press the first time: browsers start no sound without one. Else the state becomes `paused`. */
+  play(song: Playable, options?: PlayOptions): void;
+  pause(): void;
+  resume(): void;
+  seek(seconds: number): void;
+  /** Sets the song that follows. The choice may change until that song is heard. */
+  next(song: Playable | undefined): void;
+  stop(): void;
+  /** 0 to 1. */
+  volume: number;
+  /** True if other devices make the sound. The song goes on at the same second when this changes. */
+  isSilent: boolean;
+  /** Tells the second of the current song that other devices play now. The sound keeps step with them. */
+  wanted: Wanted;
+  /** Moves the sound towards that second. Call it a few times in a second. */
+  keepStep(): number | undefined;
+  /** Seconds in the song that is heard. */
+  readonly position: number;
+  /** Seconds of the song that are ready, from its start. */
+  readonly buffered: number;
+  readonly duration: number;
+  /** @returns a function that ends the listening */
+  on(listener: (event: EngineEvent) => void): () => void;
+}
+
+/** One way to play sound in a browser. The engine chooses the way for each song. */
+export interface Way extends Omit<Engine, 'isSilent' | 'on' | 'wanted'> {}
+
+export type Emit = (event: EngineEvent) => void;

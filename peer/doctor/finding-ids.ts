@@ -1,4 +1,5 @@
 // Names of all findings of `doctor`. Scripts rely on them, and on the exit codes.
+import type { FindingId } from '../../lib/api/findings.ts';
 
 /** In the order in which they are mended. */
 export const EXIT_CODES = {
@@ -19,7 +20,7 @@ export const EXIT_CODES = {
   'other-version': 23,
   'other-network': 24,
   'nobody-answers': 25,
-} as const;
+} as const satisfies Record<FindingId, number>;
 
-export type FindingId = keyof typeof EXIT_CODES;
+export type { FindingId };
 export const FINDING_IDS = Object.keys(EXIT_CODES) as FindingId[];

@@ -1,8 +1,8 @@
 // The rules of a smart playlist, as its editor holds them. The format stands in peer/user-data/playlists/smart/rules.ts.
-import type { FIELDS, FieldName } from '../../peer/user-data/playlists/smart/fields.ts';
+import type { FieldKind, FieldName } from '../../lib/api/smart-fields.ts';
 
 /** Comparisons for each field. */
-export const KINDS: { readonly [Name in FieldName]: (typeof FIELDS)[Name]['kind'] } = {
+export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
   starred: 'flag', heard: 'date', plays: 'number', rating: 'number', skips: 'number', starredAt: 'date',
   albumPlays: 'number', artistPlays: 'number', albumHeard: 'date', artistHeard: 'date', playlist: 'playlist',
   title: 'text', artist: 'text', albumArtist: 'text', album: 'text', genre: 'text', composer: 'text', year: 'number',

@@ -1,5 +1,7 @@
-// The fields of songs that smart playlists can use in rules and orders. A new field is one line in this table, and one
-// in navidrome-names.ts if Navidrome has it too. Rules, orders and typed words derive from the table.
+// The fields of songs that smart playlists can use in rules and orders. A new field is one line in this table, one
+// in lib/api/smart-fields.ts, and one in navidrome-names.ts if Navidrome has it too. Rules, orders and typed words
+// derive from the table.
+import type { FieldKind, FieldName } from '../../../../lib/api/smart-fields.ts';
 import type { FileDetails, Loudness } from '../../../../lib/music/file-details.ts';
 import type { SongId } from '../../../../lib/ids.ts';
 import { type FileDescription, sizeOf, type Tags } from '../../../../lib/music/song.ts';
@@ -178,9 +180,9 @@ export const FIELDS = {
   lyrics: { kind: 'flag', words: 'with lyrics', not: 'without lyrics', of: (song) => details(song).hasLyrics },
 
   playlist: { kind: 'playlist', words: 'in playlist', of: ({ playlists }) => playlists },
-} as const satisfies Readonly<Record<string, Field>>;
+} as const satisfies { readonly [Name in FieldName]: Extract<Field, { readonly kind: FieldKind<Name> }> };
 
-export type FieldName = keyof typeof FIELDS;
+export type { FieldName };
 export const FIELD_NAMES = Object.keys(FIELDS) as readonly FieldName[];
 export type FieldOf<Kind extends Field['kind']> = {
   [Name in FieldName]: (typeof FIELDS)[Name] extends { readonly kind: Kind } ? Name : never;

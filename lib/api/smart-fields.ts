@@ -1,0 +1,52 @@
+// The fields that smart playlist rules can use. The peer evaluates them, and the web app's editor offers them.
+
+interface FieldsByKind {
+  readonly flag: 'starred' | 'compilation' | 'cover' | 'lyrics';
+  readonly date: 'heard' | 'starredAt' | 'albumHeard' | 'artistHeard' | 'added' | 'changed';
+  readonly number:
+    | 'plays'
+    | 'rating'
+    | 'skips'
+    | 'albumPlays'
+    | 'artistPlays'
+    | 'year'
+    | 'track'
+    | 'disc'
+    | 'length'
+    | 'size'
+    | 'bitrate'
+    | 'sampleRate'
+    | 'bitDepth'
+    | 'channels'
+    | 'trackGain'
+    | 'trackPeak'
+    | 'albumGain'
+    | 'albumPeak';
+  readonly playlist: 'playlist';
+  readonly text:
+    | 'title'
+    | 'artist'
+    | 'albumArtist'
+    | 'album'
+    | 'genre'
+    | 'composer'
+    | 'codec'
+    | 'fileType'
+    | 'sortTitle'
+    | 'sortArtist'
+    | 'sortAlbum'
+    | 'sortAlbumArtist'
+    | 'recordingId'
+    | 'trackId'
+    | 'releaseId'
+    | 'releaseGroupId'
+    | 'artistId'
+    | 'albumArtistId';
+}
+
+export type FieldName = FieldsByKind[keyof FieldsByKind];
+
+/** The kind of value that a field holds, which determines its operators. */
+export type FieldKind<Name extends FieldName> = {
+  [Kind in keyof FieldsByKind]: Name extends FieldsByKind[Kind] ? Kind : never;
+}[keyof FieldsByKind];

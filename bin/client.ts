@@ -6,7 +6,17 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { browseOnce } from '../discovery/browse-once.ts';
 import type { Candidate } from '../discovery/instance.ts';
-import type { EventJson, LogJson } from '../lib/api/log.ts';
+import type { Api } from '../lib/api/index.ts';
+import type { EventJson } from '../lib/api/log.ts';
+import {
+  type AnyInput,
+  type Input,
+  type InputArguments,
+  type JsonRoute,
+  type Output,
+  prepare,
+  type RouteName,
+} from '../lib/api/request.ts';
 import type { SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
@@ -25,6 +35,15 @@ const PAGE_EVENTS = 1_000;
 
 /** Looks for peers on the LAN. */
 export type Browse = () => Promise<readonly Pick<Candidate, 'host' | 'httpPort' | 'name'>[]>;
+
+/** The routes that respond with the given media type. */
+type RouteOfType<Type extends string> = {
+  [Name in RouteName]: Api[Name] extends { readonly type: Type } ? Name : never;
+}[RouteName];
+
+interface Abortable {
+  readonly signal?: AbortSignal;
+}
 
 export class Client {
   readonly url: string;
@@ -55,7 +74,10 @@ export class Client {
       process.stderr.write(`no spotify-peer runs here; asking ${printable(name) || host}\n`);
       return found;
     }
-    throw new PeerError('NO_PEER', `no spotify-peer runs here or was found on this LAN; start one with: ${program} start`);
+    throw new PeerError(
+      'NO_PEER',
+      `no spotify-peer runs here or was found on this LAN; start one with: ${program} start`,
+    );
   }
 
   static async #running(dataFolder: string): Promise<Client | undefined> {
@@ -70,8 +92,9 @@ export class Client {
   }
 
   async #answers(): Promise<boolean> {
+    const { path } = prepare('GET /healthz');
     try {
-      return (await ask(`${this.url}/healthz`, { signal: AbortSignal.timeout(ANSWER_MS) })).resume().statusCode === 200;
+      return (await ask(this.url + path, { signal: AbortSignal.timeout(ANSWER_MS) })).resume().statusCode === 200;
     } catch {
       return false;
     }
@@ -80,15 +103,15 @@ export class Client {
   /** The same peer, asked by a person who has an account.
    *  @throws PeerError FORBIDDEN */
   async as(name: string, password: string): Promise<Client> {
-    const answer = await this.#post('/api/login', { name, password });
+    const answer = await this.#send('POST /api/login', { body: { name, password } } satisfies Input<'POST /api/login'>);
     answer.resume();
     const [cookie = ''] = (answer.headers['set-cookie']?.[0] ?? '').split(';');
     return new Client(this.url, { cookie, origin: this.url });
   }
 
-  status = (): Promise<StatusJson> => this.get<StatusJson>('/api/status');
+  status = (): Promise<StatusJson> => this.api('GET /api/status');
 
-  song = (id: string): Promise<SongJson> => this.get<SongJson>(`/api/songs/${id}`);
+  song = (id: string): Promise<SongJson> => this.api('GET /api/songs/:id', { params: { id } });
 
   /** Songs in order, page by page, at most `limit`; and how many match in all, when that is known. */
   async search(words: string, limit: number): Promise<SearchJson> {
@@ -96,7 +119,7 @@ export class Client {
     let total: number | null = null;
     while (songs.length < limit) {
       const asked = Math.min(PAGE_SONGS, limit - songs.length);
-      const page = await this.get<SearchJson>(`/api/search?q=${encodeURIComponent(words)}&limit=${asked}&offset=${songs.length}`);
+      const page = await this.api('GET /api/search', { query: { q: words, limit: asked, offset: songs.length } });
       songs.push(...page.songs);
       total = page.total;
       if (page.songs.length < asked) break;
@@ -106,17 +129,18 @@ export class Client {
 
   /** The whole event log, in order. */
   async *allEvents(): AsyncGenerator<EventJson> {
-    for (let after: string | null = null; ; ) {
-      const page: LogJson = await this.get<LogJson>(`/api/log?limit=${PAGE_EVENTS}${after === null ? '' : `&after=${after}`}`);
+    let after: string | undefined;
+    for (;;) {
+      const page = await this.api('GET /api/log', { query: { limit: PAGE_EVENTS, after } });
       yield* page.events;
       if (page.events.length < PAGE_EVENTS) return;
-      after = page.next;
+      after = page.next ?? undefined;
     }
   }
 
   /** Its latest `count` events, in order. */
   async lastEvents(count: number): Promise<readonly EventJson[]> {
-    if (count <= PAGE_EVENTS) return (await this.get<LogJson>(`/api/log?last=${count}`)).events;
+    if (count <= PAGE_EVENTS) return (await this.api('GET /api/log', { query: { last: count } })).events;
     // more than a page is read from the start on, and never held whole
     const last: EventJson[] = [];
     for await (const event of this.allEvents()) {
@@ -127,39 +151,42 @@ export class Client {
   }
 
   /** The texts of Server-Sent Events. Resolves when the peer listens for us, ends when `signal` aborts or the peer ends. */
-  async follow(path: string, signal: AbortSignal): Promise<AsyncGenerator<string>> {
-    return eventTexts(await this.#ask(path, { signal }));
+  async follow<Name extends RouteOfType<'text/event-stream'>>(
+    name: Name,
+    input: Input<Name> & Required<Abortable>,
+  ): Promise<AsyncGenerator<string>> {
+    return eventTexts(await this.#send(name, input));
   }
 
-  async get<T>(path: string): Promise<T> {
-    return (await json(await this.#ask(path))) as T;
+  /** Calls a route that responds with JSON. */
+  async api<Name extends JsonRoute>(name: Name, ...[input]: InputArguments<Name, Abortable>): Promise<Output<Name>> {
+    return (await json(await this.#send(name, input))) as Output<Name>;
   }
 
-  async post<T>(path: string, body: object = {}, options: Pick<RequestOptions, 'signal'> = {}): Promise<T> {
-    return (await json(await this.#post(path, body, options))) as T;
+  /** Opens the response of an audio route as a stream. */
+  download<Name extends RouteOfType<'audio/*'>>(
+    name: Name,
+    ...[input]: InputArguments<Name>
+  ): Promise<IncomingMessage> {
+    return this.#send(name, input);
   }
 
-  #post(path: string, body: object, { signal }: Pick<RequestOptions, 'signal'> = {}): Promise<IncomingMessage> {
-    const headers = { 'content-type': 'application/json' };
-    return this.#ask(path, { method: 'POST', headers, signal }, JSON.stringify(body));
-  }
-
-  /** The bytes that an address answers with. */
-  download(path: string): Promise<IncomingMessage> {
-    return this.#ask(path);
-  }
-
-  async #ask(path: string, options: RequestOptions = {}, body?: string): Promise<IncomingMessage> {
+  async #send(name: RouteName, { signal, ...input }: AnyInput & Abortable = {}): Promise<IncomingMessage> {
+    const { method, path, body } = prepare(name, input);
+    const headers = { ...(body !== undefined && { 'content-type': 'application/json' }), ...this.#login };
     let answer: IncomingMessage;
     try {
-      answer = await ask(`${this.url}${path}`, { ...options, headers: { ...options.headers, ...this.#login } }, body);
+      answer = await ask(this.url + path, { method, headers, signal }, body);
     } catch (cause) {
       throw new PeerError('NO_PEER', `the peer at ${this.url} does not answer`, { cause });
     }
     if (answer.statusCode === 200) return answer;
     const { error } = (await json(answer).catch(() => ({}))) as { error?: { code?: ErrorCode; message?: string } };
     if (error?.code === 'FORBIDDEN' && !this.#login) {
-      throw new PeerError('FORBIDDEN', `the peer at ${this.url} does this only for its own machine; start one here with: ${program} start`);
+      throw new PeerError(
+        'FORBIDDEN',
+        `the peer at ${this.url} does this only for its own machine; start one here with: ${program} start`,
+      );
     }
     throw new PeerError(error?.code ?? 'NOT_FOUND', error?.message ?? `the peer answered ${answer.statusCode}`);
   }

@@ -1,5 +1,4 @@
 // Lists of albums, artists and genres.
-import type { AlbumPageJson } from '../../lib/api/library.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
@@ -7,7 +6,7 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { albumTable, albumText, artistTable, genreTable } from '../output/library.ts';
 import { type Look, lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
-import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF } from '../resolve/albums.ts';
+import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF, type Query } from '../resolve/albums.ts';
 
 export interface ListOptions extends DataOptions {
   readonly limit?: string;
@@ -35,21 +34,22 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
     : await list(client, 'albums', { q: asked, ...(await narrowed(client, options)), ...orderOf(options, seed) }, limit);
   const [album] = found.items;
   if (asked === '' || found.total > 1 || album === undefined) return show('albums', found, albumTable, { asked, ...options });
-  const page = await client.get<AlbumPageJson>(`/api/albums/${album.id}`);
+  const page = await client.api('GET /api/albums/:id', { params: { id: album.id } });
   const withSongs = { ...page.album, tracks: page.tracks };
   process.stdout.write(`${options.json ? JSON.stringify([withSongs]) : albumText(page, lookOf(process.stdout))}\n`);
 }
 
-async function narrowed(client: Client, { artist, genre }: AlbumsOptions): Promise<Record<string, string>> {
+async function narrowed(client: Client, { artist, genre }: AlbumsOptions): Promise<Query<'albums'>> {
   return {
-    ...(artist ? { artist: (await findOne(client, 'artists', artist.join(' '))).id } : {}),
-    ...(genre ? { genre: (await findOne(client, 'genres', genre.join(' '))).id } : {}),
+    artist: artist && (await findOne(client, 'artists', artist.join(' '))).id,
+    genre: genre && (await findOne(client, 'genres', genre.join(' '))).id,
   };
 }
 
-const orderOf = ({ order }: AlbumsOptions, seed: number): Record<string, string> => ({
-  ...(order === undefined ? {} : { order }),
-  ...(order === 'random' ? { seed: String(seed) } : {}),
+const orderOf = ({ order }: AlbumsOptions, seed: number): Query<'albums'> => ({
+  // The peer validates the order, because it may support more of them than this version does.
+  order: order as Query<'albums'>['order'],
+  seed: order === 'random' ? seed : undefined,
 });
 
 export async function artists(words: readonly string[], options: ListOptions): Promise<void> {

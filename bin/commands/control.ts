@@ -1,17 +1,19 @@
 // Remote control: pauses, goes on, skips and seeks on a device of the house, and sets its volume.
 import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { printable } from '../output/text.ts';
-import { queuePath } from '../player/queue-path.ts';
 import { program } from '../program.ts';
 import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];
 }
+
+type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
 interface Target {
   readonly client: Client;
@@ -22,7 +24,7 @@ interface Target {
 /** The device that is named, else the only one that has music. */
 async function find({ on, ...options }: ControlOptions): Promise<Target> {
   const client = await Client.any(dataFolder(options));
-  const [devices, queues] = await Promise.all([devicesHere(client), client.get<readonly QueueJson[]>('/api/queues')]);
+  const [devices, queues] = await Promise.all([devicesHere(client), client.api('GET /api/queues')]);
   const queueOn = ({ id }: NamedDevice): QueueJson | undefined => queues.find((queue) => queue.devices.includes(id));
   const device = on === undefined ? onlyOne(devices, queueOn) : findDevice(devices, on.join(' '));
   return { client, device, queue: queueOn(device) };
@@ -40,30 +42,33 @@ function onlyOne(
   return device;
 }
 
-async function change(options: ControlOptions, wish: (queue: WholeQueueJson) => object): Promise<void> {
+async function change(options: ControlOptions, wish: (queue: WholeQueueJson) => QueueUpdate): Promise<void> {
   const { client, device, queue } = await find(options);
   if (queue === undefined) throw new PeerError('NOT_FOUND', printable(`${device.called} has no music yet`));
-  await client.post(queuePath(queue), wish(await client.get<WholeQueueJson>(queuePath(queue))));
+  const whole = await client.api('GET /api/queues/:person/:id', { params: queue });
+  await client.api('POST /api/queues/:person/:id', { params: queue, body: wish(whole) });
 }
 
-export const pause = (options: ControlOptions): Promise<void> => change(options, () => ({ playing: false }));
-export const goOn = (options: ControlOptions): Promise<void> => change(options, () => ({ playing: true }));
+export const pause = (options: ControlOptions): Promise<void> =>
+  change(options, (): QueueUpdate => ({ playing: false }));
+export const goOn = (options: ControlOptions): Promise<void> =>
+  change(options, (): QueueUpdate => ({ playing: true }));
 
 export const next = (options: ControlOptions): Promise<void> =>
-  change(options, ({ index, songs, repeat }) => {
+  change(options, ({ index, songs, repeat }): QueueUpdate => {
     if (index + 1 < songs.length) return { index: index + 1, playing: true };
     if (repeat === 'off') throw new PeerError('NOT_FOUND', 'no song follows');
     return { index: 0, playing: true };
   });
 
 export const previous = (options: ControlOptions): Promise<void> =>
-  change(options, ({ index }) => ({ index: Math.max(0, index - 1), playing: true }));
+  change(options, ({ index }): QueueUpdate => ({ index: Math.max(0, index - 1), playing: true }));
 
 /** @param time seconds, or minutes and seconds as in 1:30 */
 export async function seek(time: string, options: ControlOptions): Promise<void> {
   const [, minutes = '0', seconds = ''] = /^(?:(\d{1,4}):)?(\d{1,5})$/.exec(time) ?? [];
   if (seconds === '') throw new PeerError('BAD_USAGE', 'give the time in seconds, or as in 1:30');
-  await change(options, () => ({ positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 }));
+  await change(options, (): QueueUpdate => ({ positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 }));
 }
 
 /** @param percent 0 to 100 */
@@ -71,5 +76,5 @@ export async function volume(percent: string, options: ControlOptions): Promise<
   const level = wholeNumber('the volume', percent, 0);
   if (level > 100) throw new PeerError('BAD_USAGE', 'the volume is between 0 and 100');
   const { client, device } = await find(options);
-  await client.post(`/api/devices/${device.id}`, { volume: level });
+  await client.api('POST /api/devices/:id', { params: { id: device.id }, body: { volume: level } });
 }

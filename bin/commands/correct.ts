@@ -1,7 +1,6 @@
 // Tags that are put right for the whole house, without touching a file.
 import { readFile } from 'node:fs/promises';
-import type { CorrectionsJson, UndoneJson } from '../../lib/api/corrections.ts';
-import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX } from '../../lib/limits.ts';
@@ -25,16 +24,17 @@ export interface CorrectOptions extends ProfileOptions {
 }
 
 export async function correct(words: readonly string[], { title, artist, album, track, year, cover, undo = false, ...options }: CorrectOptions): Promise<void> {
-  const fields = {
-    ...(title && { title: title.join(' ') }),
-    ...(artist && { artist: artist.join(' ') }),
-    ...(album && { album: album.join(' ') }),
-    ...(track !== undefined && { track: wholeNumber('--track', track, 0) }),
-    ...(year !== undefined && { year: wholeNumber('--year', year, 0) }),
-    ...(cover !== undefined && { cover: await pictureIn(cover) }),
+  const fields: Omit<Input<'POST /api/corrections'>['body'], 'profile' | 'songs'> = {
+    title: title?.join(' '),
+    artist: artist?.join(' '),
+    album: album?.join(' '),
+    track: track === undefined ? undefined : wholeNumber('--track', track, 0),
+    year: year === undefined ? undefined : wholeNumber('--year', year, 0),
+    cover: cover === undefined ? undefined : await pictureIn(cover),
   };
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
   const client = await Client.any(dataFolder(options));
-  const isEmpty = Object.keys(fields).length === 0;
+  const isEmpty = given.length === 0;
   if (words.length === 0 && (undo || !isEmpty)) throw new PeerError('BAD_USAGE', `say which song first, as in: ${program} correct WORDS ${undo ? '--undo' : '--title …'}`);
   if (words.length === 0) return list(client, options);
   if (undo !== isEmpty) throw new PeerError('BAD_USAGE', undo ? '--undo takes everything back, and goes with no other option' : `say what is right, as in: ${program} correct ${words.join(' ')} --title …`);
@@ -43,11 +43,15 @@ export async function correct(words: readonly string[], { title, artist, album, 
   if (songs.length > 1 && (title || track !== undefined)) throw new PeerError('BAD_USAGE', `these are ${songs.length} songs, and each has its own ${title ? 'title' : 'number'}; say more words, or give an id`);
   const ids = songs.map(({ id }) => id);
   if (undo) {
-    const undone = await client.post<UndoneJson>('/api/corrections/undo', { profile: profileOf(options), songs: ids });
+    const undone = await client.api('POST /api/corrections/undo', {
+      body: { profile: profileOf(options), songs: ids },
+    });
     return tellWritten(options, undone, `took back ${plural(undone.undone, 'correction')} of ${named(songs)}`);
   }
-  const written = await client.post<WrittenJson>('/api/corrections', { profile: profileOf(options), songs: ids, ...fields });
-  const what = Object.entries(fields).map(([field, value]) => (field === 'cover' ? 'another cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`)));
+  const written = await client.api('POST /api/corrections', {
+    body: { profile: profileOf(options), songs: ids, ...fields },
+  });
+  const what = given.map(([field, value]) => (field === 'cover' ? 'another cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`)));
   tellWritten(options, { ...written, songs: ids }, `${named(songs)}: ${what.join(', ')}, for everybody; undo it with: ${program} correct ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`);
 }
 
@@ -63,7 +67,7 @@ async function pictureIn(path: string): Promise<string> {
 }
 
 async function list(client: Client, { json }: ProfileOptions): Promise<void> {
-  const { total, corrections } = await client.get<CorrectionsJson>('/api/corrections');
+  const { total, corrections } = await client.api('GET /api/corrections');
   if (json) return void process.stdout.write(`${JSON.stringify(corrections)}\n`);
   if (total === 0) return void process.stdout.write(`nobody corrected a song yet; do it with: ${program} correct WORDS --title …\n`);
   for (const { songId, fields, song } of corrections) {

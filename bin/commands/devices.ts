@@ -13,7 +13,7 @@ export interface DevicesOptions extends DataOptions {
 
 export async function listDevices({ json, ...options }: DevicesOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const [devices, queues] = await Promise.all([devicesHere(client), client.get<readonly QueueJson[]>('/api/queues')]);
+  const [devices, queues] = await Promise.all([devicesHere(client), client.api('GET /api/queues')]);
   const queueOn = (device: string): QueueJson | undefined =>
     queues.find((queue) => queue.playing && queue.devices.includes(device));
   if (json) {
@@ -42,6 +42,6 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
 export async function nameDevice(device: string, name: readonly string[], options: DataOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const { id, called } = findDevice(await devicesHere(client), device);
-  await client.post(`/api/devices/${id}`, { name: name.join(' ') });
+  await client.api('POST /api/devices/:id', { params: { id }, body: { name: name.join(' ') } });
   process.stdout.write(`${called} is called ${name.join(' ')} now\n`);
 }

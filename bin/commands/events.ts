@@ -24,7 +24,7 @@ export async function events({ follow, json, limit, ...options }: EventsOptions)
   const stop = new AbortController();
   if (follow) onStopSignal(() => stop.abort());
   // before the log is read, so that nothing falls between the two
-  const coming = follow ? await client.follow('/api/log/follow', stop.signal) : undefined;
+  const coming = follow ? await client.follow('GET /api/log/follow', { signal: stop.signal }) : undefined;
   const print = json ? printJson : await linesFor(client);
   const printed = new Set<string>();
   for await (const event of latest(client, most)) {

@@ -14,6 +14,6 @@ export async function forget(words: readonly string[], options: DataOptions): Pr
   const member = findPeer(gone.length > 0 ? gone : members, asked);
   const name = printable(member.name) || member.id;
   if (member.state === 'alive') throw new PeerError('BAD_USAGE', `${name} is running; stop it there first`);
-  await client.post('/api/forget', { peer: member.id });
+  await client.api('POST /api/forget', { body: { peer: member.id } });
   process.stdout.write(`the songs that only ${name} had are dropped; if it returns, so do they\n`);
 }

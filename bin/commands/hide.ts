@@ -1,6 +1,6 @@
 // Songs and artists that a person never wants to hear.
-import type { WrittenJson } from '../../lib/api/fields.ts';
 import type { HiddenJson } from '../../lib/api/hidden.ts';
+import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
@@ -15,15 +15,16 @@ import { findOne } from '../resolve/albums.ts';
 import { chooseSongs } from '../resolve/songs.ts';
 
 type Hidden = HiddenJson['hidden'][number];
+type Ids = Pick<Input<'POST /api/hidden'>['body'], 'artists' | 'songs'>;
 
 export async function hide(words: readonly string[], { artist = false, ...options }: ProfileOptions & { readonly artist?: boolean }): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   if (words.length === 0) return list(client, profile, options);
-  const found = artist
+  const found: { readonly ids: Ids; readonly name: string } = artist
     ? await findOne(client, 'artists', words.join(' ')).then(({ id, name }) => ({ ids: { artists: [id] }, name: printable(name) }))
     : await chooseSongs(client, words, { all: false }).then((songs) => ({ ids: { songs: songs.map(({ id }) => id) }, name: songs.map(titleOf).join(', ') }));
-  const hidden = await client.post<WrittenJson>('/api/hidden', { profile, ...found.ids, hidden: true });
+  const hidden = await client.api('POST /api/hidden', { body: { profile, ...found.ids, hidden: true } });
   tellWritten(options, { ...hidden, ...found.ids }, `${found.name} is no longer played for ${profile}`);
 }
 
@@ -35,8 +36,8 @@ export async function unhide(words: readonly string[], options: ProfileOptions):
   const [one, ...others] = things;
   if (!one) throw new PeerError('NOT_FOUND', printable(`${profile} hides nothing that matches '${asked}'; see: ${program} hide`));
   if (others.length > 0) throw new PeerError('BAD_USAGE', printable(`'${asked}' fits ${things.map(nameOf).join(', ')}; say more, or give an id`));
-  const ids = one.what === 'song' ? { songs: [one.id] } : { artists: [one.id] };
-  const shown = await client.post<WrittenJson>('/api/hidden', { profile, ...ids, hidden: false });
+  const ids: Ids = one.what === 'song' ? { songs: [one.id] } : { artists: [one.id] };
+  const shown = await client.api('POST /api/hidden', { body: { profile, ...ids, hidden: false } });
   tellWritten(options, { ...shown, ...ids }, `${nameOf(one)} is played for ${profile} again`);
 }
 
@@ -55,7 +56,7 @@ function meant(hidden: readonly Hidden[], asked: string): readonly Hidden[] {
   return [];
 }
 
-const hiddenBy = async (client: Client, profile: string): Promise<readonly Hidden[]> => (await client.get<HiddenJson>(`/api/hidden?profile=${encodeURIComponent(profile)}`)).hidden;
+const hiddenBy = async (client: Client, profile: string): Promise<readonly Hidden[]> => (await client.api('GET /api/hidden', { query: { profile } })).hidden;
 
 const nameOf = ({ what, id, name, song }: Hidden): string => (song ? titleOf(song) : printable(name) || `${what} ${shortId(id)}`);
 

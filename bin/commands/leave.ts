@@ -1,7 +1,6 @@
 // Before a machine is switched off for good: others get first of all what only it has, and this tells when they have it.
 import { setTimeout } from 'node:timers/promises';
 import type { LeavingJson } from '../../lib/api/copies.ts';
-import type { NetworkJson } from '../../lib/api/network.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
@@ -22,17 +21,17 @@ const REST_FACTOR = 5;
 export async function leave({ cancel, json, ...options }: LeaveOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const say = (leaving: LeavingJson, text: string): void => void process.stdout.write(`${json ? JSON.stringify(leaving) : text}\n`);
-  if (cancel) return say(await client.post<LeavingJson>('/api/leave', { leaving: false }), 'this machine stays');
+  if (cancel) return say(await client.api('POST /api/leave', { body: { leaving: false } }), 'this machine stays');
   const stop = new AbortController();
   onStopSignal(() => stop.abort());
   const network = async (): Promise<string> => {
-    const { name, code } = await client.get<NetworkJson>('/api/network');
+    const { name, code } = await client.api('GET /api/network');
     return code ?? name;
   };
   const left = await network();
   const wait = new LeaveWait();
   let told = '';
-  let leaving = await client.post<LeavingJson>('/api/leave', { leaving: true });
+  let leaving = await client.api('POST /api/leave', { body: { leaving: true } });
   for (;;) {
     const how = wait.step(leaving, performance.now());
     if (how === 'done') return say(leaving, leavingText(leaving));
@@ -45,7 +44,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
     if (text !== told && !json) process.stdout.write(`${text}\n`);
     told = text;
     const askedAt = performance.now();
-    leaving = await client.get<LeavingJson>('/api/leave');
+    leaving = await client.api('GET /api/leave');
     await setTimeout(Math.max(POLL_MS, REST_FACTOR * (performance.now() - askedAt)), undefined, { signal: stop.signal }).catch(() => undefined);
   }
 }

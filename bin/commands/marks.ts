@@ -12,20 +12,16 @@ import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../outp
 import { program } from '../program.ts';
 import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
 
-/** Marks by their address below /api. */
-interface Marks {
-  readonly stars: StarJson;
-  readonly ratings: RatingJson;
-}
-
 const RATING = /^[0-5]$/;
+/** Ratings by the digit that was typed. 0 removes the rating. */
+const RATINGS = [null, 1, 2, 3, 4, 5] as const;
 
 export async function star(words: readonly string[], options: ProfileOptions): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const found = await chooseSongs(client, words, { all: false });
   const songs = found.map(({ id }) => id);
-  const starred = await client.post<WrittenJson>('/api/stars', { profile, songs, starred: true });
+  const starred = await client.api('POST /api/stars', { body: { profile, songs, starred: true } });
   tellWritten(options, { ...starred, songs }, `starred ${found.map(titleOf).join(', ')}`);
 }
 
@@ -33,7 +29,7 @@ export async function star(words: readonly string[], options: ProfileOptions): P
 export async function unstar(words: readonly string[], options: ProfileOptions): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  const gone = await findMarked(client, words, await readMarks(client, 'stars', profile));
+  const gone = await findMarked(client, words, await readStars(client, profile));
   if (gone.length === 0) {
     throw new PeerError(
       'NOT_FOUND',
@@ -41,13 +37,13 @@ export async function unstar(words: readonly string[], options: ProfileOptions):
     );
   }
   const songs = gone.map(({ songId }) => songId);
-  const unstarred = await client.post<WrittenJson>('/api/stars', { profile, songs, starred: false });
+  const unstarred = await client.api('POST /api/stars', { body: { profile, songs, starred: false } });
   tellWritten(options, { ...unstarred, songs }, `removed the star from ${titlesOf(gone)}`);
 }
 
 export async function stars(options: ProfileOptions): Promise<void> {
   const profile = profileOf(options);
-  const all = await readMarks(await Client.any(dataFolder(options)), 'stars', profile);
+  const all = await readStars(await Client.any(dataFolder(options)), profile);
   if (options.json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
     process.stdout.write(`${profile} has no starred song yet; star one with: ${program} star WORDS\n`);
@@ -69,11 +65,11 @@ export async function rate(
       `give a rating from 1 to 5 and then the song, as in: ${program} rate 4 first bus home; 0 takes it back`,
     );
   }
-  const rating = Number(typed) || null;
+  const rating = RATINGS[Number(typed)] ?? null;
   const client = await Client.any(dataFolder(options));
   const found =
     rating === null
-      ? await findMarked(client, words, await readMarks(client, 'ratings', profile))
+      ? await findMarked(client, words, await readRatings(client, profile))
       : (await chooseSongs(client, words, { all: false })).map((song) => ({ songId: song.id, song }));
   if (found.length === 0) {
     throw new PeerError(
@@ -84,7 +80,7 @@ export async function rate(
   const songs = found.map(({ songId }) => songId);
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
   for (const song of songs) {
-    const rated = await client.post<WrittenJson>('/api/ratings', { profile, song, rating });
+    const rated = await client.api('POST /api/ratings', { body: { profile, song, rating } });
     if (rated.acknowledged === 'local only') acknowledged = 'local only';
   }
   const line =
@@ -93,7 +89,7 @@ export async function rate(
 }
 
 async function listRatings(client: Client, profile: string, { json }: ProfileOptions): Promise<void> {
-  const all = await readMarks(client, 'ratings', profile);
+  const all = await readRatings(client, profile);
   if (json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
     process.stdout.write(`${profile} has no rated song yet; rate one with: ${program} rate 4 WORDS\n`);
@@ -105,7 +101,7 @@ const titlesOf = (marks: readonly Pick<StarJson, 'song' | 'songId'>[]): string =
 
 /** Finds the marks of the songs that somebody names. Ids are compared first, because a song that no machine has any more
  *  has no title. */
-async function findMarked<Mark extends Marks[keyof Marks]>(
+async function findMarked<Mark extends StarJson | RatingJson>(
   client: Client,
   words: readonly string[],
   marks: readonly Mark[],
@@ -118,19 +114,22 @@ async function findMarked<Mark extends Marks[keyof Marks]>(
   return marks.filter(({ songId }) => songId === song?.id);
 }
 
-/** Reads all marks of a person, page by page. */
-async function readMarks<Kind extends keyof Marks>(
-  client: Client,
-  kind: Kind,
-  profile: string,
-): Promise<readonly Marks[Kind][]> {
-  const marks: Marks[Kind][] = [];
+/** Reads all stars of a profile, page by page. */
+async function readStars(client: Client, profile: string): Promise<readonly StarJson[]> {
+  const all: StarJson[] = [];
   for (;;) {
-    const query = `profile=${encodeURIComponent(profile)}&offset=${marks.length}`;
-    const page = await client.get<{ readonly total: number } & Readonly<Record<Kind, readonly Marks[Kind][]>>>(
-      `/api/${kind}?${query}`,
-    );
-    marks.push(...page[kind]);
-    if (page[kind].length === 0 || marks.length >= page.total) return marks;
+    const page = await client.api('GET /api/stars', { query: { profile, offset: all.length } });
+    all.push(...page.stars);
+    if (page.stars.length === 0 || all.length >= page.total) return all;
+  }
+}
+
+/** Reads all ratings of a profile, page by page. */
+async function readRatings(client: Client, profile: string): Promise<readonly RatingJson[]> {
+  const all: RatingJson[] = [];
+  for (;;) {
+    const page = await client.api('GET /api/ratings', { query: { profile, offset: all.length } });
+    all.push(...page.ratings);
+    if (page.ratings.length === 0 || all.length >= page.total) return all;
   }
 }

@@ -1,5 +1,4 @@
 import { renderUnicodeCompact } from 'uqr';
-import type { SettingJson } from '../../lib/api/copies.ts';
 import type { NetworkJson } from '../../lib/api/network.ts';
 import { passphraseWarning } from '../../lib/crypto/network-key.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -21,7 +20,7 @@ export interface NetworkOptions extends DataOptions {
   readonly json?: boolean;
 }
 
-export const show = (options: NetworkOptions): Promise<void> => print(options, (client) => client.get<NetworkJson>('/api/network'));
+export const show = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('GET /api/network'));
 
 /** Machines that are here stay in the network as it was until they join the closed one. */
 export async function close({ newKey = false, passphrase, ...options }: NetworkOptions & { readonly newKey?: boolean; readonly passphrase?: readonly string[] }): Promise<void> {
@@ -29,7 +28,7 @@ export async function close({ newKey = false, passphrase, ...options }: NetworkO
   let others: readonly string[] = [];
   const ask = async (client: Client): Promise<NetworkJson> => {
     others = await machinesHere(client);
-    return client.post<NetworkJson>('/api/network/close', { newKey, ...(passphrase && { passphrase: passphrase.join(' ') }) });
+    return client.api('POST /api/network/close', { body: { newKey, passphrase: passphrase?.join(' ') } });
   };
   await print(options, ask, (network) => `${others.length > 0 ? `not in it until they join: ${others.join(', ')}\n` : ''}${cameLine(network)}`);
   if (!options.json) await makeFirstOwner({ ...options, profile: profileOf(options) });
@@ -39,14 +38,14 @@ export async function close({ newKey = false, passphrase, ...options }: NetworkO
 export async function open(options: NetworkOptions): Promise<void> {
   let others: readonly string[] = [];
   const ask = async (client: Client): Promise<NetworkJson> => {
-    if (!(await client.get<NetworkJson>('/api/network')).open) others = await machinesHere(client);
-    return client.post<NetworkJson>('/api/network/open');
+    if (!(await client.api('GET /api/network')).open) others = await machinesHere(client);
+    return client.api('POST /api/network/open');
   };
   const outside = (): string => (others.length > 0 ? `still in the closed network: ${others.join(', ')}; on each, type: ${program} network open\n` : '');
   await print(options, ask, (network) => outside() + cameLine(network) + stayedLine(network));
 }
 
-export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => client.post<NetworkJson>('/api/network/back'), (network) => cameLine(network) + stayedLine(network));
+export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('POST /api/network/back'), (network) => cameLine(network) + stayedLine(network));
 
 /** `copies N`: on how many machines each song is to be. */
 export async function set(what: string, value: string, { json, ...options }: NetworkOptions): Promise<void> {
@@ -54,7 +53,7 @@ export async function set(what: string, value: string, { json, ...options }: Net
   const copies = /^\d$/.test(value) ? Number(value) : 0;
   if (copies < 1 || copies > COPIES_MAX) throw new PeerError('BAD_USAGE', `copies is a whole number from 1 to ${COPIES_MAX}, and not '${value}'`);
   const client = await Client.local(dataFolder(options));
-  const set = await client.post<SettingJson>('/api/network/set', { copies });
+  const set = await client.api('POST /api/network/set', { body: { copies } });
   const text = copies === 1 ? 'no copies are made from now on; those that there are stay until their room is needed' : `each song is to be on ${copies} machines`;
   tellWritten({ ...(json && { json }) }, set, text);
 }
@@ -65,7 +64,9 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   if (!asked && !bring) throw new PeerError('BAD_USAGE', `a code is missing: ${program} network join CODE`);
   warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
-  const network = await client.post<NetworkJson>('/api/network/join', { ...(asked && { code: asked }), ...(bring && { bring }) });
+  const network = await client.api('POST /api/network/join', {
+    body: { code: asked || undefined, bring: bring || undefined },
+  });
   if (json) {
     process.stdout.write(`${JSON.stringify(network)}\n`);
     return;
@@ -86,7 +87,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
       : `nobody with this key was heard yet: are the others running? A passphrase has to be the very same; to go back: ${program} network back\n`,
   );
   // which network this is tells what of this machine belongs to it
-  const after = await client.get<NetworkJson>('/api/network');
+  const after = await client.api('GET /api/network');
   process.stdout.write(after.came ? cameLine(after) : stayedLine(network));
 }
 

@@ -1,5 +1,4 @@
 // Songs that this machine keeps, whoever else has them.
-import type { PinJson, PinnedJson } from '../../lib/api/copies.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -28,24 +27,24 @@ export async function pin(words: readonly string[], { json, ...options }: PinOpt
   const client = await Client.local(dataFolder(options));
   if (words.length === 0) return list(client, json);
   const [song] = (await chooseSongs(client, [words.join(' ')], { all: false })) as [SongJson];
-  const pinned = await client.post<PinnedJson>('/api/pins', { song: song.id, pinned: true });
+  const pinned = await client.api('POST /api/pins', { body: { song: song.id, pinned: true } });
   process.stdout.write(json ? `${JSON.stringify({ song: song.id, ...pinned })}\n` : `${titleOf(song)} ${STATES[pinned.state ?? 'coming']}\n`);
 }
 
 /** A song that is on no machine now is known by its id alone. */
 export async function unpin(words: readonly string[], { json, ...options }: PinOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
-  const pins = await client.get<PinJson[]>('/api/pins');
+  const pins = await client.api('GET /api/pins');
   const asked = words.join(' ');
   const song = pins.find(({ songId }) => looksLikeSongId(asked) && songId.startsWith(asked))?.songId ?? (await songNamed(client, asked, new Set(pins.map(({ songId }) => songId))))?.id;
   const pin = pins.find(({ songId }) => songId === song);
   if (!pin) throw new PeerError('NOT_FOUND', printable(`no pinned song matches '${asked}'; see: ${program} pin`));
-  const unpinned = await client.post<PinnedJson>('/api/pins', { song: pin.songId, pinned: false });
+  const unpinned = await client.api('POST /api/pins', { body: { song: pin.songId, pinned: false } });
   process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `${printable(pin.title) || shortId(pin.songId)} is no longer pinned\n`);
 }
 
 async function list(client: Client, json: boolean | undefined): Promise<void> {
-  const pins = await client.get<PinJson[]>('/api/pins');
+  const pins = await client.api('GET /api/pins');
   if (json) process.stdout.write(`${JSON.stringify(pins)}\n`);
   else if (pins.length === 0) process.stdout.write(`no song is pinned here; pin one with: ${program} pin WORDS\n`);
   else process.stdout.write(`${pinsText(pins, lookOf(process.stdout))}\n`);

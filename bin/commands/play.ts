@@ -51,8 +51,11 @@ export async function play(
 /** Writes the original file.
  *  @throws PeerError SONG_UNAVAILABLE in the words of a song that is played */
 async function write(client: Client, song: SongJson, output: string, file: string | undefined): Promise<void> {
-  const query = new URLSearchParams({ original: 'true', ...(file ? { file } : {}) });
-  const open = (): Promise<IncomingMessage> => client.download(`/api/songs/${song.id}/audio?${query}`);
+  const open = (): Promise<IncomingMessage> =>
+    client.download('GET /api/songs/:id/audio', {
+      params: { id: song.id },
+      query: { original: true, file: file || undefined },
+    });
   try {
     if (output === '-') await pipeline(await open(), process.stdout);
     else await writeOutput(output, { open, suggest: async () => fileNameOf(await open()) });

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import type { ImportedJson, PathsJson } from '../../lib/api/playlist-files.ts';
+import type { ImportedJson } from '../../lib/api/playlist-files.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';
@@ -31,7 +31,9 @@ export async function importFiles(paths: readonly string[], { name, ...options }
   for (const path of paths) {
     try {
       const content = (await readFile(path)).toString('base64');
-      const playlist = await client.post<ImportedJson>('/api/playlists/import', { profile, path: resolve(path), content, ...(name && { name: name.join(' ') }) });
+      const playlist = await client.api('POST /api/playlists/import', {
+        body: { profile, path: resolve(path), content, name: name?.join(' ') },
+      });
       imported.push(playlist);
       if (!options.json) process.stdout.write(describe(playlist));
     } catch (error) {
@@ -70,7 +72,7 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
 
 /** Files in the music folders stay files until somebody wants them as playlists. */
 async function offer(client: Client, { json }: ProfileOptions): Promise<void> {
-  const paths = await client.get<string[]>('/api/playlists/files');
+  const paths = await client.api('GET /api/playlists/files');
   if (json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
   if (paths.length === 0) return void process.stdout.write(`no playlist file lies in the music folders; name one: ${program} playlist import FILE\n`);
   for (const path of paths) process.stdout.write(`${printable(path)}\n`);
@@ -103,7 +105,7 @@ async function pathsOf(client: Client, songs: readonly string[]): Promise<Readon
   const all = [...new Set(songs)];
   try {
     for (let i = 0; i < all.length; i += HTTP_SONGS_MAX) {
-      const page = await client.post<PathsJson>('/api/songs/paths', { songs: all.slice(i, i + HTTP_SONGS_MAX) });
+      const page = await client.api('POST /api/songs/paths', { body: { songs: all.slice(i, i + HTTP_SONGS_MAX) } });
       for (const [song, path] of Object.entries(page.paths)) paths.set(song, path);
     }
   } catch (error) {

@@ -1,6 +1,5 @@
 // Playlists: made, shown, played and edited.
 import type { WrittenJson } from '../../lib/api/fields.ts';
-import type { AddedJson, CreatedJson, PlaylistJson, RemovedJson } from '../../lib/api/playlists.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
@@ -21,9 +20,7 @@ type All = { readonly all?: boolean };
 export async function list(options: ProfileOptions & All): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  const playlists = await client.get<PlaylistJson[]>(
-    options.all ? '/api/playlists' : `/api/playlists?profile=${encodeURIComponent(profile)}`,
-  );
+  const playlists = await client.api('GET /api/playlists', { query: { profile: options.all ? undefined : profile } });
   if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
   const none = options.all ? 'nobody has a playlist' : `${profile} has no playlist`;
   const text =
@@ -50,7 +47,7 @@ export async function create(
   const name = playlistName(words.join(' '));
   const rules = rulesFrom({ rule, any, order, limit });
   const client = await Client.any(dataFolder(options));
-  const created = await client.post<CreatedJson>('/api/playlists', { profile, name, ...(rules && { rules }) });
+  const created = await client.api('POST /api/playlists', { body: { profile, name, rules } });
   const called = printable(quoted(name));
   const next = rules
     ? `see its songs with: ${program} playlist show ${called}`
@@ -80,7 +77,10 @@ export async function add(
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
   for (let i = 0; i < songs.length; i += HTTP_SONGS_MAX) {
     const some = songs.slice(i, i + HTTP_SONGS_MAX).map(({ id }) => id);
-    const added = await client.post<AddedJson>(`/api/playlists/${playlist.id}/add`, { songs: some });
+    const added = await client.api('POST /api/playlists/:id/add', {
+      params: { id: playlist.id },
+      body: { songs: some },
+    });
     items.push(...added.items);
     if (added.acknowledged === 'local only') acknowledged = 'local only';
   }
@@ -116,8 +116,9 @@ export async function remove(name: string, numbers: readonly string[], options: 
   const items = [...new Set(numbers.map((number) => itemAt(playlist, number)))];
   if (items.length > HTTP_SONGS_MAX)
     throw new PeerError('BAD_USAGE', `at most ${HTTP_SONGS_MAX} at once; to remove all, delete the playlist`);
-  const removed = await client.post<RemovedJson>(`/api/playlists/${playlist.id}/remove`, {
-    items: items.map(({ id }) => id),
+  const removed = await client.api('POST /api/playlists/:id/remove', {
+    params: { id: playlist.id },
+    body: { items: items.map(({ id }) => id) },
   });
   const [only, another] = items;
   const what = only && !another ? titleOrId(only.song, only.songId) : plural(removed.removed, 'song');
@@ -135,7 +136,10 @@ export async function move(name: string, from: string, to: string, options: Prof
       printable(`${playlist.name} has ${plural(playlist.items.length, 'song')}, so none can become number ${target}`),
     );
   }
-  const moved = await client.post<WrittenJson>(`/api/playlists/${playlist.id}/move`, { item: item.id, to: target - 1 });
+  const moved = await client.api('POST /api/playlists/:id/move', {
+    params: { id: playlist.id },
+    body: { item: item.id, to: target - 1 },
+  });
   tellWritten(
     options,
     moved,
@@ -147,7 +151,10 @@ export async function rename(name: string, words: readonly string[], options: Pr
   const newName = playlistName(words.join(' '));
   const client = await Client.any(dataFolder(options));
   const playlist = await findPlaylist(client, name, profileOf(options));
-  const renamed = await client.post<WrittenJson>(`/api/playlists/${playlist.id}/rename`, { name: newName });
+  const renamed = await client.api('POST /api/playlists/:id/rename', {
+    params: { id: playlist.id },
+    body: { name: newName },
+  });
   tellWritten(options, renamed, `${printable(playlist.name)} is now called ${printable(newName)}`);
 }
 
@@ -155,6 +162,6 @@ export async function rename(name: string, words: readonly string[], options: Pr
 export async function deletePlaylist(name: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const playlist = await findPlaylist(client, name.join(' '), profileOf(options));
-  const deleted = await client.post<WrittenJson>(`/api/playlists/${playlist.id}/delete`);
+  const deleted = await client.api('POST /api/playlists/:id/delete', { params: { id: playlist.id } });
   tellWritten(options, deleted, `deleted ${nameAndId(playlist)}, on every machine`);
 }

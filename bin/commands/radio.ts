@@ -43,7 +43,7 @@ export async function radio(words: readonly string[], options: RadioOptions): Pr
     return playRadio(client, { from, profile, player: options.player });
   const suggestions =
     to === undefined
-      ? await client.post<SuggestionJson[]>('/api/radio', { from: [from], profile, limit: count })
+      ? await client.api('POST /api/radio', { body: { from: [from], profile, limit: count } })
       : await pathTo(client, { from, to: to.join(' '), count, profile });
   process.stdout.write(
     json ? `${JSON.stringify(suggestions)}\n` : `${suggestionTable(suggestions, lookOf(process.stdout))}\n`,
@@ -84,8 +84,10 @@ async function pathTo(
 ): Promise<readonly SuggestionJson[]> {
   if (from.includes('-'))
     throw new PeerError('BAD_USAGE', '--to leads from one song to another; name the first one by words');
-  const query = new URLSearchParams({ to: await oneSong(client, [to]), limit: String(count), profile });
-  return client.get<SuggestionJson[]>(`/api/songs/${from}/path?${query}`);
+  return client.api('GET /api/songs/:id/path', {
+    params: { id: from },
+    query: { to: await oneSong(client, [to]), limit: count, profile },
+  });
 }
 
 async function playRadio(
@@ -97,8 +99,9 @@ async function playRadio(
   const recorder = new PlayRecorder(client, profile);
   async function* songs(): AsyncGenerator<SongJson> {
     for (;;) {
-      const state = { heard: heard.slice(-HEARD_MAX), skipped: skipped.slice(-HEARD_MAX) };
-      const next = await client.post<SuggestionJson[]>('/api/radio', { from: [from], profile, limit: AHEAD, ...state });
+      const next = await client.api('POST /api/radio', {
+        body: { from: [from], profile, limit: AHEAD, heard: heard.slice(-HEARD_MAX), skipped: skipped.slice(-HEARD_MAX) },
+      });
       if (next.length === 0) throw new PeerError('SONG_UNAVAILABLE', 'no song that fits is on a machine that is on');
       for (const { song } of next) {
         heard.push(song.id);

@@ -1,4 +1,3 @@
-import type { RoleJson } from '../../lib/api/status.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { roleTable } from '../output/status.ts';
@@ -9,7 +8,7 @@ export interface RolesOptions extends DataOptions {
 }
 
 export async function roles({ json, ...options }: RolesOptions): Promise<void> {
-  const current = await (await Client.any(dataFolder(options))).get<RoleJson[]>('/api/roles');
+  const current = await (await Client.any(dataFolder(options))).api('GET /api/roles');
   const text = json ? JSON.stringify(current) : roleTable(current, lookOf(process.stdout));
   process.stdout.write(`${text}\n`);
 }

@@ -1,5 +1,4 @@
 // On how many machines the music is, and what would be gone with one of them.
-import type { SafeJson } from '../../lib/api/copies.ts';
 import { shortId } from '../../lib/ids.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
@@ -18,7 +17,7 @@ export async function safe(words: readonly string[], { json, ...options }: SafeO
     const status = await client.status();
     peer = findPeer([{ ...status.peer, state: 'alive' }, ...status.members], words.join(' '));
   }
-  const answer = await client.get<SafeJson>(`/api/safe${peer ? `?peer=${peer.id}` : ''}`);
+  const answer = await client.api('GET /api/safe', { query: { peer: peer?.id } });
   process.stdout.write(`${json ? JSON.stringify(answer) : safeText(answer, peer && (peer.name || shortId(peer.id)))}\n`);
   // by what is known now: a script that switches machines off needs the end of `leave`, for which others confirm that they keep what they have
   if (!isSafe(answer)) process.exitCode = FAILED;

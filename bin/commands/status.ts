@@ -1,4 +1,3 @@
-import type { FileProblem } from '../../lib/api/status.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { statusText } from '../output/status.ts';
@@ -13,7 +12,7 @@ export interface StatusOptions extends DataOptions {
 export async function status({ files, json, ...options }: StatusOptions): Promise<void> {
   const folder = dataFolder(options);
   if (files) {
-    const problems = await (await Client.local(folder)).get<FileProblem[]>('/api/files');
+    const problems = await (await Client.local(folder)).api('GET /api/files');
     const lines = json ? [JSON.stringify(problems)] : problems.map(({ path, reason }) => printable(`${path}: ${reason}`));
     process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'every music file here can be shared\n');
     return;

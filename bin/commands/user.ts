@@ -1,6 +1,5 @@
 // People of a closed network: their accounts, and the passwords of their music apps.
-import type { WrittenJson } from '../../lib/api/fields.ts';
-import type { AppPasswordJson, UserJson } from '../../lib/api/users.ts';
+import type { UserJson } from '../../lib/api/users.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
@@ -41,10 +40,10 @@ async function asked<T>(
 
 export async function list({ json, ...options }: UserOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
-  const users = await client.get<readonly UserJson[]>('/api/users');
+  const users = await client.api('GET /api/users');
   if (json) process.stdout.write(`${JSON.stringify(users)}\n`);
   else if (users.length > 0) process.stdout.write(`${userTable(users)}\n`);
-  else if ((await client.get<{ readonly open: boolean }>('/api/session')).open) {
+  else if ((await client.api('GET /api/session')).open) {
     process.stdout.write(
       `this network is open, and nobody needs an account; close it with: ${program} network close\n`,
     );
@@ -73,11 +72,13 @@ export async function add(name: string, { json, owner, guest, days, ...options }
     throw new PeerError('BAD_USAGE', `--days is a whole number, and not '${days}'`);
   const rank = owner ? 'owner' : guest ? 'guest' : 'member';
   const made = await asked(options, async (client, passwords) =>
-    client.post<UserJson>('/api/users/add', {
-      name,
-      rank,
-      password: await passwords.fresh(name),
-      ...(days && { days: Number(days) }),
+    client.api('POST /api/users/add', {
+      body: {
+        name,
+        rank,
+        password: await passwords.fresh(name),
+        days: days ? Number(days) : undefined,
+      },
     }),
   );
   process.stdout.write(json ? `${JSON.stringify(made)}\n` : madeLine(made));
@@ -88,19 +89,19 @@ const madeLine = ({ name, rank }: UserJson): string =>
 
 export async function password(name: string, options: UserOptions): Promise<void> {
   const written = await asked(options, async (client, passwords) =>
-    client.post<WrittenJson>('/api/users/password', { user: name, password: await passwords.fresh(name) }),
+    client.api('POST /api/users/password', { body: { user: name, password: await passwords.fresh(name) } }),
   );
   tellWritten(options, written, printable(`${name} has a new password; whoever used the old one has to log in again`));
 }
 
 export async function remove(name: string, options: UserOptions): Promise<void> {
-  const written = await asked(options, (client) => client.post<WrittenJson>('/api/users/remove', { user: name }));
+  const written = await asked(options, (client) => client.api('POST /api/users/remove', { body: { user: name } }));
   tellWritten(options, written, printable(`${name} is out, with all music apps; playlists and stars stay`));
 }
 
 export async function appPassword(name: string, label: string, options: UserOptions): Promise<void> {
   const made = await asked(options, (client) =>
-    client.post<AppPasswordJson>('/api/users/app-password', { user: name, label }),
+    client.api('POST /api/users/app-password', { body: { user: name, label } }),
   );
   const lines = [
     `name      ${printable(made.user)}`,
@@ -112,7 +113,7 @@ export async function appPassword(name: string, label: string, options: UserOpti
 
 export async function appRemove(name: string, app: string, options: UserOptions): Promise<void> {
   const written = await asked(options, (client) =>
-    client.post<WrittenJson>('/api/users/app-remove', { user: name, app }),
+    client.api('POST /api/users/app-remove', { body: { user: name, app } }),
   );
   tellWritten(options, written, printable(`${app} of ${name} is out`));
 }
@@ -120,7 +121,7 @@ export async function appRemove(name: string, app: string, options: UserOptions)
 /** Asks whoever closed a network for the name and password of its first owner. Scripts are only told the command. */
 export async function makeFirstOwner(options: DataOptions & { readonly profile: string }): Promise<void> {
   const client = await Client.local(dataFolder(options));
-  const users = await client.get<readonly UserJson[]>('/api/users');
+  const users = await client.api('GET /api/users');
   if (users.some(({ rank }) => rank === 'owner')) return;
   const later = `to give people names and passwords: ${program} user add NAME --owner\n`;
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
@@ -139,10 +140,12 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
       process.stdout.write(later);
       return;
     }
-    const made = await client.post<UserJson>('/api/users/add', {
-      name,
-      rank: 'owner',
-      password: await passwords.fresh(name),
+    const made = await client.api('POST /api/users/add', {
+      body: {
+        name,
+        rank: 'owner',
+        password: await passwords.fresh(name),
+      },
     });
     process.stdout.write(madeLine(made));
   } finally {

@@ -55,13 +55,13 @@ async function live({ name: profile, playlist, songs: titles, album }: Person, {
   const loved = ids.slice(0, LOVED);
   const albumId = songs.find((song) => song.album === album)?.albumId;
   await Promise.all([
-    client.post('/api/playlists', { profile, name: playlist, songs: ids }),
-    client.post('/api/stars', { profile, songs: loved, albums: albumId ? [albumId] : [], starred: true }),
+    client.api('POST /api/playlists', { body: { profile, name: playlist, songs: ids } }),
+    client.api('POST /api/stars', { body: { profile, songs: loved, albums: albumId ? [albumId] : [], starred: true } }),
     // The first song was played most, and each one after it once less.
     ...loved.flatMap((song, i) =>
       Array.from({ length: LOVED - i }, (_, time) => {
         const at = Date.now() - (7 * time + i + 1) * HOUR_MS;
-        return client.post('/api/plays', { profile, song, listenedMs: 15_000, at });
+        return client.api('POST /api/plays', { body: { profile, song, listenedMs: 15_000, at } });
       }),
     ),
   ]);

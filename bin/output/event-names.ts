@@ -2,7 +2,6 @@
 // each song once, and for the playlists when one turns up that is not known yet.
 import { LRUCache } from 'lru-cache';
 import type { EventJson } from '../../lib/api/log.ts';
-import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { shortId } from '../../lib/ids.ts';
 import { compareStamps, type Stamp } from '../../lib/protocol/operation.ts';
 import type { Names } from '../../peer/user-data/kind.ts';
@@ -12,18 +11,18 @@ import type { Client } from '../client.ts';
 const REMEMBERED_MAX = 10_000;
 
 export class EventNames implements Names {
-  readonly #client: Pick<Client, 'get' | 'song'>;
+  readonly #client: Pick<Client, 'api' | 'song'>;
   readonly #peers: ReadonlyMap<string, string>;
   readonly #songs = new LRUCache<string, Promise<string>>({ max: REMEMBERED_MAX });
   readonly #playlists = new LRUCache<string, string>({ max: REMEMBERED_MAX });
   readonly #read = new LRUCache<string, EventJson>({ max: REMEMBERED_MAX });
 
-  private constructor(client: Pick<Client, 'get' | 'song'>, peers: ReadonlyMap<string, string>) {
+  private constructor(client: Pick<Client, 'api' | 'song'>, peers: ReadonlyMap<string, string>) {
     this.#client = client;
     this.#peers = peers;
   }
 
-  static async of(client: Pick<Client, 'get' | 'song' | 'status'>): Promise<EventNames> {
+  static async of(client: Pick<Client, 'api' | 'song' | 'status'>): Promise<EventNames> {
     const { peer, members } = await client.status();
     return new EventNames(client, new Map([peer, ...members].map(({ id, name }) => [id, name])));
   }
@@ -41,7 +40,7 @@ export class EventNames implements Names {
   /** A deleted one is called by its id. */
   async playlist(id: string): Promise<string> {
     if (!this.#playlists.has(id)) {
-      const playlists = await this.#client.get<PlaylistJson[]>('/api/playlists').catch(() => []);
+      const playlists = await this.#client.api('GET /api/playlists').catch(() => []);
       for (const playlist of playlists) this.#playlists.set(playlist.id, playlist.name);
     }
     const name = this.#playlists.get(id) ?? `playlist ${shortId(id)}`;

@@ -1,5 +1,4 @@
 // Plays songs for a person: without those that they hide, in order or shuffled, and what they hear is recorded.
-import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { Client } from '../client.ts';
@@ -51,7 +50,7 @@ export async function heardSongs(
 
 async function hiddenSongs(client: Client, profile: string): Promise<ReadonlySet<string>> {
   try {
-    return new Set((await client.get<HiddenJson>(`/api/hidden?profile=${encodeURIComponent(profile)}`)).songs);
+    return new Set((await client.api('GET /api/hidden', { query: { profile } })).songs);
   } catch (error) {
     // a peer of an earlier version hides nothing
     if (codeOf(error) === 'NOT_FOUND') return new Set();

@@ -1,5 +1,4 @@
 // Plays songs on another device of the house, or takes the music there that somebody hears now.
-import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { QUEUE_SONGS_MAX } from '../../lib/limits.ts';
@@ -8,7 +7,6 @@ import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { devicesHere, findDevice } from '../resolve/device.ts';
 import { heardSongs } from './listen.ts';
-import { queuePath } from './queue-path.ts';
 
 export interface PlayOnOptions {
   /** Name of the device. */
@@ -24,8 +22,10 @@ export async function playOn(
 ): Promise<void> {
   const device = findDevice(await devicesHere(client), on);
   const wanted = (await heardSongs(client, songs, { profile, shuffle })).slice(0, QUEUE_SONGS_MAX);
-  const wish = { songs: wanted.map(({ id }) => id), index: 0, positionMs: 0, playing: true, devices: [device.id] };
-  await client.post(queuePath({ person: profile, id: device.id }), wish);
+  await client.api('POST /api/queues/:person/:id', {
+    params: { person: profile, id: device.id },
+    body: { songs: wanted.map(({ id }) => id), index: 0, positionMs: 0, playing: true, devices: [device.id] },
+  });
   const what = wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song');
   process.stdout.write(printable(`${device.called} plays ${what}`).concat('\n'));
 }
@@ -34,10 +34,10 @@ export async function playOn(
  *  @throws PeerError NOT_FOUND */
 export async function takeTo(client: Client, { on, profile }: Omit<PlayOnOptions, 'shuffle'>): Promise<void> {
   const device = findDevice(await devicesHere(client), on);
-  const queues = await client.get<readonly QueueJson[]>('/api/queues');
+  const queues = await client.api('GET /api/queues');
   const own = queues.filter(({ person, song }) => person.toLowerCase() === profile.toLowerCase() && song !== null);
   const queue = own.find(({ playing }) => playing) ?? own[0];
   if (!queue?.song) throw new PeerError('NOT_FOUND', printable(`${profile} has not played anything yet; name a song`));
-  await client.post(queuePath(queue), { playing: true, devices: [device.id] });
+  await client.api('POST /api/queues/:person/:id', { params: queue, body: { playing: true, devices: [device.id] } });
   process.stdout.write(printable(`${device.called} plays ${titleOf(queue.song)}`).concat('\n'));
 }

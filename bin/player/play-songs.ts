@@ -40,8 +40,9 @@ export async function playSongs(
       leaveOut(song, NO_MACHINE_HAS_IT);
       continue;
     }
-    const asks = { song: song.id, ...(file ? { file } : {}), ...(next ? { next: next.id } : {}) };
-    const { url } = await client.post<{ url: string }>('/api/play', asks);
+    const { url } = await client.api('POST /api/play', {
+      body: { song: song.id, file: file || undefined, next: next?.id },
+    });
     const player = await choosePlayer({ asked, codec: song.codec });
     process.stdout.write(`playing ${titleOf(song)}\n`);
     const listening = new Listening({
@@ -106,7 +107,7 @@ async function isHere(client: Client, { id }: SongJson): Promise<boolean> {
 /** Tells whether any machine gives the first bytes. A machine still lists the songs of a disk that was unplugged. */
 async function isReadable(client: Client, { id }: SongJson): Promise<boolean> {
   try {
-    (await client.download(`/api/songs/${id}/audio?original=true`)).destroy();
+    (await client.download('GET /api/songs/:id/audio', { params: { id }, query: { original: true } })).destroy();
     return true;
   } catch (error) {
     if (codeOf(error) === 'SONG_UNAVAILABLE') return false;

@@ -23,15 +23,19 @@ export class PlayRecorder {
   }
 
   record(kind: 'plays' | 'skips', song: string, listened: Listened): void {
-    const body = { profile: this.#profile, song, ...listened };
-    const answer = this.#client.post(`/api/${kind}`, body, { signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+    const answer = this.#client.api(`POST /api/${kind}`, {
+      body: { profile: this.#profile, song, ...listened },
+      signal: AbortSignal.timeout(ANSWER_MS_MAX),
+    });
     this.#asked.push(answer.then(() => undefined, (error) => void (this.#failure ??= error)));
   }
 
   /** Shows the house who listens. A peer of an earlier version does not know that question. */
   tell(song: string, state: 'playing' | 'stopped'): void {
-    const body = { player: this.#player, profile: this.#profile, song, state, positionMs: 0 };
-    const answer = this.#client.post('/api/playing', body, { signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+    const answer = this.#client.api('POST /api/playing', {
+      body: { player: this.#player, profile: this.#profile, song, state, positionMs: 0 },
+      signal: AbortSignal.timeout(ANSWER_MS_MAX),
+    });
     this.#asked.push(answer.then(() => undefined, () => undefined));
   }
 

@@ -1,18 +1,20 @@
 // Albums, artists and genres of the peer: lists of them, and the one that somebody means who types words or an id.
 import type { AlbumJson, ArtistJson, GenreJson } from '../../lib/api/library.ts';
+import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { plainName } from '../../storage/library/names.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 
-/** Lists by their address below /api, with what each consists of. */
+/** The item type of each list. */
 export interface Lists {
   readonly albums: AlbumJson;
   readonly artists: ArtistJson;
   readonly genres: GenreJson;
 }
 
-export type Query = Readonly<Record<string, string>>;
+type Queries = { readonly [Kind in keyof Lists]: NonNullable<Input<`GET /api/${Kind}`>['query']> };
+export type Query<Kind extends keyof Lists> = Queries[Kind];
 
 export const ONE_OF = { albums: 'album', artists: 'artist', genres: 'genre' } as const;
 
@@ -29,14 +31,40 @@ export interface Listed<T> {
   readonly items: readonly T[];
 }
 
+interface Reader<Kind extends keyof Lists> {
+  page(client: Client, query: Query<Kind>): Promise<Listed<Lists[Kind]>>;
+  byId(client: Client, id: string): Promise<Lists[Kind]>;
+}
+
+const READERS: { readonly [Kind in keyof Lists]: Reader<Kind> } = {
+  albums: {
+    page: (client, query) =>
+      client.api('GET /api/albums', { query }).then(({ total, albums }) => ({ total, items: albums })),
+    byId: async (client, id) => (await client.api('GET /api/albums/:id', { params: { id } })).album,
+  },
+  artists: {
+    page: (client, query) =>
+      client.api('GET /api/artists', { query }).then(({ total, artists }) => ({ total, items: artists })),
+    byId: async (client, id) => (await client.api('GET /api/artists/:id', { params: { id } })).artist,
+  },
+  genres: {
+    page: (client, query) =>
+      client.api('GET /api/genres', { query }).then(({ total, genres }) => ({ total, items: genres })),
+    byId: async (client, id) => (await client.api('GET /api/genres/:id', { params: { id } })).genre,
+  },
+};
+
 /** List in the peer's order, read page by page. */
-export async function list<Kind extends keyof Lists>(client: Client, kind: Kind, query: Query, limit: number): Promise<Listed<Lists[Kind]>> {
+export async function list<Kind extends keyof Lists>(
+  client: Client,
+  kind: Kind,
+  query: Query<Kind>,
+  limit: number,
+): Promise<Listed<Lists[Kind]>> {
   const items: Lists[Kind][] = [];
   for (;;) {
     const asked = Math.min(PAGE, limit - items.length);
-    const parameters = new URLSearchParams({ ...query, limit: String(asked), offset: String(items.length) });
-    const answer = await client.get<{ total: number } & Record<Kind, Lists[Kind][]>>(`/api/${kind}?${parameters}`);
-    const { total, [kind]: page } = answer;
+    const { total, items: page } = await READERS[kind].page(client, { ...query, limit: asked, offset: items.length });
     items.push(...page);
     if (page.length < asked || items.length >= limit) return { total, items };
   }
@@ -46,16 +74,23 @@ export async function list<Kind extends keyof Lists>(client: Client, kind: Kind,
  *  stderr.
  *  @param query narrows the list
  *  @throws PeerError NOT_FOUND, BAD_USAGE */
-export async function findOne<Kind extends keyof Lists>(client: Client, kind: Kind, words: string, query: Query = {}): Promise<Lists[Kind]> {
+export async function findOne<Kind extends keyof Lists>(
+  client: Client,
+  kind: Kind,
+  words: string,
+  query: Query<Kind> = {},
+): Promise<Lists[Kind]> {
   const one = ONE_OF[kind];
-  if (isIdOf(kind, words)) return (await client.get<Record<typeof one, Lists[Kind]>>(`/api/${kind}/${words}`))[one];
+  if (isIdOf(kind, words)) return READERS[kind].byId(client, words);
   if (words.trim() === '') throw new PeerError('BAD_USAGE', `the name of the ${one} is empty`);
   const { best, others } = bestNamed((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
   if (best === undefined) throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'`));
   if (others.length > 0) {
     const named = others.slice(0, OTHERS_NAMED).map(nameAndArtist);
     const more = others.length > named.length ? ` and ${others.length - named.length} more` : '';
-    process.stderr.write(`${printable(`took ${nameAndArtist(best)}; '${words}' also fits ${named.join(', ')}${more}`)}\n`);
+    process.stderr.write(
+      `${printable(`took ${nameAndArtist(best)}; '${words}' also fits ${named.join(', ')}${more}`)}\n`,
+    );
   }
   return best;
 }
@@ -66,7 +101,10 @@ const nameAndArtist = (thing: Lists[keyof Lists]): string =>
   'artist' in thing && thing.artist ? `${thing.name} (${thing.artist})` : thing.name;
 
 /** Very name first, then a name that begins with the words, then any hit. The list's order decides between equals. */
-export function bestNamed<T extends { readonly name: string }>(found: readonly T[], words: string): { best: T | undefined; others: readonly T[] } {
+export function bestNamed<T extends { readonly name: string }>(
+  found: readonly T[],
+  words: string,
+): { best: T | undefined; others: readonly T[] } {
   const typed = plainName(words);
   const ranks = found.map(({ name }) => {
     const plain = plainName(name);

@@ -17,7 +17,7 @@ export interface NamedDevice extends DeviceJson {
 /** Devices that are on. */
 export async function devicesHere(client: Client): Promise<readonly NamedDevice[]> {
   const [devices, { peer, members }] = await Promise.all([
-    client.get<readonly DeviceJson[]>('/api/devices'),
+    client.api('GET /api/devices'),
     client.status(),
   ]);
   const machineOf = ({ machine }: DeviceJson): string =>

@@ -36,7 +36,7 @@ export async function findPlaylistAndWords(
   return { playlist: choosePlaylist(all, name, profile), words };
 }
 
-const readPlaylists = (client: Client): Promise<PlaylistJson[]> => client.get<PlaylistJson[]>('/api/playlists');
+const readPlaylists = (client: Client): Promise<readonly PlaylistJson[]> => client.api('GET /api/playlists');
 
 function choosePlaylist(all: readonly PlaylistJson[], asked: string, profile: string): PlaylistJson {
   typedName(asked, { what: "a playlist's name", charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
@@ -69,7 +69,7 @@ const isNamed = ({ name }: PlaylistJson, asked: string): boolean => comparable(n
 export async function readPlaylist(client: Client, id: string): Promise<PlaylistPageJson> {
   const items: ItemJson[] = [];
   for (;;) {
-    const page = await client.get<PlaylistPageJson>(`/api/playlists/${id}?offset=${items.length}`);
+    const page = await client.api('GET /api/playlists/:id', { params: { id }, query: { offset: items.length } });
     items.push(...page.items);
     if (page.items.length === 0 || items.length >= page.songs) return { ...page, items };
   }

@@ -1,5 +1,5 @@
 // Finds the songs that somebody names by words, by ids, or by an album or artist.
-import type { AlbumPageJson, ArtistJson, TrackJson, TracksJson } from '../../lib/api/library.ts';
+import type { ArtistJson, TrackJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { Client } from '../client.ts';
@@ -44,9 +44,9 @@ async function songsOfWords(
 
 /** Reads the songs in the order of discs and tracks. */
 async function songsOfAlbum(client: Client, id: string): Promise<readonly TrackJson[]> {
-  return (await client.get<AlbumPageJson>(`/api/albums/${id}`)).tracks;
+  return (await client.api('GET /api/albums/:id', { params: { id } })).tracks;
 }
 
 async function songsOfArtist(client: Client, { id }: ArtistJson): Promise<readonly SongJson[]> {
-  return (await client.get<TracksJson>(`/api/artists/${id}/songs?limit=${SONGS_MAX}`)).songs;
+  return (await client.api('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS_MAX } })).songs;
 }

@@ -1,7 +1,8 @@
 // Makes this machine the loudspeaker of its room. A loudspeaker follows the queues of the house as an open web page
 // does, and has mpv make the sound.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { KnownDeviceJson, QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId } from '../../lib/ids.ts';
@@ -11,7 +12,6 @@ import { indexAfter } from '../../peer/playback/position.ts';
 import { PARTY } from '../../peer/user-data/profile.ts';
 import type { Client } from '../client.ts';
 import { Listening, TICK_MS } from '../player/play-time.ts';
-import { queuePath } from '../player/queue-path.ts';
 import { KeepInStep } from './keep-in-step.ts';
 import { Mpv, type MpvEvent, type Place, type Track } from './mpv.ts';
 
@@ -40,6 +40,8 @@ const STEP_MS: Millis = 200;
 const TOLD_STEP_MS: Millis = 2_000;
 /** Time that a device has to tell the house of a new song, before the next one does. */
 const TURN_MS: Millis = 2_000;
+
+type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
 /** The song that sounds here. */
 interface Playing {
@@ -103,7 +105,10 @@ export class Loudspeaker {
     const listing = new AbortController();
     this.#listing = listing;
     try {
-      const news = await client.follow(`/api/events?device=${device}&type=speaker`, AbortSignal.any([signal, listing.signal]));
+      const news = await client.follow('GET /api/events', {
+        query: { device, type: 'speaker' },
+        signal: AbortSignal.any([signal, listing.signal]),
+      });
       this.#look();
       for await (const _ of news) this.#look();
     } catch (error) {
@@ -148,8 +153,8 @@ export class Loudspeaker {
     // run() tries again, and reports why mpv does not start.
     if (!mpv) return this.#listing?.abort();
     const [queues, known] = await Promise.all([
-      client.get<readonly QueueJson[]>('/api/queues'),
-      client.get<KnownDeviceJson>(`/api/devices/${device}`),
+      client.api('GET /api/queues'),
+      client.api('GET /api/devices/:id', { params: { id: device } }),
     ]);
     const queue = queues.find(({ devices }) => devices.includes(device));
     if (!queue?.playing || !queue.song) return this.#pause();
@@ -168,7 +173,7 @@ export class Loudspeaker {
       if (place && Math.abs(place.seconds - this.#secondsOf(queue)) > SAME_SECONDS) mpv.seek(this.#secondsOf(queue));
     }
     this.#isPaused = false;
-    const whole = await client.get<WholeQueueJson>(queuePath(queue));
+    const whole = await client.api('GET /api/queues/:person/:id', { params: queue });
     if (isSame && this.#playing) this.#playing = { ...this.#playing, queue: whole };
     else this.#begin(whole, queue.index, queue.song);
     await this.#prepareNext();
@@ -200,7 +205,7 @@ export class Loudspeaker {
     if (now - this.#toldStepAt < TOLD_STEP_MS) return;
     this.#toldStepAt = now;
     const { client, device } = this.#options;
-    client.post(`/api/devices/${device}/step`, { offMs }).catch(() => undefined);
+    client.api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs } }).catch(() => undefined);
   }
 
   #pause(): void {
@@ -216,7 +221,7 @@ export class Loudspeaker {
 
   async #trackOf(song: SongJson, neighbour?: SongJson): Promise<Track> {
     const { client } = this.#options;
-    const { url } = await client.post<{ readonly url: string }>('/api/play', { song: song.id });
+    const { url } = await client.api('POST /api/play', { body: { song: song.id } });
     return { url: new URL(url, client.url).href, gainDb: gainOf(song, neighbour) };
   }
 
@@ -229,7 +234,9 @@ export class Loudspeaker {
       record: (kind, listened) => {
         // Another device of the queue records for all.
         if (queue.devices[0] !== device) return;
-        client.post(`/api/${kind}`, { profile: queue.person, song: song.id, ...listened }).catch(() => undefined);
+        client
+          .api(`POST /api/${kind}`, { body: { profile: queue.person, song: song.id, ...listened } })
+          .catch(() => undefined);
       },
     });
     this.#playing = { queue, index, song, next: undefined, listening, step: new KeepInStep() };
@@ -244,7 +251,7 @@ export class Loudspeaker {
     const index = indexAfter(playing.index, { songs: songs.length, repeat });
     const id = index === undefined ? undefined : songs[index];
     if (id === playing.next?.id) return;
-    const next = id === undefined ? undefined : await client.get<SongJson>(`/api/songs/${id}`).catch(() => undefined);
+    const next = id === undefined ? undefined : await client.song(id).catch(() => undefined);
     this.#playing = { ...playing, next };
     this.#mpv?.next(next && (await this.#trackOf(next, playing.song)));
   }
@@ -283,7 +290,7 @@ export class Loudspeaker {
   }
 
   /** Place of mpv as the house is told it. */
-  #placeOf({ seconds, atMs }: Place): object {
+  #placeOf({ seconds, atMs }: Place): QueueUpdate {
     const positionMs = Math.max(0, Math.round(seconds * 1_000));
     // The position is a whole number. The rest of it is in the time.
     const placeAtMs = this.#options.now() - (systemClock.now() - atMs) + positionMs - seconds * 1_000 + this.#lateMs;
@@ -324,11 +331,13 @@ export class Loudspeaker {
   }
 
   /** Tells the house what happened by itself. */
-  async #tell(place: object): Promise<void> {
+  async #tell(place: QueueUpdate): Promise<void> {
     const queue = this.#playing?.queue;
     if (queue === undefined) return;
-    await this.#options.client.post(queuePath(queue), place).catch((error: unknown) => {
-      if (codeOf(error) !== 'NO_PEER') throw error;
-    });
+    await this.#options.client
+      .api('POST /api/queues/:person/:id', { params: queue, body: place })
+      .catch((error: unknown) => {
+        if (codeOf(error) !== 'NO_PEER') throw error;
+      });
   }
 }

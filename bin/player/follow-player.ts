@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
 import { type Listening, TICK_MS } from './play-time.ts';
 import { followMpv, placeForSocket } from './mpv.ts';
-import type { PlayerName } from './player.ts';
+import type { PlayerName } from './player-names.ts';
 
 export interface Following {
   /** Where mpv is to open its socket; undefined for players that tell nothing. */

@@ -9,15 +9,11 @@ import type { Millis } from '../../lib/time.ts';
 import { hasFfplayFailed } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
 import type { Listening } from './play-time.ts';
+import { type PlayerName, PLAYERS } from './player-names.ts';
 import { clearProgress, QUIET } from './mpv.ts';
 import { supportedOptions } from './mpv-options.ts';
 import { findProgram, installLine, type System, thisSystem } from '../../lib/programs.ts';
 import { printable } from '../output/text.ts';
-
-export type PlayerName = 'mpv' | 'ffplay' | 'mpg123';
-
-/** Players in order of preference. mpv knows every format and shows progress best, mpg123 knows MP3 only. */
-export const PLAYERS: readonly PlayerName[] = ['mpv', 'ffplay', 'mpg123'];
 
 export interface Player {
   readonly name: PlayerName;

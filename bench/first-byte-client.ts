@@ -1,5 +1,5 @@
 // Times the first byte of the sound of songs at one peer, one after the other; prints JSON. Started by bench/first-byte.ts and
-// bench/exchange-first-byte.ts on the listener's host.
+// bench/exchange/exchange-first-byte.ts on the listener's host.
 //   node build/bench/first-byte-client.js URL [FIRST-BYTE] < ids
 import { text } from 'node:stream/consumers';
 

@@ -2,34 +2,36 @@
 //   npm run bench -- start meet     only these
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
+import { basename } from 'node:path';
 
+// Paths below bench/. A benchmark is selected by its file name.
 const all = [
   'start',
   'first-byte',
   'own-file',
   'meet',
-  'scan',
+  'library/scan',
   'sound',
   'suggestions',
-  'search',
-  'library',
-  'browse',
-  'song-list',
+  'library/search',
+  'library/library',
+  'library/browse',
+  'library/song-list',
   'chunks',
-  'replication-writes',
-  'replication-apply',
-  'replication-join',
-  'replication-quiet',
-  'replication-sim',
-  'network-keys',
-  'event-log',
+  'replication/replication-writes',
+  'replication/replication-apply',
+  'replication/replication-join',
+  'replication/replication-quiet',
+  'replication/replication-sim',
+  'replication/network-keys',
+  'replication/event-log',
   'simulator',
-  'coordination-sim',
-  'coordination',
-  'exchange',
+  'coordination/coordination-sim',
+  'coordination/coordination',
+  'exchange/exchange',
   'monitor',
-  'in-step',
-  'speakers-in-step',
+  'in-step/in-step',
+  'in-step/speakers-in-step',
 ];
 const words = process.argv.slice(2);
 
@@ -37,9 +39,9 @@ console.log(
   `${new Date().toISOString().slice(0, 10)}, Node ${process.version}, ${cpus().length} cores (${cpus()[0]?.model}), load ${loadavg()[0].toFixed(1)}`,
 );
 let failed = false;
-for (const name of all.filter((name) => words.length === 0 || words.includes(name))) {
-  console.log(`\n## ${name}`);
-  const { status } = spawnSync(process.execPath, [`build/bench/${name}.js`], { stdio: 'inherit' });
+for (const path of all.filter((path) => words.length === 0 || words.includes(basename(path)))) {
+  console.log(`\n## ${basename(path)}`);
+  const { status } = spawnSync(process.execPath, [`build/bench/${path}.js`], { stdio: 'inherit' });
   failed ||= status !== 0;
 }
 process.exit(failed ? 1 : 0);

@@ -14,7 +14,7 @@ export interface ListOptions extends DataOptions {
 }
 
 export interface AlbumsOptions extends ListOptions {
-  readonly order?: string;
+  readonly order?: Query<'albums'>['order'];
   readonly seed?: string;
   readonly artist?: readonly string[];
   readonly genre?: readonly string[];
@@ -47,8 +47,7 @@ async function narrowed(client: Client, { artist, genre }: AlbumsOptions): Promi
 }
 
 const orderOf = ({ order }: AlbumsOptions, seed: number): Query<'albums'> => ({
-  // The peer validates the order, because it may support more of them than this version does.
-  order: order as Query<'albums'>['order'],
+  order,
   seed: order === 'random' ? seed : undefined,
 });
 

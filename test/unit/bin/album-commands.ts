@@ -117,7 +117,7 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   t.equal(album.stderr, 'spotify-peer: Nora Feld - Gone: no machine that has it is here now\n');
   t.equal(album.code, 1, 'since one song was left out');
   const asked: (SongId | undefined)[] = [];
-  const audio = peer.core.audio.bind(peer);
+  const audio = peer.core.audio.bind(peer.core);
   peer.core.audio = (id, request) => {
     asked.push(id, request.next);
     return audio(id, request);

@@ -5,7 +5,7 @@ import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, integer, nullable, number, object } from './schema.ts';
 import { SongParamsSchema } from './songs.ts';
 
-export const LyricsSchema = object(
+const LyricsSchema = object(
   {
     synced: { ...flag, description: 'Whether every line has a time' },
     lines: array(

@@ -53,7 +53,7 @@ const foldersMissing = array(object({ id, name: text }), {
     'Online machines that report a missing music folder. Songs in that folder still count as theirs, but cannot be played.',
 });
 
-export const SafeSchema = extend(SafetySchema, {
+const SafeSchema = extend(SafetySchema, {
   scanning,
   foldersMissing,
   vanishing: {
@@ -78,10 +78,10 @@ const state = {
     'State of the song: own (in a music folder of this machine), here (in the cache), coming (still to be fetched), waiting (could not be fetched, and is tried again) or gone (everybody who had the file has deleted it)',
 };
 
-export const PinnedSchema = object({ pinned: flag, state: nullable(state) });
+const PinnedSchema = object({ pinned: flag, state: nullable(state) });
 export type PinnedJson = Infer<typeof PinnedSchema>;
 
-export const PinsSchema = array(
+const PinsSchema = array(
   object(
     { songId: id, title: { ...text, description: 'Empty if no machine has the song any more' }, artist: text, state },
     { reason: { ...nullable(text), description: 'Reason why the song is not here, if known' } },
@@ -90,7 +90,7 @@ export const PinsSchema = array(
 );
 export type PinJson = Infer<typeof PinsSchema>[number];
 
-export const LeavingSchema = object({
+const LeavingSchema = object({
   leaving: { ...flag, description: 'Whether this machine has announced that it is leaving' },
   ...vanishing,
   unconfirmed: {
@@ -123,7 +123,7 @@ export const LeavingSchema = object({
 });
 export type LeavingJson = Infer<typeof LeavingSchema>;
 
-export const SettingSchema = object({ copies: count, acknowledged: oneOf(['replicated', 'local only']) });
+const SettingSchema = object({ copies: count, acknowledged: oneOf(['replicated', 'local only']) });
 export type SettingJson = Infer<typeof SettingSchema>;
 
 export const copyRoutes = {

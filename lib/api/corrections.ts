@@ -7,7 +7,7 @@ import { song } from './songs.ts';
 
 const tagValue: Schema<string | number> = { type: ['string', 'integer'] };
 
-export const CorrectionsSchema = object({
+const CorrectionsSchema = object({
   total: { ...count, description: 'Number of corrected songs' },
   corrections: array(
     object({
@@ -24,7 +24,6 @@ const tagNumber = integer({ minimum: 0, maximum: 9_999, description: 'Corrected 
 const some = { ...songIds, minItems: 1 };
 
 const UndoneSchema = object({ undone: count, acknowledged });
-export type UndoneJson = Infer<typeof UndoneSchema>;
 
 export const correctionRoutes = {
   'GET /api/corrections': {

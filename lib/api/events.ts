@@ -5,7 +5,7 @@ import type { Routes } from './route.ts';
 import { choice, input } from './schema.ts';
 
 /** A page that can play names itself, and is a device for as long as it is connected. */
-export const EventsQuerySchema = input(
+const EventsQuerySchema = input(
   {},
   {
     device: {

@@ -5,7 +5,7 @@ import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, object, oneOf } from './schema.ts';
 import { song } from './songs.ts';
 
-export const HiddenSchema = object({
+const HiddenSchema = object({
   hidden: array(object({ what: oneOf(['song', 'artist']), id: text, name: text, hiddenAtMs: time, song }), {
     description: 'Hidden songs and artists. The latest come first.',
   }),

@@ -19,7 +19,7 @@ const SendingSchema = object({
   bytesPerSecond: count,
 });
 
-export const HouseSchema = array(
+const HouseSchema = array(
   object({
     id,
     listeners: array(ListenerSchema),
@@ -29,7 +29,7 @@ export const HouseSchema = array(
 );
 export type HouseJson = Infer<typeof HouseSchema>;
 
-export const OffSchema = object({
+const OffSchema = object({
   coordinator: { ...maybeId, description: 'Machine that would coordinate then' },
   roles: array(
     object({ role: oneOf(ROLES), to: { ...maybeId, description: 'Null if no other machine may hold it' } }),
@@ -47,10 +47,9 @@ export const OffSchema = object({
 });
 export type OffJson = Infer<typeof OffSchema>;
 
-export const TimeSchema = object({
+const TimeSchema = object({
   houseMs: number({ description: 'Milliseconds with fractions, near the time of day since 1970' }),
 });
-export type TimeJson = Infer<typeof TimeSchema>;
 
 export const houseRoutes = {
   'GET /api/house': {

@@ -14,7 +14,6 @@ import { playbackRoutes } from './playback.ts';
 import { playlistFileRoutes } from './playlist-files.ts';
 import { playlistRoutes } from './playlists.ts';
 import { playRoutes } from './plays.ts';
-import { profileRoutes } from './profiles.ts';
 import { queueRoutes } from './queues.ts';
 import { ratingRoutes } from './ratings.ts';
 import { recommendationRoutes } from './recommendations.ts';
@@ -42,7 +41,6 @@ export const routes = {
   ...playlistFileRoutes,
   ...playlistRoutes,
   ...playRoutes,
-  ...profileRoutes,
   ...queueRoutes,
   ...ratingRoutes,
   ...recommendationRoutes,

@@ -45,13 +45,13 @@ export type GenreJson = Infer<typeof GenreSchema>;
 const albums = array(AlbumSchema);
 const artists = array(ArtistSchema);
 
-export const AlbumsSchema = object({ total: count, albums });
+const AlbumsSchema = object({ total: count, albums });
 export type AlbumsJson = Infer<typeof AlbumsSchema>;
 
-export const ArtistsSchema = object({ total: count, artists });
+const ArtistsSchema = object({ total: count, artists });
 export type ArtistsJson = Infer<typeof ArtistsSchema>;
 
-export const GenresSchema = object({ total: count, genres: array(GenreSchema) });
+const GenresSchema = object({ total: count, genres: array(GenreSchema) });
 export type GenresJson = Infer<typeof GenresSchema>;
 
 const TrackSchema = extend(SongSchema, {
@@ -59,23 +59,23 @@ const TrackSchema = extend(SongSchema, {
 });
 export type TrackJson = Infer<typeof TrackSchema>;
 
-export const TracksSchema = object({ total: count, songs: array(TrackSchema) });
+const TracksSchema = object({ total: count, songs: array(TrackSchema) });
 export type TracksJson = Infer<typeof TracksSchema>;
 
-export const AlbumPageSchema = object({
+const AlbumPageSchema = object({
   album: AlbumSchema,
   tracks: array(TrackSchema, { description: 'Songs in order of disc and track' }),
 });
 export type AlbumPageJson = Infer<typeof AlbumPageSchema>;
 
-export const ArtistPageSchema = object({
+const ArtistPageSchema = object({
   artist: ArtistSchema,
   albums: { ...albums, description: 'Albums by this artist, in order of year' },
   appearsOn: { ...albums, description: 'Albums of others that this artist appears on, in order of year' },
 });
 export type ArtistPageJson = Infer<typeof ArtistPageSchema>;
 
-export const GenrePageSchema = object({
+const GenrePageSchema = object({
   genre: GenreSchema,
   total: { ...count, description: 'Number of albums with songs of this genre' },
   albums,
@@ -88,13 +88,13 @@ const page = {
 };
 const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to find in the name' });
 
-export const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } });
+const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } });
 
-export const NamesQuerySchema = input({}, { q, ...page });
+const NamesQuerySchema = input({}, { q, ...page });
 
-export const ArtistParamsSchema = input({ id: artistId });
+const ArtistParamsSchema = input({ id: artistId });
 
-export const GenreParamsSchema = input({ id: genreId });
+const GenreParamsSchema = input({ id: genreId });
 
 export const libraryRoutes = {
   'GET /api/albums': {

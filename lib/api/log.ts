@@ -66,7 +66,7 @@ export type EventJson = Infer<typeof KnownFieldsSchema> & { readonly [part: stri
 /** Each kind of event adds its own fields. */
 const EventSchema: Schema<EventJson> = KnownFieldsSchema;
 
-export const LogSchema = object(
+const LogSchema = object(
   {
     events: array(EventSchema, { maxItems: HTTP_PAGE_EVENTS_MAX }),
     next: { ...nullable(cursor), description: 'Value for `after` to get the next events; null while the log is empty' },

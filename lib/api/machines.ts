@@ -4,7 +4,7 @@ import type { Routes } from './route.ts';
 import { array, nullable, object } from './schema.ts';
 import { pass } from './session.ts';
 
-export const MachinesSchema = object({
+const MachinesSchema = object({
   machines: array(
     object({ id, name: text, url: { ...text, description: 'Address of its web page, such as http://10.0.0.7:7700' } }),
   ),

@@ -19,7 +19,7 @@ const made = object({
   people: count,
 });
 
-export const NetworkSchema = object(
+const NetworkSchema = object(
   {
     name: text,
     id,

@@ -16,7 +16,7 @@ const waiting = object({
   votes: { ...names, description: 'Names of the people who voted for it' },
 });
 
-export const PartySchema = object({
+const PartySchema = object({
   queue: {
     ...nullable(object({ person: text, id })),
     description: 'Names the queue of the party in /api/queues; null while there is no party',
@@ -36,7 +36,7 @@ export const PartySchema = object({
 });
 export type PartyJson = Infer<typeof PartySchema>;
 
-export const FoundSchema = object({ songs: array(SongSchema) });
+const FoundSchema = object({ songs: array(SongSchema) });
 
 export const partyRoutes = {
   'GET /api/party': {

@@ -43,15 +43,15 @@ const queueProperties = {
   song: { ...nullable(SongSchema), description: 'The current song; null if no known machine has it' },
 };
 
-export const QueuesSchema = array(object(queueProperties));
+const QueuesSchema = array(object(queueProperties));
 export type QueueJson = Infer<typeof QueuesSchema>[number];
 
-export const QueueSchema = object({ ...queueProperties, songs: { ...songs, description: 'Ids of the songs' } });
+const QueueSchema = object({ ...queueProperties, songs: { ...songs, description: 'Ids of the songs' } });
 export type WholeQueueJson = Infer<typeof QueueSchema>;
 
-export const QueueSongsSchema = array(SongSchema);
+const QueueSongsSchema = array(SongSchema);
 
-export const QueueParamsSchema = input({ person, id: deviceId });
+const QueueParamsSchema = input({ person, id: deviceId });
 const volume = orNull(integer({ minimum: 0, maximum: 100, description: 'Percent' }));
 
 const lateMs = integer({
@@ -61,10 +61,9 @@ const lateMs = integer({
 });
 const known = { name: { ...nullable(text), description: 'Null until somebody names it' }, volume, lateMs };
 
-export const KnownDeviceSchema = object(known);
-export type KnownDeviceJson = Infer<typeof KnownDeviceSchema>;
+const KnownDeviceSchema = object(known);
 
-export const DevicesSchema = array(
+const DevicesSchema = array(
   object({
     id,
     type: oneOf(DEVICE_TYPES),
@@ -79,7 +78,7 @@ export const DevicesSchema = array(
 );
 export type DeviceJson = Infer<typeof DevicesSchema>[number];
 
-export const DeviceParamsSchema = input({ id: deviceId });
+const DeviceParamsSchema = input({ id: deviceId });
 
 export const playbackRoutes = {
   'GET /api/queues': {

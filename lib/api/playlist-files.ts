@@ -8,7 +8,7 @@ const path = string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX });
 
 const FilesSchema = array(text, { description: 'Paths on this machine' });
 
-export const ImportedSchema = object({
+const ImportedSchema = object({
   id,
   name: text,
   songs: { ...count, description: 'Number of songs in the playlist, missing ones included' },
@@ -26,7 +26,6 @@ const PathsSchema = object({
     description: 'File path for each song id. Songs that are not on this machine are left out.',
   },
 });
-export type PathsJson = Infer<typeof PathsSchema>;
 
 export const playlistFileRoutes = {
   'GET /api/playlists/files': {

@@ -63,7 +63,7 @@ export type PlaylistJson = Infer<typeof PlaylistsSchema>[number];
 
 const addedBy = { ...nullable(text), description: 'Name of the profile that added it; null if unknown' };
 
-export const PlaylistPageSchema = extend(PlaylistSchema, {
+const PlaylistPageSchema = extend(PlaylistSchema, {
   items: array(object({ id: itemId, songId: id, addedAtMs: time, song }, { addedBy, called }), {
     description: 'Items in playlist order, starting at `offset`',
   }),
@@ -73,19 +73,16 @@ export type ItemJson = PlaylistPageJson['items'][number];
 
 const items = array(itemId);
 
-export const CreatedSchema = object({ id, items, acknowledged });
-export type CreatedJson = Infer<typeof CreatedSchema>;
+const CreatedSchema = object({ id, items, acknowledged });
 
-export const AddedSchema = object({ items, acknowledged });
-export type AddedJson = Infer<typeof AddedSchema>;
+const AddedSchema = object({ items, acknowledged });
 
-export const RemovedSchema = object({
+const RemovedSchema = object({
   removed: { ...count, description: 'Number of items that were still there to be removed' },
   acknowledged,
 });
-export type RemovedJson = Infer<typeof RemovedSchema>;
 
-export const PreviewSchema = object({
+const PreviewSchema = object({
   total: { ...count, description: 'Number of songs that the playlist would have' },
   durationMs: count,
   songs: array(song, { description: 'The first songs, as many as `limit` says' }),

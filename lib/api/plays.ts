@@ -1,16 +1,15 @@
 // Plays, skips and listening history.
 import { count, id, paging, profile, songId, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, object } from './schema.ts';
+import { array, flag, input, object } from './schema.ts';
 import { song } from './songs.ts';
 
-export const HistorySchema = object({
+const HistorySchema = object({
   counts: { ...flag, description: 'Whether suggestions may use what this profile hears' },
   plays: { ...count, description: 'How often this profile played a song since it last cleared its history' },
 });
-export type HistoryJson = Infer<typeof HistorySchema>;
 
-export const PlaysSchema = object({
+const PlaysSchema = object({
   total: { ...count, description: 'Number of different songs' },
   plays: array(
     object({
@@ -22,7 +21,6 @@ export const PlaysSchema = object({
     }),
   ),
 });
-export type PlaysJson = Infer<typeof PlaysSchema>;
 
 const HeardBodySchema = input(
   { profile, song: songId, listenedMs: count },

@@ -2,7 +2,7 @@
 import { QUEUE_SONGS_MAX } from '../limits.ts';
 import { count, deviceId, profile, songId, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, object } from './schema.ts';
+import { array, flag, input, object } from './schema.ts';
 
 const queueProperties = {
   device: { ...deviceId, description: 'Random id that the device chose for itself' },
@@ -12,8 +12,7 @@ const queueProperties = {
   playing: flag,
 };
 
-export const PlaybackSessionsSchema = array(object({ ...queueProperties, savedAtMs: time }));
-export type PlaybackSessionJson = Infer<typeof PlaybackSessionsSchema>[number];
+const PlaybackSessionsSchema = array(object({ ...queueProperties, savedAtMs: time }));
 
 const PlaybackSessionBodySchema = input({ profile, ...queueProperties });
 

@@ -4,11 +4,11 @@ import type { Routes } from './route.ts';
 import { array, type Infer, input, integer, object, orNull } from './schema.ts';
 import { song } from './songs.ts';
 
-export const RatingsSchema = object({
+const RatingsSchema = object({
   total: count,
   ratings: array(object({ songId: id, rating: integer({ minimum: 1, maximum: 5 }), song })),
 });
-export type RatingsJson = Infer<typeof RatingsSchema>;
+type RatingsJson = Infer<typeof RatingsSchema>;
 export type RatingJson = RatingsJson['ratings'][number];
 
 const rating = orNull(

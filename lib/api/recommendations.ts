@@ -47,7 +47,7 @@ const SuggestionSchema = object(
 );
 export type SuggestionJson = Infer<typeof SuggestionSchema>;
 
-export const SuggestionsSchema = array(SuggestionSchema, { description: 'The best come first' });
+const SuggestionsSchema = array(SuggestionSchema, { description: 'The best come first' });
 
 const listOptions = { limit, profile: { ...profile, description: 'Leaves out what this profile never wants to hear' } };
 
@@ -69,13 +69,13 @@ const mix = {
   covers: array(id),
 };
 
-export const MixesSchema = object({
+const MixesSchema = object({
   day: { ...text, description: 'Day of the mixes, as 2026-12-24. Tomorrow there are others.' },
   mixes: array(object(mix)),
 });
 export type MixesJson = Infer<typeof MixesSchema>;
 
-export const MixSchema = object({
+const MixSchema = object({
   day: text,
   mix: object(mix),
   suggestions: SuggestionsSchema,
@@ -85,7 +85,7 @@ export type MixJson = Infer<typeof MixSchema>;
 
 const ranked = { times: count, people: array(text, { description: 'Who played it, most often first' }) };
 
-export const ChartsSchema = object({
+const ChartsSchema = object({
   fromMs: time,
   toMs: time,
   plays: count,

@@ -1,4 +1,4 @@
-// What a route declares, and the types that handlers and clients derive from the declaration.
+// What a route declares, the types that handlers and clients derive from that, and the address that routes are served at.
 import type { Infer, Parsed, Schema } from './schema.ts';
 
 /** Who may call a route. Party guests may only call `party` routes. On an open network everybody is a listener and a member,
@@ -42,4 +42,13 @@ export type ResponseOf<R> = R extends { readonly response: infer S } ? Infer<S> 
 export function splitRoute(name: string): { readonly method: Method; readonly path: string } {
   const [method, path] = name.split(' ') as [Method, string];
   return { method, path };
+}
+
+export const HTTP_PORT_DEFAULT = 7700;
+
+export interface HttpAddress {
+  /** Default: every address of the machine. */
+  readonly host?: string;
+  /** 0 means any free port. */
+  readonly port: number;
 }

@@ -7,14 +7,14 @@ import type { Routes } from './route.ts';
 import { array, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
 
-export const SearchSchema = object({
+const SearchSchema = object({
   total: { ...nullable(count), description: 'Number of matching songs; null if unknown' },
   songs: array(SongSchema),
 });
 export type SearchJson = Infer<typeof SearchSchema>;
 
 /** A search for songs, with albums, artists and playlists where they were asked for. */
-export const GroupedSearchSchema = extend(
+const GroupedSearchSchema = extend(
   SearchSchema,
   {},
   { albums: array(AlbumSchema), artists: array(ArtistSchema), playlists: PlaylistsSchema },

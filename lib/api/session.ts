@@ -7,7 +7,7 @@ import { RANKS } from './users.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
 
-export const SessionSchema = object({
+const SessionSchema = object({
   open: { ...flag, description: 'Whether everybody on this LAN may listen' },
   owner: {
     ...flag,
@@ -17,15 +17,15 @@ export const SessionSchema = object({
 });
 export const pass = { ...text, description: 'Login that all machines take as `Authorization: Bearer`, until it ends' };
 
-export const LoginSchema = extend(SessionSchema, { pass });
+const LoginSchema = extend(SessionSchema, { pass });
 
 /** The limits leave room for names that get shorter when they are tidied, and for letters of several bytes. */
-export const LoginBodySchema = input({
+const LoginBodySchema = input({
   name: string({ maxLength: 4 * PROFILE_CHARACTERS_MAX }),
   password: string({ maxLength: 1_000 }),
 });
 
-export const LoginLinkSchema = object({
+const LoginLinkSchema = object({
   url: { ...text, description: 'Path on this server that works once' },
   expiresMs: count,
 });

@@ -17,7 +17,7 @@ const ListedSongSchema = extend(SongSchema, {
   },
 });
 
-export const SongListSchema = object({
+const SongListSchema = object({
   total: { ...count, description: 'Number of songs in the whole list' },
   durationMs: { ...count, description: 'Length of the whole list' },
   version,
@@ -27,7 +27,7 @@ export const SongListSchema = object({
 });
 export type SongListJson = Infer<typeof SongListSchema>;
 
-export const SongLettersSchema = object({
+const SongLettersSchema = object({
   version,
   letters: array(
     object({

@@ -65,7 +65,7 @@ export const SongParamsSchema = input({
   }),
 });
 
-export const PlayUrlSchema = object({
+const PlayUrlSchema = object({
   url: { ...text, description: 'Path on this server, for one player' },
   expiresMs: count,
 });

@@ -7,7 +7,7 @@ import { song } from './songs.ts';
 
 const namedStars = array(object({ id: text, name: text, starredAtMs: time }));
 
-export const StarsSchema = object({
+const StarsSchema = object({
   total: { ...count, description: 'Number of starred songs' },
   stars: array(object({ songId: id, starredAtMs: time, song })),
   albums: { ...namedStars, description: 'All starred albums' },

@@ -18,6 +18,26 @@ const OtherVersionSchema = object({
 });
 export type OtherVersionJson = Infer<typeof OtherVersionSchema>;
 
+/** The network problems that `doctor` can diagnose. The web app has a message for each one that a status can report. */
+export type FindingId =
+  | 'no-network'
+  | 'port-taken'
+  | 'host-firewall'
+  | 'wrong-interface'
+  | 'send-blocked'
+  | 'stale-address'
+  | 'isolated'
+  | 'snooping-without-querier'
+  | 'one-way'
+  | 'multicast-blocked'
+  | 'small-frames'
+  | 'receive-buffer'
+  | 'weak-connection'
+  | 'other-lan'
+  | 'other-version'
+  | 'other-network'
+  | 'nobody-answers';
+
 const FindingSchema = object({
   id: { ...text, description: 'Name of the finding, as in docs/TROUBLESHOOTING.md' },
   cause: text,
@@ -97,7 +117,7 @@ const PlaybackSchema = {
   description: 'Playback figures since this peer started',
 };
 
-export const StatusSchema = object(
+const StatusSchema = object(
   {
     peer: object(
       { id, name: text, uptimeMs: count },
@@ -220,7 +240,7 @@ export type StatusJson = Infer<typeof StatusSchema>;
 export type MemberJson = StatusJson['members'][number];
 export type PlaybackJson = Infer<typeof PlaybackSchema>;
 
-export const RolesSchema = array(
+const RolesSchema = array(
   object(
     {
       role,

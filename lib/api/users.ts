@@ -1,4 +1,4 @@
-// Accounts and app passwords on a closed network.
+// People: profiles, and on a closed network their accounts and app passwords.
 import { count, personName, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, integer, object, oneOf, orNull, string } from './schema.ts';
@@ -41,7 +41,19 @@ const user = { ...personName, description: 'Name or id' };
 const label = string({ minLength: 1, maxLength: 4 * LABEL_CHARACTERS_MAX, description: 'Name of the app or device' });
 const password = string({ maxLength: 1_000 });
 
+const ProfilesSchema = array(
+  object({
+    id: { ...text, description: 'Name in the normal form in which names are compared' },
+    name: { ...text, description: 'Name as its owner typed it' },
+  }),
+);
+
 export const userRoutes = {
+  'GET /api/profiles': {
+    summary: 'List all profiles by name',
+    audience: 'listener',
+    response: ProfilesSchema,
+  },
   'GET /api/users': {
     summary: 'List the people of a closed network. An open one has none.',
     audience: 'listener',

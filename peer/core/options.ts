@@ -2,7 +2,7 @@
 import type { Address } from '../../discovery/address.ts';
 import type { InterfaceWatcher } from '../../discovery/interfaces.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
-import type { HttpAddress } from '../../lib/api/address.ts';
+import type { HttpAddress } from '../../lib/api/route.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';

@@ -1,5 +1,5 @@
 // Names of all findings of `doctor`. Scripts rely on them, and on the exit codes.
-import type { FindingId } from '../../lib/api/findings.ts';
+import type { FindingId } from '../../lib/api/status.ts';
 
 /** In the order in which they are mended. */
 export const EXIT_CODES = {

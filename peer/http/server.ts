@@ -1,10 +1,9 @@
 // The HTTP server of one peer: the API, the web page and the addresses that players open. The server checks a request,
 // asks the peer and answers. Finding music is the work of the peer.
 import fastify, { type FastifyInstance, type FastifyReply } from 'fastify';
-import type { HttpAddress } from '../../lib/api/address.ts';
 import { routes } from '../../lib/api/index.ts';
 import type { RouteName } from '../../lib/api/request.ts';
-import { type InputPart, type Route, splitRoute } from '../../lib/api/route.ts';
+import { type HttpAddress, type InputPart, type Route, splitRoute } from '../../lib/api/route.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';

@@ -1,5 +1,5 @@
 // The cause that keeps this page's computer from the others, as `spotify-peer doctor` names it.
-import type { FindingId } from '../../lib/api/findings.ts';
+import type { FindingId } from '../../lib/api/status.ts';
 import { status } from '../api/status.ts';
 import { inLanguage } from '../i18n/language.ts';
 

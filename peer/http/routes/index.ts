@@ -16,7 +16,6 @@ import { playbackHandlers } from './playback.ts';
 import { playlistFileHandlers } from './playlist-files.ts';
 import { playlistHandlers } from './playlists.ts';
 import { playHandlers } from './plays.ts';
-import { profileHandlers } from './profiles.ts';
 import { queueHandlers } from './queues.ts';
 import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
@@ -44,7 +43,6 @@ export const handlers: Handlers<Api> = {
   ...playlistFileHandlers,
   ...playlistHandlers,
   ...playHandlers,
-  ...profileHandlers,
   ...queueHandlers,
   ...ratingHandlers,
   ...recommendationHandlers,

@@ -78,6 +78,9 @@ function changeable(core: Core, visitor: Visitor, people: People, nameOrId: stri
 }
 
 export const userHandlers: Handlers<typeof userRoutes> = {
+  'GET /api/profiles': ({ core }) =>
+    core.people(({ profiles }) => profiles.all().map(({ profile, name }) => ({ id: profile, name }))),
+
   'GET /api/users': async ({ core, access, request }) => {
     if (core.open) return [];
     const visitor = await access.visitorOf(request);

@@ -360,10 +360,10 @@ t.test('what the log named once is named again, and asked for once', async (t) =
   const asked: string[] = [];
   const names = await EventNames.of({
     status: async () => STATUS,
-    get: async <T>(path: string) => {
-      asked.push(path);
-      return [{ id: 'aa', name: 'Road trip' }] as T;
-    },
+    api: (async (route: string) => {
+      asked.push(route);
+      return [{ id: 'aa', name: 'Road trip' }];
+    }) as any,
     song: async (id) => {
       asked.push(id);
       if (id === 'gone') throw new Error('not found');
@@ -372,7 +372,7 @@ t.test('what the log named once is named again, and asked for once', async (t) =
   });
   t.same([await names.song('x'), await names.song('x'), await names.song('gone')], ['Rain by Ada', 'Rain by Ada', 'song gone']);
   t.same([await names.playlist('aa'), await names.playlist('bb'), await names.playlist('bb')], ['Road trip', 'playlist bb', 'playlist bb']);
-  t.same(asked, ['x', 'gone', '/api/playlists', '/api/playlists']);
+  t.same(asked, ['x', 'gone', 'GET /api/playlists', '/api/playlists']);
   const event = (lamport: number, facts: object): EventJson => ({ ...EVENT, kind: 'playlist', key: 'playlist/bb', playlist: 'bb', lamport, ...facts }) as EventJson;
   const made = event(5, { playlistName: 'Night' });
   t.equal(names.read(made), undefined);

@@ -36,14 +36,28 @@ const PURE = Object.entries({
   'peer/coordination': ['assignment', 'claims', 'coordination', 'election', 'grants', 'leases'],
   'peer/copies': ['copier', 'judge', 'placement', 'rounds'],
   'peer/services': ['supervisor'],
-  'peer/replication': ['acknowledgement', 'gossip', 'keeper', 'ledger', 'networks', 'packing', 'pull', 'replication', 'settled', 'transaction', 'user-writes'],
+  'peer/replication': [
+    'acknowledgement',
+    'gossip',
+    'keeper',
+    'ledger',
+    'networks',
+    'packing',
+    'pull',
+    'replication',
+    'settled',
+    'transaction',
+    'user-writes',
+  ],
 }).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}.ts`));
 
 // A file that moves would otherwise drop out of the rules without a word.
 const { existsSync, readdirSync } = require('node:fs');
 const missing = PURE.filter((path) => !existsSync(`${__dirname}/${path}`));
 if (missing.length > 0) throw new Error(`.dependency-cruiser.cjs lists files that don't exist: ${missing.join(', ')}`);
-const unlisted = readdirSync(`${__dirname}/peer`).filter((name) => /^[\w-]+(\.ts)?$/.test(name) && name !== 'peer.ts' && !PEER_ORDER.includes(name));
+const unlisted = readdirSync(`${__dirname}/peer`).filter(
+  (name) => /^[\w-]+(\.ts)?$/.test(name) && name !== 'peer.ts' && !PEER_ORDER.includes(name),
+);
 if (unlisted.length > 0) throw new Error(`peer/${unlisted[0]} has no place in PEER_ORDER in .dependency-cruiser.cjs`);
 
 const pure = `^(${PURE.join('|')})$`;
@@ -84,6 +98,10 @@ module.exports = {
     doNotFollow: { path: 'node_modules' },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
-    enhancedResolveOptions: { extensions: ['.ts', '.tsx', '.js'], exportsFields: ['exports'], conditionNames: ['import', 'node'] },
+    enhancedResolveOptions: {
+      extensions: ['.ts', '.tsx', '.js'],
+      exportsFields: ['exports'],
+      conditionNames: ['import', 'node'],
+    },
   },
 };

@@ -16,7 +16,10 @@ export interface LanHints {
 const isTunnel = (own: Interface): boolean => kindOfInterface(own) === 'vpn' || own.netmask === '255.255.255.255';
 
 /** @returns every address except loopback, best first */
-export function lanAddresses(interfaces: readonly Interface[], { bound, defaultRoute, peers = [] }: LanHints): readonly string[] {
+export function lanAddresses(
+  interfaces: readonly Interface[],
+  { bound, defaultRoute, peers = [] }: LanHints,
+): readonly string[] {
   // Most important first. Each criterion only breaks the ties of those above it.
   const criteria: readonly ((own: Interface) => boolean)[] = [
     (own) => own.address === bound,

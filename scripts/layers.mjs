@@ -15,7 +15,9 @@ const { output } = await cruise([...SOURCE, 'test', 'bench'], options, undefined
 if (typeof output === 'string') throw new Error('dependency-cruiser returned a report instead of data');
 
 const problems = output.summary.violations.map(({ rule, from, to, cycle }) =>
-  cycle ? `import cycle: ${[from, ...cycle.map(({ name }) => name)].join(' -> ')}` : `${from} must not import ${to} (${rule.name})`,
+  cycle
+    ? `import cycle: ${[from, ...cycle.map(({ name }) => name)].join(' -> ')}`
+    : `${from} must not import ${to} (${rule.name})`,
 );
 
 const folders = output.modules

@@ -25,7 +25,11 @@ export function packageFolder(moduleId) {
  */
 function readMatching(folder, pattern) {
   const names = readdirSync(folder).filter((name) => pattern.test(name));
-  return names.sort().map((name) => readFileSync(join(folder, name), 'utf8').trim()).join('\n\n').trim();
+  return names
+    .sort()
+    .map((name) => readFileSync(join(folder, name), 'utf8').trim())
+    .join('\n\n')
+    .trim();
 }
 
 /**
@@ -37,7 +41,9 @@ function licenceText(folder, { license, author }) {
   if (files !== '' || license !== 'MIT') return files;
 
   // Some MIT packages have the text in their README, and some only name the licence and the author.
-  const section = readMatching(folder, /^readme(\.|$)/i).split(/^#+ /m).find((text) => text.includes(MIT_OPENING));
+  const section = readMatching(folder, /^readme(\.|$)/i)
+    .split(/^#+ /m)
+    .find((text) => text.includes(MIT_OPENING));
   if (section !== undefined) return section.trim();
   if (author === undefined) return '';
   const ours = readFileSync(new URL('../LICENSE', import.meta.url), 'utf8');
@@ -55,7 +61,8 @@ export function noticeFor(folder) {
   const { name, version, license } = manifest;
   const failure = `Can't bundle ${name} ${version}`;
   const advice = 'Add it to EXTERNAL in scripts/bundle.mjs, or use another package.';
-  if (!PERMISSIVE.includes(license)) throw new Error(`${failure}: ${license} isn't a known permissive licence. ${advice}`);
+  if (!PERMISSIVE.includes(license))
+    throw new Error(`${failure}: ${license} isn't a known permissive licence. ${advice}`);
   const text = licenceText(folder, manifest);
   if (text === '') throw new Error(`${failure}: it has no licence text. ${advice}`);
   // The Apache licence requires passing on a NOTICE file too.

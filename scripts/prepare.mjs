@@ -42,7 +42,15 @@ function installBuildTools() {
         '    npm install -g --install-links <git URL>\n',
     );
   }
-  run(npm, ['ci', '--global=false', '--location=project', '--prefix', process.cwd(), '--include=dev', '--ignore-scripts']);
+  run(npm, [
+    'ci',
+    '--global=false',
+    '--location=project',
+    '--prefix',
+    process.cwd(),
+    '--include=dev',
+    '--ignore-scripts',
+  ]);
 }
 
 const needed = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.replace(/[^\d.]/g, '');

@@ -68,7 +68,9 @@ const files = findTests();
 const { selected, leftOut } = select(files, { suite, words, lists });
 const errors = [
   ...namingErrors(files, lists),
-  ...words.filter((word) => !selected.some(({ name }) => name.includes(word))).map((word) => `no test file matches "${word}"`),
+  ...words
+    .filter((word) => !selected.some(({ name }) => name.includes(word)))
+    .map((word) => `no test file matches "${word}"`),
 ];
 if (words.length === 0 && selected.length === 0) errors.push('no test files found');
 for (const error of errors) report.fail(error);
@@ -77,7 +79,8 @@ if (errors.length === 0) {
   mkdirSync('build/results', { recursive: true });
   const checks = suite === 'default' && words.length === 0 ? STATIC_CHECKS.map(runCheck) : [];
   const isLongForm = Boolean(process.env.SPOTIFY_PEER_LAB_LONG ?? process.env.SPOTIFY_PEER_LONG);
-  for (const stage of plan(selected, { suite, lists, shareProcesses: words.length === 0, isLongForm })) await runStage(stage);
+  for (const stage of plan(selected, { suite, lists, shareProcesses: words.length === 0, isLongForm }))
+    await runStage(stage);
   await Promise.all(checks);
   if (leftOut.length > 0) {
     const names = leftOut.map(({ kind, name }) => `${kind}/${name}`).join(', ');

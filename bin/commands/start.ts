@@ -77,11 +77,19 @@ export async function start(folders: readonly string[], options: StartOptions): 
 
 /** A remembered speaker that can't start is only a warning: the computer still shares its music.
  *  @returns a function that stops the speaker */
-async function runSpeaker(peer: Peer, { data, log }: { readonly data: string; readonly log: Log }): Promise<(() => Promise<void>) | undefined> {
+async function runSpeaker(
+  peer: Peer,
+  { data, log }: { readonly data: string; readonly log: Log },
+): Promise<(() => Promise<void>) | undefined> {
   const { findMpv, startSpeaker } = await import('../speaker/start-speaker.ts');
   const onTrouble = (why: string): void => log('trouble', { what: 'the loudspeaker', why });
   try {
-    return await startSpeaker(peer, { data, program: await findMpv(), soundCard: peer.plan.settings.soundCard, onTrouble });
+    return await startSpeaker(peer, {
+      data,
+      program: await findMpv(),
+      soundCard: peer.plan.settings.soundCard,
+      onTrouble,
+    });
   } catch (error) {
     if (!(error instanceof PeerError)) throw error;
     onTrouble(error.message);
@@ -91,7 +99,8 @@ async function runSpeaker(peer: Peer, { data, log }: { readonly data: string; re
 
 async function parse(folders: readonly string[], options: StartOptions): Promise<Omit<PeerOptions, 'version' | 'log'>> {
   // An empty path would mean the current folder, which is often the home folder.
-  if (folders.includes('')) throw new PeerError('BAD_USAGE', 'a folder path is empty; check that any variable you used is set');
+  if (folders.includes(''))
+    throw new PeerError('BAD_USAGE', 'a folder path is empty; check that any variable you used is set');
   const data = dataFolder(options);
   return {
     data,
@@ -116,14 +125,24 @@ async function parse(folders: readonly string[], options: StartOptions): Promise
 }
 
 function parseReset(word: string): SettingName[] {
-  const names = (Object.keys(RESET_WORDS) as SettingName[]).filter((name) => word === 'all' || word === RESET_WORDS[name]);
-  if (names.length === 0) throw new PeerError('BAD_USAGE', `can't reset '${word}'; choose from ${Object.values(RESET_WORDS).join(', ')} or all`);
+  const names = (Object.keys(RESET_WORDS) as SettingName[]).filter(
+    (name) => word === 'all' || word === RESET_WORDS[name],
+  );
+  if (names.length === 0)
+    throw new PeerError(
+      'BAD_USAGE',
+      `can't reset '${word}'; choose from ${Object.values(RESET_WORDS).join(', ')} or all`,
+    );
   return names;
 }
 
 function parseTagEncoding(text: string): CodePage | 'auto' {
   const page = text.toLowerCase() === 'auto' ? 'auto' : codePageNamed(text);
-  if (page === undefined) throw new PeerError('BAD_USAGE', `no code page is called ${text}; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`);
+  if (page === undefined)
+    throw new PeerError(
+      'BAD_USAGE',
+      `no code page is called ${text}; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`,
+    );
   return page;
 }
 
@@ -152,7 +171,8 @@ async function freeBytes(folder: string): Promise<number> {
       const { bavail, bsize } = await statfs(at);
       return bavail * bsize;
     } catch (cause) {
-      if (at === resolve(at, '..')) throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot look at the disk of ${folder}`, { cause });
+      if (at === resolve(at, '..'))
+        throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot look at the disk of ${folder}`, { cause });
     }
   }
 }

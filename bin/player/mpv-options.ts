@@ -10,7 +10,10 @@ const TIMEOUT_MS: Millis = 15_000;
  *  @returns those that this mpv has. None if it does not run: starting it for real then shows its error. */
 export async function supportedOptions(program: string, wanted: readonly string[]): Promise<readonly string[]> {
   try {
-    const { stdout } = await promisify(execFile)(program, ['--no-config', '--list-options'], { timeout: TIMEOUT_MS, windowsHide: true });
+    const { stdout } = await promisify(execFile)(program, ['--no-config', '--list-options'], {
+      timeout: TIMEOUT_MS,
+      windowsHide: true,
+    });
     const known = new Set(stdout.split('\n').map((line) => line.trim().split(' ', 1)[0]));
     return wanted.filter((option) => known.has(option.split('=', 1)[0]));
   } catch {

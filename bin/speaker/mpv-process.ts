@@ -35,7 +35,13 @@ export interface MpvProcess {
 
 /** Resolves once mpv answers commands.
  *  @throws PeerError NO_PLAYER with mpv's own error message */
-export async function startMpv({ program, arguments: options, platform, onNews, onExit }: MpvProcessOptions): Promise<MpvProcess> {
+export async function startMpv({
+  program,
+  arguments: options,
+  platform,
+  onNews,
+  onExit,
+}: MpvProcessOptions): Promise<MpvProcess> {
   const pipe = platform === 'win32' ? await placeForSocket() : undefined;
   const ipc = pipe ? `--input-ipc-server=${pipe.path}` : '--input-ipc-client=fd://3';
   const child = spawn(program, [...ERRORS_ONLY, ipc, ...options], {
@@ -102,6 +108,8 @@ function reasonForExit(child: ChildProcess): Promise<string> {
     child.on('error', (error) => resolve(messageOf(error)));
     // Earlier errors do not explain a signal. After a normal exit, wait until all output has been read.
     child.once('exit', (_code, signal) => signal && resolve(`mpv was ended by ${signal}`));
-    child.once('close', (code) => resolve(`mpv exited with code ${code}${errors.length > 0 ? ` (${errors.join(' ')})` : ''}`));
+    child.once('close', (code) =>
+      resolve(`mpv exited with code ${code}${errors.length > 0 ? ` (${errors.join(' ')})` : ''}`),
+    );
   });
 }

@@ -16,7 +16,12 @@ export const RESET_WORDS: Readonly<Record<SettingName, string>> = {
   cloudFiles: 'cloud-files',
 };
 
-export function planLines({ folders, folderSource, reused, settings }: StartPlan): (readonly [heading: string, text: string])[] {
+export function planLines({
+  folders,
+  folderSource,
+  reused,
+  settings,
+}: StartPlan): (readonly [heading: string, text: string])[] {
   const lines: (readonly [string, string])[] = [['shares', folderList(folders)]];
   if (folderSource === 'inferred') {
     lines.push(['', `found from the songs you shared before the upgrade; to change them: ${program} start FOLDER...`]);
@@ -31,7 +36,10 @@ export function planLines({ folders, folderSource, reused, settings }: StartPlan
       cloudFiles: 'cloud files',
     };
     lines.push(['reusing', `${reused.map((name) => described[name]).join(', ')} (from last time)`]);
-    lines.push(['', `to clear a setting: ${program} start --reset SETTING (${reused.map((name) => RESET_WORDS[name]).join(', ')})`]);
+    lines.push([
+      '',
+      `to clear a setting: ${program} start --reset SETTING (${reused.map((name) => RESET_WORDS[name]).join(', ')})`,
+    ]);
   }
   return lines;
 }

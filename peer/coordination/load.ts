@@ -26,7 +26,10 @@ function readCpuTimes(): CpuTimes {
 }
 
 /** Windows has no load average (Node always reports 0), so a moving average of CPU usage stands in for it. */
-export function createLoadMeter(platform: NodeJS.Platform = process.platform, read: () => CpuTimes = readCpuTimes): LoadMeter {
+export function createLoadMeter(
+  platform: NodeJS.Platform = process.platform,
+  read: () => CpuTimes = readCpuTimes,
+): LoadMeter {
   if (platform !== 'win32') return () => (loadavg()[0] as number) / availableParallelism();
   // The first sample replaces the average entirely, with the usage since boot.
   let last = { at: -Infinity, busy: 0, total: 0 };

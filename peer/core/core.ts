@@ -235,7 +235,6 @@ export class Core {
       return workIn(next, work);
     }
   }
-
 }
 
 async function workIn<T>({ people }: Session, work: (people: People) => T | Promise<T>): Promise<T> {

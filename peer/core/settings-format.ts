@@ -51,8 +51,12 @@ const isText: Test = (value) => typeof value === 'string';
 const isBoolean: Test = (value) => typeof value === 'boolean';
 const isPath: Test = (value) => typeof value === 'string' && isAbsolute(expandHome(value));
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
-const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
-const listOf = (test: Test): Test => (value) => Array.isArray(value) && value.every(test);
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const listOf =
+  (test: Test): Test =>
+  (value) =>
+    Array.isArray(value) && value.every(test);
 
 /** Each optional field, with its test and what it must be. A field comes after the object that holds it. */
 const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[] = [
@@ -75,10 +79,12 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
 
 /** Unknown fields are kept, since a later version may have written them. @throws PeerError BAD_FILE */
 export function parseSettings(path: string, text: string): Stored {
-  const invalid = (problem: string): PeerError => new PeerError('BAD_FILE', `${path}: ${problem}; correct the file and start again`);
+  const invalid = (problem: string): PeerError =>
+    new PeerError('BAD_FILE', `${path}: ${problem}; correct the file and start again`);
   const stored = parseJson(path, text);
   if (!isObject(stored)) throw invalid('the settings must be an object, in { }');
-  const valueOf = (field: string): unknown => field.split('.').reduce<unknown>((value, key) => (isObject(value) ? value[key] : undefined), stored);
+  const valueOf = (field: string): unknown =>
+    field.split('.').reduce<unknown>((value, key) => (isObject(value) ? value[key] : undefined), stored);
   for (const [field, test, expected] of FIELDS) {
     const value = valueOf(field);
     if (value !== undefined && !test(value)) throw invalid(`"${field}" must be ${expected}`);
@@ -105,7 +111,8 @@ function parseJson(path: string, text: string): unknown {
     // The parser's own message may quote the file, which holds the network key.
     const position = /position (\d+)/.exec(messageOf(cause))?.[1];
     const where = position === undefined ? '' : ` (line ${text.slice(0, Number(position)).split('\n').length})`;
-    const advice = "look for a stray comma or a single backslash. Deleting the file resets the folders and the network, and shares your Music folder openly";
+    const advice =
+      'look for a stray comma or a single backslash. Deleting the file resets the folders and the network, and shares your Music folder openly';
     throw new PeerError('BAD_FILE', `${path} is not valid JSON${where}; ${advice}`, { cause });
   }
 }

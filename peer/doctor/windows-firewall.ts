@@ -38,7 +38,10 @@ const stateScript = (program: string): string =>
 
 /** @param program the path of node.exe
  *  @returns the networks on which the firewall blocks it; none if Windows does not say */
-export async function blockedNetworks(program: string, run: PowerShell = runPowerShell): Promise<readonly BlockedNetwork[]> {
+export async function blockedNetworks(
+  program: string,
+  run: PowerShell = runPowerShell,
+): Promise<readonly BlockedNetwork[]> {
   const output = await run(stateScript(program));
   try {
     return blockedIn(JSON.parse(output ?? '') as FirewallState);

@@ -23,7 +23,13 @@ const success = ({ response: schema, type, status }: Route): object => ({
 });
 
 const LISTENER = [{}, { token: [] }, { session: [] }] as const;
-const SECURITY = { anybody: [], party: LISTENER, listener: LISTENER, member: LISTENER, owner: [{ token: [] }, { session: [] }] } as const;
+const SECURITY = {
+  anybody: [],
+  party: LISTENER,
+  listener: LISTENER,
+  member: LISTENER,
+  owner: [{ token: [] }, { session: [] }],
+} as const;
 
 export function openapiOf(version: string): object {
   const paths: Record<string, Record<string, object>> = {};
@@ -35,10 +41,18 @@ export function openapiOf(version: string): object {
       summary: route.summary,
       security: SECURITY[route.audience],
       parameters: [...parameters('path', route.params), ...parameters('query', route.query)],
-      ...(route.body === undefined ? {} : { requestBody: { required: true, content: { 'application/json': { schema: route.body } } } }),
+      ...(route.body === undefined
+        ? {}
+        : { requestBody: { required: true, content: { 'application/json': { schema: route.body } } } }),
       responses: {
         ...success(route),
-        ...(route.audio ? { 206: { description: 'The requested range' }, 304: { description: 'Not changed since the last request' }, 416: { description: 'The requested range is outside the file' } } : {}),
+        ...(route.audio
+          ? {
+              206: { description: 'The requested range' },
+              304: { description: 'Not changed since the last request' },
+              416: { description: 'The requested range is outside the file' },
+            }
+          : {}),
         default: { description: 'Error', content: { 'application/json': { schema: ErrorSchema } } },
       },
     };
@@ -48,12 +62,19 @@ export function openapiOf(version: string): object {
     info: {
       title: 'spotify-peer',
       version,
-      description: "The API of one peer. On an open network everybody may listen without a login. Managing the machine takes the machine's token or a login. On a closed network people log in with a name and a password.",
+      description:
+        "The API of one peer. On an open network everybody may listen without a login. Managing the machine takes the machine's token or a login. On a closed network people log in with a name and a password.",
     },
     components: {
       securitySchemes: {
         token: { type: 'http', scheme: 'bearer', description: 'Token of the machine' },
-        session: { type: 'apiKey', in: 'cookie', name: 'spotify-peer', description: 'Cookie that a login link sets. The full name is spotify-peer- and eight hex digits, which differ between machines. The cookie of a person, which POST /api/login sets, is called spotify-peer-login- and eight digits of the network.' },
+        session: {
+          type: 'apiKey',
+          in: 'cookie',
+          name: 'spotify-peer',
+          description:
+            'Cookie that a login link sets. The full name is spotify-peer- and eight hex digits, which differ between machines. The cookie of a person, which POST /api/login sets, is called spotify-peer-login- and eight digits of the network.',
+        },
       },
     },
     paths,

@@ -50,7 +50,13 @@ const noCompiler = (): never => {
 };
 
 /** @throws PeerError PORT_TAKEN, ADDRESS_INVALID, FORBIDDEN when it cannot listen */
-export async function openHttp({ core, address, version, names = [], clock = systemClock }: HttpOptions): Promise<HttpServer> {
+export async function openHttp({
+  core,
+  address,
+  version,
+  names = [],
+  clock = systemClock,
+}: HttpOptions): Promise<HttpServer> {
   const persons = new PersonLogins(core);
   const origins = new Origins({
     servesPageAt: async (address) => (await core.session()).neighbours.webPages.has(address),
@@ -65,7 +71,10 @@ export async function openHttp({ core, address, version, names = [], clock = sys
   const context: RouteContext = { core, access, persons, running, events, logStreams, playUrls, thumbnails, version };
   const fail = (error: unknown, reply: FastifyReply): FastifyReply => {
     const { status, body } = httpErrorOf(error);
-    return reply.code(status).headers({ 'cache-control': 'no-store', 'content-type': 'application/json; charset=utf-8' }).send(body);
+    return reply
+      .code(status)
+      .headers({ 'cache-control': 'no-store', 'content-type': 'application/json; charset=utf-8' })
+      .send(body);
   };
   const app = fastify({
     logger: false,

@@ -48,7 +48,8 @@ async function onMacBattery(): Promise<boolean> {
 
 async function onLinuxBattery(supplies: string): Promise<boolean> {
   const isDraining = async (name: string): Promise<boolean> => {
-    const read = async (file: string): Promise<string> => (await readFile(join(supplies, name, file), 'utf8').catch(() => '')).trim();
+    const read = async (file: string): Promise<string> =>
+      (await readFile(join(supplies, name, file), 'utf8').catch(() => '')).trim();
     // A wireless mouse is listed here too, with the scope "Device".
     return (await read('status')) === 'Discharging' && (await read('scope')) !== 'Device';
   };

@@ -1,11 +1,5 @@
 // Audio that can be streamed to a player, wherever its bytes come from.
 
-
-
-
-
-
-
 /** Bytes that can be played. A source holds nothing open until `read` is iterated. */
 export interface AudioSource {
   /** Length of the whole. */

@@ -12,15 +12,21 @@ export const profiles = defineKind({
         const profile = parseProfileKey(key);
         return profile && { profile };
       },
-      put: (names, { profile }, winners) => setOrDelete(names, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
+      put: (names, { profile }, winners) =>
+        setOrDelete(names, profile, newest(winners, (value) => decodeProfile(profile, value))?.record),
       facts: (value, { profile }) => ({ profileName: decodeProfile(profile, value) }),
-      sentence: { needs: ['profile'], words: ({ profile, profileName = profile }, { deleted }) => `${deleted ? 'deleted' : 'made'} profile ${profileName}` },
+      sentence: {
+        needs: ['profile'],
+        words: ({ profile, profileName = profile }, { deleted }) =>
+          `${deleted ? 'deleted' : 'made'} profile ${profileName}`,
+      },
     }),
   },
   empty: () => new Map<Profile, string>(),
   actions: (_writer, names) => ({
     /** All profiles, sorted by name. */
-    all: (): readonly NamedProfile[] => [...names()].map(([profile, name]) => ({ profile, name })).sort((a, b) => (a.profile < b.profile ? -1 : 1)),
+    all: (): readonly NamedProfile[] =>
+      [...names()].map(([profile, name]) => ({ profile, name })).sort((a, b) => (a.profile < b.profile ? -1 : 1)),
 
     /** Name as its owner typed it. */
     nameOf: (profile: Profile): string => names().get(profile) ?? profile,

@@ -51,7 +51,8 @@ const ownJob = ({ path }) => ({ name: path, paths: [path], isShared: false });
  */
 export function select(files, { suite, words, lists }) {
   /** @param {TestFile} file */
-  const isSlow = ({ kind, name }) => (kind === 'lab' ? !lists.lab.quick.includes(name) : lists.unit.slow.includes(name));
+  const isSlow = ({ kind, name }) =>
+    kind === 'lab' ? !lists.lab.quick.includes(name) : lists.unit.slow.includes(name);
   /** @type {Record<Suite, (file: TestFile) => boolean>} */
   const covers = {
     default: () => true,
@@ -60,7 +61,8 @@ export function select(files, { suite, words, lists }) {
     soak: (file) => file.kind === 'lab' || isSlow(file) || lists.unit.randomized.includes(file.name),
   };
   const covered = files.filter(covers[suite]);
-  if (words.length > 0) return { selected: covered.filter(({ name }) => words.some((word) => name.includes(word))), leftOut: [] };
+  if (words.length > 0)
+    return { selected: covered.filter(({ name }) => words.some((word) => name.includes(word))), leftOut: [] };
   if (suite === 'slow' || suite === 'soak') return { selected: covered, leftOut: [] };
   return { selected: covered.filter((file) => !isSlow(file)), leftOut: covered.filter(isSlow) };
 }
@@ -94,7 +96,12 @@ export function plan(files, { suite, lists, shareProcesses, isLongForm }) {
   const timeoutSeconds = isLongForm ? LONG_FORM_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
 
   /** @type {Group} */
-  const lab = { name: 'lab', jobs: scenarios.filter(notNamed(lists.lab.exclusive)).map(ownJob), concurrency: 1, timeoutSeconds };
+  const lab = {
+    name: 'lab',
+    jobs: scenarios.filter(notNamed(lists.lab.exclusive)).map(ownJob),
+    concurrency: 1,
+    timeoutSeconds,
+  };
   /** @type {Group} */
   const exclusive = { ...lab, name: 'lab-exclusive', jobs: scenarios.filter(named(lists.lab.exclusive)).map(ownJob) };
   /** @type {Group} */

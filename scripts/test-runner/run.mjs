@@ -34,15 +34,22 @@ function printResult(name, { isClean, startedAt }) {
  * @returns {Promise<{ output: string, isClean: boolean }>}
  */
 async function runJob({ name, paths, isShared }, { priority, timeoutSeconds }) {
-  const child = spawn(process.execPath, [...FLAGS, '--import', BEFORE_TESTS, ...(isShared ? [SEVERAL_FILES, name] : paths)], {
-    stdio: isShared ? ['ignore', 'pipe', 'inherit', 'ipc'] : ['ignore', 'pipe', 'inherit'],
-    env: { ...process.env, TAP_TIMEOUT: String(timeoutSeconds) },
-  });
+  const child = spawn(
+    process.execPath,
+    [...FLAGS, '--import', BEFORE_TESTS, ...(isShared ? [SEVERAL_FILES, name] : paths)],
+    {
+      stdio: isShared ? ['ignore', 'pipe', 'inherit', 'ipc'] : ['ignore', 'pipe', 'inherit'],
+      env: { ...process.env, TAP_TIMEOUT: String(timeoutSeconds) },
+    },
+  );
   const stdout = /** @type {import('node:stream').Readable} */ (child.stdout);
-  const deadline = setTimeout(() => {
-    child.kill('SIGKILL');
-    stdout.destroy();
-  }, (timeoutSeconds + GRACE_SECONDS) * 1000);
+  const deadline = setTimeout(
+    () => {
+      child.kill('SIGKILL');
+      stdout.destroy();
+    },
+    (timeoutSeconds + GRACE_SECONDS) * 1000,
+  );
 
   /** The file that a shared process is running. @type {string | undefined} */
   let file;

@@ -50,13 +50,23 @@ export async function chooseFolders(request: FolderRequest): Promise<FolderChoic
   const choice = await keepingSongs('remembered', remembered, request);
   const typos = remembered.filter(({ isUnknown }) => isUnknown);
   if (choice.warnings.length > 0 || typos.length === remembered.length) return choice;
-  const warnings = typos.map(({ path }) => `forgot the folder ${pathShown(path)}, which doesn't exist and has no songs in the library`);
-  return choiceOf('remembered', remembered.filter(({ isUnknown }) => !isUnknown), warnings);
+  const warnings = typos.map(
+    ({ path }) => `forgot the folder ${pathShown(path)}, which doesn't exist and has no songs in the library`,
+  );
+  return choiceOf(
+    'remembered',
+    remembered.filter(({ isUnknown }) => !isUnknown),
+    warnings,
+  );
 }
 
 /** If one of the folders looks mistyped, adds whatever was shared before. The doubtful one stays in the list, since it may be a
  *  disk that will be plugged in later. */
-async function keepingSongs(source: FolderSource, folders: readonly Folder[], request: FolderRequest): Promise<FolderChoice> {
+async function keepingSongs(
+  source: FolderSource,
+  folders: readonly Folder[],
+  request: FolderRequest,
+): Promise<FolderChoice> {
   const unknown = folders.find(({ isUnknown }) => isUnknown);
   if (unknown === undefined) return choiceOf(source, folders, []);
   const previous = await inspect(request.last.folders ?? [], request);
@@ -71,7 +81,8 @@ async function firstChoice(request: FolderRequest): Promise<FolderChoice> {
   const withFiles = await foldersWithFiles(request);
   const standard = await defaultFolders(request);
   // Without a default folder nothing is remembered, so that the next start looks for it again.
-  if (withFiles.length === 0) return { ...choiceOf('default', standard, []), ...(standard.length === 0 && { remember: {} }) };
+  if (withFiles.length === 0)
+    return { ...choiceOf('default', standard, []), ...(standard.length === 0 && { remember: {} }) };
   // A plain start has always shared the whole default folder.
   const used = standard.filter((folder) => withFiles.some((path) => contains(folder, path)));
   return choiceOf('inferred', [...used, ...(await inferOutside(used, withFiles, request))], []);
@@ -91,8 +102,15 @@ async function foldersWithFiles({ known }: FolderRequest): Promise<string[]> {
 const contains = ({ realPath }: Folder, path: string): boolean => path === realPath || isBelow(path, realPath);
 
 /** Music folders for the known files that `folders` don't cover. */
-async function inferOutside(folders: readonly Folder[], withFiles: readonly string[], request: FolderRequest): Promise<Folder[]> {
-  return inspect(await inferRoots(withFiles.filter((path) => !folders.some((folder) => contains(folder, path)))), request);
+async function inferOutside(
+  folders: readonly Folder[],
+  withFiles: readonly string[],
+  request: FolderRequest,
+): Promise<Folder[]> {
+  return inspect(
+    await inferRoots(withFiles.filter((path) => !folders.some((folder) => contains(folder, path)))),
+    request,
+  );
 }
 
 function inspect(paths: readonly string[], { last, known }: FolderRequest): Promise<Folder[]> {
@@ -100,8 +118,14 @@ function inspect(paths: readonly string[], { last, known }: FolderRequest): Prom
   return Promise.all(
     [...absolute].map(async (path) => {
       const onDisk = pathOnDisk(path);
-      const exists = await stat(onDisk).then((stats) => stats.isDirectory(), () => false);
-      const realPath = await realpath(onDisk, { encoding: 'buffer' }).then(pathFromBytes, () => last.realPaths?.[path] ?? path);
+      const exists = await stat(onDisk).then(
+        (stats) => stats.isDirectory(),
+        () => false,
+      );
+      const realPath = await realpath(onDisk, { encoding: 'buffer' }).then(
+        pathFromBytes,
+        () => last.realPaths?.[path] ?? path,
+      );
       return { path, realPath, exists, isUnknown: !exists && !(await known.hasFilesIn(realPath)) };
     }),
   );
@@ -114,7 +138,8 @@ function choiceOf(source: FolderSource, folders: readonly Folder[], warnings: re
     paths: folders.map(({ path, realPath, exists }) => (exists ? path : realPath)),
     remember: {
       folders: folders.map(({ path }) => path),
-      realPaths: linked.length > 0 ? Object.fromEntries(linked.map(({ path, realPath }) => [path, realPath])) : undefined,
+      realPaths:
+        linked.length > 0 ? Object.fromEntries(linked.map(({ path, realPath }) => [path, realPath])) : undefined,
     },
     warnings,
   };

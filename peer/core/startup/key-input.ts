@@ -22,25 +22,34 @@ export async function networkFromTypedKey(text: string, { name, warn }: KeyConte
 
 /** @param context.current the network of the last start
  *  @throws PeerError BAD_CODE */
-export async function networkFromKeyFile(bytes: Uint8Array, context: KeyContext & { readonly current: Network | undefined }): Promise<Network> {
+export async function networkFromKeyFile(
+  bytes: Uint8Array,
+  context: KeyContext & { readonly current: Network | undefined },
+): Promise<Network> {
   const { name, warn, current } = context;
   const asUtf8 = Buffer.from(bytes).toString().trim();
   if (utf16OrderOf(bytes) === undefined) {
     if (isUtf8(bytes)) return networkFromTypedKey(asUtf8, context);
     // Guessing the code page of a few words could give a different key on each computer.
-    warn(`the key file is not UTF-8, so typing its passphrase leads to a different network; on other computers, ${USE_THE_CODE}`);
+    warn(
+      `the key file is not UTF-8, so typing its passphrase leads to a different network; on other computers, ${USE_THE_CODE}`,
+    );
     return networkFromText(asUtf8, { name });
   }
 
   // Earlier versions read UTF-16 as UTF-8. A house that was set up that way must not be split by an upgrade.
   const misread = await networkFromText(asUtf8, { name }).catch(() => undefined);
   if (misread && current && isSameNetwork(misread, current)) {
-    warn(`an earlier version misread this UTF-16 key file, so your network doesn't use the key in it. This computer stays in that network. To add another computer, ${USE_THE_CODE}`);
+    warn(
+      `an earlier version misread this UTF-16 key file, so your network doesn't use the key in it. This computer stays in that network. To add another computer, ${USE_THE_CODE}`,
+    );
     return current;
   }
   const network = await networkFromTypedKey(readPlainText(bytes).trim(), context);
   if (!current || !isSameNetwork(network, current)) {
-    warn(`the key file is UTF-16. If your other computers don't appear, an older version may have misread it; ${USE_THE_CODE} on one of them`);
+    warn(
+      `the key file is UTF-16. If your other computers don't appear, an older version may have misread it; ${USE_THE_CODE} on one of them`,
+    );
   }
   return network;
 }

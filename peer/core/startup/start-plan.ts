@@ -49,7 +49,8 @@ export async function planStart(request: StartRequest, last: StartSettings, know
     soundCard: choose('soundCard'),
     cloudFiles: choose('cloudFiles'),
   };
-  if (request.soundCard !== undefined && !settings.speaker) throw new PeerError('BAD_USAGE', '--sound-card needs --speaker');
+  if (request.soundCard !== undefined && !settings.speaker)
+    throw new PeerError('BAD_USAGE', '--sound-card needs --speaker');
   // The sound card stays remembered while the speaker is off, but is not in use.
   const inUse = reused.filter((name) => name !== 'soundCard' || settings.speaker);
   return { settings, reused: inUse, folders: paths, folderSource: source, warnings };

@@ -32,7 +32,9 @@ export class FolderWatch {
     this.delete(folder);
     if (recursive && !isTreeTop) return;
     try {
-      const watcher = watch(pathOnDisk(folder), { persistent: false, recursive }, (_type, name) => this.#changed(folder, name));
+      const watcher = watch(pathOnDisk(folder), { persistent: false, recursive }, (_type, name) =>
+        this.#changed(folder, name),
+      );
       watcher.on('error', (error) => {
         this.delete(folder);
         this.#fail(error);

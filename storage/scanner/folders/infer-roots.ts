@@ -31,16 +31,24 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
   const cover = async (folder: string): Promise<Cover> => {
     const listing = await list(folder);
     // Sharing is recursive, so everything below a known file's folder was shared. An empty one may be an unmounted disk.
-    if (leaves.has(folder)) return { roots: [folder], isComplete: listing !== undefined && listing.files.length + listing.folders.length > 0 };
+    if (leaves.has(folder))
+      return {
+        roots: [folder],
+        isComplete: listing !== undefined && listing.files.length + listing.folders.length > 0,
+      };
     const known = children.get(folder) as Set<string>;
     const covers: Cover[] = [];
     for (const child of known) covers.push(await cover(child));
     const roots = covers.flatMap((each) => each.roots);
     const isTooWide = folder === home || isBelow(home, folder) || dirname(folder) === folder;
-    if (!listing || isTooWide || listing.files.length > 0 || !covers.every((each) => each.isComplete)) return { roots, isComplete: false };
+    if (!listing || isTooWide || listing.files.length > 0 || !covers.every((each) => each.isComplete))
+      return { roots, isComplete: false };
 
     const others = listing.folders.map(({ path }) => path).filter((path) => !known.has(path));
-    const device = await statOf(folder).then((stats) => deviceOf(identityOf(stats)), () => undefined);
+    const device = await statOf(folder).then(
+      (stats) => deviceOf(identityOf(stats)),
+      () => undefined,
+    );
     // A folder of mount points, such as /mnt, would share the next disk that is plugged in.
     const hasMounts = listing.folders.some(({ identity, link }) => !link && deviceOf(identity) !== device);
     if (hasMounts || (await mayHoldMusic(others))) return { roots, isComplete: false };
@@ -54,7 +62,8 @@ export async function inferRoots(withFiles: readonly string[], home: string = ho
   return roots.sort();
 }
 
-const list = (path: string): Promise<Listing | undefined> => listFolder({ path, identity: '', disk: '' }, statOf).catch(() => undefined);
+const list = (path: string): Promise<Listing | undefined> =>
+  listFolder({ path, identity: '', disk: '' }, statOf).catch(() => undefined);
 
 async function mayHoldMusic(folders: readonly string[]): Promise<boolean> {
   const queue = [...folders];

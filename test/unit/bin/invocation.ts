@@ -35,15 +35,22 @@ t.test("a global install on Windows is recognised by npm's batch file", async (t
   t.same(hints({ ...global, script: join(prefix, 'other', SCRIPT) }), local, 'not when another copy is running');
 });
 
-t.test('a symlink on the PATH counts as a global install, unless npm put it there for a script', { skip: process.platform === 'win32' && 'npm makes no symlinks on Windows' }, async (t) => {
-  const folder = realpathSync(
-    t.testdir({
-      bin: { 'spotify-peer': t.fixture('symlink', `../${SCRIPT}`) },
-      node_modules: { ...installed, '.bin': { 'spotify-peer': t.fixture('symlink', `../../${SCRIPT}`) } },
-    }),
-  );
-  const script = join(folder, SCRIPT);
-  chmodSync(script, 0o755);
-  t.equal(invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'bin')] }).program, 'spotify-peer');
-  t.equal(invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'node_modules/.bin')] }).program, 'npx spotify-peer');
-});
+t.test(
+  'a symlink on the PATH counts as a global install, unless npm put it there for a script',
+  { skip: process.platform === 'win32' && 'npm makes no symlinks on Windows' },
+  async (t) => {
+    const folder = realpathSync(
+      t.testdir({
+        bin: { 'spotify-peer': t.fixture('symlink', `../${SCRIPT}`) },
+        node_modules: { ...installed, '.bin': { 'spotify-peer': t.fixture('symlink', `../../${SCRIPT}`) } },
+      }),
+    );
+    const script = join(folder, SCRIPT);
+    chmodSync(script, 0o755);
+    t.equal(invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'bin')] }).program, 'spotify-peer');
+    t.equal(
+      invocationOf({ platform: 'linux', script, pathFolders: [join(folder, 'node_modules/.bin')] }).program,
+      'npx spotify-peer',
+    );
+  },
+);

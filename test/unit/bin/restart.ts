@@ -19,7 +19,18 @@ function computer(t: Test) {
     mkdirSync(join(home, folder));
     writeFileSync(join(home, folder, `${folder}.wav`), wav({ seconds: 1 + i }));
   }
-  const fixed = ['--data', join(home, 'data'), '--network', networkOf(t), '--interface', 'lo', '--port', '0', '--http', '127.0.0.1:0'];
+  const fixed = [
+    '--data',
+    join(home, 'data'),
+    '--network',
+    networkOf(t),
+    '--interface',
+    'lo',
+    '--port',
+    '0',
+    '--http',
+    '127.0.0.1:0',
+  ];
 
   /** Starts, waits for the scan, and stops again with `signals`. */
   async function start(args: readonly string[], { program = PROGRAM, signals = 1, env = {} } = {}) {
@@ -32,7 +43,12 @@ function computer(t: Test) {
     const closed = once(child, 'close');
     let output = '';
     child.stdout.on('data', (text) => (output += text));
-    await until('the scan is over', SOON_MS, () => output, (text) => /songs? shared/.test(text) && /http:\/\/127/.test(text));
+    await until(
+      'the scan is over',
+      SOON_MS,
+      () => output,
+      (text) => /songs? shared/.test(text) && /http:\/\/127/.test(text),
+    );
     const found = await fetch(`${/http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0]}/api/search`);
     const { songs } = (await found.json()) as { songs: { title: string }[] };
     child.kill('SIGINT');
@@ -68,7 +84,10 @@ t.test('a plain start shares the same songs under the same name, says so, and su
 t.test('a remembered speaker without mpv is a warning, and the music is shared', async (t) => {
   const { home, start } = computer(t);
   mkdirSync(join(home, 'data'));
-  writeFileSync(join(home, 'data', 'settings.json'), JSON.stringify({ start: { folders: ['~/usb'], speaker: true, cloudFiles: true } }));
+  writeFileSync(
+    join(home, 'data', 'settings.json'),
+    JSON.stringify({ start: { folders: ['~/usb'], speaker: true, cloudFiles: true } }),
+  );
   const { output, titles } = await start([], { env: { PATH: home } });
   t.same(titles, ['usb']);
   t.match(output, /needs mpv/);
@@ -77,17 +96,24 @@ t.test('a remembered speaker without mpv is a warning, and the music is shared',
 });
 
 for (const commit of ['07184c4', '74aa06c']) {
-  t.test(`the first plain start after an upgrade from ${commit} keeps its songs`, { skip: releasedMissing(), timeout: 240_000 }, async (t) => {
-    const { start } = computer(t);
-    await start(['usb', 'nas'], { program: releasedProgram(commit) });
-    const upgraded = await start([]);
-    t.same(upgraded.titles, ['nas', 'usb']);
-    t.match(upgraded.output, /before the upgrade/);
-  });
+  t.test(
+    `the first plain start after an upgrade from ${commit} keeps its songs`,
+    { skip: releasedMissing(), timeout: 240_000 },
+    async (t) => {
+      const { start } = computer(t);
+      await start(['usb', 'nas'], { program: releasedProgram(commit) });
+      const upgraded = await start([]);
+      t.same(upgraded.titles, ['nas', 'usb']);
+      t.match(upgraded.output, /before the upgrade/);
+    },
+  );
 }
 
 t.test('an empty folder argument and an unknown setting are usage errors', async (t) => {
   const data = ['--data', t.testdir()];
   t.match(await run('start', '', ...data), { code: 2, stderr: /folder path is empty/ });
-  t.match(await run('start', '--reset', 'name,colour', ...data), { code: 2, stderr: /can't reset 'colour'; choose from folders, name/ });
+  t.match(await run('start', '--reset', 'name,colour', ...data), {
+    code: 2,
+    stderr: /can't reset 'colour'; choose from folders, name/,
+  });
 });

@@ -28,7 +28,8 @@ const asReleased = (bytes: Buffer) => networkFromText(bytes.toString().trim(), {
 t.test('a key file leads to the same network in every Unicode encoding', async (t) => {
   for (const text of [PASSPHRASE, codeOf(closeNetwork('cottage'))]) {
     const network = await networkFromText(text, { name: 'home' });
-    for (const [name, encode] of Object.entries(ENCODINGS)) t.same(await read(encode(text), network), { network, warnings: [] }, name);
+    for (const [name, encode] of Object.entries(ENCODINGS))
+      t.same(await read(encode(text), network), { network, warnings: [] }, name);
   }
 });
 
@@ -43,20 +44,27 @@ t.test('a house that runs on a misread key keeps it, with a warning', async (t) 
   t.match(newcomer.warnings, [/UTF-16.*network show/], 'a new computer is told how to reach such a house');
 });
 
-t.test('a passphrase that differs from what it looks like keeps its key, and the warning names the cause', async (t) => {
-  const cases: [Buffer, RegExp][] = [
-    [Buffer.from(PASSPHRASE.replace(' ', '\u00a0')), /no-break space \(U\+00A0\) at position 6/],
-    [Buffer.from(PASSPHRASE.replace(' ', '\r\n')), /line break/],
-    [Buffer.from(`${PASSPHRASE}\u200e`), /invisible character \(U\+200E\)/],
-    [Buffer.from('grüner Kessel auf dem Herd', 'latin1'), /not UTF-8/],
-  ];
-  for (const [file, warning] of cases) {
-    const { network, warnings } = await read(file);
-    t.same(network, await asReleased(file));
-    t.match(warnings, [warning]);
-  }
-  t.same((await read(Buffer.from(codeOf(closeNetwork('home')).replaceAll('-', '\u00a0')))).warnings, [], 'in a code, any space will do');
-});
+t.test(
+  'a passphrase that differs from what it looks like keeps its key, and the warning names the cause',
+  async (t) => {
+    const cases: [Buffer, RegExp][] = [
+      [Buffer.from(PASSPHRASE.replace(' ', '\u00a0')), /no-break space \(U\+00A0\) at position 6/],
+      [Buffer.from(PASSPHRASE.replace(' ', '\r\n')), /line break/],
+      [Buffer.from(`${PASSPHRASE}\u200e`), /invisible character \(U\+200E\)/],
+      [Buffer.from('grüner Kessel auf dem Herd', 'latin1'), /not UTF-8/],
+    ];
+    for (const [file, warning] of cases) {
+      const { network, warnings } = await read(file);
+      t.same(network, await asReleased(file));
+      t.match(warnings, [warning]);
+    }
+    t.same(
+      (await read(Buffer.from(codeOf(closeNetwork('home')).replaceAll('-', '\u00a0')))).warnings,
+      [],
+      'in a code, any space will do',
+    );
+  },
+);
 
 function open(t: Test, contents: string | Buffer) {
   const folder = t.testdir();
@@ -66,7 +74,11 @@ function open(t: Test, contents: string | Buffer) {
 
 t.test('settings.json opens in every Unicode encoding', async (t) => {
   for (const [name, encode] of Object.entries(ENCODINGS)) {
-    t.equal((await open(t, encode('{ "network": { "name": "cottage" }, "port": null }')).opened).network?.name, 'cottage', name);
+    t.equal(
+      (await open(t, encode('{ "network": { "name": "cottage" }, "port": null }')).opened).network?.name,
+      'cottage',
+      name,
+    );
   }
 });
 

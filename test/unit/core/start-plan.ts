@@ -26,10 +26,15 @@ function computer(t: Test, shared: readonly string[], unshared: readonly string[
   let last: StartSettings = {};
   return {
     at,
-    inferred: async (home = at('nobody')) => short(await inferRoots([...new Set(files.map((file) => dirname(file)))], home)),
+    inferred: async (home = at('nobody')) =>
+      short(await inferRoots([...new Set(files.map((file) => dirname(file)))], home)),
     editSettings: (settings: StartSettings) => void (last = settings),
     async start({ folders, ...request }: StartRequest = {}) {
-      const plan = await planStart({ defaultFolder: async () => at('Music'), ...request, folders: folders?.map(at) }, last, known);
+      const plan = await planStart(
+        { defaultFolder: async () => at('Music'), ...request, folders: folders?.map(at) },
+        last,
+        known,
+      );
       last = JSON.parse(JSON.stringify(plan.settings));
       return { ...plan, folders: short(plan.folders) };
     },
@@ -46,7 +51,11 @@ t.test('a plain start reuses everything, and what is given replaces only itself'
   t.same(plain.reused, ['folders', 'name', 'cacheBytes', 'speaker', 'soundCard', 'cloudFiles']);
   const changed = await start({ folders: ['b'], name: 'hall', speaker: false });
   t.same([changed.folders, changed.reused], [['b'], ['cacheBytes', 'cloudFiles']]);
-  t.has((await start({ speaker: true })).settings, { ...settings, name: 'hall' }, 'the sound card outlasts a speaker that was off');
+  t.has(
+    (await start({ speaker: true })).settings,
+    { ...settings, name: 'hall' },
+    'the sound card outlasts a speaker that was off',
+  );
 });
 
 t.test('each setting can be reset by itself, for good', async (t) => {
@@ -80,7 +89,10 @@ t.test('a sound card needs a speaker, given or remembered', async (t) => {
 t.test('a mistyped folder withdraws nothing, and is forgotten at the next start', async (t) => {
   const { start } = computer(t, ['a/1.mp3', 'b/2.mp3']);
   await start({ folders: ['a', 'b'] });
-  t.match(await start({ folders: ['a', 'bb'] }), { folders: ['a', 'bb', 'b'], warnings: [/can't find a folder at .*bb/] });
+  t.match(await start({ folders: ['a', 'bb'] }), {
+    folders: ['a', 'bb', 'b'],
+    warnings: [/can't find a folder at .*bb/],
+  });
   const next = await start();
   t.same(next.folders, ['a', 'b']);
   t.match(next.warnings, [/forgot the folder .*bb/]);
@@ -113,7 +125,11 @@ t.test('an unplugged folder stays shared, also behind a link, and others can be 
 t.test('after an upgrade the folders follow from the songs that were shared', async (t) => {
   const shared = ['Music/Jazz/1.mp3', 'nas/A/One/1.mp3', 'nas/B/Two/2.mp3'];
   t.match(await computer(t, shared).start(), { folders: ['Music', 'nas'], folderSource: 'inferred' });
-  t.same((await computer(t, shared.slice(1), ['Music/private.mp3']).start()).folders, ['nas'], 'the default folder is not added');
+  t.same(
+    (await computer(t, shared.slice(1), ['Music/private.mp3']).start()).folders,
+    ['nas'],
+    'the default folder is not added',
+  );
   const typo = await computer(t, shared, ['Music/Private/3.mp3']).start({ folders: ['Musik'] });
   t.same(typo.folders, ['Musik', 'Music/Jazz', 'nas'], 'a typo withdraws nothing here either, and shares nothing new');
   t.match(await computer(t, [], ['Music/1.mp3']).start(), { folders: ['Music'], folderSource: 'default' });
@@ -125,7 +141,11 @@ t.test('inferred folders cover every known song, and no music that was not share
   t.same(await computer(t, library, ['lib/Playlists/a.m3u']).inferred(), ['lib']);
   t.same(await computer(t, library, ['lib/Private/deep/memo.m4a']).inferred(), artists);
   t.same(await computer(t, library, ['lib/memo.m4a']).inferred(), artists);
-  t.same(await computer(t, [...library, 'lib/5.mp3'], ['lib/New/6.mp3']).inferred(), ['lib'], 'a folder with a known song was shared whole');
+  t.same(
+    await computer(t, [...library, 'lib/5.mp3'], ['lib/New/6.mp3']).inferred(),
+    ['lib'],
+    'a folder with a known song was shared whole',
+  );
   t.same(await computer(t, ['docs/a/1.mp3', 'docs/b/2.mp3'], ['docs/tax/1.pdf']).inferred(), ['docs/a', 'docs/b']);
   const home = computer(t, library);
   t.same(await home.inferred(home.at('lib')), artists, 'never the home folder');
@@ -136,5 +156,8 @@ t.test('inferred folders cover every known song, and no music that was not share
 
 t.test('a leading tilde is the home folder', async (t) => {
   const home = t.testdir();
-  t.same(['~', '~/Music', '~ann/Music', 'a/~/b'].map((path) => expandHome(path, home)), [home, join(home, 'Music'), '~ann/Music', 'a/~/b']);
+  t.same(
+    ['~', '~/Music', '~ann/Music', 'a/~/b'].map((path) => expandHome(path, home)),
+    [home, join(home, 'Music'), '~ann/Music', 'a/~/b'],
+  );
 });

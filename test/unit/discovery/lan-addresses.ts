@@ -6,7 +6,12 @@ import { type Interface, InterfaceWatcher } from '../../../discovery/interfaces.
 import { lanAddresses, type LanHints } from '../../../discovery/lan-addresses.ts';
 import { sourceTowards } from '../../../discovery/route.ts';
 
-const nic = (name: string, address: string, netmask = '255.255.255.0'): Interface => ({ name, address, netmask, loopback: false });
+const nic = (name: string, address: string, netmask = '255.255.255.0'): Interface => ({
+  name,
+  address,
+  netmask,
+  loopback: false,
+});
 const wifi = nic('Wi-Fi', '192.168.1.5');
 const second = nic('Ethernet 2', '10.0.0.7');
 
@@ -14,11 +19,19 @@ const cases: readonly (readonly [loser: string, Interface, LanHints])[] = [
   ['an interface without the default route', second, { defaultRoute: wifi.address }],
   ['an interface without peers', second, { peers: ['192.168.1.20'] }],
   ['an interface with only a second peer of this computer', second, { peers: [second.address, '192.168.1.20'] }],
-  ['a host-only adapter with a peer in a virtual machine', nic('Ethernet 2', '192.168.56.1'), { defaultRoute: wifi.address, peers: ['192.168.56.101'] }],
+  [
+    'a host-only adapter with a peer in a virtual machine',
+    nic('Ethernet 2', '192.168.56.1'),
+    { defaultRoute: wifi.address, peers: ['192.168.56.101'] },
+  ],
   ['a host-only adapter, when nothing else is known', nic('Ethernet 2', '192.168.56.1'), {}],
   ['a container bridge with a peer', nic('docker0', '172.17.0.9'), { peers: ['172.17.0.2'] }],
   ['a VPN with the default route', nic('utun3', '10.8.0.2'), { defaultRoute: '10.8.0.2' }],
-  ['a tunnel of any name with the default route', nic('Office', '10.8.0.2', '255.255.255.255'), { defaultRoute: '10.8.0.2' }],
+  [
+    'a tunnel of any name with the default route',
+    nic('Office', '10.8.0.2', '255.255.255.255'),
+    { defaultRoute: '10.8.0.2' },
+  ],
   ['a cable without DHCP', nic('eth0', '169.254.3.4', '255.255.0.0'), {}],
   ['an interface where the web server does not listen', second, { bound: wifi.address, defaultRoute: second.address }],
 ];
@@ -41,7 +54,9 @@ t.test('a route lookup finishes before the event loop turns', async (t) => {
 });
 
 t.test('the watcher looks up the default route when it starts', async (t) => {
-  const entry = ({ address, netmask }: Interface) => [{ address, netmask, family: 'IPv4', internal: false } as NetworkInterfaceInfo];
+  const entry = ({ address, netmask }: Interface) => [
+    { address, netmask, family: 'IPv4', internal: false } as NetworkInterfaceInfo,
+  ];
   const watcher = new InterfaceWatcher({
     read: () => ({ eth0: entry(second), wlan0: entry(wifi) }),
     readDefaultRoute: async () => wifi.address,

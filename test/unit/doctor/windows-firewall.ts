@@ -10,7 +10,9 @@ const blockedOn = (category: string, rules: readonly object[], enabled = [1, PRI
   blockedNetworks('node.exe', async () => JSON.stringify({ enabled, networks: [{ name: 'Wi-Fi', category }], rules }));
 
 t.test('a block rule overrides allow rules, in its own profiles only', async (t) => {
-  t.same(await blockedOn('Private', [allow(PRIVATE), block(ALL)]), [{ name: 'Wi-Fi', isPublic: false, hasBlockRule: true }]);
+  t.same(await blockedOn('Private', [allow(PRIVATE), block(ALL)]), [
+    { name: 'Wi-Fi', isPublic: false, hasBlockRule: true },
+  ]);
   t.same(await blockedOn('Private', [allow(PRIVATE), block(PUBLIC)]), []);
 });
 
@@ -24,7 +26,8 @@ t.test('a firewall that is off blocks nothing', async (t) => {
 });
 
 t.test('nothing is reported when PowerShell fails or prints something else', async (t) => {
-  for (const output of [undefined, '', 'Access is denied.', 'null', '{}']) t.same(await blockedNetworks('node.exe', async () => output), []);
+  for (const output of [undefined, '', 'Access is denied.', 'null', '{}'])
+    t.same(await blockedNetworks('node.exe', async () => output), []);
 });
 
 t.test('quotes in a path do not end the PowerShell string', async (t) => {

@@ -34,7 +34,9 @@ function canonical({ paths, ...rest }: any): string {
   const operations = Object.entries<object>(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => [`${path} ${method}`, operation]),
   );
-  const lines = [...Object.entries(rest), ...operations].map(([key, value]) => `"${key}": ${JSON.stringify(value, sorted)}`);
+  const lines = [...Object.entries(rest), ...operations].map(
+    ([key, value]) => `"${key}": ${JSON.stringify(value, sorted)}`,
+  );
   return `{\n${lines.sort().join(',\n')}\n}\n`;
 }
 
@@ -54,7 +56,10 @@ t.test('a response that breaks its schema is noticed', async (t) => {
 });
 
 t.test('a path is filled in and encoded, and absent query values are left out', async (t) => {
-  const { path } = prepare('GET /api/queues/:person/:id', { params: { person: 'A/B?', id: '1' }, query: { a: undefined, b: 'x&y' } });
+  const { path } = prepare('GET /api/queues/:person/:id', {
+    params: { person: 'A/B?', id: '1' },
+    query: { a: undefined, b: 'x&y' },
+  });
   t.equal(path, '/api/queues/A%2FB%3F/1?b=x%26y');
 });
 
@@ -94,7 +99,12 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   }
   const peer = await startPeerOf(t, folders);
   const api = clientOf(peer);
-  const { value: all } = await until('the songs are scanned', SOON_MS, () => songsOf(peer), ({ length }) => length === SONGS);
+  const { value: all } = await until(
+    'the songs are scanned',
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length === SONGS,
+  );
   const songs = all.map(({ id }) => id);
   const [song, other] = songs as [string, string];
   const profile = 'Anna';
@@ -128,9 +138,15 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/hidden', { body: { profile: 'Ben', songs: [song], hidden: true } });
   await api('GET /api/hidden', { query: { profile: 'Ben' } });
   await api('POST /api/corrections', { body: { profile, songs: [song], title: 'Better', year: 1999 } });
-  await api('POST /api/playback-sessions', { body: { profile, device, queue: songs, index: 0, positionMs: 0, playing: false } });
-  for (const name of ['stars', 'ratings', 'plays', 'history', 'playback-sessions'] as const) await api(`GET /api/${name}`, { query: { profile } });
-  await api('GET /api/mixes/:id', { ...idOf((await api('GET /api/mixes', { query: { profile } })).mixes), query: { profile } });
+  await api('POST /api/playback-sessions', {
+    body: { profile, device, queue: songs, index: 0, positionMs: 0, playing: false },
+  });
+  for (const name of ['stars', 'ratings', 'plays', 'history', 'playback-sessions'] as const)
+    await api(`GET /api/${name}`, { query: { profile } });
+  await api('GET /api/mixes/:id', {
+    ...idOf((await api('GET /api/mixes', { query: { profile } })).mixes),
+    query: { profile },
+  });
 
   // Playlists.
   const rules = { all: [{ field: 'genre', op: 'is', value: 'Folk' }] };
@@ -150,7 +166,9 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
 
   // Playback, with a connected device.
   const events = new AbortController();
-  await fetch(peer.httpUrl + prepare('GET /api/events', { query: { device, profile } }).path, { signal: events.signal });
+  await fetch(peer.httpUrl + prepare('GET /api/events', { query: { device, profile } }).path, {
+    signal: events.signal,
+  });
   const queue = { params: { person: profile, id: device } };
   await api('POST /api/queues/:person/:id', { ...queue, body: { songs, playing: true, devices: [device] } });
   await api('GET /api/queues/:person/:id', queue);
@@ -169,14 +187,20 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
 
   // Every GET that needs no input, now that there is something to list.
   for (const [name, route] of Object.entries<any>(routes)) {
-    if (name.startsWith('GET') && route.response && !route.params && !route.query?.required) await api(name as 'GET /api/status');
+    if (name.startsWith('GET') && route.response && !route.params && !route.query?.required)
+      await api(name as 'GET /api/status');
   }
   events.abort();
   await api('POST /api/corrections/undo', { body: { profile, songs: [song] } });
   await api('POST /api/history/forget', { body: { profile } });
 
   const visitor = await startPeerOf(t, await home(t));
-  await until('they meet', SOON_MS, () => peer.core.status(), ({ members }) => members.length > 0);
+  await until(
+    'they meet',
+    SOON_MS,
+    () => peer.core.status(),
+    ({ members }) => members.length > 0,
+  );
   await visitor.stop();
   await api('POST /api/forget', { body: { peer: visitor.core.id } });
 
@@ -205,5 +229,9 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/network/join', { body: { code: code ?? '' } });
 
   const untried = Object.entries(routes).filter(([name, route]) => 'response' in route && !validatedRoutes.has(name));
-  t.same(untried.map(([name]) => name), [], 'a new route needs a call in this test');
+  t.same(
+    untried.map(([name]) => name),
+    [],
+    'a new route needs a call in this test',
+  );
 });

@@ -2,7 +2,9 @@
 import { join } from 'node:path';
 import t from 'tap';
 
-const { noticeFor, packageFolder } = (await import(new URL('../../../../scripts/notices.mjs', import.meta.url).href)) as {
+const { noticeFor, packageFolder } = (await import(
+  new URL('../../../../scripts/notices.mjs', import.meta.url).href
+)) as {
   noticeFor(folder: string): string;
   packageFolder(moduleId: string): string | undefined;
 };
@@ -19,7 +21,10 @@ t.test('a module is traced to its package with POSIX and Windows paths', async (
 t.test('a notice comes from the licence files, the README or the declared author', async (t) => {
   const folder = t.testdir({
     files: { 'package.json': manifest({ license: 'Apache-2.0' }), 'License.md': 'Terms', NOTICE: 'Credits' },
-    readme: { 'package.json': manifest({ license: 'MIT' }), 'README.md': '# Usage\n## Licence\nPermission is hereby granted\n## Thanks' },
+    readme: {
+      'package.json': manifest({ license: 'MIT' }),
+      'README.md': '# Usage\n## Licence\nPermission is hereby granted\n## Thanks',
+    },
     author: { 'package.json': manifest({ license: 'MIT', author: { name: 'Anna' } }) },
   });
   t.equal(noticeFor(join(folder, 'files')), 'example 1.0.0 (Apache-2.0)\n\nTerms\n\nCredits\n');

@@ -38,17 +38,28 @@ const CLOSED_NETWORK = {
 
 /** What people made in the peer's present network, without what is empty. */
 async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
-  const titleOf = async (song: SongId): Promise<string> => (await peer.core.song(song))?.title ?? 'a song that nobody has';
-  const titles = (songs: readonly { readonly song: SongId }[]): Promise<readonly string[]> => Promise.all(songs.map(({ song }) => titleOf(song)));
-  const lists: Record<string, readonly string[]> = { 'copies of each song': [`${(await peer.core.network.show()).copies}`] };
+  const titleOf = async (song: SongId): Promise<string> =>
+    (await peer.core.song(song))?.title ?? 'a song that nobody has';
+  const titles = (songs: readonly { readonly song: SongId }[]): Promise<readonly string[]> =>
+    Promise.all(songs.map(({ song }) => titleOf(song)));
+  const lists: Record<string, readonly string[]> = {
+    'copies of each song': [`${(await peer.core.network.show()).copies}`],
+  };
   await peer.core.people(async ({ profiles, playlists, stars, ratings, plays, queues }) => {
-    for (const { id, owner, shownName } of playlists.all()) lists[`${owner}'s playlist ${shownName}`] = await titles(playlists.items(id));
+    for (const { id, owner, shownName } of playlists.all())
+      lists[`${owner}'s playlist ${shownName}`] = await titles(playlists.items(id));
     for (const { profile, name } of profiles.all()) {
       lists[`${name}'s stars`] = await titles(stars.of(profile));
-      lists[`${name}'s ratings`] = await Promise.all(ratings.of(profile).map(async ({ song, rating }) => `${await titleOf(song)} ${rating}`));
-      lists[`${name}'s plays`] = await Promise.all(plays.of(profile).map(async ({ song, times }) => `${await titleOf(song)} ${times}`));
+      lists[`${name}'s ratings`] = await Promise.all(
+        ratings.of(profile).map(async ({ song, rating }) => `${await titleOf(song)} ${rating}`),
+      );
+      lists[`${name}'s plays`] = await Promise.all(
+        plays.of(profile).map(async ({ song, times }) => `${await titleOf(song)} ${times}`),
+      );
       for (const { songs, index, positionMs } of queues.of(profile).values()) {
-        lists[`${name}'s queue`] = (await titles(songs.map((song) => ({ song })))).map((title, i) => (i === index ? `${title} at ${positionMs} ms` : title));
+        lists[`${name}'s queue`] = (await titles(songs.map((song) => ({ song })))).map((title, i) =>
+          i === index ? `${title} at ${positionMs} ms` : title,
+        );
       }
     }
   });
@@ -58,31 +69,50 @@ async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
 
 /** Opens a copy of the folder with the program of today.
  *  @param music by default the folder that the released version read: its disk is not here, which loses no song */
-async function open(t: Test, release: string, folder: 'attic' | 'killed', music = '/mnt/released-data/music/attic'): Promise<Peer> {
+async function open(
+  t: Test,
+  release: string,
+  folder: 'attic' | 'killed',
+  music = '/mnt/released-data/music/attic',
+): Promise<Peer> {
   const { data } = await home(t);
   await cp(join(FIXTURE, release, folder), data, { recursive: true });
   // No interface has this name: another run of this test has the same identity, and the two must not meet.
   const peer = await startPeerOf(t, { data, music }, { network: 'house', interfaces: ['none'] });
-  await until('the music folder was looked at', SOON_MS, () => peer.core.status(), ({ catalog }) => !catalog.scanning);
+  await until(
+    'the music folder was looked at',
+    SOON_MS,
+    () => peer.core.status(),
+    ({ catalog }) => !catalog.scanning,
+  );
   return peer;
 }
 
 for (const release of RELEASES) {
   const music = join(FIXTURE, release, 'music');
 
-  t.test(`${release}: the closed network has what was made there, all that was left behind in the open one, and the songs`, async (t) => {
-    const peer = await open(t, release, 'attic', join(music, 'attic'));
-    t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
-    const [pin] = await (await peer.core.session()).copies.pins();
-    t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
-    t.ok((await original(peer, pin?.songId ?? '')).equals(await readFile(join(music, 'hall', 'Paper Boats.opus'))), 'which plays');
-    const songs = await songsOf(peer);
-    for (const title of ['Blue Hour', 'Lantern Street', 'Low Tide', 'Night Bus']) {
-      const song = songs.find((song) => song.title === title);
-      t.ok(song?.providers.includes(peer.core.id), `${title} is on this machine, which is still the same`);
-      t.ok((await original(peer, song?.id ?? '')).equals(await readFile(join(music, 'attic', `${title}.opus`))), `${title} plays`);
-    }
-  });
+  t.test(
+    `${release}: the closed network has what was made there, all that was left behind in the open one, and the songs`,
+    async (t) => {
+      const peer = await open(t, release, 'attic', join(music, 'attic'));
+      t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
+      const [pin] = await (await peer.core.session()).copies.pins();
+      t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
+      t.ok(
+        (await original(peer, pin?.songId ?? '')).equals(await readFile(join(music, 'hall', 'Paper Boats.opus'))),
+        'which plays',
+      );
+      const songs = await songsOf(peer);
+      for (const title of ['Blue Hour', 'Lantern Street', 'Low Tide', 'Night Bus']) {
+        const song = songs.find((song) => song.title === title);
+        t.ok(song?.providers.includes(peer.core.id), `${title} is on this machine, which is still the same`);
+        t.ok(
+          (await original(peer, song?.id ?? '')).equals(await readFile(join(music, 'attic', `${title}.opus`))),
+          `${title} plays`,
+        );
+      }
+    },
+  );
 
   t.test(`${release}: after a kill in the middle of writing everything is there that was acknowledged`, async (t) => {
     const shown = await shownBy(await open(t, release, 'killed'));
@@ -92,47 +122,93 @@ for (const release of RELEASES) {
   });
 }
 
-t.test(`${FIRST}: the open network has what was made there and nothing that was deleted, and plays the song of the machine that is gone`, async (t) => {
-  const peer = await open(t, FIRST, 'attic');
-  await peer.core.network.open();
-  await until('the catalog of the open network is loaded', SOON_MS, () => songsOf(peer), ({ length }) => length === 5);
-  const shown = await shownBy(peer);
-  t.hasStrict(shown, OPEN_NETWORK);
-  t.notOk("Nora's playlist Mistake" in shown);
-  const [pin] = await (await peer.core.session()).copies.pins();
-  t.match(pin, { title: 'Paper Boats', state: 'here' });
-  t.ok((await original(peer, pin?.songId ?? '')).equals(await readFile(join(FIXTURE, FIRST, 'music', 'hall', 'Paper Boats.opus'))));
-});
+t.test(
+  `${FIRST}: the open network has what was made there and nothing that was deleted, and plays the song of the machine that is gone`,
+  async (t) => {
+    const peer = await open(t, FIRST, 'attic');
+    await peer.core.network.open();
+    await until(
+      'the catalog of the open network is loaded',
+      SOON_MS,
+      () => songsOf(peer),
+      ({ length }) => length === 5,
+    );
+    const shown = await shownBy(peer);
+    t.hasStrict(shown, OPEN_NETWORK);
+    t.notOk("Nora's playlist Mistake" in shown);
+    const [pin] = await (await peer.core.session()).copies.pins();
+    t.match(pin, { title: 'Paper Boats', state: 'here' });
+    t.ok(
+      (await original(peer, pin?.songId ?? '')).equals(
+        await readFile(join(FIXTURE, FIRST, 'music', 'hall', 'Paper Boats.opus')),
+      ),
+    );
+  },
+);
 
 t.test(`${SECOND}: reopening the network keeps what people made, except their accounts`, async (t) => {
   const peer = await open(t, SECOND, 'attic');
   await peer.core.network.open();
-  await until('the catalog of the open network is loaded', SOON_MS, () => songsOf(peer), ({ length }) => length >= 4);
+  await until(
+    'the catalog of the open network is loaded',
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length >= 4,
+  );
   const shown = await shownBy(peer);
-  t.hasStrict(shown, { ...CLOSED_NETWORK, "Nora's stars": OPEN_NETWORK["Nora's stars"], "Nora's plays": OPEN_NETWORK["Nora's plays"] });
-  t.strictSame(await peer.core.people(({ playlists }) => playlists.all().map(({ shownName }) => shownName).sort()), ['Behind the door', 'Breakfast', 'Evening']);
-  t.strictSame(await peer.core.people(({ accounts }) => accounts.all()), []);
-  t.match(await (await peer.core.session()).copies.pins(), [{ title: 'Paper Boats', state: 'here' }], 'the only copy of a song whose machine is gone', {
-    todo: 'a network with accounts forgets the songs of offline machines when it is opened',
+  t.hasStrict(shown, {
+    ...CLOSED_NETWORK,
+    "Nora's stars": OPEN_NETWORK["Nora's stars"],
+    "Nora's plays": OPEN_NETWORK["Nora's plays"],
   });
+  t.strictSame(
+    await peer.core.people(({ playlists }) =>
+      playlists
+        .all()
+        .map(({ shownName }) => shownName)
+        .sort(),
+    ),
+    ['Behind the door', 'Breakfast', 'Evening'],
+  );
+  t.strictSame(await peer.core.people(({ accounts }) => accounts.all()), []);
+  t.match(
+    await (await peer.core.session()).copies.pins(),
+    [{ title: 'Paper Boats', state: 'here' }],
+    'the only copy of a song whose machine is gone',
+    {
+      todo: 'a network with accounts forgets the songs of offline machines when it is opened',
+    },
+  );
 });
 
 for (const folder of ['attic', 'killed'] as const) {
   t.test(`${SECOND}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
     const peer = await open(t, SECOND, folder);
-    const apps = JSON.parse(await readFile(join(FIXTURE, SECOND, 'app-passwords.json'), 'utf8')) as Record<'phone' | 'tablet', string>;
+    const apps = JSON.parse(await readFile(join(FIXTURE, SECOND, 'app-passwords.json'), 'utf8')) as Record<
+      'phone' | 'tablet',
+      string
+    >;
     const browser = new Browser(peer.httpUrl);
     const get = async (path: string): Promise<any> => (await browser.ask(path)).json;
 
-    const accounts = await peer.core.people(({ accounts }) => accounts.all().map(({ name, rank }) => `${name} ${rank}`));
+    const accounts = await peer.core.people(({ accounts }) =>
+      accounts.all().map(({ name, rank }) => `${name} ${rank}`),
+    );
     t.strictSame(accounts.sort(), ['Ida guest', 'Nora owner', 'Theo member'], 'Max stays removed');
-    const accepts = async (name: string, password: string): Promise<boolean> => (await new Browser(peer.httpUrl).logIn(name, password)) === 200;
+    const accepts = async (name: string, password: string): Promise<boolean> =>
+      (await new Browser(peer.httpUrl).logIn(name, password)) === 200;
     t.equal(await browser.logIn('Nora', 'seven red boats'), 200, 'a password still works');
     t.ok(await accepts('Theo', 'nine green kites'), 'so does a changed one');
     t.notOk(await accepts('Theo', 'seven red boats'), 'and the one it replaced does not');
     const ping = async (p: string): Promise<string> =>
-      (await get(`/rest/ping?${new URLSearchParams({ u: 'Theo', p, c: 'test', v: '1.16.1', f: 'json' })}`))['subsonic-response'].status;
-    t.strictSame([await ping(apps.phone), await ping(apps.tablet)], ['ok', 'failed'], 'an app password works unless it was revoked');
+      (await get(`/rest/ping?${new URLSearchParams({ u: 'Theo', p, c: 'test', v: '1.16.1', f: 'json' })}`))[
+        'subsonic-response'
+      ].status;
+    t.strictSame(
+      [await ping(apps.phone), await ping(apps.tablet)],
+      ['ok', 'failed'],
+      'an app password works unless it was revoked',
+    );
 
     const tags = (await songsOf(peer)).map(({ title, album, year }) => `${title}, ${album}, ${year}`);
     t.ok(tags.includes('Night Bus, Last Stop, 2019'), 'a correction applies');

@@ -47,7 +47,12 @@ interface Run {
 }
 
 async function run(folder: string, ...args: readonly string[]): Promise<Run> {
-  const child = spawn(process.execPath, [RUNNER, ...args], { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'], timeout: SOON_MS, killSignal: 'SIGKILL' });
+  const child = spawn(process.execPath, [RUNNER, ...args], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'ignore'],
+    timeout: SOON_MS,
+    killSignal: 'SIGKILL',
+  });
   let text = '';
   child.stdout.on('data', (part) => (text += part));
   const [code] = (await once(child, 'close')) as [number | null];

@@ -31,7 +31,12 @@ const linux: PowerSystem = { platform: 'linux', supplies: '', powerShell: async 
 t.test('Windows is on battery while its power line is offline, and is asked only now and then', async (t) => {
   const answers = ['Offline', 'Online', undefined];
   let now = 0;
-  const isOnBattery = createBatteryCheck({ ...linux, platform: 'win32', powerShell: async () => answers.shift(), now: () => now });
+  const isOnBattery = createBatteryCheck({
+    ...linux,
+    platform: 'win32',
+    powerShell: async () => answers.shift(),
+    now: () => now,
+  });
   t.equal(await isOnBattery(), true);
   now += 5_000;
   t.equal(await isOnBattery(), true, 'the answer is reused');
@@ -44,6 +49,7 @@ t.test('Windows is on battery while its power line is offline, and is asked only
 t.test('on Linux, the battery of a laptop counts and that of a mouse does not', async (t) => {
   const mouse = { status: 'Discharging\n', scope: 'Device\n' };
   const folder = t.testdir({ laptop: { mouse, BAT0: { status: 'Discharging\n' } }, desktop: { mouse: { ...mouse } } });
-  const isOnBattery = (name: string): Promise<boolean> => createBatteryCheck({ ...linux, supplies: `${folder}/${name}` })();
+  const isOnBattery = (name: string): Promise<boolean> =>
+    createBatteryCheck({ ...linux, supplies: `${folder}/${name}` })();
   t.same(await Promise.all(['laptop', 'desktop', 'missing'].map(isOnBattery)), [true, false, false]);
 });

@@ -13,7 +13,19 @@ for (const [state, library] of Object.entries(libraries)) {
     const folder = t.testdir({ library, music: {} });
     const { status, stderr } = spawnSync(
       process.execPath,
-      [PROGRAM, '--data', join(folder, 'data'), 'start', join(folder, 'music'), '--interface', 'lo', '--http', '127.0.0.1:0', '--port', '0'],
+      [
+        PROGRAM,
+        '--data',
+        join(folder, 'data'),
+        'start',
+        join(folder, 'music'),
+        '--interface',
+        'lo',
+        '--http',
+        '127.0.0.1:0',
+        '--port',
+        '0',
+      ],
       // node-gyp-build looks for the library in the folder that this variable names.
       { env: { ...process.env, CLASSIC_LEVEL_PREBUILD: join(folder, 'library') }, encoding: 'utf8', timeout: 60_000 },
     );

@@ -1,5 +1,15 @@
 // What the file systems of Windows and macOS do differently, imitated on whatever system runs the tests.
-import fs, { mkdirSync, realpathSync, renameSync, rmSync, statSync, symlinkSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import fs, {
+  mkdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, dirname, join, relative } from 'node:path';
 import t, { type Test } from 'tap';
@@ -41,7 +51,8 @@ async function scan(t: Test, folder: string, options: Partial<ScannerOptions>) {
   await scanner.start();
   const songs = async () => {
     const paths: string[] = [];
-    for await (const { path, description } of files.all()) if (description) paths.push(relative(folder, path).replaceAll('\\', '/'));
+    for await (const { path, description } of files.all())
+      if (description) paths.push(relative(folder, path).replaceAll('\\', '/'));
     return paths.sort().join(' ');
   };
   return { scanner, troubles, songs };
@@ -79,7 +90,11 @@ t.test('one recursive watch covers a music folder, and one more each linked fold
   });
   const { songs } = await scan(t, folder, { platform: 'win32' });
   t.same([...watches.keys()], [folder, join(folder, 'link')]);
-  const expect = (wanted: string) => t.resolves(until(wanted, SOON_MS, songs, (found) => found === wanted), wanted);
+  const expect = (wanted: string) =>
+    t.resolves(
+      until(wanted, SOON_MS, songs, (found) => found === wanted),
+      wanted,
+    );
 
   write(join(folder, 'Artist', 'New', 'CD 1', 'c.wav'), 0.4);
   watches.get(folder)?.('rename', join('Artist', 'New', 'CD 1', 'c.wav'));
@@ -111,7 +126,11 @@ t.test('online-only files are skipped and counted, unless they are asked for or 
   t.same(await start({}), ['cloud.wav here.wav', 0, []], 'a song that was moved to the cloud stays');
   truncateSync(join(folder, 'cloud.wav'), statSync(join(folder, 'cloud.wav')).size - 2);
   t.same(await start({}), ['here.wav', 1, ['is stored only in the cloud']], 'until it changes there');
-  t.same(await start({ platform: 'linux' }), ['cloud.wav here.wav', 0, []], 'on Linux, only network mounts report no blocks');
+  t.same(
+    await start({ platform: 'linux' }),
+    ['cloud.wav here.wav', 0, []],
+    'on Linux, only network mounts report no blocks',
+  );
 });
 
 t.test('a rename waits for a virus scanner on Windows, and gives up in the end', async (t) => {
@@ -120,7 +139,10 @@ t.test('a rename waits for a virus scanner on Windows, and gives up in the end',
     const failing = async () => {
       if (++count <= failures) throw Object.assign(new Error(code), { code });
     };
-    const result = await rename('a', 'b', { platform, rename: failing, sleep: async () => {} }).then(() => 'renamed', (error) => error.code);
+    const result = await rename('a', 'b', { platform, rename: failing, sleep: async () => {} }).then(
+      () => 'renamed',
+      (error) => error.code,
+    );
     return [result, count];
   };
   t.same(await attempts('win32', 'EPERM', 3), ['renamed', 4]);

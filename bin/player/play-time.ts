@@ -1,5 +1,5 @@
 // Measures how long a song really plays, by what its player tells, else by the clock. What makes a play or a skip of
-// that time is the rule in heard-song.ts.
+// that time is the rule in play-rule.ts.
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import { HeardSong } from '../../lib/music/play-rule.ts';
 

@@ -43,7 +43,7 @@ export interface CoreOptions {
 
 export class Core {
   readonly name: string;
-  /** What happens in the house at this moment. */
+  /** Who is listening, and on which devices. */
   readonly house: House;
   /** Control of what the devices of the house play. */
   readonly remote: Remote;
@@ -118,7 +118,7 @@ export class Core {
     return this.#options.machine.settings.token;
   }
 
-  /** Figures of playing since the start. */
+  /** Playback statistics since the start. */
   get stats(): ExchangeStats {
     return this.#options.music.stats;
   }
@@ -180,7 +180,7 @@ export class Core {
     return rolesShown(duties, { gatewayName: neighbours.names.gatewayNameHeard, nameOf: this.nameOf });
   }
 
-  /** Throws NOT_FOUND. */
+  /** @throws PeerError BAD_USAGE, NOT_FOUND */
   async forget(peer: PeerId): Promise<void> {
     const session = await this.session();
     if (peer === this.id) throw new PeerError('BAD_USAGE', 'a peer does not forget itself');
@@ -221,7 +221,6 @@ export class Core {
     return music.audio(id, { ...options, askedAt });
   }
 
-  /** Songs in other formats, as music apps ask for them. */
   // --- what people made
 
   /** A session that ends refuses new writes. The work is then done in the next session. */

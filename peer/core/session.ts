@@ -1,5 +1,5 @@
 // One peer's part in one network, from joining to leaving. A session makes the parts, connects them, and starts and
-// stops them. What outlives a change of networks is in peer/peer.ts.
+// stops them. What outlives a change of networks is in core.ts.
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';

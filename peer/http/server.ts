@@ -132,7 +132,7 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
   const { core, access, persons, running } = context;
   const { method, path } = splitRoute(name);
   const route: Route = routes[name];
-  // The one place where types are asserted: input that passes the route's schemas has the types that they declare.
+  // Input that passes the route's schemas has the types that they declare.
   const handle = handlers[name] as (call: RouteContext & Record<InputPart | 'request' | 'reply', unknown>) => unknown;
   const checkParams = route.params && compileInput(route.params, { texts: true });
   const checkQuery = route.query && compileInput(route.query, { texts: true });

@@ -1,5 +1,5 @@
 // The service of the role `users`: gives out names of accounts, so that two people on two machines never get one name in the
-// same moment. Names are forgotten with the thread. Then two accounts may have one, and people/account.ts tells them apart.
+// same moment. Names are forgotten with the thread. Then two accounts may have one, and user-data/accounts/account.ts tells them apart.
 import { checker } from '../../lib/check.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';

@@ -6,7 +6,7 @@ import type { Core } from '../../core/core.ts';
 type NamingPeer = Pick<Core, 'eventLog' | 'people' | 'songs'>;
 
 /** Adds the names of songs, playlists, people and machines. */
-export async function withNames(peer: NamingPeer, events: readonly EventJson[]): Promise<readonly EventJson[]> {
+export async function withEventNames(peer: NamingPeer, events: readonly EventJson[]): Promise<readonly EventJson[]> {
   const ids = [...new Set(events.map(({ song }) => song).filter((song) => typeof song === 'string'))] as SongId[];
   const [songs, { playlists, profiles }] = await Promise.all([
     peer.songs(ids),

@@ -7,7 +7,7 @@ import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
 import type { LogQuery } from '../../core/event-log.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import type { Handlers, InputOf } from '../route.ts';
-import { withNames } from './log-names.ts';
+import { withEventNames } from './log-names.ts';
 
 const LIMIT_DEFAULT = 100;
 
@@ -34,7 +34,7 @@ function queryOf({ after, limit, last, before, kinds, profile, peer }: InputOf<'
 export const logHandlers: Handlers<typeof logRoutes> = {
   'GET /api/log': async ({ query: { names = false, ...query }, core }) => {
     const log = await core.eventLog.read(queryOf(query));
-    return names ? { ...log, events: await withNames(core, log.events) } : log;
+    return names ? { ...log, events: await withEventNames(core, log.events) } : log;
   },
 
   'GET /api/log/follow': ({ logStreams, reply }) => logStreams.follow(reply),

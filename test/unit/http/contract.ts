@@ -74,6 +74,9 @@ function clientOf(peer: Peer, token = peer.core.token) {
   return send as <Name extends JsonRoute>(name: Name, ...input: InputArguments<Name>) => Promise<Output<Name>>;
 }
 
+// @ts-expect-error a route without a handler
+export const incomplete: Handlers<typeof starRoutes> = {};
+
 /** Never called. `npm run types` fails if one of these mistakes compiles. */
 export function mistakes(api: ReturnType<typeof clientOf>): Handlers<typeof starRoutes> {
   // @ts-expect-error a misspelt path

@@ -32,9 +32,19 @@ export const lists = {
       'durability',
       'coordination',
     ],
-    /** These change process-wide state, measure threads or memory, or assert deadlines, so each gets its own process.
+    /** These change process-wide state, measure threads or memory, assert deadlines, or register a teardown on the
+     *  root test, so each gets its own process.
      *  The other files share a few processes, which load the program only once. */
     isolated: [
+      'http',
+      'http-access',
+      'http-audio',
+      'http-events',
+      'meant-peers',
+      'output-file',
+      'pages-served',
+      'subsonic-access',
+
       'app',
       'copies-here',
       'engine',

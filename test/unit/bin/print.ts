@@ -372,7 +372,7 @@ t.test('what the log named once is named again, and asked for once', async (t) =
   });
   t.same([await names.song('x'), await names.song('x'), await names.song('gone')], ['Rain by Ada', 'Rain by Ada', 'song gone']);
   t.same([await names.playlist('aa'), await names.playlist('bb'), await names.playlist('bb')], ['Road trip', 'playlist bb', 'playlist bb']);
-  t.same(asked, ['x', 'gone', 'GET /api/playlists', '/api/playlists']);
+  t.same(asked, ['x', 'gone', 'GET /api/playlists', 'GET /api/playlists']);
   const event = (lamport: number, facts: object): EventJson => ({ ...EVENT, kind: 'playlist', key: 'playlist/bb', playlist: 'bb', lamport, ...facts }) as EventJson;
   const made = event(5, { playlistName: 'Night' });
   t.equal(names.read(made), undefined);

@@ -143,7 +143,10 @@ t.test('npm install leaves the lock file as it is, and warns of nothing on the o
   const NODE_OPTIONS = `--import=data:text/javascript,Object.defineProperty(process,'version',{value:'${oldest}.0'})`;
   // offline: whatever the lock file does not say is an error, unless it is optional
   const order = ['install', '--package-lock-only', '--offline', '--ignore-scripts', '--loglevel=warn', '--cache', join(folder, 'cache')];
-  const { status, stderr } = spawnSync(npm as string, order, { cwd: folder, encoding: 'utf8', env: { ...process.env, NODE_OPTIONS }, shell: process.platform === 'win32' });
+  // npm also warns about the user's own settings, which it reads from their .npmrc and from the environment.
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_config_/i.test(name)));
+  order.push('--userconfig', join(folder, 'no-npmrc'));
+  const { status, stderr } = spawnSync(npm as string, order, { cwd: folder, encoding: 'utf8', env: { ...env, NODE_OPTIONS }, shell: process.platform === 'win32' });
   t.same([status, stderr], [0, '']);
   t.equal(readFileSync(join(folder, 'package-lock.json'), 'utf8'), readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
 });

@@ -89,7 +89,8 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
     const log = (await here.log()).filter(({ kind, playlist }) => kind === 'item' && playlist === id).map(({ item }) => item);
     t.same(log, order, 'the log has them in that order too');
     const linesOf = ({ name, process }: Peer, i: number): string[] => process.lines().slice(linesBefore[i]).map((line) => `${name}: ${line}`);
-    t.same(peers.flatMap(linesOf).filter((line) => !line.includes('"event":"synced"')), [], 'no peer missed another, or found anything worth a line');
+    // The app password belongs to the start, and is printed once the network has an id, which can be this late.
+    t.same(peers.flatMap(linesOf).filter((line) => !/"event":"(synced|apps)"/.test(line)), [], 'no peer missed another, or found anything worth a line');
     await claimSameView(t, apis, ['ana']);
   });
 

@@ -296,16 +296,29 @@ t.test(
   },
 );
 
+/** In about a third of the labs, the Linux bridge goes on delivering the group to one of the hosts, so the fault was not made. */
+const SWITCH_ATTEMPTS = 7;
+
 t.test('a switch that forgets who wants multicast', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
-  const lab = await Lab.create({ name: 'doctor-switch', hosts: 2, snooping: 'forget' });
-  t.teardown(() => lab.close());
-  const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
-  const [own] = peers as [Peer, Peer];
-  await sleep(FORGOTTEN_MS);
+  const behindForgetfulSwitch = async (attempt: number): Promise<{ own: Peer; quick: Said }> => {
+    const lab = await Lab.create({ name: `doctor-switch-${attempt}`, hosts: 2, snooping: 'forget' });
+    t.teardown(() => lab.close());
+    const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
+    const [own] = peers as [Peer, Peer];
+    await sleep(FORGOTTEN_MS);
+    const quick = await examine(own);
+    const losses = Object.values(quick.mesh[0]?.multicastLossPercent ?? {});
+    const isStillDelivered = losses.some((percent) => percent !== null && percent < 100);
+    if (!isStillDelivered || attempt === SWITCH_ATTEMPTS) return { own, quick };
+    t.comment('the switch has not forgotten both hosts; trying a new one');
+    await Promise.all(peers.map(({ process }) => process.kill('SIGTERM')));
+    return behindForgetfulSwitch(attempt + 1);
+  };
+  const { own, quick } = await behindForgetfulSwitch(1);
   t.equal(
-    idsOf(await examine(own))[0],
+    idsOf(quick)[0],
     'snooping-without-querier',
-    'seen at once, since the peer here had joined long before',
+    `seen at once, since the peer here had joined long before: ${JSON.stringify(quick)}`,
   );
   await own.process.kill('SIGTERM');
   const said = await examine(own, '--long');

@@ -82,7 +82,7 @@ async function runSpeaker(
   { data, log }: { readonly data: string; readonly log: Log },
 ): Promise<(() => Promise<void>) | undefined> {
   const { findMpv, startSpeaker } = await import('../speaker/start-speaker.ts');
-  const onTrouble = (why: string): void => log('trouble', { what: 'the loudspeaker', why });
+  const onTrouble = (why: string): void => log('trouble', { what: 'the speaker', why });
   try {
     return await startSpeaker(peer, {
       data,

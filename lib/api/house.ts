@@ -1,4 +1,4 @@
-// Who is listening where, and what would happen if a machine went offline.
+// The house overview: current listeners, transfers, and the effect of a machine going offline.
 import { ROLES } from '../protocol/roles.ts';
 import { count, id, maybeId, OkSchema, peerId, personName, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';

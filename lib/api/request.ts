@@ -1,4 +1,4 @@
-// What clients need to call the API with types. This file loads no schemas, so it adds almost nothing to the web app.
+// Request types and URL building for clients. This file loads no schemas, so it adds almost nothing to the web app.
 import type { Api } from './index.ts';
 import { type InputPart, type ResponseOf, splitRoute } from './route.ts';
 import type { Infer } from './schema.ts';

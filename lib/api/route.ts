@@ -1,7 +1,7 @@
-// What a route declares, the types that handlers and clients derive from that, and the address that routes are served at.
+// Route declarations, the types derived from them, and the API's listening address.
 import type { Infer, Parsed, Schema } from './schema.ts';
 
-/** Who may call a route. Party guests may only call `party` routes. On an open network everybody is a listener and a member,
+/** A route's access level. Party guests may only call `party` routes. On an open network everybody is a listener and a member,
  *  and `owner` requires the machine's token. */
 export type Audience = 'anybody' | 'listener' | 'member' | 'owner' | 'party';
 

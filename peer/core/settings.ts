@@ -88,7 +88,7 @@ export class Settings {
     return this.#stored.port;
   }
 
-  /** What the last start used. */
+  /** The options of the last start. */
   get start(): StartSettings {
     return this.#stored.start ?? {};
   }

@@ -12,7 +12,7 @@ import type { PlayUrls } from './auth/play-urls.ts';
 import type { EventStreams } from './events.ts';
 import type { LogStreams } from './log-streams.ts';
 
-/** What all requests to one server share. */
+/** State shared by all requests to one server. */
 export interface RouteContext {
   readonly core: Core;
   readonly access: Access;

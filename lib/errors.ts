@@ -27,6 +27,7 @@ export type ErrorCode =
   | 'FORBIDDEN'
   | 'HANDSHAKE_FAILED'
   | 'INTERNAL'
+  | 'NEEDS_FFMPEG'
   | 'NO_PEER'
   | 'NO_PLAYER'
   | 'NOT_AUDIO'
@@ -56,7 +57,7 @@ export class PeerError extends Error {
 }
 
 /** Message of SONG_UNAVAILABLE for a song whose machines are all off. `play` and the API say the same. */
-export const NO_MACHINE_HAS_IT = 'no machine that has it is here now';
+export const NO_MACHINE_HAS_IT = 'no computer that has it is online';
 
 /** The code of an error of ours or of the operating system ('ENOENT'), or undefined. */
 export const codeOf = (error: unknown): string | undefined => {

@@ -64,6 +64,11 @@ export const contentId = <T extends string>(...parts: readonly (Uint8Array | str
 
 export const randomId = <T extends string>(): T => hex(randomBytes(ID_BYTES)) as T;
 export const randomHalfId = <T extends string>(): T => hex(randomBytes(EPOCH_BYTES)) as T;
+/** Many at once, because each call for random bytes has a fixed cost. */
+export function randomHalfIds<T extends string>(count: number): T[] {
+  const bytes = randomBytes(count * EPOCH_BYTES);
+  return Array.from({ length: count }, (_, i) => bytes.toString('hex', i * EPOCH_BYTES, (i + 1) * EPOCH_BYTES) as T);
+}
 export const randomEpochId = (): EpochId => randomHalfId<EpochId>();
 
 /** The start of an id, enough for a person to tell peers apart. */

@@ -49,6 +49,8 @@ export const REQUEST_TIMEOUT_MS = 10_000;
 export const HELLO_BYTES_MAX = 4 * KiB;
 /** Calls from one address that have not finished their handshake; a LAN behind one router shares an address. */
 export const HANDSHAKES_PER_HOST_MAX = 32;
+/** LANs whose trust is remembered. A household has a handful over the years; the oldest makes room. */
+export const LANS_REMEMBERED_MAX = 256;
 /** Bytes of one streamed reply on the way to its reader: fills 1 Gbit/s at 8 ms round trip. */
 export const STREAM_CREDIT_BYTES = 1 * MiB;
 /** A connection silent for so long is asked for a sign of life, and given as long again to answer. */
@@ -98,16 +100,24 @@ export const KEY_BYTES_MAX = 256;
 export const VALUE_BYTES_MAX = 8 * KiB;
 /** Operations of one frame of a delta. */
 export const OPERATIONS_PER_FRAME = 256;
-/** Starts of one origin that wrote: seven years of three a day. A vector of so many, 16 bytes each, fits one frame. */
-export const EPOCHS_PER_ORIGIN_MAX = 8_192;
+/** Epochs of a vector, 16 bytes each, that fit one frame. Released versions accept no more than this for an origin. */
+export const EPOCHS_PER_FRAME_MAX = 8_192;
+/** Starts of one origin that wrote: a century of 28 a day. */
+export const EPOCHS_PER_ORIGIN_MAX = 1_048_576;
+/** An encoded vector of EPOCHS_PER_ORIGIN_MAX. */
+export const VECTOR_BYTES_MAX = 20 * MiB;
+/** Log positions in one part of a delta. A part is sorted in memory, and this many songs take about 5 MB. */
+export const PART_POSITIONS_MAX = 16_384;
+/** Epochs in one part of a delta. Each costs the sender a search, and the answer must come before the timeout. */
+export const PART_EPOCHS_MAX = 1_024;
 /** Peers that a network ever knew; a vector hash for each is 48 bytes. */
 export const ORIGINS_MAX = 16_384;
 /** Networks of one name that a person has united; each was somebody's own first. */
 export const NETWORKS_MAX = 64;
 /** Operations that wait for one before them; beyond it the beats' heads bring them anyway. */
 export const GAP_OPERATIONS_MAX = 4_096;
-/** Of one delta, which lies aside on the disk while it comes in: a machine with half a million songs. */
-export const DELTA_BYTES_MAX = 256 * MiB;
+/** Of one delta, which lies aside on the disk while it comes in: 4 KiB for each of FILES_MAX files. */
+export const DELTA_BYTES_MAX = 4_096 * MiB;
 
 // --- coordination
 
@@ -123,6 +133,8 @@ export const TERM_LEAP_MAX = 2 ** 32;
 /** Params of a call or its answer: the ids of HTTP_SONGS_MAX songs are 14 KB, and SERVICE_CALLS_MAX of these fit a
  *  service's heap. */
 export const SERVICE_MESSAGE_BYTES_MAX = 64 * KiB;
+/** One person's archive of sittings: 4 bytes for each play and 16 for each song, enough for millions of both. */
+export const SITTINGS_BYTES_MAX = 32 * 1024 * KiB;
 /** Calls under way in one service: a player in every room, twice. */
 export const SERVICE_CALLS_MAX = 64;
 
@@ -158,8 +170,10 @@ export const PASSPHRASE_CHARACTERS_MAX = 256;
 export const TAG_CHARACTERS_MAX = 512;
 /** Genres, artists or composers of one song. */
 export const TAG_VALUES_MAX = 16;
+/** Conductors, performers, producers and so on of one song: enough for a big band. */
+export const CONTRIBUTORS_MAX = 32;
 /** Albums that a file was on before, two for each change where no tag names the album's artist. */
-export const FORMER_ALBUMS_MAX = 6;
+export const FORMER_ALBUMS_MAX = 8;
 /** Files that went lately. One that comes back under another name is the same to everybody. */
 export const LOST_FILES_REMEMBERED_MAX = 1_024;
 /** Of a search. */
@@ -175,6 +189,8 @@ export const SEARCH_RESULTS_MAX = 10_000;
 /** Of a profile: at most six bytes each in a key, so that `play/<profile>/<song>/<play>` stays within KEY_BYTES_MAX. */
 export const PROFILE_CHARACTERS_MAX = 32;
 export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
+/** A few paragraphs. At three bytes each, the characters stay within VALUE_BYTES_MAX. */
+export const PLAYLIST_COMMENT_CHARACTERS_MAX = 2_000;
 /** Each is a register on every peer and a line of a table; a month of music without a pause. */
 export const PLAYLIST_ITEMS_MAX = 10_000;
 /** Rules of a smart playlist: VALUE_BYTES_MAX has room for its name beside them, and for what newer versions add. */
@@ -221,6 +237,8 @@ export const HTTP_PICTURE_BYTES_MAX = 16 * MiB;
 export const HTTP_CONNECTIONS_MAX = 512;
 /** Of those, pages that follow events. */
 export const HTTP_EVENT_STREAMS_MAX = 128;
+/** Changes that one event lists, 70 bytes each. With more, it tells the page to fetch everything. */
+export const HTTP_EVENT_CHANGES_MAX = 100;
 /** Events of one page of the log: a few milliseconds to read and to write as JSON. */
 export const HTTP_PAGE_EVENTS_MAX = 1_000;
 /** Events that one follower of the log may lag behind: the plays of a year that come with a machine, 10 MB. */
@@ -229,11 +247,16 @@ export const HTTP_LOG_QUEUE_EVENTS_MAX = 65_536;
 export const HTTP_EVENT_QUEUE_BYTES_MAX = 64 * KiB;
 /** Longest side of a small picture: a cover on the whole of a large screen. */
 export const HTTP_PICTURE_SIDE_MAX = 4_096;
-/** Pixels of a picture that is made small: the scan of a record's sleeve has 50 million, and a few bytes can claim
- *  any number. */
-export const HTTP_PICTURE_PIXELS_MAX = 100_000_000;
+/** Pixels of a picture that is decoded. A scan of a record sleeve has 50 million, and a tiny file can claim any number. */
+export const HTTP_PICTURE_PIXELS_MAX = 8_192 * 8_192;
+/** Memory for all the pictures being decoded at one time. It fits a typical progressive JPEG of 6,000 pixels square,
+ *  which takes an idle peer to about 270 MB. */
+export const PICTURE_DECODING_BYTES_MAX = 120 * MiB;
 /** Small pictures in memory: those of a thousand albums. */
 export const HTTP_SMALL_PICTURES_BYTES = 16 * MiB;
+/** Former network ids whose app passwords still work. A computer changes id once or twice, and each extra password
+ *  makes guessing a little easier. */
+export const FORMER_NETWORK_IDS_MAX = 16;
 /** Play URLs remembered; the least recently used go first. */
 export const PLAY_URLS_MAX = 4_096;
 /** An evening of listening with pauses. */
@@ -279,8 +302,22 @@ export const FLAC_TAIL_BYTES_MAX = 2 * MiB;
 export const TAG_READ_BYTES_MAX = 32 * MiB;
 /** Lyrics beside a file: a song with a time for each word has 50 KB, and a longer text is a book. */
 export const LYRICS_BYTES_MAX = 256 * KiB;
+/** A cue sheet for a full CD takes about 10 KB, and twice that in UTF-16. */
+export const CUE_SHEET_BYTES_MAX = 256 * KiB;
+/** The longest line of a cue sheet holds a path or a title. */
+export const CUE_LINE_CHARACTERS_MAX = 2_048;
+/** A CD holds 99 tracks, and audiobooks have more. Each one is a register, and a file's tracks are written together. */
+export const CUE_TRACKS_MAX = 500;
+/** All cue sheets in a folder are read before its first song. */
+export const CUE_SHEETS_PER_FOLDER_MAX = 2_000;
+/** A line with more times than this loses its word timing, which would have to be copied for each of them. */
+export const LYRICS_REPEATS_MAX = 32;
+/** Songs whose tags are compared to tell an album's folder from a folder of unrelated songs. */
+export const COVER_SAMPLE_FILES = 8;
 /** A smart playlist of Navidrome, which reads no more of one itself. */
 export const NSP_BYTES_MAX = 100 * KiB;
+/** Nested objects and arrays in such a file. SMART_DEPTH_MAX groups need 19 levels; thousands would overflow the stack. */
+export const NSP_DEPTH_MAX = 64;
 /** Tags stacked at one end of a file; real files have up to three. */
 export const STACKED_TAGS_MAX = 16;
 /** Boxes, chunks, metadata blocks or header pages walked to find a payload; fragmented recordings have more, and are
@@ -301,7 +338,7 @@ export const CODE_PAGE_FILES_MAX = 32;
 /** A playlist file that somebody brings: PLAYLIST_ITEMS_MAX songs take 10 MB in XSPF, the wordiest format, and 2 MB
  *  in M3U. */
 export const PLAYLIST_FILE_BYTES_MAX = 16 * MiB;
-/** Songs that such a file lists. Those that nobody has are left out before PLAYLIST_ITEMS_MAX counts. */
+/** Entries in such a file, including radio stations and empty ones, which are skipped but still take time to read. */
 export const PLAYLIST_FILE_ENTRIES_MAX = 5 * PLAYLIST_ITEMS_MAX;
 /** Path of a song in such a file: Linux opens no longer one, and other systems hardly any. */
 export const PATH_CHARACTERS_MAX = 4_096;

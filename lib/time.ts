@@ -6,6 +6,9 @@ export type Millis = number;
 /** Time of day, milliseconds since 1970. For people only: no protocol decision may rest on it. */
 export type WallClock = number;
 
+/** Timers that are set with this expire together, so the process wakes up once for all of them. */
+export const untilNextMultiple = (now: Millis, periodMs: Millis): Millis => periodMs - (now % periodMs);
+
 export interface Clock {
   /** Monotonic. */
   now(): Millis;

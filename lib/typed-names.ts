@@ -20,8 +20,9 @@ export function typedName(text: string, { what, charactersMax }: NameOptions): s
   // A text that is far too long is refused as it is, because composing it would take time.
   const name = text.length > 4 * charactersMax ? text : folded(text);
   if (name === '') throw new PeerError('BAD_USAGE', `${what} is empty`);
-  if (name.length > charactersMax) throw new PeerError('BAD_USAGE', `${what} has at most ${charactersMax} characters`);
-  if (REFUSED.test(name)) throw new PeerError('BAD_USAGE', `${what} consists of letters, digits and signs`);
+  if (name.length > charactersMax)
+    throw new PeerError('BAD_USAGE', `${what} can have at most ${charactersMax} characters`);
+  if (REFUSED.test(name)) throw new PeerError('BAD_USAGE', `${what} can only contain printable characters`);
   return name;
 }
 

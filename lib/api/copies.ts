@@ -7,7 +7,7 @@ import { array, extend, flag, type Infer, input, integer, nullable, object, oneO
 export const wantedCopies = integer({
   minimum: 1,
   maximum: COPIES_MAX,
-  description: 'Number of machines that should hold each song',
+  description: 'Target number of copies of each song',
 });
 
 /** Totals that say how safe the music is. */
@@ -17,18 +17,22 @@ export const SafetySchema = object(
     songs: {
       ...record(count),
       description:
-        'Number of songs on one machine, on two, and so on: {"1": 20, "2": 300}. Only online machines that hold the whole song count.',
+        'Number of songs by copy count, such as {"1": 20, "2": 300}. Only complete copies on online computers count.',
     },
     toDo: {
       ...count,
-      description: 'Songs on fewer machines than wanted, although more machines are online to hold them',
+      description: 'Songs with fewer copies than the target, even though enough computers are online to store more',
     },
-    missing: { ...count, description: 'Songs that no online machine holds whole' },
+    missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
   {
     machines: array(
-      object({ id, songs: count, only: { ...count, description: 'Songs that no other online machine holds whole' } }),
-      { description: 'Number of songs on each machine, online or not' },
+      object({
+        id,
+        songs: count,
+        only: { ...count, description: 'Songs with no complete copy on any other online computer' },
+      }),
+      { description: 'Number of songs on each computer, online or not' },
     ),
   },
 );
@@ -38,19 +42,18 @@ const vanishing = {
   bytes: count,
   songs: array(object({ id, title: text, artist: text }), {
     maxItems: VANISHING_SONGS_MAX,
-    description: 'These songs in order of title. A long list is cut off; `total` counts all.',
+    description: 'The songs, sorted by title. Long lists are truncated; `total` has the full count.',
   }),
 };
 
 const scanning = {
   ...flag,
-  description:
-    'Whether the music folders of this machine are still being read. Files that were not read yet are not counted.',
+  description: 'Whether this computer is still scanning its music folders. Files not yet scanned are not counted.',
 };
 
 const foldersMissing = array(object({ id, name: text }), {
   description:
-    'Online machines that report a missing music folder. Songs in that folder still count as theirs, but cannot be played.',
+    'Online computers that report a missing music folder. Its songs still count as theirs, but cannot be played.',
 });
 
 const SafeSchema = extend(SafetySchema, {
@@ -63,11 +66,11 @@ const SafeSchema = extend(SafetySchema, {
         scanning: {
           ...nullable(flag),
           description:
-            'Whether the music folders of that peer are still being read. Files that were not read yet would be lost too. Null if the peer is online but does not say.',
+            'Whether that computer is still scanning its music folders. Files not yet scanned would be lost too. Null if it is online but does not report this.',
         },
       }),
     ),
-    description: 'Songs that would be lost with the peer in the query; null if the query names none',
+    description: 'Songs that would be lost without the computer given in `peer`; null if none was given',
   },
 });
 export type SafeJson = Infer<typeof SafeSchema>;
@@ -75,7 +78,7 @@ export type SafeJson = Infer<typeof SafeSchema>;
 const state = {
   ...oneOf(['own', 'here', 'coming', 'waiting', 'gone']),
   description:
-    'State of the song: own (in a music folder of this machine), here (in the cache), coming (still to be fetched), waiting (could not be fetched, and is tried again) or gone (everybody who had the file has deleted it)',
+    'State of the song: own (in a music folder on this computer), here (cached), coming (not downloaded yet), waiting (download failed and will be retried) or gone (deleted from every computer that had it)',
 };
 
 const PinnedSchema = object({ pinned: flag, state: nullable(state) });
@@ -83,42 +86,45 @@ export type PinnedJson = Infer<typeof PinnedSchema>;
 
 const PinsSchema = array(
   object(
-    { songId: id, title: { ...text, description: 'Empty if no machine has the song any more' }, artist: text, state },
-    { reason: { ...nullable(text), description: 'Reason why the song is not here, if known' } },
+    { songId: id, title: { ...text, description: 'Empty if the song is unknown' }, artist: text, state },
+    {
+      reason: { ...nullable(text), description: 'Why the song is not on this computer, if known' },
+      tracks: array(id, { description: 'IDs of the songs that the pinned file holds' }),
+    },
   ),
   { maxItems: PINS_MAX },
 );
 export type PinJson = Infer<typeof PinsSchema>[number];
 
 const LeavingSchema = object({
-  leaving: { ...flag, description: 'Whether this machine has announced that it is leaving' },
+  leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' },
   ...vanishing,
   unconfirmed: {
     ...count,
-    description: 'Songs that other machines have, but have not yet confirmed to keep without this machine',
+    description: 'Songs that other computers have but have not yet confirmed they will keep',
   },
-  others: { ...count, description: 'Other online machines that are not leaving too' },
-  silent: { ...count, description: 'Staying machines that did not answer' },
+  others: { ...count, description: 'Other online computers that are not also leaving' },
+  silent: { ...count, description: 'Remaining computers that did not respond' },
   busy: {
     ...count,
-    description: 'Staying machines that fetch nothing now, because music has been playing there for long',
+    description: 'Remaining computers that are not downloading because they have been playing music for a long time',
   },
   foldersMissing: {
     ...foldersMissing,
-    description: 'Staying machines with a missing music folder. Until the folder is back, they confirm no songs.',
+    description:
+      'Remaining computers with a missing music folder. They cannot confirm any songs until the folder is back.',
   },
   inSync: {
     ...count,
-    description:
-      'Staying machines that have all shared data (what people made and what machines announced) that this machine has',
+    description: "Remaining computers that have all of this computer's shared data (user data and announcements)",
   },
   localOnly: {
     ...count,
     description:
-      'Changes that people made here since the start, and that no other peer confirmed in time. The machines in `inSync` have them by now.',
+      'Changes made on this computer since it started that no other computer confirmed in time. The computers in `inSync` now have them.',
   },
-  underWay: { ...count, description: 'Songs that the staying machines are fetching' },
-  room: { ...flag, description: 'Whether any staying machine has room for at least one of the songs' },
+  underWay: { ...count, description: 'Songs that the remaining computers are downloading' },
+  room: { ...flag, description: 'Whether any remaining computer has space for at least one of the songs' },
   scanning,
 });
 export type LeavingJson = Infer<typeof LeavingSchema>;
@@ -128,50 +134,50 @@ export type SettingJson = Infer<typeof SettingSchema>;
 
 export const copyRoutes = {
   'GET /api/safe': {
-    summary: 'Show how many machines hold the songs, and what would be lost with one of them',
+    summary: 'Show how many copies of the songs exist, and what would be lost without a given computer',
     audience: 'listener',
     query: input(
       {},
       {
         peer: {
           ...peerId,
-          description: 'Id of a peer. The answer then says in `vanishing` which songs only that peer has.',
+          description: 'ID of a computer. If given, `vanishing` lists the songs that only it has.',
         },
       },
     ),
     response: SafeSchema,
   },
   'GET /api/pins': {
-    summary: 'List the songs that people keep on this machine',
+    summary: 'List the songs pinned on this computer',
     audience: 'owner',
     response: PinsSchema,
   },
   'POST /api/pins': {
-    summary: 'Keep a song on this machine, or stop keeping it',
+    summary: 'Pin or unpin a song on this computer',
     audience: 'owner',
     body: input({ song: songId, pinned: flag }),
     response: PinnedSchema,
   },
   'GET /api/leave': {
-    summary: 'Show whether this machine is leaving, and which songs only it has',
+    summary: 'Show whether this computer is leaving, and which songs only it has',
     audience: 'owner',
     response: LeavingSchema,
   },
   'POST /api/leave': {
     summary:
-      'Announce that this machine is leaving, or that it stays. Before it leaves, others copy the songs that only it has.',
+      'Announce that this computer is leaving, or cancel that. Before it leaves, other computers copy the songs that only it has.',
     audience: 'owner',
     body: input({ leaving: flag }),
     response: LeavingSchema,
   },
   'POST /api/network/set': {
-    summary: 'Set how many machines should hold each song of this network',
+    summary: 'Set the target number of copies of each song in this network',
     audience: 'owner',
     body: input({
       copies: integer({
         minimum: 1,
         maximum: COPIES_MAX,
-        description: 'Number of machines that should hold each song. With 1, no copies are made.',
+        description: 'Target number of computers that store each song. With 1, no copies are made.',
       }),
     }),
     response: SettingSchema,

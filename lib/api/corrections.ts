@@ -8,7 +8,7 @@ import { song } from './songs.ts';
 const tagValue: Schema<string | number> = { type: ['string', 'integer'] };
 
 const CorrectionsSchema = object({
-  total: { ...count, description: 'Number of corrected songs' },
+  total: { ...count, description: 'Number of edited songs' },
   corrections: array(
     object({
       songId: id,
@@ -20,20 +20,20 @@ const CorrectionsSchema = object({
 export type CorrectionsJson = Infer<typeof CorrectionsSchema>;
 
 const tag = string({ maxLength: 4 * TAG_CHARACTERS_MAX });
-const tagNumber = integer({ minimum: 0, maximum: 9_999, description: 'Corrected number; 0 for none' });
+const tagNumber = integer({ minimum: 0, maximum: 9_999, description: 'New number; 0 for none' });
 const some = { ...songIds, minItems: 1 };
 
 const UndoneSchema = object({ undone: count, acknowledged });
 
 export const correctionRoutes = {
   'GET /api/corrections': {
-    summary: 'List corrected songs, with their new tags',
+    summary: 'List edited songs with their new tags',
     audience: 'listener',
     query: input({}, paging),
     response: CorrectionsSchema,
   },
   'POST /api/corrections': {
-    summary: 'Correct tags or the cover of songs, for everybody. The files stay as they are.',
+    summary: 'Edit the tags or cover of songs for everyone. The files are not modified.',
     audience: 'member',
     body: input(
       { profile, songs: some },
@@ -43,14 +43,14 @@ export const correctionRoutes = {
         album: tag,
         track: tagNumber,
         year: tagNumber,
-        cover: { ...text, description: 'Picture (JPEG, PNG or WebP) in base64' },
+        cover: { ...text, description: 'Base64-encoded image (JPEG, PNG or WebP)' },
       },
     ),
     bodyBytesMax: Math.ceil((HTTP_PICTURE_BYTES_MAX * 4) / 3) + HTTP_SONGS_MAX * 64,
     response: WrittenSchema,
   },
   'POST /api/corrections/undo': {
-    summary: 'Undo the corrections that a profile made to songs',
+    summary: "Undo a profile's edits to songs",
     audience: 'member',
     body: input({ profile, songs: some }),
     response: UndoneSchema,

@@ -10,7 +10,7 @@ const EventsQuerySchema = input(
   {
     device: {
       ...deviceId,
-      description: 'Random id that the device chose for itself. Others can play music on it while it follows.',
+      description: 'Random ID chosen by the device. Others can play music on it while it is connected.',
     },
     type: choice(DEVICE_TYPES),
     profile: person,
@@ -20,13 +20,36 @@ const EventsQuerySchema = input(
 /** Kind of data that has changed. A page that shows such data asks for it again. */
 export type ApiEventKind = 'cache' | 'catalog' | 'members' | 'network' | 'playing' | 'scan' | 'userData';
 
-export interface ApiEvent {
+export const USER_DATA_KINDS = [
+  ...(['accounts', 'corrections', 'hidden', 'playlists', 'plays', 'privacy', 'profiles', 'ratings', 'stars'] as const),
+  // The rules of a smart playlist may select other songs now.
+  'smartSongs',
+] as const;
+export type UserDataKind = (typeof USER_DATA_KINDS)[number];
+
+/** A change of user data. Without `profile` or `playlist`, it may concern any of them. */
+export interface UserDataChange {
+  readonly kind: UserDataKind;
+  /** Whose plays, likes, ratings or hidden songs have changed: the name in lower case. */
+  readonly profile?: string;
+  readonly playlist?: string;
+}
+
+/** The data of an event in the stream. */
+export interface ApiEventData {
+  /** Only in `userData` events. If it is absent, as with older computers, any user data may have changed. */
+  readonly changes?: readonly UserDataChange[] | undefined;
+}
+
+export interface ApiEvent extends ApiEventData {
   readonly kind: ApiEventKind;
 }
 
 export const eventRoutes = {
   'GET /api/events': {
-    summary: 'Follow changes (Server-Sent Events). Each event names the kind of data that changed.',
+    summary:
+      'Subscribe to changes (Server-Sent Events). Each event names the kind of data that changed. ' +
+      'A `userData` event may list `changes`, each with a `kind` and, where known, a `profile` or `playlist`.',
     audience: 'listener',
     type: 'text/event-stream',
     noHead: true,

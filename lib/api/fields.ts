@@ -5,11 +5,18 @@ import { alwaysTrue, array, type Infer, integer, nullable, object, oneOf, type S
 
 export const text = string();
 export const count = integer({ minimum: 0 });
-export const time = { ...count, description: 'Milliseconds since 1970, by a wall clock. For display only.' };
+export const time = {
+  ...count,
+  description: 'Wall-clock time in milliseconds since the Unix epoch. For display only.',
+};
 
 /** An id that handlers receive as a branded type. */
 export const idOf = <T extends string>(): Schema<T> => string<T>({ pattern: '^[0-9a-f]{32}$' });
 export const id = idOf<string>();
+export const networkId = string({
+  pattern: '^([0-9a-f]{32})?$',
+  description: 'ID of the network; empty just after a start, until this computer has found or created its network',
+});
 export const maybeId = nullable(id);
 export const songId = idOf<SongId>();
 export const fileId = idOf<FileId>();
@@ -24,14 +31,14 @@ export const artistIds = array(artistId, { maxItems: HTTP_SONGS_MAX });
 
 /** The limit leaves room for names that get shorter when they are tidied. */
 export const personName = string({ minLength: 1, maxLength: 4 * PROFILE_CHARACTERS_MAX });
-export const profile = { ...personName, description: 'Name of the profile. Upper and lower case make no difference.' };
+export const profile = { ...personName, description: 'Profile name (case-insensitive)' };
 
 export const paging = { limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX }), offset: count };
 
 export const acknowledged = {
   ...oneOf(['replicated', 'local only']),
   description:
-    'Safety of the change: replicated (another living peer has it on its disk too) or local only (no peer confirmed that in time)',
+    'Durability of the change: replicated (also saved on another online computer) or local only (no other computer confirmed it in time)',
 };
 export const WrittenSchema = object({ acknowledged });
 export type WrittenJson = Infer<typeof WrittenSchema>;

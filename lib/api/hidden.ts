@@ -7,21 +7,21 @@ import { song } from './songs.ts';
 
 const HiddenSchema = object({
   hidden: array(object({ what: oneOf(['song', 'artist']), id: text, name: text, hiddenAtMs: time, song }), {
-    description: 'Hidden songs and artists. The latest come first.',
+    description: 'Hidden songs and artists, most recent first',
   }),
-  songs: array(id, { description: 'Ids of all songs to leave out: hidden songs, and songs of hidden artists' }),
+  songs: array(id, { description: 'IDs of all songs to exclude: hidden songs and songs by hidden artists' }),
 });
 export type HiddenJson = Infer<typeof HiddenSchema>;
 
 export const hiddenRoutes = {
   'GET /api/hidden': {
-    summary: 'List songs and artists that a profile never wants to hear',
+    summary: "List a profile's hidden songs and artists",
     audience: 'listener',
     query: input({ profile }),
     response: HiddenSchema,
   },
   'POST /api/hidden': {
-    summary: 'Hide songs and artists from a profile, or show them again',
+    summary: 'Hide or unhide songs and artists for a profile',
     audience: 'member',
     body: input({ profile, hidden: flag }, { songs: songIds, artists: artistIds }),
     bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,

@@ -7,15 +7,18 @@ import { array, choice, flag, type Infer, input, number, object, oneOf, string }
 const SongSchema = object({ id, title: text, artist: text, album: text, cover: maybeId });
 
 const ListenerSchema = object({
-  player: { ...text, description: 'Tells this player from others' },
+  player: { ...text, description: 'Unique identifier of the player' },
   person: text,
-  here: { ...flag, description: 'Whether the sound comes out of this machine, and not of a phone that it serves' },
+  here: {
+    ...flag,
+    description: 'Whether the audio plays on this computer itself, rather than on a phone it is serving',
+  },
   song: SongSchema,
 });
 
 const SendingSchema = object({
   to: id,
-  copy: { ...flag, description: 'Whether the other machine keeps it as a copy. Otherwise somebody listens.' },
+  copy: { ...flag, description: 'Whether the other computer is storing a copy. If false, someone is listening.' },
   bytesPerSecond: count,
 });
 
@@ -23,56 +26,57 @@ const HouseSchema = array(
   object({
     id,
     listeners: array(ListenerSchema),
-    sends: array(SendingSchema, { description: 'Music that this machine sends to others' }),
+    sends: array(SendingSchema, { description: 'Music that this computer is sending to others' }),
   }),
-  { description: 'Machines that answered. Those of earlier versions do not.' },
+  { description: 'Computers that responded. Those running older versions do not.' },
 );
 export type HouseJson = Infer<typeof HouseSchema>;
 
 const OffSchema = object({
-  coordinator: { ...maybeId, description: 'Machine that would coordinate then' },
+  coordinator: { ...maybeId, description: 'Computer that would become coordinator' },
   roles: array(
-    object({ role: oneOf(ROLES), to: { ...maybeId, description: 'Null if no other machine may hold it' } }),
-    { description: 'Roles that would pass on' },
+    object({ role: oneOf(ROLES), to: { ...maybeId, description: 'Null if no other computer is allowed to hold it' } }),
+    { description: 'Roles that would move to another computer' },
   ),
   listeners: array(
     object({
       player: text,
       person: text,
       silent: { ...flag, description: 'Whether their music would stop' },
-      from: array(id, { description: 'Machines that have the rest of the song' }),
+      from: array(id, { description: 'Computers that have the rest of the song' }),
     }),
-    { description: 'People who would notice, or whose song would come from elsewhere' },
+    { description: 'People who would be affected, or whose song would continue from another computer' },
   ),
 });
 export type OffJson = Infer<typeof OffSchema>;
 
 const TimeSchema = object({
-  houseMs: number({ description: 'Milliseconds with fractions, near the time of day since 1970' }),
+  houseMs: number({ description: 'Fractional milliseconds, close to Unix time' }),
 });
 
 export const houseRoutes = {
   'GET /api/house': {
-    summary: 'Show who listens on which machine, and which machine sends music to which',
+    summary: 'Show who is listening on each computer, and which computers are sending music to which',
     audience: 'listener',
     response: HouseSchema,
   },
   'GET /api/house/:id/off': {
-    summary: 'Show what would happen if a machine went off: who takes over its roles, and who would hear it',
+    summary:
+      'Show what would happen if a computer went offline: which computers would take over its roles, and which listeners would be affected',
     audience: 'listener',
     params: input({ id: peerId }),
     response: OffSchema,
   },
   'GET /api/time': {
-    summary: 'Get the time that all machines share, for players that play in step',
+    summary: 'Get the clock shared by all computers, for synchronised playback',
     audience: 'listener',
     response: TimeSchema,
   },
   'POST /api/playing': {
-    summary: 'Tell what a player does, so that the house shows who listens. To be told when that changes.',
+    summary: "Report a player's state, so that others can see who is listening. Call this whenever the state changes.",
     audience: 'listener',
     body: input({
-      player: string({ minLength: 1, maxLength: 100, description: 'Any text that no other player uses' }),
+      player: string({ minLength: 1, maxLength: 100, description: 'Any string that is unique to this player' }),
       profile: personName,
       song: songId,
       state: { ...choice(['playing', 'paused', 'stopped']), description: 'playing, paused or stopped' },

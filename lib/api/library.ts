@@ -2,39 +2,58 @@
 import { HTTP_PAGE_ALBUMS_MAX, HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { albumId, artistId, count, id, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, choice, extend, type Infer, input, integer, nullable, object, string } from './schema.ts';
+import { array, choice, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
 
 const genreId = string({ pattern: '^ge-[0-9a-f]{32}$' });
-const coverId = { ...nullable(id), description: 'Id of the cover, for /api/covers/{id}; null without one' };
+const coverId = { ...nullable(id), description: 'Cover ID, for /api/covers/{id}; null if there is no cover' };
+const sortName = { ...text, description: 'Sort name as tagged, such as "Abel, Zora"' };
+const date = { ...text, description: 'YYYY, YYYY-MM or YYYY-MM-DD' };
 
-export const AlbumSchema = object({
-  id: albumId,
-  name: text,
-  artist: { ...text, description: 'Artist to show for the album; "Various Artists" for a compilation' },
-  artists: array(object({ id: artistId, name: text })),
-  year: count,
-  genres: array(text),
-  songs: count,
-  durationMs: count,
-  sizeBytes: count,
-  addedAtMs: { ...count, description: 'Time when the latest song was added, in milliseconds since 1970' },
-  addedBy: { ...nullable(id), description: 'Id of the machine that added the latest song; null if unknown' },
-  cover: coverId,
-});
+export const AlbumSchema = object(
+  {
+    id: albumId,
+    name: text,
+    artist: { ...text, description: 'Artist to show for the album; "Various Artists" for a compilation' },
+    artists: array(object({ id: artistId, name: text })),
+    year: count,
+    genres: array(text),
+    songs: count,
+    durationMs: count,
+    sizeBytes: count,
+    addedAtMs: { ...count, description: 'When the most recent song was added, in milliseconds since the Unix epoch' },
+    addedBy: { ...nullable(id), description: 'ID of the computer that added the most recent song; null if unknown' },
+    cover: coverId,
+  },
+  {
+    sortName,
+    musicBrainzId: { ...text, description: 'MusicBrainz release ID, as a UUID' },
+    isCompilation: flag,
+    version: { ...text, description: 'Edition, such as "Deluxe Edition"' },
+    releaseDate: date,
+    originalReleaseDate: date,
+    releaseTypes: array(text),
+    recordLabels: array(text),
+    moods: array(text),
+    explicitStatus: choice(['explicit', 'clean']),
+    discTitles: array(object({ disc: count, title: text })),
+  },
+);
 export type AlbumJson = Infer<typeof AlbumSchema>;
 
 export const ArtistSchema = object(
   {
     id: artistId,
     name: text,
-    albums: { ...count, description: 'Number of albums by this artist, without albums of others that they appear on' },
+    albums: { ...count, description: 'Number of albums by this artist, excluding albums they only appear on' },
     songs: count,
     cover: coverId,
   },
   {
-    otherSongs: { ...count, description: 'Number of songs by this artist that are on no album' },
-    sort: { ...text, description: 'Name as lists are ordered by it, in lower case and without an article' },
+    otherSongs: { ...count, description: 'Number of songs by this artist that are not on an album' },
+    sort: { ...text, description: 'Sort name: lower case, without a leading article' },
+    sortName,
+    musicBrainzId: { ...text, description: 'MusicBrainz artist ID, as a UUID' },
   },
 );
 export type ArtistJson = Infer<typeof ArtistSchema>;
@@ -55,7 +74,7 @@ const GenresSchema = object({ total: count, genres: array(GenreSchema) });
 export type GenresJson = Infer<typeof GenresSchema>;
 
 const TrackSchema = extend(SongSchema, {
-  versions: array(id, { description: 'Ids of other encodings of the same recording' }),
+  versions: array(id, { description: 'IDs of other encodings of the same recording' }),
 });
 export type TrackJson = Infer<typeof TrackSchema>;
 
@@ -64,14 +83,14 @@ export type TracksJson = Infer<typeof TracksSchema>;
 
 const AlbumPageSchema = object({
   album: AlbumSchema,
-  tracks: array(TrackSchema, { description: 'Songs in order of disc and track' }),
+  tracks: array(TrackSchema, { description: 'Songs, sorted by disc and track' }),
 });
 export type AlbumPageJson = Infer<typeof AlbumPageSchema>;
 
 const ArtistPageSchema = object({
   artist: ArtistSchema,
-  albums: { ...albums, description: 'Albums by this artist, in order of year' },
-  appearsOn: { ...albums, description: 'Albums of others that this artist appears on, in order of year' },
+  albums: { ...albums, description: 'Albums by this artist, sorted by year' },
+  appearsOn: { ...albums, description: 'Albums by other artists that this artist appears on, sorted by year' },
 });
 export type ArtistPageJson = Infer<typeof ArtistPageSchema>;
 
@@ -86,7 +105,7 @@ const page = {
   limit: integer({ minimum: 1, maximum: HTTP_PAGE_ALBUMS_MAX, description: 'Default: 50' }),
   offset: { ...count, description: 'Default: 0' },
 };
-const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to find in the name' });
+const q = string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the name' });
 
 const TracksQuerySchema = input({}, { ...page, limit: { ...page.limit, maximum: HTTP_PAGE_SONGS_MAX } });
 
@@ -98,12 +117,12 @@ const GenreParamsSchema = input({ id: genreId });
 
 export const libraryRoutes = {
   'GET /api/albums': {
-    summary: 'List albums, page by page',
+    summary: 'List albums (paginated)',
     audience: 'listener',
     query: input(
       {},
       {
-        q: { ...q, description: 'Words to find in the name of the album or its artist' },
+        q: { ...q, description: 'Words to search for in the album or artist name' },
         order: { ...choice(['artist', 'name', 'newest', 'year', 'played', 'random']), description: 'Default: artist' },
         seed: {
           ...count,
@@ -118,45 +137,45 @@ export const libraryRoutes = {
     response: AlbumsSchema,
   },
   'GET /api/albums/:id': {
-    summary: 'Get one album with its songs',
+    summary: 'Get an album with its songs',
     audience: 'listener',
     params: input({ id: albumId }),
     response: AlbumPageSchema,
   },
   'GET /api/artists': {
-    summary: 'List artists by name, page by page',
+    summary: 'List artists by name (paginated)',
     audience: 'listener',
     query: NamesQuerySchema,
     response: ArtistsSchema,
   },
   'GET /api/artists/:id': {
-    summary: 'Get one artist, with their own albums and the albums of others that they appear on',
+    summary: 'Get an artist, with their albums and the albums they appear on',
     audience: 'listener',
     params: ArtistParamsSchema,
     response: ArtistPageSchema,
   },
   'GET /api/artists/:id/songs': {
-    summary: 'List the songs of one artist: first their own albums by year, then their other songs',
+    summary: "List an artist's songs: their own albums by year, then their other songs",
     audience: 'listener',
     params: ArtistParamsSchema,
     query: TracksQuerySchema,
     response: TracksSchema,
   },
   'GET /api/genres': {
-    summary: 'List genres by name, page by page',
+    summary: 'List genres by name (paginated)',
     audience: 'listener',
     query: NamesQuerySchema,
     response: GenresSchema,
   },
   'GET /api/genres/:id': {
-    summary: 'Get one genre with its albums, page by page',
+    summary: 'Get a genre with its albums (paginated)',
     audience: 'listener',
     params: GenreParamsSchema,
     query: input({}, page),
     response: GenrePageSchema,
   },
   'GET /api/genres/:id/songs': {
-    summary: 'List the songs of one genre, in a mixed order that stays the same',
+    summary: "List a genre's songs in a stable shuffled order",
     audience: 'listener',
     params: GenreParamsSchema,
     query: TracksQuerySchema,

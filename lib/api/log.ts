@@ -27,17 +27,17 @@ const KnownFieldsSchema = {
   ...object(
     {
       lamport: { ...count, description: 'Logical time. Events are ordered by lamport, then origin, epoch and seq.' },
-      origin: { ...id, description: 'Peer on which the event happened' },
+      origin: { ...id, description: 'Computer on which the event happened' },
       epoch: text,
       seq: count,
       at: {
         ...nullable(text),
         description:
-          'Time by the clock of the origin, in ISO form; null if the event has none. For display only, not for ordering.',
+          "ISO 8601 time by the origin's clock; null if the event has none. For display only, not for ordering.",
       },
       kind: {
         ...text,
-        description: `One of forget, election, handover, setting, ${USER_KINDS.filter(isEvent).join(', ')}, or a kind that only newer versions know`,
+        description: `One of forget, election, handover, setting, ${USER_KINDS.filter(isEvent).join(', ')}, or a kind added in a newer version`,
       },
       key: {
         ...text,
@@ -46,7 +46,7 @@ const KnownFieldsSchema = {
       },
       settled: {
         ...flag,
-        description: 'Whether the place in the log is final: no living peer can add an event before this one any more',
+        description: "Whether the event's position is final: no online computer can still add an event before it",
       },
       name: { ...text, description: 'Name of the origin; empty if unknown' },
     },
@@ -55,7 +55,7 @@ const KnownFieldsSchema = {
       names: {
         ...record(text),
         description:
-          'With `names`: what people call the things in the other fields, such as `song`, `playlist`, `profile` or `to`. `album` and `albumId` belong to the song. Unknown names are left out.',
+          'With `names`: display names for the other fields, such as `song`, `playlist`, `profile` or `to`. `album` and `albumId` refer to the song. Unknown names are omitted.',
       },
     },
   ),
@@ -84,38 +84,41 @@ export type LogJson = Infer<typeof LogSchema>;
 export const logRoutes = {
   'GET /api/log': {
     summary:
-      'Read the event log: what people did, who coordinated and who held roles. The order is the same on every peer.',
+      'Read the event log: user activity, coordinator elections and role changes. The order is the same on every computer.',
     audience: 'listener',
     query: input(
       {},
       {
-        after: { ...cursor, description: 'Value of `next` in an earlier answer. Default: start with the first event.' },
+        after: {
+          ...cursor,
+          description: 'Value of `next` from an earlier response. Default: start at the first event.',
+        },
         limit: integer({ minimum: 1, maximum: HTTP_PAGE_EVENTS_MAX }),
         last: integer({
           minimum: 1,
           maximum: HTTP_PAGE_EVENTS_MAX,
-          description: 'Number of latest events to return. Not to be combined with `after` and `limit`.',
+          description: 'Number of most recent events to return. Cannot be combined with `after` or `limit`.',
         }),
         before: {
           ...cursor,
           description:
-            'Value of `previous` in an earlier answer. The latest events before that place are returned. Needs `last`, as all that follow do.',
+            'Value of `previous` from an earlier response. Returns the most recent events before that position. Requires `last`, as do the parameters below.',
         },
         kinds: string({
           pattern: '^[a-z-]+(,[a-z-]+)*$',
           maxLength: 512,
           description:
-            'Kinds of events to return, with commas between them. An answer may have fewer than `last` events, or none, while `previous` leads to more.',
+            'Comma-separated kinds of events to return. A response may contain fewer than `last` events, or none, even when `previous` leads to more.',
         }),
         profile: string({
           minLength: 1,
           maxLength: 4 * PROFILE_CHARACTERS_MAX,
-          description: 'Name of the profile whose events to return',
+          description: 'Return only the events of this profile',
         }),
-        peer: { ...peerId, description: 'Id of a peer. Events that happened there or are about it are returned.' },
+        peer: { ...peerId, description: 'ID of a computer. Returns only events that happened on it or concern it.' },
         names: {
           ...flag,
-          description: 'Whether to add the names of songs, playlists, people and machines. Default: false.',
+          description: 'Whether to include the names of songs, playlists, people and computers. Default: false.',
         },
       },
     ),
@@ -123,7 +126,7 @@ export const logRoutes = {
   },
   'GET /api/log/follow': {
     summary:
-      'Follow new events of the log (Server-Sent Events). Events may arrive out of order: sort them by lamport, origin, epoch and seq.',
+      'Subscribe to new log events (Server-Sent Events). Events may arrive out of order; sort them by lamport, origin, epoch and seq.',
     audience: 'listener',
     type: 'text/event-stream',
     noHead: true,

@@ -6,14 +6,14 @@ import { pass } from './session.ts';
 
 const MachinesSchema = object({
   machines: array(
-    object({ id, name: text, url: { ...text, description: 'Address of its web page, such as http://10.0.0.7:7700' } }),
+    object({ id, name: text, url: { ...text, description: 'URL of its web app, such as http://10.0.0.7:7700' } }),
   ),
   pass: nullable(pass),
 });
 
 export const machineRoutes = {
   'GET /api/machines': {
-    summary: 'List the machines that can answer in place of this one, which is the first',
+    summary: 'List the computers that a client can fail over to, starting with this one',
     audience: 'party',
     response: MachinesSchema,
   },

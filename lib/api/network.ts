@@ -1,20 +1,66 @@
 // Closing, opening and joining networks.
 import { QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { wantedCopies } from './copies.ts';
-import { count, id, OkSchema, peerId, text } from './fields.ts';
+import { count, id, networkId, OkSchema, peerId, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, nullable, object, string } from './schema.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 
 export const ApartSchema = array(object({ id, peer: peerId, name: text }), {
   description:
-    'Separate networks with the same name and their own user data, each listed with one of its peers. Joining one by its `id` merges it with this network.',
+    'Separate networks with the same name and their own user data, each listed with one of its computers. Joining one by its `id` merges it with this network.',
 });
+
+const LanSchema = object({
+  interface: text,
+  subnet: text,
+  router: { ...nullable(text), description: 'Hardware address of the router; null if there is none' },
+  vpn: flag,
+  trusted: { ...flag, description: 'Whether an open network is open to clients and new computers here' },
+});
+export type LanJson = Infer<typeof LanSchema>;
+
+const JoiningSchema = object({
+  peer: peerId,
+  name: text,
+  state: {
+    ...oneOf(['joined', 'open', 'unseen']),
+    description: 'open: online and still open to everyone. unseen: not joined yet, and not seen at the moment.',
+  },
+});
+export type JoiningJson = Infer<typeof JoiningSchema>;
+
+/** Fields that describe who can reach the network. Both the network and the status include them. */
+export const exposureFields = {
+  lans: array(LanSchema, { description: 'Local networks and VPNs that this computer is connected to' }),
+  away: { ...flag, description: 'Whether the network is open and this computer is only on untrusted local networks' },
+  publicHost: {
+    ...nullable(text),
+    description: 'Public name or address given with `--advertise` that exposes this open network to the internet',
+  },
+  privateNearby: array(object({ peer: peerId, name: text }), {
+    description: 'Computers nearby in a private network with the same name as this open one. Unverified.',
+  }),
+  joining: array(JoiningSchema, {
+    description: 'After the network was made private: its other computers, until all of them have joined',
+  }),
+};
+export type ExposureJson = Pick<NetworkJson, keyof typeof exposureFields>;
+
+const LanChoiceSchema = input(
+  {},
+  {
+    interface: string({
+      maxLength: QUERY_CHARACTERS_MAX,
+      description: 'Network interface. Default: all current local networks, but no VPN.',
+    }),
+  },
+);
 
 const made = object({
   playlists: count,
   stars: count,
   ratings: count,
-  corrections: { ...count, description: 'Songs with corrected tags' },
+  corrections: { ...count, description: 'Songs with edited tags' },
   plays: count,
   people: count,
 });
@@ -22,26 +68,27 @@ const made = object({
 const NetworkSchema = object(
   {
     name: text,
-    id,
+    id: networkId,
     open: flag,
-    code: { ...nullable(text), description: 'Code that other machines join with; null on an open network' },
+    code: { ...nullable(text), description: 'Join code for other computers; null on an open network' },
     apart: ApartSchema,
   },
   {
+    ...exposureFields,
     copies: wantedCopies,
     united: {
       ...flag,
       description: 'True if joining merged the other network with this one, instead of switching to it',
     },
-    came: { ...made, description: 'User data that came along with the latest change of networks' },
+    came: { ...made, description: 'User data carried over in the most recent network change' },
     stayed: {
       ...made,
-      description:
-        'User data that stayed behind in the network that this machine has just left. Joining with `bring` copies it.',
+      description: 'User data left in the network that this computer has just left. Join with `bring` to copy it.',
     },
     accountsStayed: {
       ...count,
-      description: 'Accounts that stayed behind. They go neither into an open network nor into that of another house.',
+      description:
+        "Accounts that were left behind. Accounts are never copied to an open network or to another household's network.",
     },
   },
 );
@@ -49,12 +96,12 @@ export type NetworkJson = Infer<typeof NetworkSchema>;
 
 export const networkRoutes = {
   'GET /api/network': {
-    summary: 'Show the network and the code to join it',
+    summary: 'Show the network and its join code',
     audience: 'owner',
     response: NetworkSchema,
   },
   'POST /api/network/close': {
-    summary: 'Close the network. From then on, machines need its code to join.',
+    summary: 'Make the network private. Computers then need the join code to join.',
     audience: 'owner',
     body: input(
       {},
@@ -62,29 +109,29 @@ export const networkRoutes = {
         newKey: {
           ...flag,
           description:
-            'Whether to give a network that is already closed a new key. The other machines then need the new code.',
+            'Whether to generate a new key for a network that is already private. The other computers then need the new join code.',
         },
         passphrase: string({
           minLength: 1,
           maxLength: QUERY_CHARACTERS_MAX,
-          description: 'Passphrase that other machines join with, instead of a random code',
+          description: 'Passphrase for other computers to join with, instead of a random join code',
         }),
       },
     ),
     response: NetworkSchema,
   },
   'POST /api/network/open': {
-    summary: 'Switch to the open network of the same name',
+    summary: 'Switch to the open network with the same name',
     audience: 'owner',
     response: NetworkSchema,
   },
   'POST /api/network/back': {
-    summary: 'Switch back to the network that this machine was in before',
+    summary: "Switch back to this computer's previous network",
     audience: 'owner',
     response: NetworkSchema,
   },
   'POST /api/network/join': {
-    summary: 'Join another network by its code',
+    summary: 'Join another network with its join code',
     audience: 'owner',
     body: input(
       {},
@@ -93,7 +140,7 @@ export const networkRoutes = {
           minLength: 1,
           maxLength: QUERY_CHARACTERS_MAX,
           description:
-            'Code or passphrase of a network, or the start of the id of a network listed in `apart`. May be left out with `bring`: the machine then stays in its network.',
+            'Join code, passphrase, or a prefix of the ID of a network listed in `apart`. Optional with `bring`, in which case the computer stays in its network.',
         }),
         bring: {
           ...flag,
@@ -103,8 +150,20 @@ export const networkRoutes = {
     ),
     response: NetworkSchema,
   },
+  'POST /api/network/trust': {
+    summary: "Trust the local network that this computer is on. The network's other computers there do the same.",
+    audience: 'owner',
+    body: LanChoiceSchema,
+    response: NetworkSchema,
+  },
+  'POST /api/network/untrust': {
+    summary: 'Stop trusting the local network that this computer is on. Other computers are not affected.',
+    audience: 'owner',
+    body: LanChoiceSchema,
+    response: NetworkSchema,
+  },
   'POST /api/forget': {
-    summary: 'Forget a machine that will not return, and drop its songs',
+    summary: 'Forget a computer that is not coming back, and remove its songs from the library',
     audience: 'owner',
     body: input({ peer: peerId }),
     response: OkSchema,

@@ -11,7 +11,7 @@ const songs = array(songId, { minItems: 1, maxItems: QUEUE_SONGS_MAX });
 const waiting = object({
   id,
   song,
-  by: { ...text, description: 'Name of the person who added it; empty if the house did' },
+  by: { ...text, description: 'Name of the person who added it; empty if it was added automatically' },
   addedAtMs: time,
   votes: { ...names, description: 'Names of the people who voted for it' },
 });
@@ -19,20 +19,24 @@ const waiting = object({
 const PartySchema = object({
   queue: {
     ...nullable(object({ person: text, id })),
-    description: 'Names the queue of the party in /api/queues; null while there is no party',
+    description: "Identifies the party's queue in /api/queues; null if there is no party",
   },
-  playing: { ...song, description: 'The song that plays; null if no known machine has it' },
-  songs: array(waiting, { description: 'Songs that wait, in the order in which they will play' }),
-  people: { ...names, description: 'People who added songs, voted, or have devices there' },
+  playing: { ...song, description: 'The current song; null if no known computer has it' },
+  songs: array(waiting, { description: 'Upcoming songs, in playing order' }),
+  people: { ...names, description: 'People who added songs, voted or have a device in the party' },
   guests: array(
-    object({ name: text, songsMax: { ...count, description: 'Songs of this guest that may wait at once' } }),
+    object({
+      name: text,
+      songsMax: { ...count, description: 'Maximum number of songs this guest can have in the queue' },
+    }),
     { description: 'Guests without an account' },
   ),
   link: {
     ...nullable(text),
-    description: 'Key that lets guests in, behind the # of /party. Null for guests, and on an open network.',
+    description:
+      'Key that admits guests, used as the URL fragment of /party. Null for party guests, guest accounts and on an open network.',
   },
-  you: { ...nullable(text), description: 'Name of the guest who asks; null for everybody else' },
+  you: { ...nullable(text), description: 'Name of the guest making the request; null for everyone else' },
 });
 export type PartyJson = Infer<typeof PartySchema>;
 
@@ -40,61 +44,64 @@ const FoundSchema = object({ songs: array(SongSchema) });
 
 export const partyRoutes = {
   'GET /api/party': {
-    summary: 'Show the party: who is there, and which songs wait. /api/queues tells what it plays.',
+    summary: "Show the party's participants and upcoming songs. For its playback state, see /api/queues.",
     audience: 'party',
     response: PartySchema,
   },
   'POST /api/party': {
-    summary: 'Begin the party. One that is on gets the songs, and goes on.',
+    summary: 'Start a party. If one is already running, the songs are added to it.',
     audience: 'member',
     body: input(
       {
         profile,
-        songs: { ...songs, description: 'The first one begins, the others wait' },
-        devices: array(deviceId, { maxItems: QUEUE_DEVICES_MAX, description: 'Devices that sound' }),
+        songs: { ...songs, description: 'The first song starts playing and the rest are queued' },
+        devices: array(deviceId, { maxItems: QUEUE_DEVICES_MAX, description: 'Devices to play on' }),
       },
-      { positionMs: { ...count, description: 'Where the first song begins. Default: 0' } },
+      { positionMs: { ...count, description: 'Start position in the first song. Default: 0' } },
     ),
     response: WrittenSchema,
   },
   'POST /api/party/songs': {
-    summary: 'Add songs to the party. One that waits already gets a vote.',
+    summary: 'Add songs to the party. A song that is already queued gets a vote instead.',
     audience: 'party',
     body: input({ profile, songs }),
     response: WrittenSchema,
   },
   'POST /api/party/votes': {
-    summary: 'Vote for a song that waits, or take the vote back',
+    summary: 'Vote for a queued song, or withdraw a vote',
     audience: 'party',
-    body: input({ profile, song: songId }, { isFor: { ...flag, description: 'False to take it back. Default: true' } }),
+    body: input(
+      { profile, song: songId },
+      { isFor: { ...flag, description: 'False to withdraw the vote. Default: true' } },
+    ),
     response: WrittenSchema,
   },
   'GET /api/party/search': {
-    summary: 'Find songs for the party',
+    summary: 'Search for songs to add to the party',
     audience: 'party',
     query: input({ q: text }),
     response: FoundSchema,
   },
   'POST /api/party/enter': {
-    summary: 'Let a guest in who has the link, and no account. Sets a cookie that opens the party alone.',
+    summary: 'Admit a guest who has the link but no account. Sets a cookie that grants access to the party only.',
     audience: 'anybody',
     body: input({ name: profile, key: string({ maxLength: 64 }) }),
     response: OkSchema,
   },
   'POST /api/party/guests': {
-    summary: 'Change what a guest of the party may do, or put the guest out',
+    summary: "Change a party guest's permissions, or remove the guest",
     audience: 'owner',
     body: input(
       { name: profile },
       {
         songsMax: integer({ minimum: 0, maximum: QUEUE_SONGS_MAX }),
-        isOut: { ...flag, description: 'True to put the guest out. The link is another one then.' },
+        isOut: { ...flag, description: 'True to remove the guest. This also changes the party link.' },
       },
     ),
     response: WrittenSchema,
   },
   'POST /api/party/remove': {
-    summary: 'Take songs out of the party',
+    summary: 'Remove songs from the party',
     audience: 'member',
     body: input({ songs }),
     response: WrittenSchema,

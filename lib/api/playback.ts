@@ -21,32 +21,32 @@ import { SongSchema } from './songs.ts';
 export const REPEATS = ['off', 'all', 'one'] as const;
 export const DEVICE_TYPES = ['computer', 'phone', 'tablet', 'speaker'] as const;
 
-export const person = { ...personName, description: 'Name of the profile whose queue it is' };
+export const person = { ...personName, description: 'Name of the profile that owns the queue' };
 
 const houseMs = number({
-  description: "Time of the house's clock at which the song stood at positionMs (see /api/time)",
+  description: 'Time on the shared clock (see /api/time) at which the song was at positionMs',
 });
 const devices = array(deviceId, { maxItems: QUEUE_DEVICES_MAX });
 const songs = array(songId, { maxItems: QUEUE_SONGS_MAX });
 
 const queueProperties = {
   person,
-  id: { ...id, description: 'Device that began the queue. Together with the person it names the queue.' },
-  devices: { ...devices, description: 'Devices that follow this queue. The first one records what was played.' },
-  chosen: { ...count, description: 'Lamport time at which somebody chose the devices' },
+  id: { ...id, description: 'Device that started the queue. Together with the person, it identifies the queue.' },
+  devices: { ...devices, description: 'Devices playing this queue. The first one records the listening history.' },
+  chosen: { ...count, description: 'Lamport time at which the devices were chosen' },
   index: { ...count, description: 'Index of the current song' },
-  positionMs: integer({ description: 'Below 0 while devices get ready to begin together' }),
+  positionMs: integer({ description: 'Negative while devices are preparing to start in sync' }),
   placeAtMs: houseMs,
   playing: flag,
   repeat: oneOf(REPEATS),
-  savedAtMs: { ...count, description: 'Milliseconds since 1970, by a wall clock. For display only.' },
-  song: { ...nullable(SongSchema), description: 'The current song; null if no known machine has it' },
+  savedAtMs: { ...count, description: 'Wall-clock time in milliseconds since the Unix epoch. For display only.' },
+  song: { ...nullable(SongSchema), description: 'The current song; null if no known computer has it' },
 };
 
 const QueuesSchema = array(object(queueProperties));
 export type QueueJson = Infer<typeof QueuesSchema>[number];
 
-const QueueSchema = object({ ...queueProperties, songs: { ...songs, description: 'Ids of the songs' } });
+const QueueSchema = object({ ...queueProperties, songs: { ...songs, description: 'IDs of the songs' } });
 export type WholeQueueJson = Infer<typeof QueueSchema>;
 
 const QueueSongsSchema = array(SongSchema);
@@ -57,9 +57,9 @@ const volume = orNull(integer({ minimum: 0, maximum: 100, description: 'Percent'
 const lateMs = integer({
   minimum: -SOUND_LATE_MS_MAX,
   maximum: SOUND_LATE_MS_MAX,
-  description: 'Time from the moment in the clock to the sound',
+  description: 'Output latency: the delay between the clock time and audible sound',
 });
-const known = { name: { ...nullable(text), description: 'Null until somebody names it' }, volume, lateMs };
+const known = { name: { ...nullable(text), description: 'Null until the device is named' }, volume, lateMs };
 
 const KnownDeviceSchema = object(known);
 
@@ -67,11 +67,11 @@ const DevicesSchema = array(
   object({
     id,
     type: oneOf(DEVICE_TYPES),
-    person: { ...text, description: 'Name of the person who uses it; empty for a loudspeaker' },
-    machine: { ...id, description: 'Machine that it is connected to' },
+    person: { ...text, description: 'Name of the person using it; empty for a speaker' },
+    machine: { ...id, description: 'Computer that it is connected to' },
     offMs: {
       ...nullable(number()),
-      description: 'Distance to its place in the music, while several devices play in step',
+      description: 'Offset from the expected playback position, while several devices are playing in sync',
     },
     ...known,
   }),
@@ -82,25 +82,24 @@ const DeviceParamsSchema = input({ id: deviceId });
 
 export const playbackRoutes = {
   'GET /api/queues': {
-    summary: 'List what people play, and what they played lately, with the devices; the latest first',
+    summary: 'List current and recent queues with their devices, most recent first',
     audience: 'listener',
     response: QueuesSchema,
   },
   'GET /api/queues/:person/:id': {
-    summary: 'Show a queue with the ids of its songs',
+    summary: 'Show a queue with the IDs of its songs',
     audience: 'listener',
     params: QueueParamsSchema,
     response: QueueSchema,
   },
   'GET /api/queues/:person/:id/songs': {
-    summary: 'List the songs of a queue, without those that nobody has any more',
+    summary: 'List the songs in a queue, except those no longer in the library',
     audience: 'listener',
     params: QueueParamsSchema,
     response: QueueSongsSchema,
   },
   'POST /api/queues/:person/:id': {
-    summary:
-      'Play, pause, seek, change the songs, or take the music to other devices. What is left out stays as it is.',
+    summary: 'Play, pause, seek, change the songs or move playback to other devices. Omitted fields are unchanged.',
     audience: 'listener',
     params: QueueParamsSchema,
     body: input(
@@ -110,45 +109,49 @@ export const playbackRoutes = {
         index: count,
         song: {
           ...songId,
-          description: 'The song at this index. At a party, votes may have changed the order meanwhile.',
+          description: 'The song at this index. At a party, votes may have changed the order in the meantime.',
         },
         positionMs: count,
         placeAtMs: houseMs,
-        ifBeganAtMs: { ...houseMs, description: 'Nothing changes, unless the song began at this time of the house' },
+        ifBeganAtMs: {
+          ...houseMs,
+          description: 'Apply the change only if the song started at this time on the shared clock',
+        },
         playing: flag,
-        devices: { ...devices, description: 'Devices that sound from now on. Other queues lose them.' },
+        devices: { ...devices, description: 'Devices to play on from now on. They are removed from other queues.' },
         repeat: choice(REPEATS),
       },
     ),
     response: WrittenSchema,
   },
   'GET /api/devices': {
-    summary: 'List the devices that are on: open web players, and machines with loudspeakers',
+    summary: 'List online devices: open web players and computers acting as speakers',
     audience: 'listener',
     response: DevicesSchema,
   },
   'GET /api/devices/:id': {
-    summary: 'Show the name and the volume of a device, whether it is on or not',
+    summary: 'Show the name and volume of a device, online or offline',
     audience: 'listener',
     params: DeviceParamsSchema,
     response: KnownDeviceSchema,
   },
   'POST /api/devices/:id/step': {
-    summary: 'Tell how far a device is from its place in the music. For devices that are connected to this machine.',
+    summary:
+      "Report a device's offset from the expected playback position. Only for devices connected to this computer.",
     audience: 'listener',
     params: DeviceParamsSchema,
-    body: input({}, { offMs: number({ description: 'Left out by a device that plays for itself' }) }),
+    body: input({}, { offMs: number({ description: 'Omitted by a device that is playing on its own' }) }),
     response: OkSchema,
     uncounted: true,
   },
   'POST /api/devices/:id': {
-    summary: 'Name a device, or set its volume. What is left out stays as it is.',
+    summary: 'Rename a device or set its volume. Omitted fields are unchanged.',
     audience: 'member',
     params: DeviceParamsSchema,
     body: input(
       {},
       {
-        name: string({ maxLength: 4 * DEVICE_NAME_CHARACTERS_MAX, description: 'Empty to take the name back' }),
+        name: string({ maxLength: 4 * DEVICE_NAME_CHARACTERS_MAX, description: 'Empty to clear the name' }),
         volume: integer({ minimum: 0, maximum: 100 }),
         lateMs,
       },

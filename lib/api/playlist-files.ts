@@ -6,16 +6,17 @@ import { array, type Infer, input, object, record, string } from './schema.ts';
 
 const path = string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX });
 
-const FilesSchema = array(text, { description: 'Paths on this machine' });
+const FilesSchema = array(text, { description: 'Paths on this computer' });
 
 const ImportedSchema = object({
   id,
   name: text,
-  songs: { ...count, description: 'Number of songs in the playlist, missing ones included' },
+  songs: { ...count, description: 'Number of songs in the playlist, including missing ones' },
   missing: array(text, {
-    description: 'Songs that nobody has now. Each keeps its place, and plays as soon as somebody has it.',
+    description:
+      'Songs that are not in the library. Each keeps its position and becomes playable once a computer has it.',
   }),
-  streams: { ...count, description: 'Number of web addresses in the file, which were left out' },
+  streams: { ...count, description: 'Number of URLs in the file, which were skipped' },
   acknowledged,
 });
 export type ImportedJson = Infer<typeof ImportedSchema>;
@@ -23,13 +24,13 @@ export type ImportedJson = Infer<typeof ImportedSchema>;
 const PathsSchema = object({
   paths: {
     ...record(text),
-    description: 'File path for each song id. Songs that are not on this machine are left out.',
+    description: 'File path for each song ID. Songs that are not on this computer are omitted.',
   },
 });
 
 export const playlistFileRoutes = {
   'GET /api/playlists/files': {
-    summary: 'List playlist files in the music folders of this machine',
+    summary: "List the playlist files in this computer's music folders",
     audience: 'owner',
     response: FilesSchema,
   },
@@ -41,18 +42,18 @@ export const playlistFileRoutes = {
         profile,
         path: {
           ...path,
-          description: 'Path of the playlist file. Relative paths inside the file start at its folder.',
+          description: 'Path of the playlist file. Relative paths in the file are resolved against its folder.',
         },
       },
       {
         content: {
           ...text,
-          description: 'Content of the file in base64. Default: this machine reads the file from a music folder.',
+          description: 'Base64-encoded file content. By default, this computer reads the file from a music folder.',
         },
         name: string({
           minLength: 1,
           maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX,
-          description: 'Name of the new playlist. Default: the name that the file gives.',
+          description: 'Name of the new playlist. Default: the name in the file.',
         }),
       },
     ),
@@ -60,7 +61,7 @@ export const playlistFileRoutes = {
     response: ImportedSchema,
   },
   'POST /api/songs/paths': {
-    summary: 'Find the files of songs on this machine, for players that run here',
+    summary: 'Get the file paths of songs on this computer, for local players',
     audience: 'owner',
     body: input({ songs: songIds }),
     response: PathsSchema,

@@ -1,6 +1,11 @@
 // Playlists and smart playlists.
 import type { ItemId, PlaylistId } from '../ids.ts';
-import { HTTP_SONGS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../limits.ts';
+import {
+  HTTP_SONGS_MAX,
+  PLAYLIST_COMMENT_CHARACTERS_MAX,
+  PLAYLIST_ITEMS_MAX,
+  PLAYLIST_NAME_CHARACTERS_MAX,
+} from '../limits.ts';
 import {
   acknowledged,
   count,
@@ -15,8 +20,21 @@ import {
   WrittenSchema,
 } from './fields.ts';
 import type { Routes } from './route.ts';
-import { anyObject, array, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
-import { song } from './songs.ts';
+import {
+  anyObject,
+  array,
+  choice,
+  extend,
+  flag,
+  type Infer,
+  input,
+  integer,
+  nullable,
+  object,
+  oneOf,
+  string,
+} from './schema.ts';
+import { missing, song } from './songs.ts';
 
 const itemId = string<ItemId>({ pattern: '^[0-9a-f]{16}$' });
 
@@ -26,14 +44,22 @@ const index = integer({ minimum: 0, maximum: PLAYLIST_ITEMS_MAX });
 
 const called = {
   ...object({ artist: text, title: text, album: text, durationMs: count }),
-  description: 'Names from the imported playlist file, for a song that nobody had at the time',
+  description: 'Names from the imported playlist file, for a song that was not in the library at the time',
 };
 
 const rules = {
   ...anyObject,
   description:
-    'Rules that choose the songs of a smart playlist. The format is described in peer/people/smart/rules.ts.',
+    'Rules that select the songs of a smart playlist: an object with a list of conditions or nested groups under `all` or `any`, such as {"all": [{"field": "genre", "op": "is", "value": "Jazz"}]}',
 };
+
+export const VISIBILITIES = ['private', 'visible', 'collaborative'] as const;
+export type Visibility = (typeof VISIBILITIES)[number];
+
+const VISIBILITY =
+  'private: only its owner can see it. visible: everyone can see it, and only its owner can edit it. collaborative: every member can edit it. Without accounts, all playlists are collaborative.';
+const visibility = { ...choice(VISIBILITIES), description: VISIBILITY };
+const comment = string({ maxLength: PLAYLIST_COMMENT_CHARACTERS_MAX, description: 'Description of the playlist' });
 
 /** How many covers make up the picture of a playlist. */
 export const PLAYLIST_COVERS = 4;
@@ -41,20 +67,23 @@ export const PLAYLIST_COVERS = 4;
 const PlaylistSchema = object(
   {
     id,
-    name: { ...text, description: 'Name of the playlist. An owner has no two playlists with the same name.' },
+    name: { ...text, description: "Name of the playlist, unique among its owner's playlists" },
     owner: text,
     songs: count,
     createdAtMs: time,
   },
   {
     rules,
-    durationMs: { ...count, description: 'Length of all its songs that some machine has' },
+    visibility: { ...oneOf(VISIBILITIES), description: VISIBILITY },
+    editable: { ...flag, description: 'Whether you can edit it' },
+    comment: { ...text, description: 'Description of the playlist; absent if it has none' },
+    durationMs: { ...count, description: 'Total duration of its songs that are in the library' },
     covers: array(id, {
       maxItems: PLAYLIST_COVERS,
-      description: 'Ids of its first different covers, for /api/covers/{id}',
+      description: 'IDs of its first few distinct covers, for /api/covers/{id}',
     }),
-    editors: array(text, { description: 'Names of others than the owner whose songs are in it' }),
-    has: { ...flag, description: 'Whether it has the song that the request named; absent without one' },
+    editors: array(text, { description: 'Names of the people other than the owner who added songs to it' }),
+    has: { ...flag, description: 'Whether it contains the song given in the request; absent if none was given' },
   },
 );
 
@@ -64,7 +93,7 @@ export type PlaylistJson = Infer<typeof PlaylistsSchema>[number];
 const addedBy = { ...nullable(text), description: 'Name of the profile that added it; null if unknown' };
 
 const PlaylistPageSchema = extend(PlaylistSchema, {
-  items: array(object({ id: itemId, songId: id, addedAtMs: time, song }, { addedBy, called }), {
+  items: array(object({ id: itemId, songId: id, addedAtMs: time, song }, { addedBy, called, missing }), {
     description: 'Items in playlist order, starting at `offset`',
   }),
 });
@@ -78,20 +107,20 @@ const CreatedSchema = object({ id, items, acknowledged });
 const AddedSchema = object({ items, acknowledged });
 
 const RemovedSchema = object({
-  removed: { ...count, description: 'Number of items that were still there to be removed' },
+  removed: { ...count, description: 'Number of items actually removed' },
   acknowledged,
 });
 
 const PreviewSchema = object({
   total: { ...count, description: 'Number of songs that the playlist would have' },
   durationMs: count,
-  songs: array(song, { description: 'The first songs, as many as `limit` says' }),
-  fitting: { ...count, description: 'Number of songs that fit the rules, before the limit' },
+  songs: array(song, { description: 'The first `limit` songs' }),
+  fitting: { ...count, description: 'Number of songs that match the rules, before the limit is applied' },
   left: array(count, {
     description:
-      'Number of songs left after each condition, in the order in which conditions are written. In a group `any`, each counts alone.',
+      'Number of songs left after each condition, in the order written. In an `any` group, each condition is counted separately.',
   }),
-  library: { ...count, description: 'Number of all songs' },
+  library: { ...count, description: 'Total number of songs' },
 });
 export type PreviewJson = Infer<typeof PreviewSchema>;
 
@@ -99,13 +128,16 @@ const ParamsSchema = input({ id: idOf<PlaylistId>() });
 
 export const playlistRoutes = {
   'GET /api/playlists': {
-    summary: 'List the playlists of a profile, or of everybody',
+    summary: 'List the playlists of one profile or of all profiles',
     audience: 'listener',
     query: input(
       {},
       {
         profile,
-        song: { ...songId, description: 'Id of a song. The answer says for each playlist whether it has the song.' },
+        song: {
+          ...songId,
+          description: 'ID of a song. If given, each playlist in the response says whether it contains that song.',
+        },
       },
     ),
     response: PlaylistsSchema,
@@ -113,11 +145,11 @@ export const playlistRoutes = {
   'POST /api/playlists': {
     summary: 'Create a playlist',
     audience: 'member',
-    body: input({ profile, name }, { songs: songIds, rules }),
+    body: input({ profile, name }, { songs: songIds, rules, visibility, comment }),
     response: CreatedSchema,
   },
   'GET /api/playlists/:id': {
-    summary: 'Get one playlist with its songs, page by page',
+    summary: 'Get a playlist with its songs (paginated)',
     audience: 'listener',
     params: ParamsSchema,
     query: input({}, paging),
@@ -134,10 +166,10 @@ export const playlistRoutes = {
         called: {
           ...array(anyObject, { maxItems: HTTP_SONGS_MAX }),
           description:
-            'Songs that nobody has yet, with `artist`, `title`, `album` and `durationMs`. They come after `songs`.',
+            'Songs that are not in the library yet, each with `artist`, `title`, `album` and `durationMs`. They are added after `songs`.',
         },
         at: { ...index, description: 'Index to insert at. Default: the end.' },
-        profile: { ...profile, description: 'Name of the profile that adds them, for `addedBy`' },
+        profile: { ...profile, description: 'Name of the profile adding them, for `addedBy`' },
       },
     ),
     response: AddedSchema,
@@ -151,7 +183,7 @@ export const playlistRoutes = {
         ...items,
         minItems: 1,
         maxItems: HTTP_SONGS_MAX,
-        description: 'Ids of the items to remove. Ids stay valid while others edit the playlist; positions do not.',
+        description: 'IDs of the items to remove. IDs stay valid while others edit the playlist; positions do not.',
       },
     }),
     response: RemovedSchema,
@@ -170,6 +202,20 @@ export const playlistRoutes = {
     body: input({ name }),
     response: WrittenSchema,
   },
+  'POST /api/playlists/:id/comment': {
+    summary: "Change a playlist's description",
+    audience: 'member',
+    params: ParamsSchema,
+    body: input({ comment }),
+    response: WrittenSchema,
+  },
+  'POST /api/playlists/:id/visibility': {
+    summary: 'Change who can see and edit a playlist. Only its owner can do this.',
+    audience: 'member',
+    params: ParamsSchema,
+    body: input({ profile, visibility }),
+    response: WrittenSchema,
+  },
   'POST /api/playlists/:id/rules': {
     summary: 'Change the rules of a smart playlist',
     audience: 'member',
@@ -178,13 +224,13 @@ export const playlistRoutes = {
     response: WrittenSchema,
   },
   'POST /api/playlists/preview': {
-    summary: 'Show what the rules of a smart playlist would find, without saving them',
+    summary: 'Preview the songs that smart playlist rules would match, without saving them',
     audience: 'member',
     body: input({ profile, rules }, { limit: paging.limit }),
     response: PreviewSchema,
   },
   'POST /api/playlists/:id/delete': {
-    summary: 'Delete a playlist, for everybody and for ever',
+    summary: 'Delete a playlist for everyone',
     audience: 'member',
     params: ParamsSchema,
     response: WrittenSchema,

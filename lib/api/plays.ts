@@ -1,21 +1,38 @@
 // Plays, skips and listening history.
-import { count, id, paging, profile, songId, time, WrittenSchema } from './fields.ts';
+import { count, id, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, input, object } from './schema.ts';
+import { array, flag, type Infer, input, object } from './schema.ts';
 import { song } from './songs.ts';
 
 const HistorySchema = object({
-  counts: { ...flag, description: 'Whether suggestions may use what this profile hears' },
-  plays: { ...count, description: 'How often this profile played a song since it last cleared its history' },
+  counts: { ...flag, description: "Whether this profile's listening history may be used for recommendations" },
+  plays: { ...count, description: 'Number of plays since this profile last cleared its listening history' },
 });
 
+const privateListening = {
+  ...flag,
+  description: "Whether this profile's plays, likes, ratings, hidden songs and queues are hidden from other accounts",
+};
+
+const PrivacySchema = object({
+  available: { ...flag, description: 'Whether playlists and listening can be private, which requires accounts' },
+  privateListening,
+  olderComputers: array(object({ id, name: text }), {
+    description: 'Computers, online or offline, that last ran a version which shows private data to everyone',
+  }),
+  openComputers: array(object({ id, name: text }), {
+    description: 'Computers that have not joined the private network yet, and show everyone the data from before',
+  }),
+});
+export type PrivacyJson = Infer<typeof PrivacySchema>;
+
 const PlaysSchema = object({
-  total: { ...count, description: 'Number of different songs' },
+  total: { ...count, description: 'Number of distinct songs' },
   plays: array(
     object({
       songId: id,
       plays: count,
-      skips: { ...count, description: 'How often the listener skipped to another song before the end' },
+      skips: { ...count, description: 'Number of times the listener skipped the song before it ended' },
       lastPlayedAtMs: time,
       song,
     }),
@@ -25,13 +42,16 @@ const PlaysSchema = object({
 const HeardBodySchema = input(
   { profile, song: songId, listenedMs: count },
   {
-    at: { ...time, description: 'Time when the listener started the song, in milliseconds since 1970. Default: now.' },
+    at: {
+      ...time,
+      description: 'When the listener started the song, in milliseconds since the Unix epoch. Default: now.',
+    },
   },
 );
 
 export const playRoutes = {
   'GET /api/plays': {
-    summary: 'List the songs that a profile played, with counts. The most played come first.',
+    summary: 'List the songs a profile has played, with play counts, most played first',
     audience: 'listener',
     query: input({ profile }, paging),
     response: PlaysSchema,
@@ -49,21 +69,33 @@ export const playRoutes = {
     response: WrittenSchema,
   },
   'GET /api/history': {
-    summary: 'Show whether suggestions may use what a profile hears',
+    summary: "Show whether a profile's listening history may be used for recommendations",
     audience: 'listener',
     query: input({ profile }),
     response: HistorySchema,
   },
   'POST /api/history': {
-    summary: 'Say whether suggestions may use what a profile hears',
+    summary: "Set whether a profile's listening history may be used for recommendations",
     audience: 'listener',
     body: input({ profile, counts: flag }),
     response: WrittenSchema,
   },
   'POST /api/history/forget': {
-    summary: 'Clear the history of a profile: everything that it played or skipped until now',
+    summary: "Clear a profile's listening history, including skips",
     audience: 'listener',
     body: input({ profile }),
+    response: WrittenSchema,
+  },
+  'GET /api/privacy': {
+    summary: "Show whether a profile's listening is private, and which computers ignore privacy settings",
+    audience: 'listener',
+    query: input({ profile }),
+    response: PrivacySchema,
+  },
+  'POST /api/privacy': {
+    summary: "Set whether a profile's listening is private",
+    audience: 'listener',
+    body: input({ profile, privateListening }),
     response: WrittenSchema,
   },
 } as const satisfies Routes;

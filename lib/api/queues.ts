@@ -5,9 +5,9 @@ import type { Routes } from './route.ts';
 import { array, flag, input, object } from './schema.ts';
 
 const queueProperties = {
-  device: { ...deviceId, description: 'Random id that the device chose for itself' },
+  device: { ...deviceId, description: 'Random ID chosen by the device' },
   queue: array(songId, { maxItems: QUEUE_SONGS_MAX }),
-  index: { ...count, description: 'Index in the queue of the current song' },
+  index: { ...count, description: 'Index of the current song in the queue' },
   positionMs: count,
   playing: flag,
 };
@@ -18,13 +18,13 @@ const PlaybackSessionBodySchema = input({ profile, ...queueProperties });
 
 export const queueRoutes = {
   'GET /api/playback-sessions': {
-    summary: 'List what the devices of a profile play: their queues, and the place in each',
+    summary: "List the queue and playback position of each of a profile's devices",
     audience: 'listener',
     query: input({ profile }),
     response: PlaybackSessionsSchema,
   },
   'POST /api/playback-sessions': {
-    summary: 'Save what a device plays',
+    summary: "Save a device's queue and playback position",
     audience: 'listener',
     body: PlaybackSessionBodySchema,
     response: WrittenSchema,

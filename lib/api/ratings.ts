@@ -2,11 +2,11 @@
 import { count, id, paging, profile, songId, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, type Infer, input, integer, object, orNull } from './schema.ts';
-import { song } from './songs.ts';
+import { missing, song } from './songs.ts';
 
 const RatingsSchema = object({
   total: count,
-  ratings: array(object({ songId: id, rating: integer({ minimum: 1, maximum: 5 }), song })),
+  ratings: array(object({ songId: id, rating: integer({ minimum: 1, maximum: 5 }), song }, { missing })),
 });
 type RatingsJson = Infer<typeof RatingsSchema>;
 export type RatingJson = RatingsJson['ratings'][number];
@@ -17,7 +17,7 @@ const rating = orNull(
 
 export const ratingRoutes = {
   'GET /api/ratings': {
-    summary: 'List the rated songs of a profile. The best come first.',
+    summary: "List a profile's rated songs, highest rated first",
     audience: 'listener',
     query: input({ profile }, paging),
     response: RatingsSchema,

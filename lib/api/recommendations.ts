@@ -5,7 +5,7 @@ import type { Routes } from './route.ts';
 import { array, type Infer, input, integer, nullable, number, object, oneOf, string } from './schema.ts';
 import { SongParamsSchema, SongSchema } from './songs.ts';
 
-const time = { ...count, description: 'Milliseconds since 1970' };
+const time = { ...count, description: 'Milliseconds since the Unix epoch' };
 const limit = integer({ minimum: 1, maximum: SUGGESTIONS_MAX });
 
 /** Facts behind a suggestion, for clients that write the sentence themselves. */
@@ -14,17 +14,17 @@ const ReasonSchema = object(
     kind: {
       ...oneOf(['start', 'sound', 'played', 'playlists', 'loved', 'artist', 'genre', 'favourite', 'both', 'rest']),
       description:
-        'start: the radio or path begins with it. sound: sounds like `title`. played: was played in one go with `title`, `times` times. playlists: is in `times` ' +
-        'playlists with `title`. loved: `person` loves both. artist: by the same artist. genre: says its genre and ' +
-        'year. favourite: `person` loves it or played it often, last at `lastAtMs`. both: `person` plays it too. ' +
-        'rest: nothing closer is left here.',
+        'start: the first song of the radio or path. sound: sounds like `title`. played: played in the same session as `title`, `times` times. playlists: is in `times` ' +
+        'playlists with `title`. loved: `person` likes both. artist: by the same artist. genre: chosen for its genre and ' +
+        'year. favourite: `person` likes it or played it often, most recently at `lastAtMs`. both: `person` plays it too. ' +
+        'rest: no closer matches are left.',
     },
   },
   {
-    song: { ...songId, description: 'Song that `title` belongs to' },
+    song: { ...songId, description: 'Song that `title` refers to' },
     title: text,
     times: count,
-    person: { ...text, description: 'Who did it most' },
+    person: { ...text, description: 'Person who contributed most to this reason' },
     genre: text,
     year: count,
     lastAtMs: time,
@@ -41,25 +41,25 @@ const SuggestionSchema = object(
   {
     likeness: {
       ...nullable(number()),
-      description: 'How much it sounds like the song at the beginning: 1 for the same sound. Null if not known.',
+      description: 'Audio similarity to the starting song, where 1 is identical; null if unknown',
     },
   },
 );
 export type SuggestionJson = Infer<typeof SuggestionSchema>;
 
-const SuggestionsSchema = array(SuggestionSchema, { description: 'The best come first' });
+const SuggestionsSchema = array(SuggestionSchema, { description: 'Best matches first' });
 
-const listOptions = { limit, profile: { ...profile, description: 'Leaves out what this profile never wants to hear' } };
+const listOptions = { limit, profile: { ...profile, description: "Excludes this profile's hidden songs" } };
 
 /** Kind of a mix with what its name tells of, so that clients can name it in their language. */
 const mix = {
-  id: { ...text, description: 'Names the mix on its day' },
+  id: { ...text, description: 'Identifies the mix within its day' },
   kind: {
     ...oneOf(['artist', 'forgotten', 'together', 'new', 'genre']),
     description:
-      'artist: more like `name`, whose songs were played `times` times this week (0: drawn by lot). forgotten: favourites not heard for ' +
-      'long. together: what `name` and this profile both play. new: never played here, and close to what this ' +
-      'profile plays. genre: some songs of `name`.',
+      'artist: more like `name`, whose songs were played `times` times this week (0 if picked at random). forgotten: favourites not played for a ' +
+      'long time. together: songs that both `name` and this profile play. new: unplayed songs similar to what this ' +
+      'profile plays. genre: a selection from the genre `name`.',
   },
   name: text,
   times: count,
@@ -70,7 +70,7 @@ const mix = {
 };
 
 const MixesSchema = object({
-  day: { ...text, description: 'Day of the mixes, as 2026-12-24. Tomorrow there are others.' },
+  day: { ...text, description: 'Date of the mixes, such as 2026-12-24. Mixes change daily.' },
   mixes: array(object(mix)),
 });
 export type MixesJson = Infer<typeof MixesSchema>;
@@ -79,19 +79,19 @@ const MixSchema = object({
   day: text,
   mix: object(mix),
   suggestions: SuggestionsSchema,
-  described: { ...count, description: 'Songs of the house whose sound is known' },
+  described: { ...count, description: 'Songs in the library whose audio has been analysed' },
 });
 export type MixJson = Infer<typeof MixSchema>;
 
-const ranked = { times: count, people: array(text, { description: 'Who played it, most often first' }) };
+const ranked = { times: count, people: array(text, { description: 'People who played it, most plays first' }) };
 
 const ChartsSchema = object({
   fromMs: time,
   toMs: time,
   plays: count,
-  durationMs: { ...count, description: 'Time that people listened' },
+  durationMs: { ...count, description: 'Total listening time' },
   songs: array(object({ song: SongSchema, ...ranked }), {
-    description: 'Songs that were played most, the first one first',
+    description: 'Most played songs, in descending order',
   }),
   artists: array(object({ id: text, name: text, cover: nullable(id), ...ranked })),
 });
@@ -99,21 +99,21 @@ export type ChartsJson = Infer<typeof ChartsSchema>;
 
 export const recommendationRoutes = {
   'GET /api/songs/:id/similar': {
-    summary: 'List songs like this one, each with the reason',
+    summary: 'List similar songs, each with a reason',
     audience: 'listener',
     params: SongParamsSchema,
     query: input({}, listOptions),
     response: SuggestionsSchema,
   },
   'GET /api/songs/:id/path': {
-    summary: 'List songs that lead from this one to another, step by step',
+    summary: 'List songs that form a gradual transition from this song to another',
     audience: 'listener',
     params: SongParamsSchema,
     query: input({ to: { ...songId, description: 'Song at the end of the path' } }, listOptions),
     response: SuggestionsSchema,
   },
   'POST /api/radio': {
-    summary: 'Get the next songs of a radio. Ask again with what it played so far, and it never ends.',
+    summary: 'Get the next songs for a radio. For endless playback, call again with the songs played so far.',
     audience: 'listener',
     body: input(
       {
@@ -121,15 +121,19 @@ export const recommendationRoutes = {
           minItems: 1,
           maxItems: HTTP_SONGS_MAX,
           description:
-            'What the radio begins with: ids of songs, albums, artists and genres, and of playlists after "pl-"',
+            'Seeds for the radio: IDs of songs, albums, artists and genres, or playlist IDs prefixed with "pl-"',
         }),
       },
       {
         profile,
-        heard: { ...songIds, description: 'Songs that this radio had already, the latest last' },
-        liked: { ...songIds, description: 'Songs that it should play more like' },
-        skipped: { ...songIds, description: 'Songs that it should play less like' },
-        far: integer({ minimum: 0, maximum: 100, description: 'How far from the beginning it may go. Default: 35.' }),
+        heard: { ...songIds, description: 'Songs this radio has already played, most recent last' },
+        liked: { ...songIds, description: 'Play more songs like these' },
+        skipped: { ...songIds, description: 'Play fewer songs like these' },
+        far: integer({
+          minimum: 0,
+          maximum: 100,
+          description: 'How far the radio may stray from its seeds. Default: 35.',
+        }),
         limit,
       },
     ),
@@ -139,29 +143,29 @@ export const recommendationRoutes = {
     uncounted: true,
   },
   'GET /api/mixes': {
-    summary: 'List the mixes that were made for a profile today',
+    summary: "List today's mixes for a profile",
     audience: 'listener',
     query: input({ profile }),
     response: MixesSchema,
   },
   'GET /api/mixes/:id': {
-    summary: 'Get one of these mixes with its songs',
+    summary: 'Get a mix with its songs',
     audience: 'listener',
     params: input({ id: string({ pattern: '^[a-z0-9-]{1,64}$' }) }),
     query: input({ profile }),
     response: MixSchema,
   },
   'GET /api/charts': {
-    summary: 'List what this house played most',
+    summary: 'List the most played music across all computers',
     audience: 'listener',
     query: input(
       {},
       {
         from: {
           ...time,
-          description: 'Start of the time to look at, in milliseconds since 1970. Default: the first of this month.',
+          description: 'Start of the period, in milliseconds since the Unix epoch. Default: the first of this month.',
         },
-        to: { ...time, description: 'Its end. Default: now.' },
+        to: { ...time, description: 'End of the period. Default: now.' },
         limit,
       },
     ),

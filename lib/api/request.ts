@@ -17,10 +17,16 @@ type PartOf<R, Part extends InputPart> =
       : { readonly [_ in Part]: Infer<S> }
     : { readonly [_ in Part]?: undefined };
 
+type InputsByName = {
+  readonly [Name in RouteName]: PartOf<Api[Name], 'params'> & PartOf<Api[Name], 'query'> & PartOf<Api[Name], 'body'>;
+};
+
+/** An interface makes the compiler look routes up. It would inline the mapped type, and then combine the parts of all
+ *  routes into a union of 60,000 types. */
+interface Inputs extends InputsByName {}
+
 /** The path parameters, query and body of a request. */
-export type Input<Name extends RouteName> = PartOf<Api[Name], 'params'> &
-  PartOf<Api[Name], 'query'> &
-  PartOf<Api[Name], 'body'>;
+export type Input<Name extends RouteName> = Inputs[Name];
 
 /** The arguments after the route's name. They can be left out if the route requires no input. */
 export type InputArguments<Name extends RouteName, Options = unknown> =

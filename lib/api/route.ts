@@ -43,12 +43,3 @@ export function splitRoute(name: string): { readonly method: Method; readonly pa
   const [method, path] = name.split(' ') as [Method, string];
   return { method, path };
 }
-
-export const HTTP_PORT_DEFAULT = 7700;
-
-export interface HttpAddress {
-  /** Default: every address of the machine. */
-  readonly host?: string;
-  /** 0 means any free port. */
-  readonly port: number;
-}

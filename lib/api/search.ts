@@ -22,7 +22,7 @@ const GroupedSearchSchema = extend(
 
 export const searchRoutes = {
   'GET /api/search': {
-    summary: 'Search songs that match all words. The best matches come first.',
+    summary: 'Search for songs that match all the words, best matches first',
     audience: 'listener',
     query: input(
       {},
@@ -33,7 +33,7 @@ export const searchRoutes = {
         }),
         limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX }),
         offset: integer({ minimum: 0 }),
-        groups: { ...flag, description: 'Whether to also return the few best matching albums, artists and playlists' },
+        groups: { ...flag, description: 'Whether to also return the top few matching albums, artists and playlists' },
       },
     ),
     response: GroupedSearchSchema,

@@ -2,20 +2,32 @@
 import { PROFILE_CHARACTERS_MAX } from '../limits.ts';
 import { count, OkSchema, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { extend, flag, input, nullable, object, oneOf, string } from './schema.ts';
+import { extend, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
 import { RANKS } from './users.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
 
-const SessionSchema = object({
-  open: { ...flag, description: 'Whether everybody on this LAN may listen' },
-  owner: {
-    ...flag,
-    description: "Whether this request proved that it may manage the machine, by the machine's token or a login",
+const RefusedSchema = oneOf(['untrusted-lan', 'internet']);
+export type Refused = Infer<typeof RefusedSchema>;
+
+const SessionSchema = object(
+  {
+    open: { ...flag, description: 'Whether anyone on the local network can listen' },
+    owner: {
+      ...flag,
+      description: 'Whether this request is authorised to manage the computer, by its token or a login',
+    },
+    user: { ...nullable(UserSchema), description: 'The person who is logged in' },
   },
-  user: { ...nullable(UserSchema), description: 'The person who is logged in' },
-});
-export const pass = { ...text, description: 'Login that all machines take as `Authorization: Bearer`, until it ends' };
+  {
+    refused: { ...RefusedSchema, description: 'Why the open network is not open to this client; absent if it is' },
+    indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
+  },
+);
+export const pass = {
+  ...text,
+  description: 'Login token that all computers accept as `Authorization: Bearer` until it expires or is revoked',
+};
 
 const LoginSchema = extend(SessionSchema, { pass });
 
@@ -26,32 +38,32 @@ const LoginBodySchema = input({
 });
 
 const LoginLinkSchema = object({
-  url: { ...text, description: 'Path on this server that works once' },
+  url: { ...text, description: 'Single-use path on this server' },
   expiresMs: count,
 });
 
 export const sessionRoutes = {
   'GET /login': {
-    summary: 'Log in with a link that works once. Sets the session cookie and redirects to the web page.',
+    summary: 'Log in with a single-use link. Sets the session cookie and redirects to the web app.',
     audience: 'anybody',
     query: input({ token: string({ maxLength: 128 }) }),
     status: 303,
     noHead: true,
   },
   'POST /api/login': {
-    summary: 'Log in with a name and a password, on a closed network. Sets a cookie that counts on all its machines.',
+    summary: 'Log in to a private network with a name and password. Sets a cookie that is valid on all its computers.',
     audience: 'anybody',
     body: LoginBodySchema,
     response: LoginSchema,
     uncounted: true,
   },
   'POST /api/logout': {
-    summary: 'End the login of this browser, on all machines',
+    summary: 'Log this browser out on all computers',
     audience: 'anybody',
     response: OkSchema,
   },
   'GET /api/session': {
-    summary: 'Show what this client may do',
+    summary: "Show this client's permissions",
     audience: 'anybody',
     response: SessionSchema,
   },

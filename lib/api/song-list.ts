@@ -7,22 +7,23 @@ import { SongSchema } from './songs.ts';
 
 const version = {
   ...count,
-  description: 'Number of this state of the list. Requests with `version` go on with it while songs come and go.',
+  description:
+    'Version of this snapshot of the list. Pass it as `version` to keep paging consistently while songs are added and removed.',
 };
 
 const ListedSongSchema = extend(SongSchema, {
   plays: {
     ...count,
-    description: 'How often the profile played the song; without a profile, how often everybody did',
+    description: "The profile's play count for the song, or everyone's if no profile is given",
   },
 });
 
 const SongListSchema = object({
   total: { ...count, description: 'Number of songs in the whole list' },
-  durationMs: { ...count, description: 'Length of the whole list' },
+  durationMs: { ...count, description: 'Total duration of the whole list' },
   version,
   songs: array(ListedSongSchema, {
-    description: 'Songs from `offset` on. With `version`, songs that are gone since then are left out.',
+    description: 'Songs starting at `offset`. With `version`, songs removed since that snapshot are omitted.',
   }),
 });
 export type SongListJson = Infer<typeof SongListSchema>;
@@ -34,37 +35,38 @@ const SongLettersSchema = object({
       letter: {
         ...text,
         description:
-          'A to Z, # for digits and signs, or one sign for all letters of another script, such as αω, ая or あ',
+          'A to Z, # for digits and symbols, or one label for all letters of another script, such as αω, ая or あ',
       },
       offset: { ...count, description: 'Offset of the first song under this letter' },
     }),
-    { description: 'Letters in the order of the list, without those that no song has' },
+    { description: 'Letters in list order, omitting those with no songs' },
   ),
 });
 export type SongLettersJson = Infer<typeof SongLettersSchema>;
 
 const list = {
-  q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words that songs have to match, as in /api/search' }),
-  descending: { ...flag, description: 'Whether to turn the order around. Default: false.' },
+  q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words that songs must match, as in /api/search' }),
+  descending: { ...flag, description: 'Whether to reverse the order. Default: false.' },
   only: {
     ...choice(['loved', 'unplayed', 'alone']),
     description:
-      'loved: songs with a star of the profile. unplayed: songs that the profile never played; without a profile, that nobody played. alone: songs that only one online machine holds. Default: all songs.',
+      "loved: the profile's liked songs. unplayed: songs the profile has never played, or that nobody has played if no profile is given. alone: songs that only one online computer has. Default: all songs.",
   },
   profile: string({
     minLength: 1,
     maxLength: 4 * PROFILE_CHARACTERS_MAX,
-    description: 'Name of the profile. The list leaves out songs that this profile has hidden.',
+    description: 'Profile name. Songs hidden by this profile are excluded.',
   }),
   version: {
     ...count,
-    description: 'Version of an earlier answer to go on with. Default, and after some minutes: the latest.',
+    description:
+      'Version from an earlier response, to continue with the same snapshot. The latest is used by default, and once the snapshot expires after a few minutes.',
   },
 };
 
 export const songListRoutes = {
   'GET /api/songs': {
-    summary: 'List all songs in an order, page by page',
+    summary: 'List all songs, sorted and paginated',
     audience: 'listener',
     query: input(
       {},
@@ -78,7 +80,7 @@ export const songListRoutes = {
     response: SongListSchema,
   },
   'GET /api/songs/letters': {
-    summary: 'Show where each first letter begins in a list of songs',
+    summary: 'Get the offset of each initial letter in a song list',
     audience: 'listener',
     query: input({}, { ...list, order: { ...choice(['title', 'artist', 'album']), description: 'Default: title' } }),
     response: SongLettersSchema,

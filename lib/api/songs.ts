@@ -9,7 +9,27 @@ const artists = array(object({ id: text, name: text }));
 
 const loudness = {
   ...nullable(object({ gainDb: number(), peak: number() })),
-  description: 'ReplayGain: gain in dB, and highest sample (1 is full scale); null if unknown',
+  description: 'ReplayGain: gain in dB and peak sample (1 is full scale); null if unknown',
+};
+
+const texts = array(text);
+
+/** Each of these is left out where the file has no such tag. */
+const extendedTags = {
+  sortTitle: text,
+  musicBrainzId: { ...text, description: 'MusicBrainz recording ID, as a UUID' },
+  bpm: { ...count, description: 'Beats per minute, according to the tags' },
+  comment: text,
+  explicit: { ...text, description: 'Either explicit or clean' },
+  isrcs: texts,
+  moods: texts,
+  groupings: texts,
+  works: texts,
+  movements: array(object({ name: text }, { number: count, count })),
+  contributors: {
+    ...array(object({ role: text, name: text }, { subRole: text })),
+    description: "Conductors, lyricists, performers, producers and so on. A performer's subRole is the instrument.",
+  },
 };
 
 export const SongSchema = object(
@@ -27,27 +47,37 @@ export const SongSchema = object(
     codec: text,
     bitrate: integer({ minimum: 0, description: 'Bits per second' }),
     sizeBytes: count,
-    providers: { ...ids, description: 'Peers that hold the whole song, online or not' },
+    providers: { ...ids, description: 'Computers that have the whole song, online or offline' },
     files: array(object({ id, sizeBytes: count, providers: ids })),
   },
   {
+    recordingId: {
+      ...id,
+      description: 'ID under which likes, ratings and plays of this song are listed; the same on every album',
+    },
+    versions: array(id, { description: "IDs of this song's other encodings, best first" }),
     machines: {
       ...count,
       description:
-        'Number of online machines that hold the whole song. Any one of them can play it without the others.',
+        'Number of online computers that have the whole song, in any encoding. Any one of them can play it without the others.',
     },
     suffix: { ...text, description: 'Usual file extension, such as mp3 or m4a' },
     contentType: text,
+    sourceCodec: {
+      ...text,
+      description: 'For a track of a cue sheet, the codec of its audio file; codec describes the stream, which is WAV',
+    },
     albumId: nullable(text),
-    artists: { ...artists, description: 'Artists of the song, one by one' },
+    artists: { ...artists, description: "The song's individual artists" },
     albumArtists: artists,
     cover: {
       ...maybeId,
-      description: 'Id of the cover of the song or its album, for /api/covers/{id}; null without one',
+      description: "ID of the song's or album's cover, for /api/covers/{id}; null if there is no cover",
     },
-    addedAtMs: { ...count, description: 'Time when the song was added, in milliseconds since 1970' },
+    addedAtMs: { ...count, description: 'When the song was added, in milliseconds since the Unix epoch' },
     composers: array(text),
-    samplesPerSecond: { ...count, description: '0 if unknown, like channels and bitsPerSample' },
+    ...extendedTags,
+    samplesPerSecond: { ...count, description: '0 if unknown, as with channels and bitsPerSample' },
     channels: count,
     bitsPerSample: count,
     trackLoudness: loudness,
@@ -56,12 +86,18 @@ export const SongSchema = object(
 );
 export type SongJson = Infer<typeof SongSchema>;
 
-export const song = { ...nullable(SongSchema), description: 'The song; null if no known machine has it' };
+export const song = { ...nullable(SongSchema), description: 'The song; null if no known computer has it' };
+
+export const missing = {
+  ...object({ artist: text, title: text, album: text, durationMs: count }),
+  description: 'Last known tags of a song whose files have all been deleted; absent for other songs',
+};
+export type MissingJson = Infer<typeof missing>;
 
 export const SongParamsSchema = input({
   id: string<SongId>({
     pattern: '^[0-9a-f]{8,32}$',
-    description: 'Id of a song. The first 8 digits or more are enough if no other song shares them.',
+    description: 'Song ID, or a unique prefix of at least 8 digits',
   }),
 });
 
@@ -72,13 +108,13 @@ const PlayUrlSchema = object({
 
 export const songRoutes = {
   'GET /api/songs/:id': {
-    summary: 'Get one song',
+    summary: 'Get a song',
     audience: 'listener',
     params: SongParamsSchema,
     response: SongSchema,
   },
   'GET /api/songs/:id/audio': {
-    summary: 'Play a song, or download its original file',
+    summary: 'Stream a song, or download its original file',
     audience: 'listener',
     params: SongParamsSchema,
     query: input(
@@ -88,10 +124,10 @@ export const songRoutes = {
           ...flag,
           description: 'Whether to return the exact bytes of the original file, instead of the version for players',
         },
-        file: { ...fileId, description: 'Id of one file of the song, if a certain one is wanted' },
+        file: { ...fileId, description: 'ID of a specific file of the song' },
         next: {
           ...songId,
-          description: 'Id of the song that the player plays next, so that it is fetched before this one ends',
+          description: 'ID of the song that will play next, so that it can be prefetched',
         },
       },
     ),
@@ -105,8 +141,7 @@ export const songRoutes = {
     audio: true,
   },
   'POST /api/play': {
-    summary:
-      'Create a temporary address at which one player can play one song. The address gives access to nothing else.',
+    summary: 'Create a temporary URL for one player to play one song. The URL grants access to nothing else.',
     audience: 'listener',
     body: input({ song: songId }, { file: fileId, original: flag, next: songId }),
     response: PlayUrlSchema,

@@ -2,8 +2,8 @@
 import { FILE_PROBLEMS_MAX } from '../limits.ts';
 import { ROLES } from '../protocol/roles.ts';
 import { SafetySchema } from './copies.ts';
-import { count, id, maybeId, peerId, text } from './fields.ts';
-import { ApartSchema } from './network.ts';
+import { count, id, maybeId, networkId, peerId, text } from './fields.ts';
+import { ApartSchema, exposureFields } from './network.ts';
 import type { Routes } from './route.ts';
 import { array, extend, flag, type Infer, nullable, number, object, oneOf, record } from './schema.ts';
 
@@ -14,7 +14,10 @@ const OtherVersionSchema = object({
   peer: maybeId,
   name: { ...text, description: 'Empty if unknown' },
   address: text,
-  version: { ...nullable(count), description: 'Protocol version; null if all we know is that it differs from ours' },
+  version: {
+    ...nullable(count),
+    description: "Protocol version; null if it is only known to differ from this computer's",
+  },
 });
 export type OtherVersionJson = Infer<typeof OtherVersionSchema>;
 
@@ -26,6 +29,7 @@ export type FindingId =
   | 'wrong-interface'
   | 'send-blocked'
   | 'stale-address'
+  | 'untrusted-lan'
   | 'isolated'
   | 'snooping-without-querier'
   | 'one-way'
@@ -39,7 +43,7 @@ export type FindingId =
   | 'nobody-answers';
 
 const FindingSchema = object({
-  id: { ...text, description: 'Name of the finding, as in docs/TROUBLESHOOTING.md' },
+  id: { ...text, description: 'ID of the finding, as listed in docs/reference/doctor.md' },
   cause: text,
   evidence: text,
   advice: text,
@@ -56,11 +60,11 @@ const MemberSchema = object(
     inSync: flag,
   },
   {
-    leaving: { ...flag, description: 'Whether the machine has announced that it will be switched off' },
+    leaving: { ...flag, description: 'Whether the computer has announced that it is leaving' },
     apart: {
       ...maybeId,
       description:
-        'Id of the network of this peer if that is a separate one with the same name; otherwise null. Separate networks exchange no data.',
+        "ID of that computer's network if it is a separate one with the same name; otherwise null. Separate networks do not exchange data.",
     },
   },
 );
@@ -74,10 +78,10 @@ const LeaseSchema = nullable(
   object({
     peer: peerId,
     token,
-    heldMs: { ...count, description: 'Time that the holder has had the role, as the holder says' },
+    heldMs: { ...count, description: 'How long the holder has had the role, as reported by the holder' },
     heardMs: {
       ...count,
-      description: 'Time since the holder last confirmed that it has the role; 0 if the holder is this peer',
+      description: 'Time since the holder last confirmed that it has the role; 0 if the holder is this computer',
     },
   }),
 );
@@ -87,64 +91,65 @@ const PlaybackSchema = {
     plays: {
       ...count,
       description:
-        'Player requests that got sound. Each jump within a song counts, downloads of original files do not.',
+        'Player requests that received audio. Each seek counts as a request; downloads of original files do not.',
     },
     failures: {
       ...count,
-      description: 'Plays that got no sound, or only a part, because no machine could provide the song',
+      description: 'Plays that failed or were cut short because no computer could provide the song',
     },
     firstByteMs: {
       ...object({ p50: milliseconds, p99: milliseconds }),
-      description:
-        'Time from a request to its first byte of sound, over the last 1,000 plays; null before the first play',
+      description: 'Time to first audio byte over the last 1,000 plays; null before the first play',
     },
     stalls: {
       ...count,
       description:
-        'Interruptions while a player waited for this machine. Estimated for a player that starts at the first byte.',
+        'Stalls while a player waited for this computer, estimated for a player that starts at the first byte',
     },
-    stalledMs: { ...count, description: 'Total time of all stalls' },
+    stalledMs: { ...count, description: 'Total duration of all stalls' },
     bytes: {
       ...object({ own: count, cache: count, peers: count }),
-      description: 'Bytes of sound that this peer read from its own music folders, from its cache and from other peers',
+      description: 'Bytes of audio that this computer read from its music folders, its cache and other computers',
     },
     hedges: { ...count, description: 'Late chunks that were also requested from a second provider' },
-    wrongChunks: { ...count, description: 'Received chunks with the wrong content; none of them was played' },
+    wrongChunks: { ...count, description: 'Corrupt chunks received; none of them was played' },
     providers: array(object({ id, name: text, bytesPerSecond: count }), {
-      description: 'Peers that were recently asked for sound, with their measured speed. The fastest comes first.',
+      description: 'Computers recently asked for audio, with their measured speed, fastest first',
     }),
   }),
-  description: 'Playback figures since this peer started',
+  description: 'Playback statistics since spotify-peer started',
 };
 
 const StatusSchema = object(
   {
     peer: object(
       { id, name: text, uptimeMs: count },
-      { leaving: { ...flag, description: 'Whether this machine has announced that it will be switched off' } },
+      { leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' } },
     ),
     network: object(
-      { name: text, id, open: flag, mode: oneOf(['multicast', 'names', 'unicast']) },
+      { name: text, id: networkId, open: flag, mode: oneOf(['multicast', 'names', 'unicast']) },
       {
         appPassword: {
           ...nullable(text),
-          description: 'Password for music apps, with any name; null while the machine is looking for its network',
+          description:
+            'App password for music apps, valid with any user name; null while the computer is looking for its network',
         },
         apart: ApartSchema,
-        version: { ...count, description: 'Version of the protocol between peers' },
+        ...exposureFields,
+        version: { ...count, description: 'Version of the protocol between computers' },
         otherVersions: array(OtherVersionSchema, {
           description:
-            'Online peers of this network that use another protocol version. All details are their own claims and not verified.',
+            'Online computers in this network that use a different protocol version. All details are self-reported and unverified.',
         }),
         dropped: { ...record(count), description: 'Number of rejected messages and connections, by reason' },
         finding: {
           ...nullable(FindingSchema),
           description:
-            'Cause that keeps this machine from the others, as `spotify-peer doctor` names it; null while they hear each other',
+            'Why this computer cannot reach the others, as diagnosed by `spotify-peer doctor`; null while they can reach each other',
         },
       },
     ),
-    members: array(MemberSchema, { description: 'Other peers that this one knows, online or not' }),
+    members: array(MemberSchema, { description: 'Other known computers, online or offline' }),
     coordinator: nullable(
       object({
         id,
@@ -152,14 +157,14 @@ const StatusSchema = object(
         ageMs: {
           ...count,
           description:
-            'Time since any peer last heard from the coordinator, as far as this peer knows; 0 if this peer coordinates',
+            'Time since any computer last heard from the coordinator, as far as this one knows; 0 if this computer is the coordinator',
         },
       }),
     ),
     election: {
       ...oneOf(['listening', 'electing', 'following', 'coordinating']),
       description:
-        'State of this peer: listening (just started, waiting to hear from a coordinator), electing (there is no coordinator), following (another peer coordinates) or coordinating (this peer does)',
+        'State of this computer: listening (just started, waiting to hear from a coordinator), electing (there is no coordinator), following (another computer is the coordinator) or coordinating (this computer is)',
     },
     roles: object({ gateway: maybeId, users: maybeId, music: maybeId, recommendations: maybeId }),
     leases: {
@@ -168,22 +173,27 @@ const StatusSchema = object(
     },
     gatewayName: {
       ...nullable(text),
-      description: "Host name of the network's web page, such as spotify-peer.local; null while no peer has the name",
+      description:
+        "Host name of the network's web app, such as spotify-peer.local; null while no computer has claimed it",
     },
     catalog: object(
       { songs: count, albums: count, artists: count, ownSongs: count, scanning: flag },
       {
+        indexingPercent: {
+          ...nullable(count),
+          description: 'Progress of rebuilding the library index, which searches wait for; null if it is ready',
+        },
         scan: {
           ...nullable(object({ done: count, total: count })),
-          description: 'Files that the current scan has read, and files that it has found; null if no scan is running',
+          description: 'Files read and files found by the current scan; null if no scan is running',
         },
         problems: {
           ...count,
-          description: 'Files on this machine that cannot be shared. GET /api/files lists the reasons.',
+          description: 'Files on this computer that cannot be shared. GET /api/files lists the reasons.',
         },
         rereading: {
           ...count,
-          description: 'Known songs whose tags are being read again, after a program update or a change of their files',
+          description: 'Songs whose tags are being rescanned after a program update or a change to their files',
         },
       },
     ),
@@ -192,13 +202,21 @@ const StatusSchema = object(
       {
         digest: text,
         lamport: count,
-        behind: { ...count, description: 'Changes by other peers that have not arrived here yet' },
+        behind: { ...count, description: 'Changes from other computers that have not synced to this one yet' },
       },
       {
         localOnly: {
           ...count,
-          description: 'Changes that people made here since the start, and that no other peer confirmed in time',
+          description: 'Changes made on this computer since it started that no other computer confirmed in time',
         },
+        transfer: {
+          ...nullable(object({ origin: peerId, stage: oneOf(['receiving', 'saving']), done: count, total: count })),
+          description:
+            'Progress of a large sync, counted in changes made by the computer `origin`. They are first received and then saved. Null if there is none.',
+        },
+        failures: array(object({ peer: peerId, why: text, attempts: count, retryInMs: count }), {
+          description: 'Online computers that this one is failing to sync from, with the cause',
+        }),
       },
     ),
   },
@@ -206,15 +224,15 @@ const StatusSchema = object(
     sounds: object({
       described: {
         ...count,
-        description: 'Songs of which some machine has described how they sound, so that similar ones are found',
+        description: 'Songs whose audio has been analysed by any computer, for finding similar songs',
       },
-      working: { ...flag, description: 'Whether this machine describes songs now' },
+      working: { ...flag, description: 'Whether this computer is currently analysing songs' },
       resting: {
         ...nullable(oneOf(['music', 'busy', 'battery'])),
         description:
-          'Why it waits with that: music plays here, other programs need the processor, or it runs on battery',
+          'Why analysis is paused: music is playing, other programs need the CPU, or the computer is on battery',
       },
-      unsupported: { ...count, description: 'Songs that this machine could describe if ffmpeg were installed' },
+      unsupported: { ...count, description: 'Songs that this computer could analyse if ffmpeg were installed' },
     }),
     copies: {
       ...nullable(
@@ -245,21 +263,21 @@ const RolesSchema = array(
     {
       role,
       holder: maybeId,
-      name: { ...text, description: 'Name of the holder; empty without one' },
+      name: { ...text, description: 'Name of the holder; empty if there is none' },
       token,
-      heldMs: { ...nullable(count), description: 'Time that the holder has had the role, as the holder says' },
+      heldMs: { ...nullable(count), description: 'How long the holder has had the role, as reported by the holder' },
       healthy: {
         ...nullable(flag),
         description:
-          'Whether the service works, as its holder reports. False if the holder does not answer; null without a holder.',
+          'Whether the service is healthy, as reported by its holder. False if the holder does not respond; null if there is no holder.',
       },
       why: {
         ...nullable(text),
         description:
-          'Reason why the service does not work, the holder did not answer or no machine can hold the role; otherwise null',
+          'Why the service is unhealthy, the holder did not respond or no computer can hold the role; otherwise null',
       },
     },
-    { url: { ...text, description: 'Address of the web page that people open. Only the gateway has one.' } },
+    { url: { ...text, description: 'URL of the web app. Only the gateway has one.' } },
   ),
 );
 export type RoleJson = Infer<typeof RolesSchema>[number];
@@ -269,27 +287,27 @@ export type FileProblem = Infer<typeof FilesSchema>[number];
 
 export const statusRoutes = {
   'GET /healthz': {
-    summary: 'Check that this peer answers',
+    summary: 'Check that this computer is responding',
     audience: 'anybody',
     type: 'text/plain',
   },
   'GET /metrics': {
-    summary: 'Get the metrics of this peer in Prometheus format',
+    summary: "Get this computer's metrics in Prometheus format",
     audience: 'listener',
     type: 'text/plain',
   },
   'GET /api/status': {
-    summary: 'Show this peer, its members, roles, catalog and cache',
+    summary: 'Show the status of this computer: members, roles, catalog and cache',
     audience: 'listener',
     response: StatusSchema,
   },
   'GET /api/roles': {
-    summary: 'List all roles with their holders. Each holder is asked whether its service works.',
+    summary: 'List all roles with their holders, checking the health of each service',
     audience: 'listener',
     response: RolesSchema,
   },
   'GET /api/files': {
-    summary: 'List files of this machine that cannot be shared, with the reasons',
+    summary: 'List the files on this computer that cannot be shared, with the reasons',
     audience: 'owner',
     response: FilesSchema,
   },

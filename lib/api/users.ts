@@ -13,7 +13,7 @@ const AppSchema = object({
   id: text,
   label: text,
   createdAtMs: time,
-  lastUsedOn: { ...orNull(text), description: 'Day of the last use, as 2026-01-31 (UTC); null for never' },
+  lastUsedOn: { ...orNull(text), description: 'Date of last use (UTC), such as 2026-01-31; null if never used' },
 });
 
 const UserSchema = object(
@@ -22,30 +22,41 @@ const UserSchema = object(
     name: text,
     rank: oneOf(RANKS),
     createdAtMs: time,
-    endsAtMs: { ...orNull(count), description: 'Time at which the account of a guest ends' },
+    endsAtMs: { ...orNull(count), description: 'When the guest account expires' },
   },
   {
-    wanted: { ...text, description: 'Name that the person asked for, and somebody else had first' },
-    apps: array(AppSchema, { description: 'Music apps with a password. Left out where they are not yours to see.' }),
-    changeable: { ...flag, description: 'Whether you may change the password and the apps of this person' },
+    wanted: { ...text, description: 'Name that the person requested but that was already taken' },
+    apps: array(AppSchema, {
+      description: 'Music apps that have an app password. Omitted if you are not allowed to see them.',
+    }),
+    changeable: { ...flag, description: "Whether you can change this person's password and app passwords" },
   },
 );
 
 const UsersSchema = array(UserSchema);
 export type UserJson = Infer<typeof UserSchema>;
 
-const AppPasswordSchema = object({ user: text, label: text, password: { ...text, description: 'Shown this once' } });
+const AppPasswordSchema = object({ user: text, label: text, password: { ...text, description: 'Shown only once' } });
 export type AppPasswordJson = Infer<typeof AppPasswordSchema>;
 
-const user = { ...personName, description: 'Name or id' };
+const user = { ...personName, description: 'Name or ID' };
 const label = string({ minLength: 1, maxLength: 4 * LABEL_CHARACTERS_MAX, description: 'Name of the app or device' });
 const password = string({ maxLength: 1_000 });
 
 const ProfilesSchema = array(
-  object({
-    id: { ...text, description: 'Name in the normal form in which names are compared' },
-    name: { ...text, description: 'Name as its owner typed it' },
-  }),
+  object(
+    {
+      id: { ...text, description: 'Normalised name, used for comparison' },
+      name: { ...text, description: 'Name as its owner typed it' },
+    },
+    {
+      formerAccount: {
+        ...flag,
+        description:
+          'True if its account was removed or has expired. A new account with this name inherits its data, including private data.',
+      },
+    },
+  ),
 );
 
 export const userRoutes = {
@@ -55,12 +66,12 @@ export const userRoutes = {
     response: ProfilesSchema,
   },
   'GET /api/users': {
-    summary: 'List the people of a closed network. An open one has none.',
+    summary: 'List the accounts of a private network. An open network has none.',
     audience: 'listener',
     response: UsersSchema,
   },
   'POST /api/users/add': {
-    summary: 'Give a person an account',
+    summary: 'Create an account',
     audience: 'member',
     body: input(
       { name: personName, password },
@@ -69,34 +80,34 @@ export const userRoutes = {
         days: integer({
           minimum: 1,
           maximum: DAYS_MAX,
-          description: 'Days until the account of a guest ends. Default: it stays.',
+          description: 'Days until a guest account expires. Default: never.',
         }),
       },
     ),
     response: UserSchema,
   },
   'POST /api/users/password': {
-    summary: 'Change the password of a person, which ends all logins of that person',
+    summary: "Change a person's password, which logs them out everywhere",
     audience: 'member',
     body: input({ user, password }),
     response: WrittenSchema,
   },
   'POST /api/users/remove': {
-    summary: 'Remove the account of a person. What the person made stays.',
+    summary: "Remove an account. The person's data is kept.",
     audience: 'member',
     body: input({ user }),
     response: WrittenSchema,
   },
   'POST /api/users/app-password': {
-    summary: 'Make a password for one music app of a person',
+    summary: 'Create an app password for a music app',
     audience: 'member',
     body: input({ user, label }),
     response: AppPasswordSchema,
   },
   'POST /api/users/app-remove': {
-    summary: 'Take the password from a music app, which ends what it plays',
+    summary: "Revoke an app password, which stops that app's playback",
     audience: 'member',
-    body: input({ user, app: { ...label, description: 'Id or label of the app' } }),
+    body: input({ user, app: { ...label, description: 'ID or label of the app' } }),
     response: WrittenSchema,
   },
 } as const satisfies Routes;

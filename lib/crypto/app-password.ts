@@ -10,12 +10,22 @@ import { wordsOf } from './proquint.ts';
 
 const OPEN_BYTES = 4;
 
+/** Every request of an app needs the passwords, and deriving one takes longer than most requests. */
+const derived = new WeakMap<Network, Map<NetworkId, string>>();
+
+function passwordOf(network: Network, id: NetworkId): string {
+  const known = derived.get(network) ?? new Map<NetworkId, string>();
+  if (!known.has(id)) {
+    const bytes = deriveFrom(network, 'apps', network.open ? OPEN_BYTES : KEY_BYTES, idToBytes(id));
+    derived.set(network, known.set(id, wordsOf(bytes).join('-')));
+  }
+  return known.get(id) as string;
+}
+
 /** @param ids all that the network goes by: an app that knows the password of one goes on working after two became one
  *  @returns the one to show first, alike on every machine; none before the network has an id */
 export const appPasswordsOf = (network: Network, ids: Iterable<NetworkId>): readonly string[] =>
-  [...ids]
-    .sort()
-    .map((id) => wordsOf(deriveFrom(network, 'apps', network.open ? OPEN_BYTES : KEY_BYTES, idToBytes(id))).join('-'));
+  [...ids].sort().map((id) => passwordOf(network, id));
 
 /** The same password as people may type it: with spaces or nothing between the words, and with the capital that a
  *  phone's keyboard begins with. An app that sends only a hash of what was typed leaves no other way to be lenient. */

@@ -27,9 +27,9 @@ export function identityFromPem(pem: string): Identity {
   try {
     privateKey = createPrivateKey(pem);
   } catch (cause) {
-    throw new PeerError('BAD_FILE', 'the identity file holds no private key', { cause });
+    throw new PeerError('BAD_FILE', 'the identity file contains no private key', { cause });
   }
-  if (privateKey.asymmetricKeyType !== 'ed25519') throw new PeerError('BAD_FILE', 'the identity file holds no Ed25519 key');
+  if (privateKey.asymmetricKeyType !== 'ed25519') throw new PeerError('BAD_FILE', 'the identity file contains no Ed25519 key');
   return identityOf(privateKey);
 }
 

@@ -25,7 +25,7 @@ export const NETWORK_HASH_BYTES = 4;
 export function parseNetworkName(text: string): string {
   const name = text.trim().toLowerCase();
   if (name.length > NETWORK_NAME_CHARACTERS_MAX || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
-    throw new PeerError('BAD_USAGE', `a network's name has up to ${NETWORK_NAME_CHARACTERS_MAX} letters a to z, digits and single dashes`);
+    throw new PeerError('BAD_USAGE', `a network name can have up to ${NETWORK_NAME_CHARACTERS_MAX} characters: letters a to z, digits and single dashes`);
   }
   return name;
 }
@@ -89,20 +89,20 @@ function splitCode(text: string): { readonly name: string; readonly words: reado
 /** @throws PeerError BAD_CODE */
 export function networkFromCode(text: string): Network {
   const fail = (what: string): never => {
-    throw new PeerError('BAD_CODE', `not a network's code: ${what}`);
+    throw new PeerError('BAD_CODE', `invalid join code: ${what}`);
   };
   const { name: nameText, words } = splitCode(text);
   let name: string;
   try {
     name = parseNetworkName(nameText);
   } catch (cause) {
-    throw new PeerError('BAD_CODE', `not a network's code: before the colon, ${(cause as Error).message}`, { cause });
+    throw new PeerError('BAD_CODE', `invalid join code: before the colon, ${(cause as Error).message}`, { cause });
   }
   for (const [i, word] of words.entries()) if (numberOf(word) === undefined) fail(`word ${i + 1}, "${word}", is mistyped`);
-  if (words.length !== CODE_WORDS) fail(`it has ${words.length} words, and should have ${CODE_WORDS}`);
+  if (words.length !== CODE_WORDS) fail(`it has ${words.length} words instead of ${CODE_WORDS}`);
   if (!isCode(name, words)) {
     const slip = findSlip(name, words);
-    fail(slip ? `word ${slip.at + 1}, "${words[slip.at]}", is mistyped; "${slip.meant}" would fit` : 'its words do not fit together; compare each with the original');
+    fail(slip ? `word ${slip.at + 1}, "${words[slip.at]}", is mistyped; did you mean "${slip.meant}"?` : "the checksum doesn't match; compare each word with the original");
   }
   return { name, key: keyOf(words), open: false };
 }
@@ -156,7 +156,7 @@ const scryptAsync = promisify<Buffer, Buffer, number, { N: number; r: number; p:
 export async function networkFromPassphrase(passphrase: string, { name }: { readonly name: string }): Promise<Network> {
   const text = passphrase.trim().normalize('NFC');
   if (text.length < PASSPHRASE_CHARACTERS_MIN || text.length > PASSPHRASE_CHARACTERS_MAX) {
-    throw new PeerError('BAD_CODE', `neither a network's code nor a passphrase of ${PASSPHRASE_CHARACTERS_MIN} to ${PASSPHRASE_CHARACTERS_MAX} characters`);
+    throw new PeerError('BAD_CODE', `expected a join code or a passphrase of ${PASSPHRASE_CHARACTERS_MIN} to ${PASSPHRASE_CHARACTERS_MAX} characters`);
   }
   // 128 * N * r is exactly the default maxmem, which scrypt then refuses
   const key = await scryptAsync(Buffer.from(text), Buffer.from(`spotify-peer/passphrase/${name}`), KEY_BYTES, { N: 2 ** 15, r: 8, p: 1, maxmem: 2 ** 26 });

@@ -4,6 +4,7 @@ import { checker } from '../check.ts';
 import { decode } from '../codec.ts';
 import { PeerError } from '../errors.ts';
 import { idToBytes } from '../ids.ts';
+import { decodeExtendedTags, encodeExtendedTags, type ExtendedTags, NO_EXTENDED_TAGS } from './extended-tags.ts';
 import { TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 
 /** Fields of Tags that no tag gave: the names of the file and its folders did. */
@@ -34,7 +35,7 @@ export interface MusicBrainzIds {
   readonly albumArtists: readonly string[];
 }
 
-export interface FileDetails {
+export interface FileDetails extends ExtendedTags {
   readonly guessed: readonly Guessable[];
   /** When the file came to its machine, and when it was last changed: Unix time, 0 when unknown. */
   readonly addedMs: number;
@@ -64,6 +65,8 @@ export interface FileDetails {
   readonly folder: string;
   /** Ids of albums that the file was on before its tags were put right, the last first: apps keep such ids. */
   readonly formerAlbums: readonly string[];
+  /** Ids of artists that the file was credited to before, without `ar-`, the last first. */
+  readonly formerArtists: readonly string[];
   /** 'Beatles, The': as the tags want the names sorted; empty without such a tag. */
   readonly sort: { readonly title: string; readonly artist: string; readonly album: string; readonly albumArtist: string };
 }
@@ -91,7 +94,9 @@ export const NO_DETAILS: FileDetails = {
   musicBrainz: { recording: '', track: '', release: '', releaseGroup: '', artists: [], albumArtists: [] },
   folder: '',
   formerAlbums: [],
+  formerArtists: [],
   sort: { title: '', artist: '', album: '', albumArtist: '' },
+  ...NO_EXTENDED_TAGS,
 };
 
 const check = checker('BAD_OPERATION');
@@ -122,6 +127,8 @@ export function encodeDetails(details: FileDetails): unknown[] {
     [sort.title, sort.artist, sort.album, sort.albumArtist],
     [...details.composers],
     [encodeId(details.folder), ...details.formerAlbums.map(encodeId)],
+    details.formerArtists.map(encodeId),
+    ...encodeExtendedTags(details),
   ];
   const isEmpty = (value: unknown): boolean => value === 0 || value === null || value === '' || (Array.isArray(value) && value.every(isEmpty));
   return groups.slice(0, groups.findLastIndex((group) => !isEmpty(group)) + 1).map((group) => (isEmpty(group) ? [] : group));
@@ -181,7 +188,9 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     composers: texts(group(9)),
     folder: folder ?? '',
     formerAlbums,
+    formerArtists: ids(groups[11]),
     musicBrainz: { recording: id(recording), track: id(track), release: id(release), releaseGroup: id(releaseGroup), artists: ids(artists), albumArtists: ids(albumArtists) },
     sort: { title: title ?? '', artist: artist ?? '', album: album ?? '', albumArtist: albumArtist ?? '' },
+    ...decodeExtendedTags(groups.slice(12)),
   };
 }

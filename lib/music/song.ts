@@ -44,6 +44,25 @@ export interface FileDescription {
   readonly prefixHash: Uint8Array;
   readonly suffixHash: Uint8Array;
   readonly details: FileDetails;
+  /** Present when this describes one track of the file's cue sheet. The tags, details and duration are then the
+   *  track's, while the ids, sizes and hashes remain those of the whole file. */
+  readonly excerpt?: Excerpt;
+  /** Present when the file is gone: the wall time at which its owner noticed. */
+  readonly goneAtMs?: number;
+  /** For a file that is gone: the song that replaced it. */
+  readonly successor?: SongId;
+}
+
+/** Cue sheets measure time in CD frames. */
+export const CUE_FRAMES_PER_SECOND = 75;
+
+/** The part of a file that one track of a cue sheet covers. */
+export interface Excerpt {
+  /** Position among the tracks of this file, from 1. */
+  readonly index: number;
+  readonly startFrames: number;
+  /** Null for the last track, which ends with the file. */
+  readonly endFrames: number | null;
 }
 
 export const sizeOf = (file: Pick<FileDescription, 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>): number =>
@@ -58,6 +77,24 @@ export function parseHoldingKey(key: string): { readonly song: SongId; readonly 
   if (kind !== 'holding' || !isId(song) || !isId(file) || rest !== undefined) return undefined;
   return { song: song as SongId, file: file as FileId };
 }
+
+export const GONE_SUFFIX = '/gone';
+
+/** The register that holds a description: `holding/<song>/<file>[/<cue track>][/gone]`. Released versions ignore the
+ *  longer keys. */
+export const descriptionKey = ({ song, file, excerpt, goneAtMs }: FileDescription): string =>
+  `${holdingKey(song, file)}${excerpt ? `/${excerpt.index}` : ''}${goneAtMs === undefined ? '' : GONE_SUFFIX}`;
+
+const DESCRIPTION_KEY = /^holding\/([0-9a-f]{32})\/([0-9a-f]{32})(?:\/[1-9]\d{0,3})?(?:\/gone)?$/;
+
+/** The song and file of any key that `descriptionKey` returns, or undefined for other keys. */
+export function parseDescriptionKey(key: string): { readonly song: SongId; readonly file: FileId } | undefined {
+  const [, song, file] = DESCRIPTION_KEY.exec(key) ?? [];
+  return song === undefined ? undefined : { song: song as SongId, file: file as FileId };
+}
+
+/** Whether a register holds the record of a deleted file or cue track. */
+export const isGoneKey = (key: string): boolean => key.endsWith(GONE_SUFFIX) && DESCRIPTION_KEY.test(key);
 
 /** The payload that a `copy` register speaks of, or undefined for other keys. */
 export function parseCopyKey(key: string): PayloadId | undefined {
@@ -76,21 +113,30 @@ export function encodeHolding(file: FileDescription): Value {
     file.suffixHash,
   ];
   const details = encodeDetails(file.details);
+  const { excerpt, goneAtMs, successor } = file;
+  const range = excerpt ? [excerpt.index, excerpt.startFrames, excerpt.endFrames] : null;
+  const tail = goneAtMs === undefined ? (range ? [range] : []) : [range, goneAtMs, ...(successor ? [idToBytes(successor)] : [])];
   while (details.length > 0) {
-    const value = encode([...described, encode(details)]);
+    const value = encode([...described, encode(details), ...tail]);
     if (value.byteLength <= VALUE_BYTES_MAX) return value;
     details.pop();
   }
-  return encode(described);
+  return encode(tail.length > 0 ? [...described, encode([]), ...tail] : described);
 }
 
 const check = checker('BAD_OPERATION');
 const tag = (value: unknown): string => check.text(value, TAG_CHARACTERS_MAX);
 
+function decodeExcerpt(value: unknown): Excerpt {
+  const [index, start, end] = check.list(value, 3);
+  const startFrames = check.count(start);
+  return { index: check.count(index, 1), startFrames, endFrames: end === null ? null : check.count(end, startFrames + 1) };
+}
+
 /** Details are bytes in the tuple, decoded when somebody asks for them: lists of a million songs do not, and would take three times as long.
  *  @throws PeerError BAD_OPERATION */
 export function decodeHolding(key: { readonly song: SongId; readonly file: FileId }, value: Value): FileDescription {
-  const [payload, tags, sound, sizes, prefixHash, suffixHash, details] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 6);
+  const [payload, tags, sound, sizes, prefixHash, suffixHash, details, excerpt, goneAtMs, successor] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 6);
   const [title, artist, album, albumArtist, track, disc, year, genre] = check.list(tags, 8);
   const [durationMs, codec, suffix, bitrate] = check.list(sound, 4);
   const [prefixBytes, payloadBytes, suffixBytes] = check.list(sizes, 3);
@@ -118,6 +164,9 @@ export function decodeHolding(key: { readonly song: SongId; readonly file: FileI
     suffixBytes: check.count(suffixBytes),
     prefixHash: check.bytes(prefixHash, { exactly: HASH_BYTES }),
     suffixHash: check.bytes(suffixHash, { exactly: HASH_BYTES }),
+    ...(excerpt !== undefined && excerpt !== null && { excerpt: decodeExcerpt(excerpt) }),
+    ...(goneAtMs !== undefined && { goneAtMs: check.count(goneAtMs) }),
+    ...(successor !== undefined && { successor: check.id<SongId>(successor) }),
     get details() {
       return (known ??= decodeDetails(details));
     },

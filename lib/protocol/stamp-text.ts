@@ -20,6 +20,6 @@ export const originIn = (text: string): PeerId => text.slice(11, 43) as PeerId;
 export function stampFromText(text: string): Stamp {
   const lamport = Number.parseInt(text.slice(0, 11), 36);
   const seq = Number.parseInt(text.slice(59), 36);
-  if (!STAMP_TEXT.test(text) || !isLamport(lamport) || !Number.isSafeInteger(seq)) throw new PeerError('BAD_USAGE', 'this is no place in the event log');
+  if (!STAMP_TEXT.test(text) || !isLamport(lamport) || !Number.isSafeInteger(seq)) throw new PeerError('BAD_USAGE', 'invalid position in the event log');
   return { lamport, origin: originIn(text), epoch: text.slice(43, 59) as EpochId, seq };
 }

@@ -2,7 +2,7 @@
 // hold it or a greater one of the same origin and key. Seq is dense within an epoch, so a number says it all.
 import { createHash } from 'node:crypto';
 import { checker } from '../check.ts';
-import { type EpochId, idToBytes, type PeerId } from '../ids.ts';
+import { EPOCH_BYTES, type EpochId, idToBytes, type PeerId } from '../ids.ts';
 import { EPOCHS_PER_ORIGIN_MAX } from '../limits.ts';
 
 export type Vector = ReadonlyMap<EpochId, number>;
@@ -15,6 +15,27 @@ export const headOf = (vector: Vector, epoch: EpochId): number => vector.get(epo
 export function covers(a: Vector, b: Vector): boolean {
   for (const [epoch, head] of b) if (headOf(a, epoch) < head) return false;
   return true;
+}
+
+/** The number of log positions that `theirs` covers and `ours` doesn't. */
+export function distance(ours: Vector, theirs: Vector): number {
+  let positions = 0;
+  for (const [epoch, head] of theirs) positions += Math.max(0, head - headOf(ours, epoch));
+  return positions;
+}
+
+/** The heads of `a` that are beyond those of `b`. */
+export function ahead(a: Vector, b: Vector): Vector {
+  const heads = new Map<EpochId, number>();
+  for (const [epoch, head] of a) if (head > headOf(b, epoch)) heads.set(epoch, head);
+  return heads;
+}
+
+/** The greater head of each epoch. */
+export function joined(a: Vector, b: Vector): Vector {
+  const heads = new Map(a);
+  for (const [epoch, head] of ahead(b, a)) heads.set(epoch, head);
+  return heads;
 }
 
 export type VectorTuples = readonly (readonly [epoch: Uint8Array, head: number])[];
@@ -42,7 +63,26 @@ export const VECTOR_HASH_BYTES = 16;
 /** VECTOR_HASH_BYTES that are equal when an origin's vectors are; of the empty vector all zero, as if the origin were unknown. */
 export function hashVector(origin: PeerId, vector: Vector): Buffer {
   if (vector.size === 0) return Buffer.alloc(VECTOR_HASH_BYTES);
-  const hash = createHash('sha256').update(origin);
-  for (const [epoch, head] of vectorToTuples(vector)) hash.update(epoch).update(String(head)).update(';');
-  return hash.digest().subarray(0, VECTOR_HASH_BYTES);
+  return createHash('sha256').update(origin).update(vectorBytes(vector)).digest().subarray(0, VECTOR_HASH_BYTES);
+}
+
+/** The epoch, up to 16 digits and a semicolon. */
+const ENTRY_BYTES_MAX = EPOCH_BYTES + 17;
+const SEMICOLON = 0x3b;
+/** The value of a lower-case hexadecimal digit, from its character code. */
+const digitValue = (code: number): number => (code & 0xf) + 9 * (code >> 6);
+
+/** What is hashed of a vector: for each epoch in order, its bytes, its head in decimal and a semicolon. Every commit
+ *  needs this, so it is written byte by byte: a native call per epoch takes many times as long. */
+export function vectorBytes(vector: Vector): Uint8Array {
+  const bytes = Buffer.allocUnsafe(vector.size * ENTRY_BYTES_MAX);
+  let length = 0;
+  for (const epoch of [...vector.keys()].sort()) {
+    for (let i = 0; i < epoch.length; i += 2)
+      bytes[length++] = digitValue(epoch.charCodeAt(i)) * 16 + digitValue(epoch.charCodeAt(i + 1));
+    const head = String(vector.get(epoch));
+    for (let i = 0; i < head.length; i++) bytes[length++] = head.charCodeAt(i);
+    bytes[length++] = SEMICOLON;
+  }
+  return bytes.subarray(0, length);
 }

@@ -1,0 +1,130 @@
+// Tags that released versions did not read: credits, works, release facts and so on. They are the last groups of a
+// file's details, which those versions ignore.
+import { checker } from '../check.ts';
+import { CONTRIBUTORS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX } from '../limits.ts';
+
+export interface Contributor {
+  /** In lower case, as OpenSubsonic has it: 'conductor', 'lyricist', 'performer', 'remixer', 'producer', … */
+  readonly role: string;
+  readonly name: string;
+  /** A performer's instrument or voice. */
+  readonly subRole?: string;
+}
+
+export interface Movement {
+  readonly name: string;
+  /** 0 when unknown, as is the count. */
+  readonly number: number;
+  readonly count: number;
+}
+
+/** The position in this list is what a register stores. */
+const EXPLICIT_STATUSES = ['', 'explicit', 'clean'] as const;
+export type ExplicitStatus = (typeof EXPLICIT_STATUSES)[number];
+
+/** Texts and lists are empty, and numbers 0, where the tags say nothing. */
+export interface ExtendedTags {
+  /** The sort name of each of `artists`, in the same order. Empty unless the tags have one for every artist. */
+  readonly artistSorts: readonly string[];
+  /** The same for `albumArtists`. */
+  readonly albumArtistSorts: readonly string[];
+  readonly discTitle: string;
+  /** 'Deluxe Edition', '2011 Remaster'. */
+  readonly albumVersion: string;
+  /** 'YYYY[-MM[-DD]]' of this edition. Also empty when it would only repeat `Tags.year`. */
+  readonly releaseDate: string;
+  /** 'YYYY[-MM[-DD]]' of the first edition. */
+  readonly originalReleaseDate: string;
+  /** 'Album', 'EP', 'Live', … */
+  readonly releaseTypes: readonly string[];
+  readonly recordLabels: readonly string[];
+  readonly bpm: number;
+  readonly explicit: ExplicitStatus;
+  readonly isrcs: readonly string[];
+  readonly moods: readonly string[];
+  readonly groupings: readonly string[];
+  readonly works: readonly string[];
+  readonly movements: readonly Movement[];
+  /** Everybody but the artists and composers, who have their own lists. */
+  readonly contributors: readonly Contributor[];
+  readonly comment: string;
+}
+
+export const NO_EXTENDED_TAGS: ExtendedTags = {
+  artistSorts: [],
+  albumArtistSorts: [],
+  discTitle: '',
+  albumVersion: '',
+  releaseDate: '',
+  originalReleaseDate: '',
+  releaseTypes: [],
+  recordLabels: [],
+  bpm: 0,
+  explicit: '',
+  isrcs: [],
+  moods: [],
+  groupings: [],
+  works: [],
+  movements: [],
+  contributors: [],
+  comment: '',
+};
+
+/** A register that is too long loses groups from the end, so the longest and least useful ones come last. */
+export function encodeExtendedTags(tags: ExtendedTags): unknown[][] {
+  return [
+    [tags.artistSorts, tags.albumArtistSorts],
+    [tags.discTitle, tags.albumVersion, tags.releaseDate, tags.originalReleaseDate],
+    [tags.releaseTypes, tags.recordLabels],
+    [tags.bpm, EXPLICIT_STATUSES.indexOf(tags.explicit), tags.isrcs, tags.moods, tags.groupings],
+    [tags.works, tags.movements.map(({ name, number, count }) => [name, number, count])],
+    tags.contributors.map(({ role, name, subRole }) => (subRole === undefined ? [role, name] : [role, name, subRole])),
+    [tags.comment],
+  ];
+}
+
+const check = checker('BAD_OPERATION');
+const list = (value: unknown): unknown[] => (value === undefined ? [] : check.list(value));
+const count = (value: unknown): number => (value === undefined ? 0 : check.count(value));
+const text = (value: unknown): string => (value === undefined ? '' : check.text(value, TAG_CHARACTERS_MAX));
+const texts = (value: unknown): string[] => list(value).slice(0, TAG_VALUES_MAX).map(text);
+const date = (value: unknown): string => (/^\d{4}(-\d\d){0,2}$/.test(text(value)) ? text(value) : '');
+
+function decodeMovement(value: unknown): Movement {
+  const [name, number, total] = list(value);
+  return { name: text(name), number: count(number), count: count(total) };
+}
+
+function decodeContributor(value: unknown): Contributor {
+  const [role, name, subRole] = check.list(value, 2);
+  return { role: text(role), name: text(name), ...(subRole !== undefined && { subRole: text(subRole) }) };
+}
+
+/** @throws PeerError BAD_OPERATION */
+export function decodeExtendedTags(groups: readonly unknown[]): ExtendedTags {
+  if (groups.length === 0) return NO_EXTENDED_TAGS;
+  const [artistSorts, albumArtistSorts] = list(groups[0]);
+  const [discTitle, albumVersion, releaseDate, originalReleaseDate] = list(groups[1]);
+  const [releaseTypes, recordLabels] = list(groups[2]);
+  const [bpm, explicit, isrcs, moods, groupings] = list(groups[3]);
+  const [works, movements] = list(groups[4]);
+  return {
+    artistSorts: texts(artistSorts),
+    albumArtistSorts: texts(albumArtistSorts),
+    discTitle: text(discTitle),
+    albumVersion: text(albumVersion),
+    releaseDate: date(releaseDate),
+    originalReleaseDate: date(originalReleaseDate),
+    releaseTypes: texts(releaseTypes),
+    recordLabels: texts(recordLabels),
+    bpm: count(bpm),
+    explicit: EXPLICIT_STATUSES[count(explicit)] ?? '',
+    isrcs: texts(isrcs),
+    moods: texts(moods),
+    groupings: texts(groupings),
+    works: texts(works),
+    movements: list(movements).slice(0, TAG_VALUES_MAX).map(decodeMovement),
+    contributors: list(groups[5]).slice(0, CONTRIBUTORS_MAX).map(decodeContributor),
+    comment: text(list(groups[6])[0]),
+  };
+}

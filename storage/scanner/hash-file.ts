@@ -7,9 +7,11 @@ import { CHUNK_BYTES, MANIFEST_BYTES_MAX } from '../../lib/limits.ts';
 import { HASH_BYTES, payloadIdOf, sha256 } from '../../lib/music/content.ts';
 import { type ByteSource, type Range, readFully } from './byte-source.ts';
 import { flacDurationMs } from './formats/flac-length.ts';
+import { isMatroska } from './formats/formats.ts';
 import { FrameCounter } from './formats/frame-counter.ts';
 import type { OggStream } from './formats/layout-ogg.ts';
 import type { Layout } from './formats/layout.ts';
+import { readMatroskaFrames } from './formats/matroska-frames.ts';
 import { FRAME_HEADER_BYTES, parseFrame } from './formats/mpeg-frames.ts';
 import { OggBodies } from './formats/ogg-bodies.ts';
 
@@ -76,7 +78,7 @@ export type Between = (bytes: number) => void;
 function readRange(descriptor: number, range: Range, between: Between, each: (piece: Buffer) => void): void {
   for (let offset = range.start; offset < range.end; ) {
     const length = Math.min(READ_BYTES, range.end - offset);
-    if (readFully(descriptor, buffer, { offset, length }) < length) throw new PeerError('FILE_CHANGED', 'became shorter while it was read');
+    if (readFully(descriptor, buffer, { offset, length }) < length) throw new PeerError('FILE_CHANGED', 'was truncated while being read');
     each(buffer.subarray(0, length));
     offset += length;
     between(length);
@@ -90,6 +92,20 @@ export function hashRange(descriptor: number, range: Range, between: Between): U
   return Uint8Array.from(hash.digest());
 }
 
+/** A Matroska song is identified by its frames. Finding them takes a second pass over the payload. */
+function hashMatroska(source: ByteSource, payload: Range, between: Between): Pick<FileHashes, 'song' | 'durationMs'> {
+  const frames = new ChunkHasher();
+  let unreported = 0;
+  const durationMs = readMatroskaFrames(source, payload, (bytes) => {
+    frames.update(bytes);
+    unreported += bytes.byteLength;
+    if (unreported < READ_BYTES) return;
+    between(unreported);
+    unreported = 0;
+  });
+  return { song: contentId<SongId>('song-matroska', frames.manifest()), durationMs };
+}
+
 /**
  * @param options.stream of an Ogg file
  * @throws PeerError FILE_CHANGED when the file is shorter than `source.size`, BAD_FILE when it is longer than a song can be
@@ -97,7 +113,7 @@ export function hashRange(descriptor: number, range: Range, between: Between): U
 export function hashFile(descriptor: number, options: { readonly source: ByteSource; readonly layout: Layout; readonly stream: OggStream | undefined; readonly between: Between }): FileHashes {
   const { source, layout, stream, between } = options;
   const { payload } = layout;
-  if (((payload.end - payload.start) / CHUNK_BYTES) * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('BAD_FILE', 'longer than a song can be');
+  if (((payload.end - payload.start) / CHUNK_BYTES) * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('BAD_FILE', 'is too long to be a song');
   const prefixHash = hashRange(descriptor, { start: 0, end: payload.start }, between);
 
   const chunks = new ChunkHasher();
@@ -125,5 +141,6 @@ export function hashFile(descriptor: number, options: { readonly source: ByteSou
     prefixHash,
     suffixHash,
     durationMs: frames?.durationMs ?? (layout.container === 'flac' ? flacDurationMs(source, payload) : pages?.durationMs || undefined),
+    ...(isMatroska(layout.container) && hashMatroska(source, payload, between)),
   };
 }

@@ -2,11 +2,13 @@
 // change after the other. A change that the store did not take is taken back, so that a later look finds it once more.
 import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
-import { FORMER_ALBUMS_MAX, LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
+import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
-import { albumsOfTags } from '../library/names.ts';
+import type { CueTracks } from './cue/cue-tracks.ts';
+import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
 import { FileIndex, UNKNOWN_TIME } from './folders/file-index.ts';
-import type { SeenFile } from './folders/folder.ts';
+import type { Problem, SeenFile } from './folders/folder.ts';
+import { formerIdsOf } from './former-ids.ts';
 import type { ScannedFile } from './scan-file.ts';
 
 export interface KnownFile {
@@ -23,6 +25,9 @@ export interface KnownFile {
   readonly problem: string | null;
   /** Where its disk was mounted below the music folder. Missing or '' for the disk of the music folder itself. See `Place.disk`. */
   readonly disk: string;
+  /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
+  readonly sheetStamp?: number | undefined;
+  readonly cue?: CueTracks;
 }
 
 /** Where known files are kept over a restart. */
@@ -37,7 +42,7 @@ export interface FileStore {
 export interface FileListener {
   /** A song that was not there before. Files that the store knew at the start are not told again. The store has it already. */
   onFound(file: KnownFile, manifest: Uint8Array): void | Promise<void>;
-  /** The same file with other tags, other audio or another path. `manifest` is null when its sound was not read again. */
+  /** The same file with other tags, audio, cue tracks or path. `manifest` is null when its sound was not read again. */
   onChanged(before: KnownFile, after: KnownFile, manifest: Uint8Array | null): void | Promise<void>;
   /** Deleted, or no song any more. The store has forgotten it already. */
   onLost(file: KnownFile): void | Promise<void>;
@@ -54,25 +59,39 @@ export interface KnownFilesOptions {
   readonly onTakenBack: (paths: readonly string[], error: unknown) => void;
 }
 
-/** A file with new tags keeps the time when it came, and names the album that it was on: apps remember that one. */
-function sinceBefore(after: KnownFile, { description: before }: { readonly description: FileDescription | null }): KnownFile {
-  const { description } = after;
-  if (!description || !before) return after;
+/** A file with new tags keeps the time when it came, and names its former albums and artists: apps remember those. */
+function sinceBefore(description: FileDescription, before: FileDescription): FileDescription {
   const { details } = description;
   const addedMs = before.details.addedMs || details.addedMs;
-  const albums = albumsOfTags(description.tags);
-  const formerAlbums = [...new Set([...albumsOfTags(before.tags), ...before.details.formerAlbums])].filter((id) => !albums.includes(id)).slice(0, FORMER_ALBUMS_MAX);
-  return { ...after, description: { ...description, details: { ...details, addedMs, formerAlbums } } };
+  return { ...description, details: { ...details, addedMs, ...formerIdsOf({ before, after: description }) } };
+}
+
+/** A cue track that is new inherits the history of the whole file. */
+function withHistory(file: KnownFile, before: FileDescription | null | undefined, cueBefore?: CueTracks): KnownFile {
+  const { description, cue } = file;
+  if (!description || !before) return file;
+  const tracks = cue?.tracks.map((track, i) => sinceBefore(track, cueBefore?.tracks[i] ?? before)) ?? [];
+  return { ...file, description: sinceBefore(description, before), ...(cue && { cue: { ...cue, tracks } }) };
 }
 
 /** What says the same needs no new word to all machines. */
 const isSameDescription = (a: FileDescription, b: FileDescription): boolean =>
   a.song === b.song && a.file === b.file && Buffer.compare(encodeHolding(a), encodeHolding(b)) === 0;
 
+const descriptionsIn = ({ description, cue }: KnownFile): FileDescription[] =>
+  description ? [description, ...(cue?.tracks ?? [])] : [];
+
+function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
+  const [these, those] = [descriptionsIn(a), descriptionsIn(b)];
+  return these.length === those.length && these.every((one, i) => isSameDescription(one, those[i] as FileDescription));
+}
+
 export class KnownFiles {
   readonly index = new FileIndex();
   /** Why files are no songs; those the store knows, and those of this run. */
   readonly problems = new Map<string, string>();
+  /** Problems with cue sheets, by the path of the audio file whose scan found them. */
+  readonly #cueProblems = new Map<string, readonly Problem[]>();
   readonly #options: KnownFilesOptions;
   /** Taggers that rename a file write it anew: what was known of its song still holds. */
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
@@ -85,6 +104,15 @@ export class KnownFiles {
   /** Resolves when everything so far was kept and told. */
   get settled(): Promise<void> {
     return this.#telling;
+  }
+
+  /** One problem for each cue sheet that cannot be used in full. */
+  get cueProblems(): Problem[] {
+    const byPath = new Map<string, Problem>();
+    for (const problems of this.#cueProblems.values()) {
+      for (const problem of problems) byPath.set(problem.path, problem);
+    }
+    return [...byPath.values()];
   }
 
   /** Takes in what the store knows. @param isOver stops in the middle */
@@ -100,8 +128,11 @@ export class KnownFiles {
   }
 
   /** A file was read, and is a song. */
-  learn({ path, ctimeMs, disk }: SeenFile, { description, manifest, ...stamp }: ScannedFile): void {
-    this.#keep({ path, ctimeMs, disk, ...stamp, description, readAs: this.#options.readAs, problem: null }, manifest);
+  learn(seen: SeenFile, { description, manifest, hasUnreadSheets, ...scanned }: ScannedFile): void {
+    const { path, ctimeMs, disk } = seen;
+    const sheetStamp = hasUnreadSheets ? UNREAD_SHEETS : seen.sheetStamp;
+    const { readAs } = this.#options;
+    this.#keep({ path, ctimeMs, disk, sheetStamp, ...scanned, description, readAs, problem: null }, manifest);
   }
 
   /** A file was read, and as long as it does not change it is none. */
@@ -110,13 +141,14 @@ export class KnownFiles {
   }
 
   /** A song's tags cannot be read any more: it stays what it was, and is not read for that again. */
-  leave(before: KnownFile, { ctimeMs, disk }: SeenFile): void {
-    this.#keep({ ...before, ctimeMs, disk, readAs: this.#options.readAs }, null);
+  leave(before: KnownFile, { ctimeMs, disk, sheetStamp }: SeenFile): void {
+    this.#keep({ ...before, ctimeMs, disk, sheetStamp, readAs: this.#options.readAs }, null);
   }
 
   /** A file is gone, or could not be read. @param problem why it could not */
   forget(path: string, problem?: string): void {
     this.index.delete(path);
+    this.#cueProblems.delete(path);
     if (problem === undefined) this.problems.delete(path);
     else this.problems.set(path, problem);
     this.#tell([path], async () => {
@@ -134,6 +166,7 @@ export class KnownFiles {
     const problem = this.problems.get(from);
     this.index.delete(from);
     this.problems.delete(from);
+    this.#cueProblems.delete(from);
     if (problem !== undefined) this.problems.set(path, problem);
     if (stamp !== undefined) this.index.set(path, { ...stamp, disk });
     this.#tell([from, path], async () => {
@@ -155,16 +188,21 @@ export class KnownFiles {
     const { store, listener } = this.#options;
     const before = await store.get(file.path);
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
-    const after = sinceBefore(file, { description: description ?? null });
+    const after = withHistory(file, description, before?.cue);
     await store.put(after, manifest);
     if (before?.description) {
       if (!after.description) await listener.onLost(before);
-      else if (!isSameDescription(before.description, after.description)) await listener.onChanged(before, after, manifest);
+      else if (!isDescribedAlike(before, after)) await listener.onChanged(before, after, manifest);
     } else if (after.description && manifest) await listener.onFound(after, manifest);
   }
 
-  #remember({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk = '', description, readAs, problem }: KnownFile): void {
-    this.index.set(path, { sizeBytes, mtimeMs, ctimeMs: readAs === this.#options.readAs ? ctimeMs : UNKNOWN_TIME, inode, disk, song: description !== null });
+  #remember(file: KnownFile): void {
+    const { path, sizeBytes, mtimeMs, inode, disk = '', description, readAs, problem, sheetStamp, cue } = file;
+    const ctimeMs = readAs === this.#options.readAs ? file.ctimeMs : UNKNOWN_TIME;
+    const stamp = { sizeBytes, mtimeMs, ctimeMs, inode, disk, song: description !== null };
+    this.index.set(path, sheetStamp === undefined ? stamp : { ...stamp, sheetStamp });
+    if (cue?.problems.length) this.#cueProblems.set(path, cue.problems);
+    else this.#cueProblems.delete(path);
     if (problem === null) this.problems.delete(path);
     else this.problems.set(path, problem);
   }

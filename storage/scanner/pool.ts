@@ -99,7 +99,7 @@ export class ScanPool {
     const thread: Thread = { worker, signals, job: undefined, reads: -1 };
     this.#tell(signals);
     worker.on('message', (reply: ScanReply) => this.#finish(thread, reply));
-    const crashed = (cause?: unknown): void => this.#drop(thread, new PeerError('BAD_FILE', 'crashed its reader', { cause }));
+    const crashed = (cause?: unknown): void => this.#drop(thread, new PeerError('BAD_FILE', 'crashed the scanner', { cause }));
     worker.on('error', crashed);
     worker.on('exit', () => crashed());
     this.#threads.add(thread);
@@ -142,7 +142,7 @@ export class ScanPool {
       if (thread.job === undefined) continue;
       const reads = Atomics.load(thread.signals, READS);
       if (reads === thread.reads) {
-        this.#drop(thread, new PeerError('TIMED_OUT', 'hung its reader'));
+        this.#drop(thread, new PeerError('TIMED_OUT', 'made the scanner hang'));
         // Not awaited: a thread inside a read of a dead disk ends when the disk answers.
         void thread.worker.terminate();
       } else thread.reads = reads;

@@ -9,6 +9,9 @@ import { DURATION_MS_MAX } from '../../lib/limits.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { FileSource } from './byte-source.ts';
+import { type CueTracks, findCueTracks } from './cue/cue-tracks.ts';
+import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
+import { SheetReader } from './cue/folder-sheets.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { detailsOf } from './tags/details.ts';
 import { Surroundings } from './tags/folder-facts.ts';
@@ -19,6 +22,8 @@ import { knownHashes, type OpenFile } from './known-hashes.ts';
 import { findLayout } from './formats/layout.ts';
 import { oggStreamAt } from './formats/layout-ogg.ts';
 import { leadingTags } from './formats/layout-tags.ts';
+import { video } from './formats/refusals.ts';
+import { refuseUnsupported } from './formats/unsupported.ts';
 import { type ParsedTags, parseTags } from './tags/parse-tags.ts';
 import { DISC } from './tags/path-words.ts';
 import { silenceOf } from './tags/silence.ts';
@@ -32,18 +37,21 @@ export interface ScannedFile {
   readonly sizeBytes: number;
   readonly mtimeMs: number;
   readonly inode: number;
+  readonly cue?: CueTracks;
+  /** Set if a cue sheet in the folder could not be read, so the file should be scanned again later. */
+  readonly hasUnreadSheets?: true;
 }
 
 const REASONS: Record<string, string> = {
-  EACCES: 'may not be read (permission denied)',
-  EPERM: 'may not be read (permission denied)',
-  EIO: 'cannot be read (the disk reports an error)',
+  EACCES: 'cannot be read (permission denied)',
+  EPERM: 'cannot be read (permission denied)',
+  EIO: 'cannot be read (disk error)',
 };
 
 function unreadable(cause: unknown): unknown {
   const code = codeOf(cause);
   if (cause instanceof PeerError || code === undefined) return cause;
-  if (code === 'ENOENT') return new PeerError('NOT_FOUND', 'is gone', { cause });
+  if (code === 'ENOENT') return new PeerError('NOT_FOUND', 'no longer exists', { cause });
   return new PeerError('UNREADABLE', REASONS[code] ?? `cannot be read (${code})`, { cause });
 }
 
@@ -67,6 +75,11 @@ export interface ScanOptions {
   readonly tagEncoding?: CodePage | undefined;
   /** How the file was described when size and time were as they are now. Its sound is not read again unless it has changed. */
   readonly known?: FileDescription | undefined;
+  /** The file itself has not changed since `known` was read, so none of it is hashed again. */
+  readonly isUntouched?: boolean;
+  readonly sheets?: SheetReader;
+  /** The state of the folder's cue sheets, from `stampSheets`. */
+  readonly sheetStamp?: number;
   readonly between?: Between;
 }
 
@@ -77,8 +90,9 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   if (!before.isFile()) throw new PeerError('NOT_AUDIO', 'is not a regular file');
   if (before.size === 0) throw new PeerError('BAD_FILE', 'is empty');
   const source = new FileSource(descriptor, before.size);
+  refuseUnsupported(path, source);
   const layout = findLayout(source);
-  if (layout === undefined) throw new PeerError('NOT_AUDIO', 'is not audio that is known here');
+  if (layout === undefined) throw new PeerError('NOT_AUDIO', 'is not in a supported audio format');
 
   const front = leadingTags(source);
   const file: OpenFile = { descriptor, source, layout, stream: layout.container === 'ogg' ? oggStreamAt(source, front.end) : undefined };
@@ -87,22 +101,23 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
   const decode = facts.decoderFor({ source, id3v2 }, options.tagEncoding);
   const parsed = await parseTags(file, { start: front.end, id3v2, decode });
   if (!layout.audio && !saySomething(parsed)) {
-    throw new PeerError('BAD_FILE', front.cut ? 'is cut off within its tags' : 'has tags but no audio');
+    throw new PeerError('BAD_FILE', front.cut ? 'is truncated in the middle of its tags' : 'has tags but no audio');
   }
-  if (isFilm(parsed)) throw new PeerError('NOT_AUDIO', 'is a film');
+  if (isFilm(parsed)) throw video();
 
-  const hashes: Hashes = (known && knownHashes(file, known, between)) ?? hashFile(descriptor, { ...file, between });
+  const unchanged = known && (options.isUntouched ? known : knownHashes(file, known, between));
+  const hashes: Hashes = unchanged ?? hashFile(descriptor, { ...file, between });
   const after = fstatSync(descriptor);
-  if (after.size !== before.size || after.mtimeMs !== before.mtimeMs) throw new PeerError('FILE_CHANGED', 'changed while it was read');
+  if (after.size !== before.size || after.mtimeMs !== before.mtimeMs) throw new PeerError('FILE_CHANGED', 'changed while being read');
 
   const { start, end } = layout.payload;
   const durationMs = sane(hashes.durationMs ?? (parsed.format.duration ?? 0) * 1000, DURATION_MS_MAX);
   const { prefixHash, suffixHash, payload, song } = hashes;
   const texts = new TagTexts(parsed, decode);
   const { tags, guessed } = tagsOf(parsed, texts, { name, folder: facts });
-  const beside = { cover: await facts.cover, lyricsFile: await facts.lyricsFor(path) };
+  const beside = { cover: await facts.covers.coverOf(path), lyricsFile: await facts.lyricsFor(path) };
   const { codec, extensions: [suffix] } = formatOf(layout.container, file.stream?.codec ?? codecOf(parsed));
-  return {
+  const scanned: ScannedFile = {
     manifest: hashes.manifest ?? null,
     sizeBytes: before.size,
     mtimeMs: before.mtimeMs,
@@ -127,10 +142,22 @@ async function scanOpenFile(descriptor: number, before: Stats, path: string, opt
         addedMs: cameMs(before),
         folder: albumFolderId(path),
         formerAlbums: [],
+        formerArtists: [],
         changedMs: Math.round(before.mtimeMs),
       },
     },
   };
+
+  const sheets = await (options.sheets ?? new SheetReader()).read(dirname(path), options);
+  const flac = { at: front.end, samplesPerSecond: scanned.description.details.samplesPerSecond };
+  const cue = findCueTracks(path, scanned.description, {
+    beside: sheets,
+    embedded: [
+      () => sheetInTags(parsed),
+      () => (layout.container === 'flac' ? sheetInFlacBlock(source, flac) : undefined),
+    ],
+  });
+  return { ...scanned, ...(cue && { cue }), ...(!sheets.isComplete && { hasUnreadSheets: true }) };
 }
 
 /** Equal for the discs of an album, each in a folder of its own. */

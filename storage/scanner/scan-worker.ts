@@ -2,6 +2,7 @@
 // reports each read in shared memory, so that its pool can tell slow from stuck, and steps back while music plays.
 import { parentPort, workerData } from 'node:worker_threads';
 import { codeOf, messageOf } from '../../lib/errors.ts';
+import { SheetReader } from './cue/folder-sheets.ts';
 import { Surroundings } from './tags/folder-facts.ts';
 import { scanFile } from './scan-file.ts';
 import { READS, type ScanReply, type ScanRequest, YIELDING } from './worker-messages.ts';
@@ -23,9 +24,10 @@ if (parentPort !== null) {
     readSince = performance.now();
   };
   const surroundings = new Surroundings();
+  const sheets = new SheetReader();
   port.on('message', ({ path, ...options }: ScanRequest) => {
     readSince = performance.now();
-    scanFile(path, { ...options, surroundings, between }).then(
+    scanFile(path, { ...options, surroundings, sheets, between }).then(
       (file) => port.postMessage({ kind: 'scanned', file } satisfies ScanReply),
       (error) => port.postMessage({ kind: 'failed', code: codeOf(error) ?? 'BAD_FILE', reason: messageOf(error) } satisfies ScanReply),
     );

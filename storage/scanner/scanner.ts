@@ -9,7 +9,8 @@ import { pathShown } from '../../lib/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { CodePage } from './tags/code-page.ts';
-import { UNKNOWN_TIME } from './folders/file-index.ts';
+import { NO_SHEETS } from './cue/sheet-stamp.ts';
+import { isUnchanged, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { SeenFile } from './folders/folder.ts';
 import { isBelow, type Look, ONLINE_ONLY, type Problem } from './folders/folder-look.ts';
 import { FolderTree, rootsOf } from './folders/folder-tree.ts';
@@ -55,7 +56,7 @@ export interface ScannerOptions extends FileListener {
 }
 
 /** One more whenever more is read of tags, or they are read otherwise: known files are then read again in the background. */
-const TAGS_VERSION = 3;
+const TAGS_VERSION = 4;
 
 /** Events come in bursts: one copy of an album is a hundred. */
 const GATHER_MS = 200;
@@ -146,7 +147,7 @@ export class Scanner {
       onOverflow: () => void this.rescan(),
       onFailure: (code) => {
         this.#watchFailed = true;
-        this.#trouble(`not all music folders can be watched: ${code}${WATCH_ADVICE[code] ?? ''}; they are looked at about every minute instead`);
+        this.#trouble(`cannot watch all music folders for changes: ${code}${WATCH_ADVICE[code] ?? ''}; checking them about once a minute instead`);
         this.#scheduleLook(LOOK_SOON_MS);
       },
     });
@@ -195,7 +196,7 @@ export class Scanner {
       ...this.#counts,
       scanning,
       songs: this.#known.index.songs,
-      problems: this.#known.problems.size + this.#lookProblems.length,
+      problems: this.#known.problems.size + this.#known.cueProblems.length + this.#lookProblems.length,
       rereading: this.#rereader.left,
       filesPerSecond: scanning && seconds > 0 ? filesDone / seconds : 0,
       // Small files cost their opening, large ones their bytes: the mean of both is a fair guess.
@@ -220,10 +221,10 @@ export class Scanner {
     return missing === false || this.isFolderMissing !== false ? this.isFolderMissing : missing;
   }
 
-  /** Files that are no songs, links that lead nowhere and folders that may not be read, with the reason. */
+  /** Files that are not songs, broken cue sheets, broken links and unreadable folders, with the reason. */
   problems(): Problem[] {
     const files = [...this.#known.problems].map(([path, reason]) => ({ path, reason }));
-    return [...files, ...this.#lookProblems].slice(0, FILE_PROBLEMS_MAX);
+    return [...files, ...this.#known.cueProblems, ...this.#lookProblems].slice(0, FILE_PROBLEMS_MAX);
   }
 
   /** @returns when no callback runs any more and all threads have ended */
@@ -264,7 +265,7 @@ export class Scanner {
     this.#dirty.add(folder);
     this.#gather ??= setTimeout(() => {
       this.#gather = undefined;
-      const folders = new Set(this.#dirty);
+      const folders = this.#tree?.withCoverUsers(this.#dirty) ?? new Set(this.#dirty);
       this.#dirty.clear();
       void this.#look(folders);
     }, GATHER_MS).unref();
@@ -300,7 +301,7 @@ export class Scanner {
       this.#scheduleLook(Math.max(soon ? LOOK_SOON_MS : LOOK_EVERY_MS, this.#pace.restMs));
     };
     this.#looking = this.#looking.then(look).catch((error: unknown) => {
-      this.#trouble(`the music folders could not be looked at, which is tried again in a minute: ${messageOf(error)}`);
+      this.#trouble(`cannot scan the music folders, retrying in a minute: ${messageOf(error)}`);
       this.#scheduleLook(LOOK_SOON_MS);
     });
     return this.#looking;
@@ -334,10 +335,15 @@ export class Scanner {
     for (const file of look.changed) {
       if (this.#running.has(file.path) || (folders !== undefined && this.#isYoung(file))) this.#settle(dirname(file.path));
       else if (this.#isKnownSound(file)) again.push(file);
-      else if (this.#queue.get(file.path)?.mtimeMs !== file.mtimeMs) files.push(file);
+      else if (!this.#isQueued(file)) files.push(file);
     }
     this.#enqueue(files);
     this.#rereader.add(again);
+  }
+
+  #isQueued({ path, mtimeMs, sheetStamp }: SeenFile): boolean {
+    const queued = this.#queue.get(path);
+    return queued?.mtimeMs === mtimeMs && queued.sheetStamp === sheetStamp;
   }
 
   /** Only the status of a song's file has changed, or what is read of its tags. */
@@ -355,7 +361,7 @@ export class Scanner {
   #takeRootProblems(problems: readonly Problem[]): void {
     for (const { path, reason } of problems) {
       const known = this.#rootProblems?.find((each) => each.path === path);
-      if (known?.reason !== reason) this.#trouble(`the music folder ${pathShown(path)} ${reason} (it is looked at again about every minute)`);
+      if (known?.reason !== reason) this.#trouble(`the music folder ${pathShown(path)} ${reason} (checking again about once a minute)`);
     }
     if (problems.length > 0 && !this.isFolderMissing) this.#scheduleLook(LOOK_SOON_MS);
     this.#rootProblems = problems;
@@ -384,6 +390,7 @@ export class Scanner {
     }
     for (const { path, sizeBytes } of files) {
       this.#rereader.delete(path);
+      if (this.#queue.get(path) !== undefined) continue;
       this.#counts.filesTotal += 1;
       this.#counts.bytesTotal += sizeBytes;
     }
@@ -421,9 +428,12 @@ export class Scanner {
     }
   }
 
-  #read({ path }: SeenFile, known?: FileDescription): Promise<ScannedFile | { readonly error: unknown }> {
+  #read(file: SeenFile, known?: FileDescription): Promise<ScannedFile | { readonly error: unknown }> {
+    const { path, sheetStamp = NO_SHEETS } = file;
+    const isUntouched = isUnchanged(this.#known.index.get(path), file);
     const root = this.#roots.find((each) => isBelow(path, each)) ?? dirname(path);
-    const request = { path, name: pathShown(relative(root, path)), tagEncoding: this.#options.tagEncoding, known };
+    const name = pathShown(relative(root, path));
+    const request = { path, name, tagEncoding: this.#options.tagEncoding, known, isUntouched, sheetStamp };
     return this.#pool.run(request).catch((error: unknown) => ({ error }));
   }
 

@@ -1,7 +1,8 @@
 // What a scan worker and its pool say to each other.
 import type { ScannedFile, ScanOptions } from './scan-file.ts';
 
-export interface ScanRequest extends Pick<ScanOptions, 'name' | 'tagEncoding' | 'known'> {
+export interface ScanRequest
+  extends Pick<ScanOptions, 'name' | 'tagEncoding' | 'known' | 'isUntouched' | 'sheetStamp'> {
   readonly path: string;
 }
 

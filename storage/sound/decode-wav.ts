@@ -23,8 +23,10 @@ interface WavFormat {
   readonly read: ReadSample;
 }
 
-/** @param prefix all in front of the sound @returns undefined for samples that need a decoder */
-export function wavFormat(prefix: Buffer): WavFormat | undefined {
+/** What the `fmt ` chunk says. @param prefix everything before the audio */
+export function wavFields(
+  prefix: Buffer,
+): Readonly<Record<'format' | 'channels' | 'samplesPerSecond' | 'bits', number>> | undefined {
   let at = prefix.indexOf('WAVE') + 4;
   const isFormat = (): boolean => prefix.toString('latin1', at, at + 4) === 'fmt ';
   while (at + 24 <= prefix.byteLength && !isFormat()) at += 8 + prefix.readUInt32LE(at + 4);
@@ -34,6 +36,14 @@ export function wavFormat(prefix: Buffer): WavFormat | undefined {
   const channels = prefix.readUInt16LE(at + 10);
   const samplesPerSecond = prefix.readUInt32LE(at + 12);
   const bits = prefix.readUInt16LE(at + 22);
+  return { format, channels, samplesPerSecond, bits };
+}
+
+/** @param prefix all in front of the sound @returns undefined for samples that need a decoder */
+export function wavFormat(prefix: Buffer): WavFormat | undefined {
+  const fields = wavFields(prefix);
+  if (!fields) return undefined;
+  const { format, channels, samplesPerSecond, bits } = fields;
   const read = READERS[`${format}/${bits}`];
   return read && channels > 0 ? { channels, samplesPerSecond, sampleBytes: bits / 8, read } : undefined;
 }

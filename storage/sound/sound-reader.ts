@@ -19,8 +19,8 @@ const HEAP_MIB_MAX = 256;
 const CLOSE_MS: Millis = 1_000;
 
 const BLAMES = {
-  starting: 'cannot be described: the process for it does not start',
-  reading: 'cannot be read: the disk does not answer',
+  starting: 'cannot be analysed: the analysis process failed to start',
+  reading: 'cannot be read: the disk is not responding',
 };
 
 export class SoundReader {
@@ -65,7 +65,7 @@ export class SoundReader {
   }
 
   #ask(file: SoundFile): Promise<SoundAnswer> {
-    if (this.#isClosed) throw new PeerError('CANCELLED', 'no further songs are described');
+    if (this.#isClosed) throw new PeerError('CANCELLED', 'audio analysis has stopped');
     clearTimeout(this.#idleTimer);
     const child = (this.#child ??= this.#start());
     return new Promise<SoundAnswer>((resolve, reject) => {
@@ -80,7 +80,7 @@ export class SoundReader {
       };
       const onEnd = (): void => {
         settle();
-        if (this.#isClosed) reject(new PeerError('CANCELLED', 'the song was not described to its end'));
+        if (this.#isClosed) reject(new PeerError('CANCELLED', 'the analysis of the song did not finish'));
         else if (doing === 'decoding') resolve({ kind: 'silent' });
         else reject(new PeerError('UNREADABLE', BLAMES[doing]));
       };

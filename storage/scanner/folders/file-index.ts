@@ -11,6 +11,7 @@ export interface Stamp {
   readonly song: boolean;
   /** As `KnownFile.disk`. The index keeps one string for all files of a disk. */
   readonly disk: string;
+  readonly sheetStamp?: number | undefined;
 }
 
 /** No file has it: one that is known with it as its mtime is read anew, as its ctime only its tags. */
@@ -34,6 +35,10 @@ export const isUnchanged = (known: Pick<Stamp, 'sizeBytes' | 'mtimeMs' | 'ctimeM
  */
 export const isOnNewDisk = (known: Pick<Stamp, 'disk'> | undefined, seen: Pick<SeenFile, 'disk'>): boolean =>
   seen.disk !== '' && seen.disk !== known?.disk;
+
+/** Whether the cue sheets beside a song have changed since it was read. */
+export const hasOtherSheets = (known: Stamp | undefined, seen: Pick<SeenFile, 'sheetStamp'>): boolean =>
+  known?.song === true && known.sheetStamp !== seen.sheetStamp;
 
 export interface Renamed {
   readonly from: string;

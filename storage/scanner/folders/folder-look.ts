@@ -3,7 +3,7 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { FILES_MAX, FOLDER_DEPTH_MAX } from '../../../lib/limits.ts';
-import { type FileIndex, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
+import { type FileIndex, hasOtherSheets, isAlike, isOnNewDisk, isUnchanged, type Renamed } from './file-index.ts';
 import { deviceOf, identityOf, listFolder, reasonOf } from './folder.ts';
 import type { Listing, Place, Problem, SeenFile, SeenFolder, StatOf } from './folder.ts';
 import type { KnownFolders } from './known-folders.ts';
@@ -144,6 +144,7 @@ export class FolderLook {
     if (listing === undefined) return;
     this.#folders.add(place);
     this.#takeIn(path, listing);
+    this.#problems.push(...listing.loneSheets);
     const below = { depth: depth + 1, isParentNew: isNew, isAsked: this.#isFull };
     for (const folder of listing.folders) {
       if (await this.#isElsewhere(folder)) continue;
@@ -252,7 +253,7 @@ export class FolderLook {
     const moved: Renamed[] = [];
     for (const file of this.#files.values()) {
       const known = index.get(file.path);
-      if (isUnchanged(known, file) && !isOnNewDisk(known, file)) continue;
+      if (isUnchanged(known, file) && !isOnNewDisk(known, file) && !hasOtherSheets(known, file)) continue;
       const from = known === undefined ? this.#findOn(missingDisks, file) : undefined;
       if (from === undefined) changed.push(file);
       else moved.push({ from, file });

@@ -1,7 +1,9 @@
 // The music folders and everything below them, as last seen.
 import { realpath } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
+import { DISC } from '../tags/path-words.ts';
 import type { FileIndex } from './file-index.ts';
 import { FolderLook, type FoundFolder, isBelow, type Look } from './folder-look.ts';
 import { deviceOf, identityOf, isEmptyOfMusic, type StatOf, statOf } from './folder.ts';
@@ -26,6 +28,15 @@ export class FolderTree {
     this.#options = options;
     this.#stat = options.stat ?? statOf;
     this.#folders = new KnownFolders(this.#stat);
+  }
+
+  /** Adds the folders whose songs may take their cover from one of these: the album around scans, and its discs. */
+  withCoverUsers(folders: ReadonlySet<string>): Set<string> {
+    const albums = new Set([...folders].map((path) => (ARTWORK_FOLDER.test(basename(path)) ? dirname(path) : path)));
+    const discs = this.#options.index
+      .folders()
+      .filter((path) => albums.has(dirname(path)) && DISC.test(basename(path)));
+    return new Set([...folders, ...albums, ...discs]);
   }
 
   /** @param asked folders to look at, without those below that are known; undefined looks at all */

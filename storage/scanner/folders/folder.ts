@@ -1,11 +1,15 @@
 // What lies in one folder, by the rules of a music library. Audio files count by their extension, and their content decides later.
 // Hidden files and the folders that systems make for themselves are left out. Links are followed, unless they lead nowhere.
 import type { Dirent, Stats } from 'node:fs';
-import { readdir, realpath, stat } from 'node:fs/promises';
-import { extname, join } from 'node:path';
+import { open, readdir, realpath, stat } from 'node:fs/promises';
+import { basename, dirname, extname, join } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
 import { isDoubtful, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
+import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';
 import { isAudioExtension } from '../formats/formats.ts';
+import { SIGNATURE_BYTES, unsupportedFormatOf } from '../formats/unsupported.ts';
+import { DISC } from '../tags/path-words.ts';
 
 /**
  * Folders in which systems keep deleted files, old versions and indexes. Each name is exactly what the system writes, because
@@ -44,6 +48,8 @@ export interface SeenFile {
   readonly isPlaceholder: boolean;
   /** See `Place.disk`. */
   readonly disk: string;
+  /** Identifies the state of the folder's cue sheets (`stampSheets`). Missing if it has none. */
+  readonly sheetStamp?: number;
 }
 
 /** A folder that is looked at, or was. */
@@ -71,6 +77,8 @@ export interface Problem {
 export interface Listing {
   readonly files: readonly SeenFile[];
   readonly folders: readonly SeenFolder[];
+  /** Cue sheets in a folder without audio files. */
+  readonly loneSheets: readonly Problem[];
   /** Links that dangle or loop. */
   readonly deadLinks: readonly Problem[];
   /** What is there and cannot be looked at, because its disk or server fails. */
@@ -103,15 +111,17 @@ const INLINE_BYTES_MAX = 4_096;
 /** Stats at once: the thread pool has four threads, and other work waits for them too. */
 const STATS_AT_ONCE = 16;
 
-const LINK_REASONS: Record<string, string> = { ENOENT: 'is a link to nothing', ELOOP: 'is a link that leads to itself' };
+const LONE_SHEET = 'is a cue sheet without a supported audio file in its folder';
 
-const SERVER_GONE = 'is on a server that does not answer';
+const LINK_REASONS: Record<string, string> = { ENOENT: 'is a broken link', ELOOP: 'is a circular link' };
+
+const SERVER_GONE = 'is on a server that is not responding';
 const REASONS: Record<string, string> = {
   ENOENT: 'does not exist',
   ENOTDIR: 'is not a folder',
-  EACCES: 'may not be read (permission denied)',
-  EPERM: 'may not be read (permission denied)',
-  EIO: 'cannot be read (the disk reports an error)',
+  EACCES: 'cannot be read (permission denied)',
+  EPERM: 'cannot be read (permission denied)',
+  EIO: 'cannot be read (disk error)',
   ENOTCONN: SERVER_GONE,
   ESTALE: SERVER_GONE,
   EHOSTDOWN: SERVER_GONE,
@@ -119,10 +129,29 @@ const REASONS: Record<string, string> = {
 /** Why the operating system does not let us look at a file or folder. */
 export const reasonOf = (error: unknown): string => REASONS[codeOf(error) ?? ''] ?? `cannot be read (${codeOf(error) ?? 'unknown error'})`;
 
-const isAudioName = (name: string): boolean => isAudioExtension(extname(name).slice(1));
+const isAudioName = (name: string): boolean =>
+  isAudioExtension(extname(name).slice(1)) || unsupportedFormatOf(name) !== undefined;
+
+/** Whether a file only shares its extension with an audio format, like an ISO image that is not an SACD. */
+async function isLookalike(path: string, isPlaceholder: boolean): Promise<boolean> {
+  const signature = unsupportedFormatOf(path)?.signature;
+  if (signature === undefined) return false;
+  // Opening a placeholder would download it.
+  const file = isPlaceholder ? undefined : await open(pathOnDisk(path)).catch(() => undefined);
+  if (file === undefined) return true;
+  try {
+    for (const position of signature.offsets) {
+      const { buffer } = await file.read({ buffer: Buffer.alloc(SIGNATURE_BYTES), position });
+      if (signature.pattern.test(buffer.toString('latin1'))) return false;
+    }
+    return true;
+  } finally {
+    await file.close();
+  }
+}
 
 /** One dot hides a file, also the "._song.mp3" that macOS writes beside a song. Two begin a title: "...Baby One More Time.mp3". */
-const isHidden = (name: string): boolean => name.startsWith('.') && !name.startsWith('..');
+export const isHidden = (name: string): boolean => name.startsWith('.') && !name.startsWith('..');
 
 type Entry = Pick<Dirent, 'name' | 'isFile' | 'isSymbolicLink'>;
 
@@ -156,6 +185,7 @@ export async function listFolder({ path: folder, disk }: Place, statOf: StatOf):
       if (stats.isDirectory()) folders.push({ path, identity: identityOf(stats), link });
       else if (stats.isFile() && isAudioName(entry.name)) {
         const isPlaceholder = stats.blocks === 0 && stats.size > INLINE_BYTES_MAX;
+        if (await isLookalike(path, isPlaceholder)) return;
         files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, isPlaceholder, disk });
       }
     } catch (error) {
@@ -169,12 +199,32 @@ export async function listFolder({ path: folder, disk }: Place, statOf: StatOf):
   const music = entries.filter(isMusic);
   for (let i = 0; i < music.length; i += STATS_AT_ONCE) await Promise.all(music.slice(i, i + STATS_AT_ONCE).map(look));
   if (files.length > 0) {
-    const besideMs = await lastChangeOf(entries.filter(({ name }) => PICTURE.test(name) || LYRICS.test(name)).map(({ name }) => join(folder, name)), statOf);
+    const besideMs = await lastChangeOf(await companionsOf(folder, entries), statOf);
     if (besideMs > 0) files.splice(0, files.length, ...files.map((file) => ({ ...file, ctimeMs: Math.max(file.ctimeMs, besideMs) })));
   }
+  const sheets = entries.map(({ name }) => name).filter(isSheetName);
+  if (sheets.length > 0 && files.length > 0) {
+    const sheetStamp = await stampSheets(folder, { sheets, audio: files.map(({ path }) => basename(path)) }, statOf);
+    for (const [i, file] of files.entries()) files[i] = { ...file, sheetStamp };
+  }
+  const loneSheets = files.length > 0 ? [] : sheets.map((name) => ({ path: join(folder, name), reason: LONE_SHEET }));
   // Real folders first, so that what is also linked to is found under its own name.
   folders.sort((a, b) => Number(a.link) - Number(b.link) || (a.path < b.path ? -1 : 1));
-  return { files, folders, deadLinks, unreadable };
+  return { files, folders, loneSheets, deadLinks, unreadable };
+}
+
+/** The lyrics and pictures that a folder's songs may use: also those in a folder of scans, and those of a box set. */
+async function companionsOf(folder: string, entries: readonly Entry[]): Promise<string[]> {
+  const pathsIn = (place: string, all: readonly Entry[], pattern: RegExp): string[] =>
+    all.filter(({ name }) => pattern.test(name)).map(({ name }) => join(place, name));
+  const paths = pathsIn(folder, entries, LYRICS);
+  for (const album of DISC.test(basename(folder)) ? [folder, dirname(folder)] : [folder]) {
+    const listed = album === folder ? entries : await entriesOf(album).catch(() => []);
+    paths.push(...pathsIn(album, listed, PICTURE));
+    for (const scans of pathsIn(album, listed, ARTWORK_FOLDER))
+      paths.push(...pathsIn(scans, await entriesOf(scans).catch(() => []), PICTURE));
+  }
+  return paths;
 }
 
 async function lastChangeOf(paths: readonly string[], statOf: StatOf): Promise<number> {

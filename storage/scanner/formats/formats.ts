@@ -23,6 +23,10 @@ export const CONTAINERS = {
   ape: { starts: ['MAC '], parser: 'audio/ape' },
   wavpack: { starts: ['wvpk'], parser: 'audio/wavpack' },
   musepack: { starts: ['MPCK', 'MP+'], parser: 'audio/musepack' },
+  dsf: { starts: ['DSD \x1c\0\0\0'], parser: 'audio/dsf' },
+  matroska: { starts: ['\x1a\x45\xdf\xa3'], parser: 'audio/matroska' },
+  // WebM begins like Matroska, and only its header tells them apart.
+  webm: { starts: [], parser: 'audio/webm' },
   mp3: { starts: [], parser: 'audio/mpeg' },
   aac: { starts: [], parser: 'audio/mpeg' },
 } as const satisfies Record<string, ContainerFormat>;
@@ -39,10 +43,10 @@ export interface Format {
 
 /** A codec without a row in its container is called by its own name, and the container's first row gives the rest. */
 const FORMATS: readonly Format[] = [
-  { container: 'mp3', codec: 'mp3', parsed: /layer 3/i, extensions: ['mp3'], contentType: 'audio/mpeg' },
-  { container: 'mp3', codec: 'mp2', parsed: /layer 2/i, extensions: ['mp2', 'mpa'], contentType: 'audio/mpeg' },
+  { container: 'mp3', codec: 'mp3', parsed: /layer 3/i, extensions: ['mp3', 'mpga'], contentType: 'audio/mpeg' },
+  { container: 'mp3', codec: 'mp2', parsed: /layer 2/i, extensions: ['mp2', 'mpa', 'm2a'], contentType: 'audio/mpeg' },
   { container: 'mp3', codec: 'mp1', parsed: /layer 1/i, extensions: ['mp1'], contentType: 'audio/mpeg' },
-  { container: 'aac', codec: 'aac', extensions: ['aac'], contentType: 'audio/aac' },
+  { container: 'aac', codec: 'aac', extensions: ['aac', 'adts'], contentType: 'audio/aac' },
   { container: 'flac', codec: 'flac', extensions: ['flac', 'fla'], contentType: 'audio/flac' },
   { container: 'mp4', codec: 'aac', parsed: /aac/i, extensions: ['m4a', 'mp4', 'm4b', 'm4r'], contentType: 'audio/mp4' },
   { container: 'mp4', codec: 'mp3', parsed: /layer 3/i, extensions: ['m4a'], contentType: 'audio/mp4' },
@@ -50,12 +54,15 @@ const FORMATS: readonly Format[] = [
   { container: 'ogg', codec: 'opus', parsed: /opus/i, extensions: ['opus'], contentType: 'audio/ogg' },
   { container: 'ogg', codec: 'flac', parsed: /flac/i, extensions: ['oga'], contentType: 'audio/ogg' },
   { container: 'ogg', codec: 'speex', parsed: /speex/i, extensions: ['spx'], contentType: 'audio/ogg' },
-  { container: 'wav', codec: 'wav', extensions: ['wav', 'wave'], contentType: 'audio/wav' },
+  { container: 'wav', codec: 'wav', extensions: ['wav', 'wave', 'bwf', 'rf64'], contentType: 'audio/wav' },
   { container: 'aiff', codec: 'aiff', extensions: ['aiff', 'aif', 'aifc'], contentType: 'audio/aiff' },
   { container: 'asf', codec: 'wma', extensions: ['wma'], contentType: 'audio/x-ms-wma' },
   { container: 'ape', codec: 'ape', extensions: ['ape'], contentType: 'audio/x-ape' },
   { container: 'wavpack', codec: 'wavpack', extensions: ['wv'], contentType: 'audio/x-wavpack' },
   { container: 'musepack', codec: 'musepack', extensions: ['mpc', 'mp+', 'mpp'], contentType: 'audio/x-musepack' },
+  { container: 'dsf', codec: 'dsd', extensions: ['dsf'], contentType: 'audio/x-dsf' },
+  { container: 'matroska', codec: 'opus', parsed: /opus/, extensions: ['mka', 'mkv'], contentType: 'audio/x-matroska' },
+  { container: 'webm', codec: 'opus', parsed: /opus/, extensions: ['webm', 'weba'], contentType: 'audio/webm' },
 ];
 
 const BY_EXTENSION: ReadonlyMap<string, Format> = new Map([...FORMATS].reverse().flatMap((format) => format.extensions.map((extension) => [extension, format])));
@@ -68,6 +75,8 @@ export const contentTypeOf = (suffix: string): string => BY_EXTENSION.get(suffix
 
 /** @param suffix as a description has it */
 export const containerOf = (suffix: string): Container => BY_EXTENSION.get(suffix)?.container ?? 'mp3';
+
+export const isMatroska = (container: Container): boolean => container === 'matroska' || container === 'webm';
 
 /** @param codec as the parser calls it; '' when it does not say. One without a row keeps its name */
 export function formatOf(container: Container, codec: string): Format {

@@ -37,3 +37,19 @@ export function findMdat(source: ByteSource): Range | undefined {
   }
   return mdat;
 }
+
+/** The sample formats of encrypted audio: Apple's FairPlay, Audible, and Common Encryption. */
+const PROTECTED_FORMATS = ['drms', 'aavd', 'enca'];
+
+const bodiesAt = (source: ByteSource, range: Range, [name, ...rest]: readonly string[]): Range[] =>
+  name === undefined
+    ? [range]
+    : [...boxesIn(source, range)].flatMap((box) => (box?.name === name ? bodiesAt(source, box.body, rest) : []));
+
+export function isProtectedMp4(source: ByteSource): boolean {
+  const path = ['moov', 'trak', 'mdia', 'minf', 'stbl', 'stsd'];
+  // The first sample format follows the version, the number of entries and the entry's size.
+  return bodiesAt(source, { start: 0, end: source.size }, path).some(({ start }) =>
+    PROTECTED_FORMATS.includes(source.read(start + 12, 4).toString('latin1')),
+  );
+}

@@ -4,7 +4,9 @@
 import { PREFIX_BYTES_MAX } from '../../../lib/limits.ts';
 import type { ByteSource, Range } from '../byte-source.ts';
 import { type Container, containerAt } from './formats.ts';
+import { findDsfData } from './layout-dsf.ts';
 import { findFlacFrames } from './layout-flac.ts';
+import { findMatroskaAudio } from './layout-matroska.ts';
 import { findMdat } from './layout-mp4.ts';
 import { findOggPages } from './layout-ogg.ts';
 import { findRiffData } from './layout-riff.ts';
@@ -40,6 +42,10 @@ function findPayload(source: ByteSource): Layout | undefined {
       return found(findRiffData(source, front.end));
     case 'mp4':
       return found(findMdat(source));
+    case 'dsf':
+      return found(findDsfData(source, front.end));
+    case 'matroska':
+      return { ...findMatroskaAudio(source, front.end), audio: true };
     case 'asf':
       return found(undefined);
     case 'ape':
@@ -55,7 +61,10 @@ function findPayload(source: ByteSource): Layout | undefined {
   return front.end > 0 ? { container: 'mp3', audio: false, payload: wholeFile(source) } : undefined;
 }
 
-/** @returns undefined when nothing in the file's head is audio that we know */
+/**
+ * @returns undefined when nothing in the file's head is audio that we know
+ * @throws PeerError BAD_FILE or NOT_AUDIO for a DSF or Matroska file that can't be shared
+ */
 export function findLayout(source: ByteSource): Layout | undefined {
   const layout = findPayload(source);
   if (layout === undefined) return undefined;

@@ -1,22 +1,12 @@
 // Pictures and lyrics that lie beside music, read from the disk. A scan gives them their ids. Whoever shows or sends
 // one later has to find the same file.
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import { LYRICS_BYTES_MAX, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
+import { LYRICS_BYTES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
-import { coverAmong, coverFolders, lyricsPath } from './companion-names.ts';
+import { lyricsPath } from './companion-names.ts';
 
 /** The names in a folder; none where it cannot be read. */
 export const namesIn = (folder: string): Promise<string[]> => readdir(pathOnDisk(folder)).catch(() => []);
-
-/** The covers that may belong to a folder's music. The first one does, as long as it stays the same. */
-export async function* coversFor(folder: string): AsyncGenerator<Buffer, undefined> {
-  for (const place of coverFolders(folder)) {
-    const name = coverAmong(await namesIn(place));
-    const cover = name === undefined ? undefined : await readUpTo(join(place, name), TAG_READ_BYTES_MAX);
-    if (cover !== undefined) yield cover;
-  }
-}
 
 /** @param lyrics those of its folder, by the names of their songs @returns undefined where a music file has none */
 export async function lyricsFor(path: string, lyrics: ReadonlyMap<string, string>): Promise<Buffer | undefined> {
@@ -25,7 +15,7 @@ export async function lyricsFor(path: string, lyrics: ReadonlyMap<string, string
 }
 
 /** @returns undefined for a file that is larger, or cannot be read */
-async function readUpTo(path: string, bytesMax: number): Promise<Buffer | undefined> {
+export async function readUpTo(path: string, bytesMax: number): Promise<Buffer | undefined> {
   const onDisk = pathOnDisk(path);
   const stats = await stat(onDisk).catch(() => undefined);
   return stats?.isFile() && stats.size <= bytesMax ? readFile(onDisk).catch(() => undefined) : undefined;

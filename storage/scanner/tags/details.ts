@@ -1,29 +1,39 @@
 // What a file's tags and headers say beyond title, artist and album: read once with them, for everything that is built on songs.
 import { coverId } from '../../../lib/music/sidecars.ts';
-import type { Cover, FileDetails, Loudness, MusicBrainzIds } from '../../../lib/music/file-details.ts';
+import type { Cover, FileDetails, MusicBrainzIds } from '../../../lib/music/file-details.ts';
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
+import { cleanNumber } from './clean-text.ts';
+import { type Credit, creditOf, splitNames } from './credits.ts';
+import { extendedTagsOf } from './extended-details.ts';
+import { tagNames } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
+import { isUnknownArtist } from './path-words.ts';
 import type { Silence } from './silence.ts';
-import { cleanNumber, cleanText, isUnknownArtist, type TagTexts } from './tags.ts';
+import { gainsOf } from './tag-gains.ts';
+import type { TagTexts } from './tags.ts';
+import { sideOf } from './track-numbers.ts';
 
-/** Opus gains are relative to -23 LUFS in steps of 1/256 dB (RFC 7845), those of ReplayGain 2 to -18. */
-const R128_STEPS_PER_DB = 256;
-const R128_TO_REPLAYGAIN_DB = 5;
-/** Beyond this a gain is a typing error that would hurt somebody's ears. */
-const GAIN_DB_MAX = 60;
-const PEAK_MAX = 100;
+const COMPOSER = tagNames('COMPOSER TCOM TCM ©wrt WM/Composer');
 
-/** Two names in one text, as people and players write them; 'AC/DC' has no spaces. */
-const BETWEEN_NAMES = /\s*;\s*|\s+\/\s+/;
+const SORT_NAMES = {
+  titlesort: tagNames('TITLESORT TSOT TST XSOT sonm WM/TitleSortOrder SORT_NAME'),
+  artistsort: tagNames('ARTISTSORT TSOP TSP XSOP soar WM/ArtistSortOrder SORT_ARTIST'),
+  albumsort: tagNames('ALBUMSORT TSOA TSA XSOA soal WM/AlbumSortOrder SORT_ALBUM'),
+  albumartistsort: tagNames('ALBUMARTISTSORT TSO2 TS2 soaa WM/AlbumArtistSortOrder SORT_ALBUM_ARTIST'),
+};
 
-const loudness = (gainDb: number | undefined, peak: number | undefined): Loudness | null =>
-  gainDb === undefined || !Number.isFinite(gainDb) || Math.abs(gainDb) > GAIN_DB_MAX ? null : { gainDb, peak: peak !== undefined && peak > 0 && peak < PEAK_MAX ? peak : 0 };
-
-function r128(parsed: ParsedTags, name: string): number | undefined {
-  const value = parsed.native.vorbis?.find(({ id }) => id.toUpperCase() === name)?.value;
-  const steps = typeof value === 'string' && /^\s*[+-]?\d+\s*$/.test(value) ? Number(value) : undefined;
-  return steps === undefined ? undefined : steps / R128_STEPS_PER_DB + R128_TO_REPLAYGAIN_DB;
-}
+const CREDIT_NAMES = {
+  artist: {
+    frames: tagNames('TPE1 TP1'),
+    list: tagNames('ARTISTS WM/ARTISTS DISCOGS_ARTISTS DISCOGS_ARTIST_NAME'),
+    sorts: [...tagNames('ARTISTSSORT'), ...SORT_NAMES.artistsort],
+  },
+  albumartist: {
+    frames: tagNames('TPE2 TP2'),
+    list: tagNames('ALBUMARTISTS WM/AlbumArtists'),
+    sorts: [...tagNames('ALBUMARTISTSSORT'), ...SORT_NAMES.albumartistsort],
+  },
+};
 
 const uuid = (text: unknown): string => (typeof text === 'string' && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text.trim()) ? text.trim().replaceAll('-', '').toLowerCase() : '');
 const uuids = (texts: readonly string[] | undefined): string[] => (texts ?? []).flatMap((text) => text.split(/[/;,\s]+/)).slice(0, TAG_VALUES_MAX).map(uuid).filter((id) => id !== '');
@@ -50,10 +60,19 @@ function coverIn(parsed: ParsedTags): Cover | null {
   return picture === undefined ? null : { id: coverId(picture), place: 'tags' };
 }
 
-/** Names one by one; none where the text that is shown is the only one. */
-function names(texts: readonly string[], shown: string): string[] {
-  const each = [...new Set(texts.flatMap((text) => text.split(BETWEEN_NAMES)).filter((name) => name !== '' && !isUnknownArtist(name)))].slice(0, TAG_VALUES_MAX);
-  return each.length === 1 && each[0] === shown ? [] : each;
+function creditIn(
+  texts: TagTexts,
+  field: keyof typeof CREDIT_NAMES,
+  { shown, ids }: { readonly shown: string; readonly ids: number },
+): Credit {
+  const { native } = texts;
+  const { frames, list, sorts } = CREDIT_NAMES[field];
+  const parsed = texts.all(field);
+  // The parser has cut the names in ID3v2.3 at every '/', and dropped the spaces that tell "A / B" from "AC/DC".
+  const written = (parsed.joint === '/' ? native.find(frames) : parsed).texts.filter((text) => !isUnknownArtist(text));
+  const isSeveral = written.length > 1 || written[0]?.includes('/') === true;
+  const credits = isSeveral ? written : [shown];
+  return creditOf({ shown, ids, credits, listed: native.find(list), sorts: native.find(sorts).texts });
 }
 
 export interface DetailsWith {
@@ -66,16 +85,21 @@ export interface DetailsWith {
   readonly hasLyrics: boolean;
 }
 
-export function detailsOf(parsed: ParsedTags, { texts, silence, shown, beside, hasLyrics }: DetailsWith): Omit<FileDetails, 'guessed' | 'addedMs' | 'changedMs' | 'folder' | 'formerAlbums'> {
+export function detailsOf(parsed: ParsedTags, { texts, silence, shown, beside, hasLyrics }: DetailsWith): Omit<FileDetails, 'guessed' | 'addedMs' | 'changedMs' | 'folder' | 'formerAlbums' | 'formerArtists'> {
   const { common, format } = parsed;
-  // ID3v2.3 parts names by '/', also those that have one: there only a tag for several artists tells them apart.
-  const artists = texts.all('artist');
-  const several = parsed.native['ID3v2.3']?.some(({ id }) => id === 'TXXX:ARTISTS') || artists.joint !== '/';
-  // A tag for several artists adds names. The parser also fills this list from the artist alone, in the wrong code page.
-  const listed = (common.artists ?? []).map((name) => cleanText(name));
-  const albumArtists = texts.all('albumartist');
-  const track = loudness(common.replaygain_track_gain?.dB ?? r128(parsed, 'R128_TRACK_GAIN') ?? format.trackGain, common.replaygain_track_peak?.ratio ?? format.trackPeakLevel);
+  const { native } = texts;
+  const musicBrainz = musicBrainzIds(parsed);
+  const artists = creditIn(texts, 'artist', { shown: shown.artist, ids: musicBrainz.artists.length });
+  const albumArtists = creditIn(texts, 'albumartist', {
+    shown: shown.albumArtist,
+    ids: musicBrainz.albumArtists.length,
+  });
+  const extended = extendedTagsOf(native);
+  const side = sideOf(native);
+  const sortName = (field: keyof typeof SORT_NAMES): string => texts.first(field) || native.first(SORT_NAMES[field]);
   return {
+    ...extended,
+    discTitle: extended.discTitle || (side && `Side ${side}`),
     compilation: common.compilation === true,
     tracks: cleanNumber(common.track?.of, 9_999),
     discs: cleanNumber(common.disk?.of, 999),
@@ -83,20 +107,21 @@ export function detailsOf(parsed: ParsedTags, { texts, silence, shown, beside, h
     channels: cleanNumber(format.numberOfChannels, 255),
     bitsPerSample: cleanNumber(format.bitsPerSample, 255),
     ...silence,
-    trackLoudness: track,
-    albumLoudness: loudness(common.replaygain_album_gain?.dB ?? r128(parsed, 'R128_ALBUM_GAIN'), common.replaygain_album_peak?.ratio),
+    ...gainsOf(native, format),
     cover: coverIn(parsed) ?? beside.cover,
     hasLyrics: hasLyrics || beside.lyricsFile !== '',
     lyricsFile: beside.lyricsFile,
-    artists: several ? names(listed.length > artists.texts.length ? listed : artists.texts, shown.artist) : [],
-    albumArtists: albumArtists.joint === '/' ? [] : names(albumArtists.texts, shown.albumArtist),
-    composers: (common.composer ?? []).slice(0, TAG_VALUES_MAX).map((name) => cleanText(name)).filter((name) => name !== ''),
-    musicBrainz: musicBrainzIds(parsed),
+    artists: artists.names,
+    artistSorts: artists.sorts,
+    albumArtists: albumArtists.names,
+    albumArtistSorts: albumArtists.sorts,
+    composers: splitNames(native.find(COMPOSER)),
+    musicBrainz,
     sort: {
-      title: texts.first('titlesort'),
-      artist: texts.first('artistsort'),
-      album: texts.first('albumsort'),
-      albumArtist: texts.first('albumartistsort'),
+      title: sortName('titlesort'),
+      artist: sortName('artistsort'),
+      album: sortName('albumsort'),
+      albumArtist: sortName('albumartistsort'),
     },
   };
 }

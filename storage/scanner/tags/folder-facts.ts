@@ -2,14 +2,14 @@
 // files are named. Asked once for a folder, since its files are read one after the other.
 import { closeSync, openSync, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
-import { coverId, lyricsId } from '../../../lib/music/sidecars.ts';
-import type { Cover } from '../../../lib/music/file-details.ts';
+import { lyricsId } from '../../../lib/music/sidecars.ts';
 import { CODE_PAGE_FILES_MAX } from '../../../lib/limits.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { type ByteSource, FileSource } from '../byte-source.ts';
-import { coversFor, lyricsFor, namesIn } from './beside-music.ts';
+import { FolderCovers } from '../covers/folder-covers.ts';
+import { lyricsFor, namesIn } from './beside-music.ts';
 import { type CodePage, codePageOf, decodeText } from './code-page.ts';
-import { coverAmong, lyricsAmong } from './companion-names.ts';
+import { lyricsAmong } from './companion-names.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { type FolderNames, folderNamesOf } from './guess-tags.ts';
 import { type Id3v2, readId3v2 } from './id3v2.ts';
@@ -22,13 +22,11 @@ export interface TaggedFile {
 }
 
 class FolderFacts {
-  /** The name of the one that stands for the album. */
-  readonly picture: string | undefined;
+  readonly covers: FolderCovers;
   readonly #folder: string;
   readonly #names: readonly string[];
   /** By the names of the songs that they belong to. */
   readonly #lyrics: ReadonlyMap<string, string>;
-  #cover: Promise<Cover | null> | undefined;
   #songs: readonly Latin1Texts[] | undefined;
   #songNames: FolderNames | undefined;
   readonly #pages = new Map<string, CodePage>();
@@ -36,13 +34,8 @@ class FolderFacts {
   constructor(folder: string, names: readonly string[]) {
     this.#folder = folder;
     this.#names = names;
-    this.picture = coverAmong(names);
+    this.covers = new FolderCovers(folder, names);
     this.#lyrics = lyricsAmong(names);
-  }
-
-  /** A disc's folder without a picture has that of the album around it. */
-  get cover(): Promise<Cover | null> {
-    return (this.#cover ??= readCover(this.#folder));
   }
 
   /** For files without tags alone: a large folder takes some milliseconds. */
@@ -90,11 +83,6 @@ class FolderFacts {
   }
 }
 
-async function readCover(folder: string): Promise<Cover | null> {
-  const { value: picture } = await coversFor(folder).next();
-  return picture === undefined ? null : { id: coverId(picture), place: 'folder' };
-}
-
 function readLatin1Texts(path: string): Latin1Texts | undefined {
   let descriptor: number | undefined;
   try {
@@ -113,17 +101,15 @@ function readLatin1Texts(path: string): Latin1Texts | undefined {
 
 const changedAt = (path: string): number => statSync(pathOnDisk(path), { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
-/** The facts of the folder that was asked for last, as long as nothing came to it or left it, and its picture is the same. */
+/** The facts of the folder that was asked for last, as long as nothing came to it or left it. */
 export class Surroundings {
-  #last: { readonly folder: string; readonly stamp: string; readonly facts: FolderFacts } | undefined;
+  #last: { readonly folder: string; readonly stamp: number; readonly facts: FolderFacts } | undefined;
 
   async of(path: string): Promise<FolderFacts> {
     const folder = dirname(path);
-    if (this.#last?.folder === folder && this.#last.stamp === stampOf(folder, this.#last.facts)) return this.#last.facts;
+    if (this.#last?.folder === folder && this.#last.stamp === changedAt(folder)) return this.#last.facts;
     const facts = new FolderFacts(folder, await namesIn(folder));
-    this.#last = { folder, stamp: stampOf(folder, facts), facts };
+    this.#last = { folder, stamp: changedAt(folder), facts };
     return facts;
   }
 }
-
-const stampOf = (folder: string, { picture }: FolderFacts): string => `${changedAt(folder)} ${picture === undefined ? '' : changedAt(join(folder, picture))}`;

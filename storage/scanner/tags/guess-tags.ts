@@ -119,6 +119,12 @@ function placeOf(path: readonly string[]): Place {
   return { artist: named, album: album.join(' - ') || last.name, disc, year, says: isAlbum ? ON_ALBUM : IN_FOLDER };
 }
 
+/** The disc that a file's folder names, as "CD2" and "Blue Hour (Disc 2)" do; otherwise 0. */
+export function discOfFolder(path: string): number {
+  const folders = path.split(/[\\/]/).slice(0, -1);
+  return /\d/.test(folders.slice(-2).join()) ? placeOf(folders).disc : 0;
+}
+
 interface Names {
   readonly artist: string;
   readonly album: string;

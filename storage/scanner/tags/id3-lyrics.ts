@@ -2,7 +2,8 @@
 // of those that it stumbles over.
 import { LYRICS_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Frame } from './id3v2-frames.ts';
-import { type Lyrics, parseLyrics } from './lyrics.ts';
+import { type TimedText, wordsOf } from './lrc-line.ts';
+import { type Lyrics, type LyricsLine, parseLyrics } from './lyrics.ts';
 import { readPlainText } from './plain-text.ts';
 
 /** Unit of the times in SYLT. The other one is MPEG frames, which no tagger writes that people use. */
@@ -52,23 +53,27 @@ function unsynced(content: Buffer): Lyrics | undefined {
   return parseLyrics(frame.text(), content.toString('latin1', 1, 4));
 }
 
+function lineOf(syllables: readonly TimedText[]): LyricsLine & { readonly startMs: number } {
+  const words = wordsOf(syllables);
+  const text = words.map((word) => word.text).join('');
+  return { text, startMs: syllables[0]?.startMs ?? 0, ...(words.length > 1 && { words }) };
+}
+
 function synced(content: Buffer): Lyrics | undefined {
   if (!SUNG_KINDS.includes(content[5] ?? 0)) return undefined;
   const frame = new FrameText(content, 6);
   frame.text();
-  const parts: { text: string; readonly startMs: number }[] = [];
+  const parts: TimedText[] = [];
   while (!frame.isOver) parts.push({ text: frame.text(), startMs: frame.timeMs() });
   // Where lines are marked, what has no mark is the next syllable of one.
   const areSyllables = parts.slice(1).some(({ text }) => /^[\r\n]/.test(text));
-  const lines: typeof parts = [];
+  const lines: TimedText[][] = [];
   for (const part of parts) {
     const last = lines.at(-1);
-    if (areSyllables && last !== undefined && !/^[\r\n]/.test(part.text)) last.text += part.text;
-    else lines.push({ ...part });
+    if (areSyllables && last !== undefined && !/^[\r\n]/.test(part.text)) last.push(part);
+    else lines.push([part]);
   }
-  const sung = lines
-    .map(({ text, startMs }) => ({ text: text.trim(), startMs }))
-    .sort((a, b) => a.startMs - b.startMs);
+  const sung = lines.map(lineOf).sort((a, b) => a.startMs - b.startMs);
   const plain = parseLyrics(sung.map(({ text }) => text).join('\n'), content.toString('latin1', 1, 4));
   return plain && content[4] === MILLISECONDS ? { ...plain, synced: true, lines: sung } : plain;
 }

@@ -2,6 +2,8 @@
 // extended header, wrapped or malformed frames, or a code page that no frame can name. It is handed a tag without any of these.
 import type { ByteSource } from '../byte-source.ts';
 import { type Frame, type Frames, framesOf } from './id3v2-frames.ts';
+import { type TagText, textsOfFrame } from './id3v2-texts.ts';
+import { readPlainText } from './plain-text.ts';
 import { ID3V2_HEADER_BYTES, type LeadingTag, leadingTags } from '../formats/layout-tags.ts';
 
 export interface Id3v2 {
@@ -18,6 +20,8 @@ export interface Id3v2 {
    * @param decode called for each of `latin1`, whose code page the caller knows better
    */
   plain(decode: (bytes: Uint8Array) => string): Buffer;
+  /** The tag's texts as they were written, and its type as music-metadata names it. */
+  written(decode: (bytes: Uint8Array) => string): { readonly type: string; readonly texts: readonly TagText[] };
 }
 
 /** Frames that say what a song is. */
@@ -85,6 +89,11 @@ export function readId3v2(source: ByteSource): Id3v2 | undefined {
     plain(decode) {
       if (intact && latin1.length === 0) return source.read(tag.start, ID3V2_HEADER_BYTES + tag.bodyBytes);
       return writeTag(tag.version, frames.map((frame) => ({ id: frame.id, content: unicodeOf(frame, decode) })));
+    },
+    written(decode) {
+      // Where all names are ASCII, a © in a comment must not decide the code page of the album.
+      const read = latin1.length > 0 ? decode : readPlainText;
+      return { type: `ID3v2.${tag.version}`, texts: frames.flatMap((frame) => textsOfFrame(frame, read)) };
     },
   };
 }

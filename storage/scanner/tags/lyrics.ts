@@ -1,12 +1,15 @@
 // The words of a song, from the text that people keep them in. Text with times is LRC: '[01:02.50]' in front of each
 // line.
-import { LYRICS_BYTES_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { cleanText } from './tags.ts';
+import { LYRICS_BYTES_MAX, LYRICS_REPEATS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { type LrcLine, type LyricsWord, parseLrcLine } from './lrc-line.ts';
+import { cleanText } from './clean-text.ts';
 
 export interface LyricsLine {
   /** When the line is sung; null in lyrics without times. */
   readonly startMs: number | null;
   readonly text: string;
+  /** Present if the words or syllables have times of their own. */
+  readonly words?: LyricsWord[];
 }
 
 export interface Lyrics {
@@ -18,17 +21,42 @@ export interface Lyrics {
   readonly language?: string;
 }
 
-/** Some programs write a comma or a colon in front of the fraction, and some leave it out. */
-const TIME = /\[(\d{1,3}):(\d{1,2})(?:[.,:](\d{1,3}))?\]/;
-const TIMES_IN_FRONT = new RegExp(`^(?:\\s*${TIME.source})+`);
-const ALL_TIMES = new RegExp(TIME, 'g');
-/** Times of single words, which some karaoke programs write. */
-const WORD_TIMES = /<\d{1,3}:\d{1,2}(?:[.,:]\d{1,3})?>\s?/g;
-/** What a file says of itself. Other words in brackets are sung, or name a part: '[Chorus: all]'. */
-const ABOUT = /^\s*\[(ti|ar|al|au|lr|by|re|ve|tool|id|la|lang|length|offset|#):(.*)\]\s*$/i;
+/** Headers that describe the file. Other words in brackets are sung, or name a part: '[Chorus: all]'. */
+const HEADER_NAMES =
+  'ti|ar|al|au|lr|by|re|ve|tool|id|la|lang|language|length|offset|#|' +
+  'title|artist|album|author|encoding|total|hash|sign|qq|kana|key|url|version';
+/** A value may contain brackets, and a line may hold several headers. */
+const HEADER = new RegExp(String.raw`^\[\s*(${HEADER_NAMES})\s*:((?:[^[\]]|\[[^[\]]*\])*|.*)\]\s*`, 'i');
+/** Programs invent further headers. They can be told from lyrics only above the first line with a time. */
+const UNKNOWN_HEADER = /^\[[\w -]+:.*\]$/;
 
-function timeOf([, minutes, seconds, fraction = '']: RegExpMatchArray): number {
-  return Number(minutes) * 60_000 + Number(seconds) * 1_000 + Math.round(Number(`0.${fraction}0`) * 1_000);
+/** Moves a line's words in time, but not to before the start of the song. */
+const shifted = (words: readonly LyricsWord[], byMs: number): LyricsWord[] =>
+  words.map(({ startMs, endMs, text }) => ({
+    startMs: Math.max(0, startMs + byMs),
+    ...(endMs !== undefined && { endMs: Math.max(0, endMs + byMs) }),
+    text,
+  }));
+
+function timedLines(lines: readonly LrcLine[], offsetMs: number): LyricsLine[] {
+  const timed: (LyricsLine & { readonly startMs: number })[] = [];
+  let lastMs: number | undefined;
+  for (const { startsMs, text, words } of lines) {
+    const isUntimed = startsMs.length === 0;
+    if (isUntimed && (text === '' || (lastMs === undefined && UNKNOWN_HEADER.test(text)))) continue;
+    const keepsWords = words.length > 0 && text.length <= TAG_CHARACTERS_MAX && startsMs.length <= LYRICS_REPEATS_MAX;
+    // A line without a time belongs to the one before it: a translation, or the rest of a long line.
+    for (const startMs of isUntimed ? [lastMs ?? 0] : startsMs) {
+      timed.push({
+        // A positive offset shows the lines earlier.
+        startMs: Math.max(0, startMs - offsetMs),
+        text: text.slice(0, TAG_CHARACTERS_MAX),
+        ...(keepsWords && { words: shifted(words, startMs - (startsMs[0] ?? 0) - offsetMs) }),
+      });
+    }
+    lastMs = startsMs.at(-1) ?? lastMs;
+  }
+  return timed.sort((a, b) => a.startMs - b.startMs);
 }
 
 const isLanguage = (language: string): boolean =>
@@ -36,42 +64,27 @@ const isLanguage = (language: string): boolean =>
 
 /** @param language as the tag says that holds the text @returns undefined where nothing is sung */
 export function parseLyrics(text: string, language = ''): Lyrics | undefined {
-  const timed: { readonly startMs: number; readonly text: string }[] = [];
-  const plain: string[] = [];
+  const lines: LrcLine[] = [];
   let offsetMs = 0;
-  let lastMs = 0;
-  let synced = false;
   let named = language;
-  for (const written of text.split(/\r\n|\r|\n/)) {
+  for (const written of text.split(/\r\n|[\r\n\u2028\u2029]/)) {
     // Text that was copied from a web page has spaces of another kind.
-    const line = cleanText(written.replaceAll('\u00a0', ' '), LYRICS_BYTES_MAX);
-    const [, about, value = ''] = ABOUT.exec(line) ?? [];
-    if (about !== undefined) {
-      if (about.toLowerCase() === 'offset') offsetMs = Number.parseInt(value.trim(), 10) || 0;
-      if (/^la/i.test(about)) named = value.trim();
-      continue;
+    let line = cleanText(written.replaceAll('\u00a0', ' '), LYRICS_BYTES_MAX);
+    const hasHeader = HEADER.test(line);
+    for (let header = HEADER.exec(line); header !== null; header = HEADER.exec(line)) {
+      const [whole, name = '', value = ''] = header;
+      if (/^offset$/i.test(name)) offsetMs = Number.parseInt(value.trim().slice(0, 9), 10) || 0;
+      if (/^la/i.test(name)) named = value.trim();
+      line = line.slice(whole.length);
     }
-    const [times = ''] = TIMES_IN_FRONT.exec(line) ?? [];
-    const starts = [...times.matchAll(ALL_TIMES)].map(timeOf);
-    const words = line.slice(times.length).replace(WORD_TIMES, '').trim();
-    const sung = starts.length === 0 ? words : words.replace(ALL_TIMES, '');
-    plain.push(sung);
-    synced ||= starts.length > 0;
-    // A line without a time belongs to the one before it: a translation, or the rest of a long line.
-    if (starts.length === 0 && sung !== '') starts.push(lastMs);
-    // A chorus has several times, and may be copied for each.
-    for (const startMs of starts) timed.push({ startMs, text: sung.slice(0, TAG_CHARACTERS_MAX) });
-    lastMs = starts.at(-1) ?? lastMs;
+    if (!hasHeader || line !== '') lines.push(parseLrcLine(line));
   }
-  if (plain.every((line) => line === '')) return undefined;
-  const known = isLanguage(named) ? { language: named.toLowerCase() } : {};
-  if (!synced) {
-    const lines = withoutEmptyEnds(plain).map((line) => ({ startMs: null, text: line }));
-    return { synced, lines, ...known };
-  }
-  // A positive offset shows the lines earlier.
-  const lines = timed.map(({ startMs, text: sung }) => ({ startMs: Math.max(0, startMs - offsetMs), text: sung }));
-  return { synced, lines: lines.sort((a, b) => a.startMs - b.startMs), ...known };
+  const synced = lines.some(({ startsMs }) => startsMs.length > 0);
+  const shown = synced
+    ? timedLines(lines, offsetMs)
+    : withoutEmptyEnds(lines.map((line) => line.text)).map((line) => ({ startMs: null, text: line }));
+  if (shown.every((line) => line.text === '')) return undefined;
+  return { synced, lines: shown, ...(isLanguage(named) && { language: named.toLowerCase() }) };
 }
 
 function withoutEmptyEnds(lines: readonly string[]): readonly string[] {

@@ -4,8 +4,10 @@ import type { IAudioMetadata, IFormat, IOptions } from 'music-metadata';
 import { TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import { asfPictures } from './asf-pictures.ts';
 import { bufferSource, type ByteSource, replaceStart } from '../byte-source.ts';
-import { type Container, CONTAINERS } from '../formats/formats.ts';
-import type { Id3v2 } from './id3v2.ts';
+import { type Container, CONTAINERS, isMatroska } from '../formats/formats.ts';
+import { type Id3v2, readId3v2 } from './id3v2.ts';
+import { matroskaTags } from './matroska-tags.ts';
+import { readDsfHead } from '../formats/layout-dsf.ts';
 import type { Layout } from '../formats/layout.ts';
 import type { OggStream } from '../formats/layout-ogg.ts';
 import { flacHeadOf } from '../formats/ogg-flac.ts';
@@ -18,7 +20,7 @@ function blobOf(source: ByteSource, { start, type }: { readonly start: number; r
     type,
     slice: (from = 0, to = size) => ({
       arrayBuffer: async (): Promise<ArrayBuffer> => {
-        if (to - from > TAG_READ_BYTES_MAX) throw new RangeError('a tag that is larger than any picture');
+        if (to - from > TAG_READ_BYTES_MAX) throw new RangeError('the tags are too large');
         return new Uint8Array(source.read(start + from, to - from)).buffer;
       },
     }),
@@ -27,11 +29,15 @@ function blobOf(source: ByteSource, { start, type }: { readonly start: number; r
 }
 
 export interface ParsedTags {
+  /** The lyrics in an ID3v2 tag that is not at the start of the file. */
+  readonly lyricsFrames?: Id3v2['lyrics'];
   readonly format: Partial<IFormat>;
   /** One value for each field, whatever the kind of tag. */
   readonly common: Partial<IAudioMetadata['common']>;
   /** Each tag as it stands in the file. */
   readonly native: IAudioMetadata['native'];
+  /** The ID3v2 tag at the start of the file, without the parser's changes. */
+  readonly id3v2?: ReturnType<Id3v2['written']>;
 }
 
 /** Loaded when the first file comes: a peer that scans nothing does not pay for it. */
@@ -67,6 +73,25 @@ export interface ParseOptions {
   readonly decode: (bytes: Uint8Array) => string;
 }
 
+/** The ID3v2 tag at the end of a DSF file needs the same repairs as one at the start of an MP3. */
+async function parseDsf({ source, layout }: ParsedFile, { start, decode }: ParseOptions): Promise<ParsedTags> {
+  const head = readDsfHead(source, start);
+  if (head === undefined) return { format: {}, common: {}, native: {} };
+  const tail = replaceStart(source, Buffer.alloc(0), Math.max(head.tagAt ?? 0, head.audio.end));
+  const id3v2 = readId3v2(tail);
+  const asMp3: ParsedFile = { source: tail, layout: { ...layout, container: 'mp3' }, stream: undefined };
+  const parsed = await parseTags(asMp3, { start: 0, id3v2, decode });
+  const { channels, samplesPerSecond: sampleRate, samples } = head;
+  const format = { numberOfChannels: channels, sampleRate, bitsPerSample: 1, duration: samples / sampleRate };
+  return { ...parsed, format, lyricsFrames: id3v2?.lyrics ?? [] };
+}
+
+async function parseMatroska({ source, layout }: ParsedFile, start: number): Promise<ParsedTags> {
+  const { flacHead, pictures, format } = matroskaTags(source, { at: start, payload: layout.payload });
+  const { common, native } = await parse(bufferSource(flacHead), { container: 'flac', start: 0 });
+  return { format, native, common: { ...common, picture: [...pictures, ...(common.picture ?? [])] } };
+}
+
 /**
  * The tags of a file, in a form that music-metadata reads right: the first ID3v2 tag alone, and FLAC without its Ogg pages.
  * @param options.start where the file begins behind its leading tags
@@ -76,11 +101,15 @@ export interface ParseOptions {
 export async function parseTags({ source, layout, stream }: ParsedFile, { start, id3v2, decode }: ParseOptions): Promise<ParsedTags> {
   const { container, payload } = layout;
   if (stream?.codec === 'flac') return parse(bufferSource(flacHeadOf(source, { start, end: payload.start })), { container: 'flac', start: 0 });
+  if (container === 'dsf') return parseDsf({ source, layout, stream }, { start, id3v2, decode });
+  if (isMatroska(container)) return parseMatroska({ source, layout, stream }, start);
   if (container === 'asf') {
     const parsed = await parse(source, { container, start });
     return { ...parsed, common: { ...parsed.common, picture: asfPictures(source, start) } };
   }
   // Other parsers than these must not see ID3v2 in front.
   if (container !== 'mp3' && container !== 'aac' && container !== 'flac') return parse(source, { container, start });
-  return parse(id3v2 === undefined ? source : replaceStart(source, id3v2.plain(decode), id3v2.bytes), { container, start: 0 });
+  if (id3v2 === undefined) return parse(source, { container, start: 0 });
+  const parsed = await parse(replaceStart(source, id3v2.plain(decode), id3v2.bytes), { container, start: 0 });
+  return { ...parsed, id3v2: id3v2.written(decode) };
 }

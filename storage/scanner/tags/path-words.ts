@@ -14,8 +14,8 @@ export const STORES = keys(
     'downloads, download, téléchargements, descargas, загрузки, new folder, neuer ordner, nouveau dossier, nueva carpeta, nuova cartella, ' +
     'nova pasta, новая папка, untitled folder, misc, rips, library, media, cds, bonus, extras',
 );
-/** The folder of one disc of an album: "CD1", "Disc.2", "CD 4 - Live". */
-export const DISC = /^(?:cd|dis[ck]|disque|disco|диск)[ .#]?(\d{1,2})(?!\d)/i;
+/** The folder of one disc of an album: "CD1", "Disc.2", "CD 4 - Live", but not "Disco 80s". */
+export const DISC = /^(?:cd|dis[ck]|disque|disco(?! ?[5-9]\d)|диск)(?:[ .#_-]| - )?(\d{1,2})(?!\d)/i;
 /** Folders that sort artists. Right above a song the same word is an album: Queen made one called "Jazz". */
 export const GENRES = keys(
   'rock, pop, jazz, blues, metal, punk, folk, country, classical, klassik, classique, electronic, techno, house, hip hop, rap, soul, reggae, indie',
@@ -26,6 +26,7 @@ export const UNKNOWN_ARTIST = keys(
 export const UNKNOWN_ALBUM = keys(
   'unknown album, unbekanntes album, album inconnu, álbum desconocido, album sconosciuto, неизвестный альбом, unsorted, unsortiert, non album',
 );
+export const isUnknownArtist = (name: string): boolean => UNKNOWN_ARTIST.has(keyBeforeBrackets(name));
 /** The album artist of a compilation, as iTunes and most players write it. */
 export const VARIOUS_ARTISTS = 'Various Artists';
 export const VARIOUS = keys(

@@ -32,9 +32,10 @@ function lyricsOf(value: unknown): Lyrics | undefined {
 export const bestLyrics = (lyrics: readonly Lyrics[]): Lyrics | undefined =>
   lyrics.find(({ synced }) => synced) ?? lyrics[0];
 
-export function lyricsInTags({ native }: ParsedTags, id3v2: Id3v2 | undefined): Lyrics | undefined {
+export function lyricsInTags(parsed: ParsedTags, id3v2: Id3v2 | undefined): Lyrics | undefined {
+  const { native, lyricsFrames = id3v2?.lyrics ?? [] } = parsed;
   const tags = Object.values(native)
     .flat()
     .filter(({ id }) => LYRICS_TAGS.has(id.replace(OWN_MP4_TAG, '').toUpperCase()));
-  return bestLyrics([...id3Lyrics(id3v2?.lyrics ?? []), ...tags.flatMap(({ value }) => lyricsOf(value) ?? [])]);
+  return bestLyrics([...id3Lyrics(lyricsFrames), ...tags.flatMap(({ value }) => lyricsOf(value) ?? [])]);
 }

@@ -1,28 +1,15 @@
 // A file's tags as everybody will see them. Tags come from strangers: every text is cleaned and cut, every number checked. What no
 // tag says is guessed from the names of the file and its folders, and marked as a guess.
-import { GENRE_CHARACTERS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
+import { GENRE_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { Guessable } from '../../../lib/music/file-details.ts';
 import type { Tags } from '../../../lib/music/song.ts';
-import { type FolderNames, type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
+import { cleanText } from './clean-text.ts';
+import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
+import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.ts';
 import type { ParsedTags } from './parse-tags.ts';
-import { isBy, isSame, keyBeforeBrackets, UNKNOWN_ALBUM, UNKNOWN_ARTIST, VARIOUS_ARTISTS } from './path-words.ts';
-
-const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\ufeff]+/g;
-
-export function cleanText(value: unknown, charactersMax = TAG_CHARACTERS_MAX): string {
-  if (typeof value !== 'string') return '';
-  // Cut first, so that a text of megabytes costs nothing; the cut may halve a surrogate pair.
-  return value.slice(0, charactersMax).replace(/\p{Surrogate}/gu, '').replace(CONTROL, ' ').trim();
-}
-
-export const cleanNumber = (value: unknown, max: number): number =>
-  typeof value === 'number' && Number.isInteger(value) && value > 0 && value <= max ? value : 0;
-
-/** ID3v2 before 2.4 separates several names by '/', which is why 'AC/DC' would come out as two. */
-const SLASHED = new Set(['ID3v2.2', 'ID3v2.3']);
-
-/** Tags without a word on their encoding, which the parser reads as Latin-1. */
-const WITHOUT_ENCODING = new Set(['ID3v1', 'exif']);
+import { isBy, isSame, isUnknownArtist, keyBeforeBrackets, UNKNOWN_ALBUM, VARIOUS_ARTISTS } from './path-words.ts';
+import { datesOf } from './tag-dates.ts';
+import { type FileNames, positionInPath, positionInTags } from './track-numbers.ts';
 
 /** Reads a text again that was taken for Latin-1. */
 export type DecodeLatin1 = (bytes: Uint8Array) => string;
@@ -44,10 +31,12 @@ const NATIVE_IDS = {
 type Field = keyof typeof NATIVE_IDS;
 
 export class TagTexts {
+  readonly native: NativeTags;
   readonly #parsed: ParsedTags;
   readonly #decode: DecodeLatin1;
 
   constructor(parsed: ParsedTags, decode: DecodeLatin1) {
+    this.native = new NativeTags(parsed);
     this.#parsed = parsed;
     this.#decode = decode;
   }
@@ -94,16 +83,13 @@ export interface TagsShown {
 
 const NO_GUESS: Guess = { title: '', artist: '', album: '', albumArtist: '', track: 0, disc: 0, year: 0 };
 
-/** Names that stand in for missing tags. */
-export interface FileNames {
-  /** The path below the music folder. */
-  readonly name: string;
-  /** Asked only when a tag is missing. */
-  readonly folder: { readonly songNames: FolderNames };
+/** What the names of a file and its folders add to its tags. */
+function guessBeside(said: Omit<Tags, 'genre'>, names: FileNames): Guess {
+  const guess = guessNames(said, names);
+  return said.album === '' || said.title === '' ? guess : { ...guess, ...positionInPath(said, names) };
 }
 
-/** What the names of a file and its folders add to its tags. */
-function guessBeside(said: Omit<Tags, 'genre'>, { name, folder }: FileNames): Guess {
+function guessNames(said: Omit<Tags, 'genre'>, { name, folder }: FileNames): Guess {
   if (said.title !== '' && said.artist !== '' && said.album !== '') return NO_GUESS;
   const guess = guessTags(name, folder.songNames);
   if (said.album === '' && said.artist === '') return guess;
@@ -118,19 +104,30 @@ function guessBeside(said: Omit<Tags, 'genre'>, { name, folder }: FileNames): Gu
 
 /** Rippers without a database write "Track 1", "Unknown Artist" and "Unknown Album (12.3.2009)". Such words count as no tags. */
 const withoutPlaceholder = (text: string, isPlaceholder: (text: string) => boolean): string => (isPlaceholder(text) ? '' : text);
-export const isUnknownArtist = (name: string): boolean => UNKNOWN_ARTIST.has(keyBeforeBrackets(name));
 const isUnknownAlbum = (name: string): boolean => UNKNOWN_ALBUM.has(keyBeforeBrackets(name));
 
-export function tagsOf({ common }: ParsedTags, texts: TagTexts, names: FileNames): TagsShown {
+/** "Folk; Blues", "Folk / Soul" and "Folk, World, & Country" are lists; "Drum & Bass" and "Hip-Hop/Rap" are not. */
+const BETWEEN_GENRES = /(?:[;|]|,(?: *&| and\b)?|\s\/\s|\\\\)(?![^(]*\))/;
+
+export function genresOf(values: readonly unknown[]): string[] {
+  const texts = values.slice(0, TAG_VALUES_MAX).filter((value) => typeof value === 'string');
+  const lists = texts.flatMap((text) => text.split('\0', TAG_VALUES_MAX)).map((text) => cleanText(text));
+  const genres = lists.flatMap((list) => list.split(BETWEEN_GENRES));
+  return distinct(genres.map((genre) => cleanText(genre.trim(), GENRE_CHARACTERS_MAX)));
+}
+
+export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): TagsShown {
+  const { common } = parsed;
+  const { track, disc } = positionInTags(parsed, texts.native, names.name);
   const title = texts.first('title');
   const said = {
     title: withoutPlaceholder(title, isTrackNumber),
     artist: withoutPlaceholder(texts.joined('artist'), isUnknownArtist),
     album: withoutPlaceholder(texts.first('album'), isUnknownAlbum),
     albumArtist: withoutPlaceholder(texts.joined('albumartist'), isUnknownArtist),
-    track: cleanNumber(common.track?.no, 9_999),
-    disc: cleanNumber(common.disk?.no, 999),
-    year: cleanNumber(common.year, 9_999),
+    track,
+    disc,
+    year: datesOf(texts.native).year,
   };
   const guess = guessBeside(said, names);
   const shown = {
@@ -143,9 +140,8 @@ export function tagsOf({ common }: ParsedTags, texts: TagTexts, names: FileNames
     disc: said.disc || guess.disc,
     year: said.year || guess.year,
   };
-  const genre = (common.genre ?? []).slice(0, TAG_VALUES_MAX).map((text) => cleanText(text, GENRE_CHARACTERS_MAX));
   return {
-    tags: { ...shown, genre: [...new Set(genre)].filter((text) => text !== '') },
+    tags: { ...shown, genre: genresOf(common.genre ?? []) },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),
   };
 }

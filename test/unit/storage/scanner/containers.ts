@@ -163,7 +163,7 @@ t.test('the content decides: a FLAC named .mp3 is FLAC, a text named .mp3 is not
   t.match((await scan(flac({ tags: A }), 'x.mp3')).description, { codec: 'flac', suffix: 'flac' });
   await t.rejects(scan(Buffer.from('This is a text. '.repeat(500)), 'y.mp3'), { code: 'NOT_AUDIO' });
   await t.rejects(scan(Buffer.alloc(0), 'z.mp3'), { code: 'BAD_FILE', message: 'is empty' });
-  await t.rejects(scan(id3v2({ ...A, cover: Buffer.alloc(5_000) }).subarray(0, 15), 'w.mp3'), { code: 'BAD_FILE', message: 'is cut off within its tags' });
+  await t.rejects(scan(id3v2({ ...A, cover: Buffer.alloc(5_000) }).subarray(0, 15), 'w.mp3'), { code: 'BAD_FILE', message: 'is truncated in the middle of its tags' });
   await t.rejects(scanFile(join(folder, 'nowhere.mp3')), { code: 'NOT_FOUND' });
   mkdirSync(join(folder, 'folder.mp3'));
   await t.rejects(scanFile(join(folder, 'folder.mp3')), { code: 'NOT_AUDIO' });

@@ -99,7 +99,14 @@ t.test('SYLT: syllables become lines, and chords are no lyrics', async (t) => {
       {
         synced: true,
         lines: [
-          { text: 'River', startMs: 900 },
+          {
+            text: 'River',
+            startMs: 900,
+            words: [
+              { startMs: 900, text: 'Ri' },
+              { startMs: 1_100, text: 'ver' },
+            ],
+          },
           { text: 'Song', startMs: 2_000 },
         ],
         language: 'eng',

@@ -314,9 +314,9 @@ t.test('a linked folder whose disk is away, and a server that does not answer, l
     return {};
   };
   t.strictSame(await music.look(), [
-    'missing: server is on a server that does not answer',
-    'missing: link is a link to nothing',
-    'problem: local.mp3 is on a server that does not answer',
+    'missing: server is on a server that is not responding',
+    'missing: link is a broken link',
+    'problem: local.mp3 is on a server that is not responding',
   ]);
   rmSync(music.at('link'));
   music.disk = () => ({});

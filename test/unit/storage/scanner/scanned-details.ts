@@ -159,7 +159,7 @@ t.test('the words of a ripper that knows no names are no tags', async (t) => {
   t.strictSame(await shown('Track 01.flac', { ...tags, TITLE: 'Track 1' }), ['Track 01', '', '', '', 'title track', '']);
   t.strictSame(await shown('x7.flac', { ...tags, TITLE: 'Track 1' }), ['Track 1', '', '', '', 'title', '']);
   for (const TITLE of ['Track', 'Track 1 - Boats', 'Soundtrack 1', 'Titel 3 Mal']) {
-    t.strictSame(await shown('Nora Feld/Blue Hour/01.flac', { TITLE, ARTIST: 'Unknown Mortals', ALBUM: 'Unknown Pleasures' }), [TITLE, 'Unknown Mortals', 'Unknown Pleasures', '', '', '']);
+    t.strictSame(await shown('Nora Feld/Blue Hour/01.flac', { TITLE, ARTIST: 'Unknown Mortals', ALBUM: 'Unknown Pleasures' }), [TITLE, 'Unknown Mortals', 'Unknown Pleasures', '', 'track', '']);
   }
 });
 
@@ -173,11 +173,11 @@ t.test('a song without an album is of the album of its folder, if that is by the
   t.strictSame(await album('Unknown Artist/Blue Hour/a.flac', 'Ivo Stern'), ['Ivo Stern', '', '']);
 });
 
-t.test('names are looked at only for a file that lacks a title, an artist or an album', async (t) => {
+t.test('names are looked at only for a file that lacks a title, an artist, an album or a track number', async (t) => {
   let looks = 0;
   const folderNames = { numbers: new Set<string>(), isNumbered: false, artists: new Set<string>(), artist: '' };
   const read = (common: Readonly<Record<string, string>>): void => {
-    const parsed = { format: {}, common, native: {} };
+    const parsed = { format: {}, common: { ...common, track: { no: 1, of: null } }, native: {} };
     tagsOf(parsed, new TagTexts(parsed, String), { name: 'a.mp3', folder: { get songNames() { return (looks += 1, folderNames); } } });
   };
   read({ title: 'Boats', artist: 'Ivo Stern', album: 'First' });

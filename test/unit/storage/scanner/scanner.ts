@@ -15,6 +15,7 @@ import { scanFile } from '../../../../storage/scanner/scan-file.ts';
 import type { KnownFile } from '../../../../storage/scanner/known-files.ts';
 import { Scanner, type ScanProgress } from '../../../../storage/scanner/scanner.ts';
 import { flac, m4a, mp3, ogg, opus, wav } from '../../../fixtures/audio.ts';
+import { cueSheet } from '../../../fixtures/cue.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 
 interface Told {
@@ -103,7 +104,7 @@ t.test('songs are found in all folders, the newest first, and files that are non
       .problems()
       .map(({ path, reason }) => `${basename(path)} ${reason}`)
       .sort(),
-    ['cut.mp3 is cut off within its tags', 'empty.mp3 is empty', 'text.mp3 is not audio that is known here'],
+    ['cut.mp3 is truncated in the middle of its tags', 'empty.mp3 is empty', 'text.mp3 is not in a supported audio format'],
   );
   t.match(watched.scanner.progress, { scanning: false, filesDone: 6, filesTotal: 6, songs: 3, problems: 3, secondsLeft: null });
   t.equal(watched.progress.at(-1)?.scanning, false, 'the last report says that it is done');
@@ -329,7 +330,7 @@ t.test('a file that may not be read is listed, and read once it may', { skip: pr
   chmodSync(path, 0);
   const watched = new Watched(t, [folder]);
   await watched.scanner.start();
-  t.strictSame(watched.scanner.problems(), [{ path, reason: 'may not be read (permission denied)' }]);
+  t.strictSame(watched.scanner.problems(), [{ path, reason: 'cannot be read (permission denied)' }]);
   chmodSync(path, 0o600);
   await watched.until('found', path);
   t.strictSame(watched.scanner.problems(), []);
@@ -356,7 +357,7 @@ t.test('links: one to a folder is followed once, loops and dangling ones stop no
       .problems()
       .map(({ path, reason }) => `${basename(path)} ${reason}`)
       .sort(),
-    ['dangling.mp3 is a link to nothing', 'itself.mp3 is a link that leads to itself'],
+    ['dangling.mp3 is a broken link', 'itself.mp3 is a circular link'],
   );
   const added = join(root, 'elsewhere', 'c.mp3');
   place(added, song);
@@ -473,7 +474,7 @@ t.test('a folder that is back is watched again', async (t) => {
     place(join(folder, name), opus({ seconds: 0.1, frequency: 200 + i }));
     await watched.until('found', join(folder, name));
   }
-  t.match(watched.troubles, [/disk does not exist \(it is looked at again/]);
+  t.match(watched.troubles, [/disk does not exist \(checking again/]);
 });
 
 t.test('close in the middle of a scan is clean, and the next start goes on from there', async (t) => {
@@ -537,7 +538,7 @@ t.test('files that a full disk did not take are told in one line, not read on in
   t.match(watched.scanner.progress, { scanning: false, songs: 0 });
   t.strictSame(watched.told, []);
   skip(1_000);
-  t.match(watched.troubles, [/^20 changed music files could not be recorded, .* the disk is full; make room$/]);
+  t.match(watched.troubles, [/^cannot save 20 changed music files to the library, .* the disk is full; make room$/]);
 
   const tries = files.tries;
   skip(60_000);
@@ -647,9 +648,9 @@ t.test('a file that crashes or hangs its reader is refused, and the next ones ar
   const results = await Promise.allSettled(['good', 'crash', 'throw', 'hang', 'good too'].map((path) => pool.run({ path })));
   t.match(results, [
     { value: 'good' },
-    { reason: { code: 'BAD_FILE', message: 'crashed its reader' } },
-    { reason: { code: 'BAD_FILE', message: 'crashed its reader' } },
-    { reason: { code: 'TIMED_OUT', message: 'hung its reader' } },
+    { reason: { code: 'BAD_FILE', message: 'crashed the scanner' } },
+    { reason: { code: 'BAD_FILE', message: 'crashed the scanner' } },
+    { reason: { code: 'TIMED_OUT', message: 'made the scanner hang' } },
     { value: 'good too' },
   ]);
   await pool.close();
@@ -722,4 +723,28 @@ t.test('the shared collection shows the expected titles, artists and albums', { 
     }
   }
   t.ok(wanted.must >= 35 && wanted.fallback >= 30, `${wanted.must} with tags, ${wanted.fallback} without`);
+});
+
+t.test('a change to a cue sheet never hashes the audio again, even if the whole file is payload', async (t) => {
+  // One WavPack block of 4 s at 44.1 kHz, without tags.
+  const image = Buffer.alloc(4_096);
+  image.write('wvpk');
+  const header = [[4, 4_088], [8, 0x410], [12, 176_400], [20, 176_400], [24, (9 << 23) | 0x1805]] as const;
+  for (const [offset, value] of header) image.writeUInt32LE(value, offset);
+  const folder = t.testdir();
+  const [path, sheet] = [join(folder, 'Image.wv'), join(folder, 'Image.cue')];
+  place(path, image);
+  const watched = new Watched(t, [folder]);
+  await watched.scanner.start();
+  const steps = [
+    [() => place(sheet, Buffer.from(cueSheet('Image.wav', ['A', 'B']))), ['A', 'B']],
+    [() => place(sheet, Buffer.from(cueSheet('Image.wav', ['A', 'C']))), ['A', 'C']],
+    [() => unlinkSync(sheet), undefined],
+  ] as const;
+  for (const [change, titles] of steps) {
+    const from = watched.told.length;
+    change();
+    const { file, manifest } = await watched.until('changed', path, from);
+    t.strictSame([file.cue?.tracks.map(({ tags }) => tags.title), manifest], [titles, null]);
+  }
 });

@@ -1,0 +1,37 @@
+// The album that a music file's tags name, for deciding which of the pictures next to it is its cover.
+import { closeSync, constants, fstatSync, openSync } from 'node:fs';
+import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { FileSource } from '../byte-source.ts';
+import { oggStreamAt } from '../formats/layout-ogg.ts';
+import { leadingTags } from '../formats/layout-tags.ts';
+import { findLayout } from '../formats/layout.ts';
+import { readId3v2 } from '../tags/id3v2.ts';
+import { parseTags } from '../tags/parse-tags.ts';
+import { readPlainText } from '../tags/plain-text.ts';
+import { wordsOf } from './picture-names.ts';
+
+/** Both as `wordsOf` returns them, and empty where there is no tag. */
+export interface AlbumOfFile {
+  readonly album: string;
+  readonly artist: string;
+}
+
+/** @returns undefined if the file is not a readable song. Its own scan reports why. */
+export async function albumOfFile(path: string): Promise<AlbumOfFile | undefined> {
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(pathOnDisk(path), constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
+    const source = new FileSource(descriptor, fstatSync(descriptor).size);
+    const layout = findLayout(source);
+    if (layout === undefined) return undefined;
+    const start = leadingTags(source).end;
+    const stream = layout.container === 'ogg' ? oggStreamAt(source, start) : undefined;
+    const options = { start, id3v2: readId3v2(source), decode: readPlainText };
+    const { common } = await parseTags({ source, layout, stream }, options);
+    return { album: wordsOf(common.album ?? ''), artist: wordsOf(common.albumartist ?? common.artist ?? '') };
+  } catch {
+    return undefined;
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}

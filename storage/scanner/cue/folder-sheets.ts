@@ -1,0 +1,132 @@
+// Reads the cue sheets in a folder and works out which audio file each one refers to.
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { basename, extname, join } from 'node:path';
+import { PeerError } from '../../../lib/errors.ts';
+import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
+import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import { type Problem, reasonOf } from '../folders/folder.ts';
+import { isAudioExtension } from '../formats/formats.ts';
+import type { CodePage } from '../tags/code-page.ts';
+import { cleanText } from '../tags/clean-text.ts';
+import { type CueFile, type CueSheet, dividesFiles, parseCueSheet } from './sheet.ts';
+import { isSheetName, NO_SHEETS } from './sheet-stamp.ts';
+import { decodeSheet } from './sheet-text.ts';
+
+/** The part of a sheet that refers to one audio file. */
+export interface SheetMatch {
+  /** The path of the sheet. */
+  readonly path: string;
+  readonly sheet: CueSheet;
+  readonly file: CueFile;
+}
+
+export interface FolderSheets {
+  /** By the name of the audio file. A sheet that is named after the file comes first. */
+  readonly matches: ReadonlyMap<string, readonly SheetMatch[]>;
+  readonly problems: readonly Problem[];
+  /** False if the disk refused a read, which may succeed later. */
+  readonly isComplete: boolean;
+}
+
+const NONE: FolderSheets = { matches: new Map(), problems: [], isComplete: true };
+
+export const unusableSheet = (path: string, why: string): Problem => ({
+  path,
+  reason: `is a cue sheet that cannot be used: ${why}`,
+});
+
+const fold = (name: string): string => pathShown(name).normalize('NFC').toLowerCase();
+const stemOf = (name: string): string => name.slice(0, name.length - extname(name).length);
+const withoutFolders = (name: string): string => name.split(/[\\/]/).at(-1) ?? '';
+
+/** Looks up audio files by name, ignoring letter case and Unicode normalisation. */
+class AudioNames {
+  readonly #byName = new Map<string, string[]>();
+  readonly #byStem = new Map<string, string[]>();
+
+  constructor(names: readonly string[]) {
+    for (const name of names) {
+      const key = fold(name);
+      this.#byName.set(key, [...(this.#byName.get(key) ?? []), name]);
+      this.#byStem.set(stemOf(key), [...(this.#byStem.get(stemOf(key)) ?? []), name]);
+    }
+  }
+
+  /** Falls back on other extensions, because a ripped WAV is usually compressed after its sheet was written. */
+  find(name: string): readonly string[] | undefined {
+    const key = fold(name);
+    const named = this.#byName.get(key);
+    if (named) return named.includes(name) ? [name] : named;
+    const hasExtension = isAudioExtension(extname(key).slice(1));
+    return this.#byStem.get(key) ?? (hasExtension ? this.#byStem.get(stemOf(key)) : undefined);
+  }
+}
+
+async function readSheet(path: string, tagEncoding: CodePage | undefined): Promise<CueSheet | undefined> {
+  const stats = await stat(pathOnDisk(path));
+  if (!stats.isFile()) return undefined;
+  if (stats.size > CUE_SHEET_BYTES_MAX) throw new PeerError('BAD_FILE', 'it is too large');
+  return parseCueSheet(decodeSheet(await readFile(pathOnDisk(path)), tagEncoding));
+}
+
+async function readFolder(folder: string, tagEncoding: CodePage | undefined): Promise<FolderSheets> {
+  const entries = await readdir(pathOnDisk(folder), { encoding: 'buffer' }).catch(() => undefined);
+  if (entries === undefined) return { ...NONE, isComplete: false };
+  const names = entries.map((entry) => pathFromBytes(entry)).sort();
+  const audio = new AudioNames(names.filter((name) => isAudioExtension(extname(name).slice(1))));
+  const matches = new Map<string, SheetMatch[]>();
+  const problems: Problem[] = [];
+  let isComplete = true;
+
+  const match = (path: string, sheet: CueSheet): void => {
+    const namesakes = audio.find(stemOf(basename(path)));
+    const isImage = sheet.files.length === 1;
+    const missing: string[] = [];
+    for (const file of sheet.files) {
+      const written = withoutFolders(file.name);
+      const found = audio.find(written) ?? (isImage ? namesakes : undefined);
+      if (found === undefined) missing.push(cleanText(written));
+      for (const name of dividesFiles(sheet) ? (found ?? []) : []) {
+        const [others, own] = [matches.get(name) ?? [], { path, sheet, file }];
+        matches.set(name, namesakes?.includes(name) ? [own, ...others] : [...others, own]);
+      }
+    }
+    // The files of an album that is already split are often renamed, and nothing depends on their sheet.
+    if (missing.length === 0 || !(isImage || dividesFiles(sheet))) return;
+    const what = missing[0] === '' ? 'names no audio file' : `refers to "${missing[0]}", which is not in its folder`;
+    problems.push({ path, reason: `is a cue sheet that ${what}` });
+  };
+
+  for (const [i, name] of names.filter(isSheetName).entries()) {
+    const path = join(folder, name);
+    if (i === CUE_SHEETS_PER_FOLDER_MAX) {
+      problems.push(unusableSheet(path, `only the first ${CUE_SHEETS_PER_FOLDER_MAX} sheets in a folder are read`));
+      break;
+    }
+    const sheet = await readSheet(path, tagEncoding).catch((error: unknown) => {
+      const isBroken = error instanceof PeerError;
+      problems.push(isBroken ? unusableSheet(path, error.message) : { path, reason: reasonOf(error) });
+      isComplete &&= isBroken;
+    });
+    if (sheet) match(path, sheet);
+  }
+  return { matches, problems, isComplete };
+}
+
+/** Caches the sheets of the last folder, because the files of a folder are scanned one after another. */
+export class SheetReader {
+  #last: { readonly folder: string; readonly stamp: number; readonly sheets: FolderSheets } | undefined;
+
+  /** @param options.sheetStamp the result of `stampSheets`; without it, the folder is always read */
+  async read(
+    folder: string,
+    options: { readonly sheetStamp?: number | undefined; readonly tagEncoding?: CodePage | undefined },
+  ): Promise<FolderSheets> {
+    const { sheetStamp: stamp, tagEncoding } = options;
+    if (stamp === NO_SHEETS) return NONE;
+    if (this.#last?.folder === folder && this.#last.stamp === stamp) return this.#last.sheets;
+    const sheets = await readFolder(folder, tagEncoding);
+    this.#last = stamp !== undefined && sheets.isComplete ? { folder, stamp, sheets } : undefined;
+    return sheets;
+  }
+}

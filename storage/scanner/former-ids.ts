@@ -1,0 +1,51 @@
+// Albums and artists get their ids from their names, and apps keep those ids. So a file whose names change, because it
+// was retagged or because this version reads its tags better, lists the ids that it had before.
+import { FORMER_ALBUMS_MAX, TAG_VALUES_MAX } from '../../lib/limits.ts';
+import type { FileDetails } from '../../lib/music/file-details.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+import { albumIdOf, artistIdOf, splitDisc, VARIOUS_ARTISTS } from '../library/names.ts';
+
+type Described = Pick<FileDescription, 'tags' | 'details'>;
+
+/** What 74aa06c cut from the names of albums and artists before it made their ids. These must never change. */
+const RELEASED_DISC = /(?<=.)(?:[\s,:-]+(?:cd|dis[ck])|\s*[([{](?:cd|dis[ck]|disque|disco)) ?#?\d{1,2}[)\]}]*$/i;
+const RELEASED_GUESTS = /[\s([]+(?:feat|ft|featuring)\b\.?.*$/i;
+
+const digitsOf = (id: string): string => id.slice(id.indexOf('-') + 1);
+
+const songArtistsOf = ({ tags: { artist }, details }: Described): readonly string[] =>
+  details.artists.length > 0 ? details.artists : [artist.replace(RELEASED_GUESTS, '') || artist];
+
+/** Without an album artist the other songs of the folder decide whether the album is a compilation. */
+function albumsOf(file: Described): string[] {
+  const { album, albumArtist } = file.tags;
+  if (album === '') return [];
+  const artists = albumArtist === '' ? [songArtistsOf(file)[0] as string, VARIOUS_ARTISTS] : [albumArtist];
+  const names = [album.replace(RELEASED_DISC, ''), splitDisc(album).album];
+  return artists.flatMap((artist) => names.map((name) => digitsOf(albumIdOf(artist, name))));
+}
+
+function artistsOf(file: Described): string[] {
+  const { tags, details } = file;
+  const ofAlbum = details.albumArtists.length > 0 ? details.albumArtists : [tags.albumArtist];
+  const names = [...songArtistsOf(file), ...(tags.album === '' ? [] : ofAlbum)];
+  return names.filter((name) => name !== '').map((name) => digitsOf(artistIdOf(name)));
+}
+
+const without = (ids: readonly string[], current: readonly string[]): string[] =>
+  [...new Set(ids)].filter((id) => !current.includes(id));
+
+/** The ids that a file had and no longer has, the latest first. */
+export function formerIdsOf({
+  before,
+  after,
+}: {
+  readonly before: Described;
+  readonly after: Described;
+}): Pick<FileDetails, 'formerAlbums' | 'formerArtists'> {
+  const { formerAlbums, formerArtists } = before.details;
+  return {
+    formerAlbums: without([...albumsOf(before), ...formerAlbums], albumsOf(after)).slice(0, FORMER_ALBUMS_MAX),
+    formerArtists: without([...artistsOf(before), ...formerArtists], artistsOf(after)).slice(0, TAG_VALUES_MAX),
+  };
+}

@@ -1,0 +1,136 @@
+// The tags that music apps show beyond the basic ones. Their names follow MusicBrainz Picard's table of tag mappings,
+// with the spellings of iTunes, foobar2000 and Mp3tag added.
+import { CONTRIBUTORS_MAX } from '../../../lib/limits.ts';
+import type { Contributor, ExplicitStatus, ExtendedTags, Movement } from '../../../lib/music/extended-tags.ts';
+import { cleanNumber } from './clean-text.ts';
+import { splitNames } from './credits.ts';
+import { distinct, type NativeTags, type TagNames, tagNames } from './native-tags.ts';
+import { datesOf } from './tag-dates.ts';
+
+const NAMES = {
+  albumVersion: tagNames('ALBUMVERSION MUSICBRAINZ_ALBUMCOMMENT'),
+  bpm: tagNames('BPM TBPM TBP tmpo WM/BeatsPerMinute'),
+  // ID3v2 comments with other descriptions are the private data of programs, such as iTunNORM and iTunSMPB.
+  comment: tagNames('COMMENT COMM COM COMM:Comment ©cmt DESCRIPTION ICMT COMM:ID3v1Comment'),
+  discTitle: tagNames('DISCSUBTITLE TSST SETSUBTITLE WM/SetSubTitle'),
+  explicit: tagNames('ITUNESADVISORY rtng EXPLICIT'),
+  grouping: tagNames('GROUPING GRP1 GP1 ©grp WM/ContentGroupDescription CONTENTGROUP'),
+  contentGroup: tagNames('TIT1 TT1'),
+  iTunesGrouping: tagNames('GRP1 GP1'),
+  isrc: tagNames('ISRC TSRC TRC WM/ISRC'),
+  label: tagNames('LABEL TPUB TPB WM/Publisher ORGANIZATION PUBLISHER ©pub RECORDLABEL DISCOGS_LABEL'),
+  mood: tagNames('MOOD TMOO WM/Mood'),
+  movement: tagNames('MOVEMENTNAME MVNM MVN ©mvn'),
+  movementNumber: tagNames('MOVEMENT MVIN MVI ©mvi MOVEMENTNUMBER'),
+  movementCount: tagNames('MOVEMENTTOTAL ©mvc'),
+  performer: tagNames('PERFORMER'),
+  releaseType: tagNames('RELEASETYPE MUSICBRAINZ_ALBUMTYPE'),
+  work: tagNames('WORK ©wrk WM/Work'),
+};
+
+const ROLES: Readonly<Record<string, TagNames>> = {
+  conductor: tagNames('CONDUCTOR TPE3 TP3 ©con WM/Conductor'),
+  lyricist: tagNames('LYRICIST TEXT TXT WM/Writer'),
+  writer: tagNames('WRITER IWRI'),
+  arranger: tagNames('ARRANGER ©arg WM/Arranger'),
+  remixer: tagNames('REMIXER TPE4 TP4 MIXARTIST WM/ModifiedBy'),
+  producer: tagNames('PRODUCER ©prd WM/Producer'),
+  director: tagNames('DIRECTOR ©dir WM/Director'),
+  engineer: tagNames('ENGINEER WM/Engineer IENG'),
+  mixer: tagNames('MIXER WM/Mixer'),
+  djmixer: tagNames('DJMIXER WM/DJMixer'),
+};
+
+/** ID3v2's lists of people: musicians, everybody else, and both together before version 2.4. */
+const PEOPLE = /^(TMCL|TIPL|IPLS?):(.*)$/;
+const ID3_ROLES = new Map([
+  ['mix', 'mixer'],
+  ['dj-mix', 'djmixer'],
+]);
+
+const performer = (name: string, instrument = ''): Contributor => ({
+  role: 'performer',
+  name,
+  ...(instrument !== '' && instrument !== 'performer' && { subRole: instrument }),
+});
+
+function listedPeople(tags: NativeTags): Contributor[] {
+  return tags.matching(PEOPLE).flatMap(({ id, value }) => {
+    const [, frame, written = ''] = PEOPLE.exec(id) ?? [];
+    const role = ID3_ROLES.get(written.toLowerCase()) ?? written.toLowerCase();
+    const isRole = frame === 'TIPL' ? role !== '' : frame !== 'TMCL' && Object.hasOwn(ROLES, role);
+    // The specification separates the names of one role by commas. "Ray Olm, Jr." has a space after his.
+    return distinct(value.split(/,(?! )|;/)).map((name) => (isRole ? { role, name } : performer(name, written)));
+  });
+}
+
+function contributorsOf(tags: NativeTags): Contributor[] {
+  const credited = Object.entries(ROLES).flatMap(([role, names]) =>
+    splitNames(tags.find(names)).map((name) => ({ role, name })),
+  );
+  // "Kit Arden (piano; organ)", several to a text or one each.
+  const performers = tags
+    .find(NAMES.performer)
+    .texts.flatMap((text) => distinct(text.split(/;(?![^(]*\))/)))
+    .map((text) => {
+      const [, name = text, instrument] = /^(.+?) \((.+)\)$/.exec(text) ?? [];
+      return performer(name, instrument);
+    });
+  const all = [...credited, ...listedPeople(tags), ...performers];
+  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()].slice(0, CONTRIBUTORS_MAX);
+}
+
+function movementsOf(tags: NativeTags): Movement[] {
+  const position = tags.first(NAMES.movementNumber);
+  const [, number, total] = /^(\d+)(?: ?\/ ?(\d+))?$/.exec(position) ?? [];
+  // Some taggers keep the name in MOVEMENT.
+  const name = tags.first(NAMES.movement) || (number === undefined ? position : '');
+  if (name === '') return [];
+  const count = cleanNumber(Number(total ?? tags.first(NAMES.movementCount)), 999);
+  return [{ name, number: cleanNumber(Number(number), 999), count }];
+}
+
+function parseBpm(text: string): number | undefined {
+  return cleanNumber(Math.round(Number.parseFloat(text.replace(',', '.'))), 999) || undefined;
+}
+
+function parseExplicit(text: string): ExplicitStatus | undefined {
+  if (/^(?:1|4|explicit|true|yes)$/i.test(text)) return 'explicit';
+  return /^(?:2|clean)$/i.test(text) ? 'clean' : undefined;
+}
+
+/** Converters copy iTunes' blocks of hexadecimal numbers into plain comments, and rippers leave a disc id or a 0. */
+const MACHINE_COMMENT = /^(?:[0-9A-F]{8,16}(?: [0-9A-F]{8,16})*|0|[0-9A-F]{8}\+\d+\+[\d+]+)$/;
+
+const parseComment = (text: string): string | undefined => (MACHINE_COMMENT.test(text) ? undefined : text);
+
+const ISRC = /\b[A-Z]{2}-?[A-Z0-9]{3}-?\d\d-?\d{5}\b/g;
+
+export function extendedTagsOf(tags: NativeTags): Omit<ExtendedTags, 'artistSorts' | 'albumArtistSorts'> {
+  const list = (names: TagNames, separator = /;/): string[] =>
+    distinct(tags.find(names).texts.flatMap((text) => text.split(separator)));
+  const { releaseDate, originalReleaseDate } = datesOf(tags);
+  const movements = movementsOf(tags);
+  // TIT1 is the grouping, except for iTunes since 12.5, which keeps the work there and the grouping in GRP1.
+  const isWork = movements.length > 0 || tags.first(NAMES.iTunesGrouping) !== '';
+  const groupings = list(NAMES.grouping);
+  const works = distinct(tags.find(NAMES.work).texts);
+  const isrcs = tags.find(NAMES.isrc).texts.flatMap((text) => text.toUpperCase().match(ISRC) ?? []);
+  return {
+    discTitle: tags.first(NAMES.discTitle),
+    albumVersion: tags.first(NAMES.albumVersion),
+    releaseDate,
+    originalReleaseDate,
+    releaseTypes: list(NAMES.releaseType, /[;,/]/),
+    recordLabels: list(NAMES.label),
+    bpm: tags.parse(NAMES.bpm, parseBpm) ?? 0,
+    explicit: tags.parse(NAMES.explicit, parseExplicit) ?? '',
+    isrcs: distinct(isrcs.map((isrc) => isrc.replaceAll('-', ''))),
+    moods: list(NAMES.mood, /[;,/]/),
+    groupings: groupings.length > 0 || isWork ? groupings : list(NAMES.contentGroup),
+    works: works.length > 0 || !isWork ? works : distinct(tags.find(NAMES.contentGroup).texts),
+    movements,
+    contributors: contributorsOf(tags),
+    comment: tags.parse(NAMES.comment, parseComment) ?? '',
+  };
+}

@@ -9,7 +9,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { PeerError } from '../lib/errors.ts';
 import { FRAME_BYTES_MAX } from '../lib/limits.ts';
-import { makeFolder } from './database.ts';
+import { makeFolder, syncFolder } from './database.ts';
 
 /** Frames of 256 operations that are merged in one batch. */
 const FRAMES_PER_PIECE = 8;
@@ -81,10 +81,11 @@ async function readFrames(reading: { readonly file: FileHandle; position: number
     const { bytesRead } = await reading.file.read(head, 0, LENGTH_BYTES, reading.position);
     if (bytesRead === 0 && frames.length > 0) break;
     const length = bytesRead === LENGTH_BYTES ? head.readUInt32BE() : 0;
-    if (length === 0 || length > FRAME_BYTES_MAX) throw new PeerError('BAD_FILE', 'a delta that lay aside is damaged');
+    if (length === 0 || length > FRAME_BYTES_MAX)
+      throw new PeerError('BAD_FILE', 'a temporarily stored delta is damaged');
     const frame = Buffer.alloc(length);
     if ((await reading.file.read(frame, 0, length, reading.position + LENGTH_BYTES)).bytesRead < length) {
-      throw new PeerError('BAD_FILE', 'a delta that lay aside is damaged');
+      throw new PeerError('BAD_FILE', 'a temporarily stored delta is damaged');
     }
     reading.position += LENGTH_BYTES + length;
     frames.push(frame);
@@ -121,17 +122,5 @@ export class AsideWriter {
   async close(): Promise<void> {
     await this.#file.close();
     if (!this.#finished) await unlink(this.#path).catch(() => undefined);
-  }
-}
-
-/** A file's name is on the disk only with its folder. */
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder);
-  try {
-    await handle.sync();
-  } catch {
-    // some systems sync no folders, and need not
-  } finally {
-    await handle.close();
   }
 }

@@ -4,7 +4,8 @@ import { dirname } from 'node:path';
 import { isCompanion } from '../lib/music/sidecars.ts';
 import type { FileId } from '../lib/ids.ts';
 import type { LocalIndex } from './local-files.ts';
-import { coversFor, lyricsFor, namesIn } from './scanner/tags/beside-music.ts';
+import { FolderCovers } from './scanner/covers/folder-covers.ts';
+import { lyricsFor, namesIn } from './scanner/tags/beside-music.ts';
 import { lyricsAmong } from './scanner/tags/companion-names.ts';
 
 export class CompanionFiles {
@@ -26,7 +27,8 @@ export class CompanionFiles {
 /** The lyrics and the covers that may belong to a file, the smallest first. */
 async function* besides(path: string): AsyncGenerator<Uint8Array> {
   const folder = dirname(path);
-  const lyrics = await lyricsFor(path, lyricsAmong(await namesIn(folder)));
+  const names = await namesIn(folder);
+  const lyrics = await lyricsFor(path, lyricsAmong(names));
   if (lyrics !== undefined) yield lyrics;
-  yield* coversFor(folder);
+  yield* new FolderCovers(folder, names).picturesOf(path);
 }

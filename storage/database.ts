@@ -1,7 +1,7 @@
 // One Level database holds everything a peer keeps but the cached chunks: the replicated operations, what the scanner knows
 // of local files, and the peer's own settings. LevelDB's lock also keeps a second process off the folder.
 import { existsSync } from 'node:fs';
-import { mkdir, readdir } from 'node:fs/promises';
+import { mkdir, open, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
@@ -24,7 +24,7 @@ export async function openDatabase(dataFolder: string): Promise<Database> {
   try {
     await makeFolder(dataFolder);
     const folder = join(dataFolder, 'db');
-    if (await lostCurrent(folder)) throw damaged(folder, 'CURRENT is gone');
+    if (await lostCurrent(folder)) throw damaged(folder, 'CURRENT is missing');
     const database: Database = new LevelDatabase(folder, { keyEncoding: 'utf8', valueEncoding: 'view' });
     await database.open();
     return database;
@@ -40,7 +40,7 @@ async function loadLevel(): Promise<typeof Level> {
   } catch (cause) {
     const system = `${process.platform} ${process.arch}`;
     const advice = system === 'win32 arm64' ? 'install the x64 version of Node, then reinstall spotify-peer' : 'reinstall spotify-peer on this computer';
-    throw new PeerError('UNSUPPORTED', `cannot load the database library classic-level on ${system} (${messageOf(cause)}); ${advice}, or see "Database library" in docs/TROUBLESHOOTING.md`, { cause });
+    throw new PeerError('UNSUPPORTED', `cannot load the database library classic-level on ${system} (${messageOf(cause)}); ${advice}, or see "Database library" in docs/reference/platforms.md`, { cause });
   }
 }
 
@@ -51,7 +51,7 @@ async function lostCurrent(folder: string): Promise<boolean> {
 }
 
 const damaged = (folder: string, how: string, cause?: unknown): PeerError =>
-  new PeerError('DATA_FOLDER_UNUSABLE', `the database is damaged (${how}); move ${folder} away and start again: what other peers hold comes back`, { cause });
+  new PeerError('DATA_FOLDER_UNUSABLE', `the database is damaged (${how}); move ${folder} elsewhere and restart to recover the data that other computers have`, { cause });
 
 /** Like `mkdir -p`. Node's own recursive mkdir never returns where a file system takes no folders, as in /proc. */
 export async function makeFolder(folder: string): Promise<void> {
@@ -66,16 +66,28 @@ export async function makeFolder(folder: string): Promise<void> {
   }
 }
 
+/** A file's name is on the disk only with its folder. */
+export async function syncFolder(folder: string): Promise<void> {
+  const handle = await open(folder);
+  try {
+    await handle.sync();
+  } catch {
+    // some systems sync no folders, and need not
+  } finally {
+    await handle.close();
+  }
+}
+
 function explain(error: unknown, dataFolder: string): PeerError {
   if (error instanceof PeerError) return error;
   const cause = (error as Error).cause ?? error;
   const text = messageOf(cause);
   if (codeOf(cause) === 'LEVEL_CORRUPTION') return damaged(join(dataFolder, 'db'), text, cause);
   if (codeOf(cause) === 'LEVEL_LOCKED') {
-    return new PeerError('DATA_FOLDER_IN_USE', `another spotify-peer already runs on ${dataFolder}; stop it first, with Ctrl-C where it runs (a second one beside it needs a --data folder of its own)`, { cause });
+    return new PeerError('DATA_FOLDER_IN_USE', `spotify-peer is already running on ${dataFolder}; stop it first with Ctrl-C in its terminal, or give this one its own --data folder`, { cause });
   }
-  if (isDiskFull(error)) return new PeerError('DISK_FULL', `no space left on the disk of ${dataFolder}`, { cause });
-  return new PeerError('DATA_FOLDER_UNUSABLE', `cannot keep data in ${dataFolder} (${text}); choose another folder with --data`, { cause });
+  if (isDiskFull(error)) return new PeerError('DISK_FULL', `no space left on the disk containing ${dataFolder}`, { cause });
+  return new PeerError('DATA_FOLDER_UNUSABLE', `cannot store data in ${dataFolder} (${text}); choose another folder with --data`, { cause });
 }
 
 /** Databases of which a write failed, and why. */
@@ -92,8 +104,8 @@ export async function written(database: Database, write: () => Promise<void>): P
     await write();
   } catch (cause) {
     const error = isDiskFull(cause)
-      ? new PeerError('DISK_FULL', 'the disk is full; make room, then start again', { cause })
-      : new PeerError('DATA_FOLDER_UNUSABLE', `the database cannot be written (${messageOf((cause as Error).cause ?? cause)}); start again`, { cause });
+      ? new PeerError('DISK_FULL', 'the disk is full; free up space, then restart spotify-peer', { cause })
+      : new PeerError('DATA_FOLDER_UNUSABLE', `cannot write to the database (${messageOf((cause as Error).cause ?? cause)}); restart spotify-peer`, { cause });
     failed.set(database, error);
     throw error;
   }

@@ -1,5 +1,8 @@
 // What this machine knows of its own files: the scanner's memory, and where the parts of a song lie on this disk.
-//   files      path -> [size, mtime, inode, problem, [song, file, description], ctime, how its tags were read, disk]
+//   files      path -> [size, mtime, inode, problem, [song, file, description], ctime, how its tags were read, disk,
+//              stamp of the folder's cue sheets, whether it has a row in `cues`]
+//   cues       path -> [[description of a cue track, ...], [[path, problem], ...]]; separate, because released versions
+//              cannot read long rows in `files`
 //   places     `payload-or-file-id \0 path` -> nothing: which paths hold it
 //   manifests  payload -> chunk hashes
 // Local and never replicated. Written unsynced: whatever a power cut takes, the next scan finds again. The same goes for a row
@@ -10,19 +13,21 @@ import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { PeerError } from '../lib/errors.ts';
 import { type FileId, idToBytes, type PayloadId, type SongId } from '../lib/ids.ts';
-import { VALUE_BYTES_MAX } from '../lib/limits.ts';
+import { CUE_SHEETS_PER_FOLDER_MAX, CUE_TRACKS_MAX, VALUE_BYTES_MAX } from '../lib/limits.ts';
 import { decodeHolding, encodeHolding, type FileDescription } from '../lib/music/song.ts';
 import { type Database, type Section, section, written } from './database.ts';
 import type { LocalIndex, StoredFile } from './local-files.ts';
+import type { CueTracks } from './scanner/cue/cue-tracks.ts';
 import type { FileStore as ScannerFiles, KnownFile } from './scanner/known-files.ts';
 
 const check = checker('BAD_FILE');
 const ROW_BYTES_MAX = VALUE_BYTES_MAX + 8_192;
+const CUE_ROW_BYTES_MAX = (CUE_TRACKS_MAX + CUE_SHEETS_PER_FOLDER_MAX) * ROW_BYTES_MAX;
 const NOTHING = new Uint8Array();
 const READ_AT_ONCE = 512;
 const LOOKUPS_KEPT = 1_024;
 
-const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, description, readAs, disk }: KnownFile): Buffer =>
+const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, description, ...file }: KnownFile): Buffer =>
   encode([
     sizeBytes,
     mtimeMs,
@@ -30,14 +35,38 @@ const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, description, 
     problem,
     description && [idToBytes(description.song), idToBytes(description.file), encodeHolding(description)],
     ctimeMs,
-    readAs,
-    disk,
+    file.readAs,
+    file.disk,
+    file.sheetStamp ?? null,
+    file.cue !== undefined,
   ]);
 
-function decodeFile(path: string, row: Uint8Array): KnownFile {
-  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = ''] = check.list(decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }), 5);
-  const description = described === null ? null : decodeDescription(described);
+const encodeCue = ({ tracks, problems }: CueTracks): Buffer =>
+  encode([tracks.map(encodeHolding), problems.map(({ path, reason }) => [Buffer.from(path, 'utf16le'), reason])]);
+
+function decodeCue(whole: FileDescription, row: Uint8Array): CueTracks {
+  const [tracks, problems] = check.list(decode(row, { bytesMax: CUE_ROW_BYTES_MAX, code: 'BAD_FILE' }), 2);
   return {
+    tracks: check.list(tracks).map((value) => decodeHolding(whole, check.bytes(value, { atMost: VALUE_BYTES_MAX }))),
+    problems: check.list(problems).map((problem) => {
+      const [path, reason] = check.list(problem, 2);
+      // UTF-16 preserves the lone surrogates that stand for the bytes of a name that is not UTF-8.
+      const name = Buffer.from(check.bytes(path, { atMost: ROW_BYTES_MAX })).toString('utf16le');
+      return { path: name, reason: String(reason) };
+    }),
+  };
+}
+
+interface FileRow {
+  readonly file: KnownFile;
+  readonly hasCue: boolean;
+}
+
+function decodeFile(path: string, row: Uint8Array): FileRow {
+  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', sheetStamp, hasCue] =
+    check.list(decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }), 5);
+  const description = described === null ? null : decodeDescription(described);
+  const file = {
     path,
     sizeBytes: check.count(sizeBytes),
     mtimeMs: Number(mtimeMs),
@@ -47,7 +76,9 @@ function decodeFile(path: string, row: Uint8Array): KnownFile {
     disk: String(disk),
     problem: description ? null : String(problem),
     description,
+    ...(typeof sheetStamp === 'number' && { sheetStamp }),
   };
+  return { file, hasCue: hasCue === true };
 }
 
 function decodeDescription(described: unknown): FileDescription {
@@ -56,9 +87,9 @@ function decodeDescription(described: unknown): FileDescription {
 }
 
 /** @returns undefined for a row that a damaged disk or another version wrote */
-function readFile(path: string, row: Uint8Array): KnownFile | undefined {
+function ifReadable<T>(read: () => T): T | undefined {
   try {
-    return decodeFile(path, row);
+    return read();
   } catch (error) {
     if (error instanceof PeerError) return undefined;
     throw error;
@@ -68,6 +99,7 @@ function readFile(path: string, row: Uint8Array): KnownFile | undefined {
 export class FileStore implements ScannerFiles, LocalIndex {
   readonly #database: Database;
   readonly #files: Section;
+  readonly #cues: Section;
   readonly #places: Section;
   readonly #manifests: Section;
   /** Looked up lately: every chunk of a song asks again. */
@@ -78,6 +110,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
   constructor(database: Database) {
     this.#database = database;
     this.#files = section(database, 'files');
+    this.#cues = section(database, 'cues');
     this.#places = section(database, 'places');
     this.#manifests = section(database, 'manifests');
   }
@@ -89,8 +122,8 @@ export class FileStore implements ScannerFiles, LocalIndex {
     try {
       for (let some = await rows.nextv(READ_AT_ONCE); some.length > 0; some = await rows.nextv(READ_AT_ONCE)) {
         for (const [path, row] of some) {
-          const file = readFile(path, row);
-          if (file) yield file;
+          const found = ifReadable(() => decodeFile(path, row));
+          if (found) yield found.hasCue ? await this.#withCue(found.file) : found.file;
           else unreadable.add(path);
         }
       }
@@ -119,7 +152,16 @@ export class FileStore implements ScannerFiles, LocalIndex {
 
   async get(path: string): Promise<KnownFile | undefined> {
     const row = await this.#files.get(path);
-    return row && readFile(path, row);
+    const found = row && ifReadable(() => decodeFile(path, row));
+    return found?.hasCue ? this.#withCue(found.file) : found?.file;
+  }
+
+  /** If the cue tracks cannot be decoded, the file is marked so that its tags and sheets are read again. */
+  async #withCue(file: KnownFile): Promise<KnownFile> {
+    const { path, description } = file;
+    const row = await this.#cues.get(path);
+    const cue = row && description && ifReadable(() => decodeCue(description, row));
+    return cue ? { ...file, cue } : { ...file, readAs: '' };
   }
 
   async put(file: KnownFile, manifest: Uint8Array | null): Promise<void> {
@@ -134,6 +176,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
       batch.put(place(id, file.path), NOTHING, { sublevel: this.#places });
       if (manifest) batch.put(payload, manifest, { sublevel: this.#manifests });
     }
+    if (file.cue) batch.put(file.path, encodeCue(file.cue), { sublevel: this.#cues });
     batch.put(file.path, encodeFile(file), { sublevel: this.#files });
     await written(this.#database, () => batch.write());
     this.#forget(before?.description, file.description);
@@ -160,14 +203,14 @@ export class FileStore implements ScannerFiles, LocalIndex {
     return this.#stored(file);
   }
 
-  /** How each file of this disk with these bytes is described: what their names say differs. */
-  async descriptionsOf(file: FileId): Promise<FileDescription[]> {
-    const descriptions: FileDescription[] = [];
+  /** Every path of this disk that has these bytes. Their names and cue sheets can describe them differently. */
+  async copiesOf(file: FileId): Promise<KnownFile[]> {
+    const copies: KnownFile[] = [];
     for (const { path } of await this.#stored(file)) {
       const known = await this.get(path);
-      if (known?.description?.file === file) descriptions.push(known.description);
+      if (known?.description?.file === file) copies.push(known);
     }
-    return descriptions;
+    return copies;
   }
 
   async manifestOf(payload: PayloadId): Promise<Uint8Array | null> {
@@ -208,6 +251,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
 
   #unplace(batch: Batch, file: KnownFile | undefined): void {
     if (!file?.description) return;
+    if (file.cue) batch.del(file.path, { sublevel: this.#cues });
     batch.del(place(file.description.payload, file.path), { sublevel: this.#places });
     batch.del(place(file.description.file, file.path), { sublevel: this.#places });
   }
@@ -226,7 +270,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
     for await (const row of this.#places.keys()) {
       if (paths.has(row.slice(row.indexOf('\0') + 1))) batch.del(row, { sublevel: this.#places });
     }
-    for (const path of paths) batch.del(path, { sublevel: this.#files });
+    for (const path of paths) batch.del(path, { sublevel: this.#files }).del(path, { sublevel: this.#cues });
     // a disk that takes no writes keeps the rows, and they are passed over again
     await written(this.#database, () => batch.write()).catch(() => undefined);
     this.#version += 1;

@@ -104,7 +104,7 @@ export class LocalFiles {
       this.#onChanged(file.path, change);
     }
     if (files.length === 0) return null;
-    throw new PeerError('FILE_CHANGED', 'a file is not what it was when it was scanned', { cause });
+    throw new PeerError('FILE_CHANGED', 'a file has changed since it was scanned', { cause });
   }
 
   #readFrom(file: StoredFile, position: number, length: number): Promise<Buffer> {

@@ -10,7 +10,7 @@ import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { type EpochId, idToBytes, isEpochId, isId, type NetworkId, type PeerId } from '../lib/ids.ts';
 import type { Lamport } from '../lib/lamport.ts';
-import { VALUE_BYTES_MAX } from '../lib/limits.ts';
+import { VALUE_BYTES_MAX, VECTOR_BYTES_MAX } from '../lib/limits.ts';
 import type { Operation } from '../lib/protocol/operation.ts';
 import { vectorFromTuples, vectorToTuples } from '../lib/protocol/vector.ts';
 import { type Database, type Section, section } from './database.ts';
@@ -48,11 +48,9 @@ export interface StateRow {
 }
 
 const ID_DIGITS = 32;
-const SEQ_DIGITS = 11;
+export const SEQ_DIGITS = 11;
 const ROW_BYTES_MAX = VALUE_BYTES_MAX + 64;
 const STATE_BYTES_MAX = 64;
-/** A vector of EPOCHS_PER_ORIGIN_MAX. */
-const MERGING_BYTES_MAX = 256 * 1024;
 const check = checker('BAD_OPERATION');
 
 export const registerRow = ({ origin, key }: RegisterId): string => `${key}\0${origin}`;
@@ -100,11 +98,16 @@ export function decodeState(row: Uint8Array | undefined): StateRow {
   return { lamport: check.count(lamport), network: network === null ? null : check.id<NetworkId>(network), generation: check.count(generation) };
 }
 
+export const encodeFormerIds = (ids: readonly NetworkId[]): Buffer => Buffer.from(ids.join(' '));
+
+export const decodeFormerIds = (row: Uint8Array | undefined): NetworkId[] =>
+  Buffer.from(row ?? []).toString().split(' ').filter(isId) as string[] as NetworkId[];
+
 export const encodeMerging = ({ aside, origin, vector, pieces, done }: Merging): Buffer => encode([aside, idToBytes(origin), vectorToTuples(vector), pieces, done]);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeMerging(row: Uint8Array): Merging {
-  const [aside, origin, vector, pieces, done] = check.list(decode(row, { bytesMax: MERGING_BYTES_MAX, code: 'BAD_OPERATION' }), 5);
+  const [aside, origin, vector, pieces, done] = check.list(decode(row, { bytesMax: VECTOR_BYTES_MAX, code: 'BAD_OPERATION' }), 5);
   return { aside: check.text(aside, 64), origin: check.id<PeerId>(origin), vector: vectorFromTuples(vector), pieces: check.count(pieces, 1), done: check.count(done) };
 }
 

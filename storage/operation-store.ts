@@ -6,8 +6,10 @@ import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { checker } from '../lib/check.ts';
 import { encode } from '../lib/codec.ts';
+import { FORMER_NETWORK_IDS_MAX } from '../lib/limits.ts';
 import { DIGEST_BYTES } from '../lib/protocol/digest.ts';
 import { type EpochId, type NetworkId, type PeerId, randomEpochId } from '../lib/ids.ts';
+import { isGoneKey } from '../lib/music/song.ts';
 import { DECIDED_RANGES, isEvent, type KeyRange, kindOf, LISTENING_KINDS, unitedNetwork, USER_DATA_RANGES } from '../lib/protocol/kinds.ts';
 import type { Operation } from '../lib/protocol/operation.ts';
 import { stampToText } from '../lib/protocol/stamp-text.ts';
@@ -15,13 +17,16 @@ import type { Vector } from '../lib/protocol/vector.ts';
 import { Aside } from './aside.ts';
 import { CommitLog, type Missing } from './commit-log.ts';
 import type { Database } from './database.ts';
+import { Downloads, isDownload } from './downloads.ts';
 import { EventLog, WHOLE } from './event-log.ts';
-import type { OperationBatch, RegisterId, StoredState } from './operation-batch.ts';
+import type { Merging, OperationBatch, RegisterId, StoredState } from './operation-batch.ts';
 import {
   decodeCount,
+  decodeFormerIds,
   decodeMerging,
   decodeOperation,
   decodeState,
+  encodeFormerIds,
   encodeMerging,
   encodeOperation,
   encodeState,
@@ -30,6 +35,7 @@ import {
   operationSections,
   registerOf,
   registerRow,
+  SEQ_DIGITS,
   type StateRow,
   vectorOf,
   vectorRow,
@@ -37,6 +43,9 @@ import {
 import { type Salvaged, salvage, unfinished } from './salvage.ts';
 
 const READ_AT_ONCE = 512;
+/** Beyond this many rows of other origins for each register wanted, lookups are faster than a scan. */
+const SCANNED_PER_REGISTER = 4;
+const BEYOND_ASCII = /[^\p{ASCII}]/u;
 const GENERATIONS_SWEPT = 8;
 /** Rows put together before the event loop gets its turn: some 5 ms, while beats go every 300. */
 const ROWS_PER_TURN = 512;
@@ -48,9 +57,11 @@ export class OperationStore {
   readonly #commits: CommitLog;
   /** Where large deltas lie on their way in. */
   readonly aside: Aside;
+  readonly downloads: Downloads;
   readonly eventLog: EventLog;
   #sections: OperationSections;
   #state: StateRow = decodeState(undefined);
+  #formerIds: readonly NetworkId[] = [];
   #missing: Missing | null = null;
 
   /** @param network the name of its state (network-states.ts) */
@@ -61,11 +72,13 @@ export class OperationStore {
     this.eventLog = new EventLog({ database, held: this, rows: this.#sections.stamps });
     this.#commits = new CommitLog(database, network);
     this.aside = new Aside(join(dirname(database.location), 'aside', network));
+    this.downloads = new Downloads(join(dirname(database.location), 'aside', `${network}.parts`));
   }
 
   /** Finds what is held, for whoever only reads. */
   async look(): Promise<Pick<StoredState, 'vectors' | 'lamport' | 'network' | 'united' | 'user'>> {
-    const [state, lamportOfBefore] = await this.#sections.meta.getMany(['state', 'lamport']);
+    const [state, lamportOfBefore, formerIds] = await this.#sections.meta.getMany(['state', 'lamport', 'former-ids']);
+    this.#formerIds = decodeFormerIds(formerIds);
     this.#state = decodeState(state);
     // databases of before kept this alone
     if (!state && lamportOfBefore) this.#state = { ...this.#state, lamport: decodeCount(lamportOfBefore) };
@@ -86,9 +99,27 @@ export class OperationStore {
     for (let old = Math.max(0, generation - GENERATIONS_SWEPT); old < generation; old++) await this.#sweep(old);
     const halfMerged = merging ? decodeMerging(merging) : null;
     await this.aside.clear(halfMerged?.aside);
+    await this.downloads.removeAbandoned(halfMerged?.aside);
     // an origin that can never be merged to its end holds operations that no head claims, and nobody would ever notice
-    if (halfMerged && !(await this.aside.isWhole(halfMerged.aside, halfMerged.pieces))) this.#missing ??= { first: 0, commits: 0 };
+    if (halfMerged && !(await this.#isWhole(halfMerged))) this.#missing ??= { first: 0, commits: 0 };
     return { ...found, digest: digest ?? null, merging: halfMerged, missing: this.#missing };
+  }
+
+  #isWhole(merging: Merging): Promise<boolean> {
+    const { aside, pieces } = merging;
+    return isDownload(aside) ? this.downloads.isWhole(merging) : this.aside.isWhole(aside, pieces);
+  }
+
+  /** The network ids that this computer gave up for another, oldest first. */
+  get formerIds(): readonly NetworkId[] {
+    return this.#formerIds;
+  }
+
+  #formerIdsAfter(next: NetworkId | null): readonly NetworkId[] {
+    const { network } = this.#state;
+    if (network === null || network === next) return this.#formerIds;
+    if (next === null) return [];
+    return [...new Set([...this.#formerIds, network])].filter((id) => id !== next).slice(-FORMER_NETWORK_IDS_MAX);
   }
 
   #enter(sections: OperationSections): void {
@@ -140,6 +171,21 @@ export class OperationStore {
     return held;
   }
 
+  /** Like `held`, for registers that lie close together: one scan replaces thousands of lookups. LevelDB also counts
+   *  lookups that miss against its tables, and compacts those tables early. */
+  async heldNearby(registers: readonly RegisterId[]): Promise<(Operation | undefined)[]> {
+    const rows = registers.map(registerRow);
+    // JavaScript and LevelDB sort other characters differently.
+    if (rows.length === 0 || rows.some((row) => BEYOND_ASCII.test(row))) return this.held(registers);
+    const sorted = [...rows].sort();
+    const limit = SCANNED_PER_REGISTER * rows.length;
+    const found = await this.#sections.registers.keys({ gte: sorted[0], lte: sorted.at(-1), limit }).all();
+    if (found.length === limit) return this.held(registers);
+    const present = new Set(found);
+    const held = (await this.held(registers.filter((_, i) => present.has(rows[i] as string)))).values();
+    return rows.map((row) => (present.has(row) ? held.next().value : undefined));
+  }
+
   /** Resolves when the batch is on the disk, not merely written: a head must never run ahead of what it claims. One at a time,
    *  after `load`. */
   async commit(batch: OperationBatch): Promise<void> {
@@ -166,12 +212,15 @@ export class OperationStore {
     const state = { lamport: batch.lamport, network, generation: generation + (batch.drop ? 1 : 0) };
     rows.put(`${meta}digest`, batch.digest);
     rows.put(`${meta}state`, encodeState(state));
+    const formerIds = this.#formerIdsAfter(network);
+    if (formerIds !== this.#formerIds) rows.put(`${meta}former-ids`, encodeFormerIds(formerIds));
     if (batch.merging) rows.put(`${meta}merging`, encodeMerging(batch.merging));
     else if (batch.merging === null || batch.drop) rows.del(`${meta}merging`);
     // the index of what begins anew is whole
     if (batch.drop) rows.put(stamps + WHOLE, new Uint8Array(0));
     await this.#commits.commit(rows);
     this.#state = state;
+    this.#formerIds = formerIds;
     if (!batch.drop) return;
     this.#enter(sections);
     // what a crash leaves of it, the next start sweeps
@@ -238,6 +287,31 @@ export class OperationStore {
     }
   }
 
+  /** Changes when the table is dropped. */
+  get tableId(): string {
+    return `${this.#network}/${this.#state.generation}`;
+  }
+
+  /** The registers whose operations lie beyond `base`, including those that no head claims yet. */
+  async *registersBeyond(base: ReadonlyMap<PeerId, Vector>): AsyncGenerator<RegisterId[]> {
+    const rows = this.#sections.log.iterator();
+    try {
+      for (let some = await rows.nextv(READ_AT_ONCE); some.length > 0; some = await rows.nextv(READ_AT_ONCE)) {
+        const registers: RegisterId[] = [];
+        let firstWanted = '';
+        for (const [row, key] of some) {
+          const { origin, epoch } = vectorOf(row.slice(0, -SEQ_DIGITS));
+          firstWanted = logRow({ origin, epoch, seq: (base.get(origin)?.get(epoch) ?? 0) + 1 });
+          if (row >= firstWanted) registers.push({ origin, key: Buffer.from(key).toString() });
+        }
+        if ((some.at(-1)?.[0] ?? '') < firstWanted) rows.seek(firstWanted);
+        yield registers;
+      }
+    } finally {
+      await rows.close();
+    }
+  }
+
   /** Something that was computed from the registers, kept for the next start. */
   async summary(name: string): Promise<Uint8Array | undefined> {
     return this.#sections.meta.get(`summary/${name}`);
@@ -259,10 +333,16 @@ export class OperationStore {
     for (const range of USER_DATA_RANGES) yield* this.#within(range);
   }
 
-  /** All that people listened to. */
+  /** Every machine's records of deleted files. They go wherever user data goes, which needs them to find its songs. */
+  async *deletionRecords(): AsyncGenerator<Operation[]> {
+    for await (const some of this.registers('holding/')) yield some.filter(({ key }) => isGoneKey(key));
+  }
+
+  /** All that people listened to, with the records of the deleted files that it may refer to. */
   async listened(): Promise<Operation[]> {
     const listened: Operation[] = [];
     for (const kind of LISTENING_KINDS) for await (const some of this.registers(`${kind}/`)) listened.push(...some);
+    for await (const some of this.deletionRecords()) listened.push(...some);
     return listened;
   }
 

@@ -54,12 +54,12 @@ export class DiskRoom {
   failed(cause: unknown): void {
     this.#stoppedAt = this.#options.clock.now();
     if (['ENOSPC', 'EDQUOT'].includes(codeOf(cause) ?? '')) return this.tellFull();
-    const what = `${this.#folder} cannot be written (${messageOf(cause)}): music of others is played, but not kept`;
+    const what = `cannot write to ${this.#folder} (${messageOf(cause)}): songs from other computers will play but won't be cached`;
     this.#tell(new PeerError('DATA_FOLDER_UNUSABLE', what, { cause }));
   }
 
   tellFull(): void {
-    this.#tell(new PeerError('DISK_FULL', `the disk of ${this.#folder} is full: music of others is played, but not kept`));
+    this.#tell(new PeerError('DISK_FULL', `the disk containing ${this.#folder} is full: songs from other computers will play but won't be cached`));
   }
 
   #tell(error: PeerError): void {

@@ -52,7 +52,7 @@ export async function moveNetworkCache({ from, to }: Move, { data, database, log
     await moveCache(folderOf(data), from, to);
     return true;
   } catch (error) {
-    log('trouble', { what: 'what is cached and pinned here could not be taken along, which is tried again at the next start', why: messageOf(error) });
+    log('trouble', { what: 'cannot move cached and pinned songs to this network; will retry at the next start', why: messageOf(error) });
     return false;
   }
 }
@@ -68,7 +68,7 @@ export async function sweepNetworkCaches(
   try {
     await sweepCaches(folderOf(data), { network, left, bytesMax, now });
   } catch (error) {
-    log('trouble', { what: 'what was cached in other networks could not be removed', why: messageOf(error) });
+    log('trouble', { what: 'cannot remove the cache of other networks', why: messageOf(error) });
   }
 }
 

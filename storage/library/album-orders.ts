@@ -5,14 +5,46 @@ import type { Album } from './album-artist-genre.ts';
 
 /** More than any list has albums. A key and an index below it still fit into one number. */
 const INDEXES = 2 ** 21;
+const HASHES = 2 ** 32;
 
-/** Albums in an order of chance, which is the same for one seed on every machine.
- *  @param albums in the order of their names */
-export function shuffled(albums: readonly Album[], seed: number): Album[] {
-  const chance = mix(seed);
-  const keys = new Float64Array(albums.length);
-  for (const [i, { number }] of albums.entries()) keys[i] = mix(number ^ chance) * INDEXES + i;
-  return Array.from(keys.sort(), (key) => albums[key % INDEXES] as Album);
+/** Random orders of a list of albums. A seed gives the same order on every computer, and new albums don't reorder the
+ *  others, because each album's position comes from a hash of its id. */
+export class Shuffle {
+  readonly #albums: readonly Album[];
+  readonly #numbers: Uint32Array;
+
+  /** @param albums in the order of their names */
+  constructor(albums: readonly Album[]) {
+    this.#albums = albums;
+    this.#numbers = new Uint32Array(albums.map(({ number }) => number));
+  }
+
+  get size(): number {
+    return this.#numbers.length;
+  }
+
+  /** The start of the order for a seed. */
+  first(count: number, seed: number): Album[] {
+    // Hashes are spread evenly, so only those below a bound need sorting.
+    for (let expected = 1.5 * count + 8; ; expected *= 2) {
+      const keys = this.#keysBelow((expected / this.size) * HASHES, mix(seed));
+      if (keys.length < Math.min(count, this.size)) continue;
+      return Array.from(
+        new Float64Array(keys).sort().subarray(0, count),
+        (key) => this.#albums[key % INDEXES] as Album,
+      );
+    }
+  }
+
+  #keysBelow(bound: number, salt: number): number[] {
+    const numbers = this.#numbers;
+    const keys: number[] = [];
+    for (let i = 0; i < numbers.length; i++) {
+      const hash = mix((numbers[i] as number) ^ salt);
+      if (hash < bound) keys.push(hash * INDEXES + i);
+    }
+    return keys;
+  }
 }
 
 /** Albums that were played, those with most plays first. */

@@ -1,33 +1,56 @@
 // Tags that people put right for the whole house. Files keep theirs; the library shows the corrected ones.
-import type { Tags } from '../../lib/music/song.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { albumsOfTags } from './names.ts';
-import type { Song } from './song-view.ts';
 
 export type Correction = Partial<Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & { /** Id of a picture. */ readonly cover: string }>;
 
-/** Where corrections come from. */
-export interface Corrections {
-  of(song: Song['id']): Correction | undefined;
+/** When and for which album a correction was made. */
+export interface CorrectionOrigin {
+  readonly at: number;
+  /** The stable id of the entry. Released versions don't record it. */
+  readonly madeFor?: SongId | undefined;
 }
 
-/** The tags of its files still find the song in a search. */
-export function corrected(song: Song, correction: Correction | undefined): Song {
-  if (correction === undefined) return song;
+/** The corrections that belong to a song. */
+export interface CorrectionScope {
+  /** The ids under which they may be stored. */
+  readonly ids: readonly SongId[];
+  /** An audio's own id is shared by all albums that have the audio, so not everything under it belongs. */
+  includes(id: SongId, origin: CorrectionOrigin): boolean;
+}
+
+/** Where corrections come from. */
+export interface Corrections {
+  /** The newest correction of each field within the scope. */
+  of(scope: CorrectionScope): Correction | undefined;
+  /** Resolves when `of` includes everything that was written so far. */
+  settled?(): Promise<void>;
+}
+
+export function corrected(file: FileDescription, correction: Correction | undefined): FileDescription {
+  if (correction === undefined) return file;
   const { cover, ...fields } = correction;
-  const { shown } = song;
-  const { tags: before, details } = shown.description;
+  const { tags: before, details } = file;
   const tags = { ...before, ...fields };
   // the artist of the song was that of the album too
   if (fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
   const isMoved = tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
-  const description = {
-    ...shown.description,
+  return {
+    ...file,
     tags,
     details: {
       ...details,
       ...(cover !== undefined && { cover: { id: cover, place: 'tags' as const } }),
       ...(isMoved && { formerAlbums: [...albumsOfTags(before), ...details.formerAlbums] }),
-      ...(fields.artist !== undefined && { artists: [], albumArtists: [] }),
+      ...(fields.artist !== undefined && {
+        artists: [],
+        albumArtists: [],
+        artistSorts: [],
+        albumArtistSorts: [],
+        musicBrainz: { ...details.musicBrainz, artists: [], albumArtists: [] },
+      }),
+      guessed: details.guessed.filter((field) => !(field in fields)),
       sort: {
         ...details.sort,
         ...(fields.title !== undefined && { title: '' }),
@@ -36,5 +59,6 @@ export function corrected(song: Song, correction: Correction | undefined): Song 
       },
     },
   };
-  return { ...song, shown: { ...shown, description } };
 }
+
+export const everythingUnder = (id: SongId): CorrectionScope => ({ ids: [id], includes: () => true });

@@ -1,339 +1,303 @@
-// Albums, artists and genres of all songs, kept up to date song by song. What a list shows of a thing is counted from
-// its songs when somebody looks, and kept until one of them changes.
+// The library: the song table, and the tracks, albums, artists and genres that it amounts to.
 import type { PeerId, SongId } from '../../lib/ids.ts';
-import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
-import { type AlbumArtist, FolderAlbum } from './folder-album.ts';
-import {
-  type AlbumId,
-  albumIdOf,
-  type ArtistId,
-  artistIdOf,
-  type GenreId,
-  genreIdOf,
-  isVarious,
-  plainName,
-  splitDisc,
-  VARIOUS_ARTISTS,
-  withoutGuests,
-} from './names.ts';
-import type { SortedList } from './sorted-list.ts';
-import { placeOn } from './search/songs.ts';
-import { NameTable } from './name-table.ts';
-import type { Song } from './song-view.ts';
-import { Album, Artist, Genre, hashOf, type LibrarySong, type Spelling, type Named } from './album-artist-genre.ts';
+import type { Album, Artist, Genre, LibrarySong } from './album-artist-genre.ts';
+import { type Correction, corrected, type Corrections, everythingUnder } from './correction.ts';
+import { entriesOf, type Entry } from './entries.ts';
+import { FormerIds } from './former-ids.ts';
+import { Grouping } from './grouping/grouping.ts';
+import { type AlbumOrder, Listings } from './listings.ts';
+import type { AlbumId, ArtistId, GenreId } from './names.ts';
+import { bestFirst } from './quality.ts';
+import { Recordings } from './recordings.ts';
+import { SongIndex } from './search/song-index.ts';
+import type { Archive } from './snapshot/archive.ts';
+import { type Holders, type Holding, isFile, machinesOf, mergeFiles, mergeSong, type Song } from './song-view.ts';
+import { cellOf } from './table/cells.ts';
+import { COLUMN } from './table/columns.ts';
+import { describeRow } from './table/describe-row.ts';
+import { type HeldFile, HolderTable } from './table/holder-table.ts';
+import { SongTable } from './table/song-table.ts';
 
-export type AlbumOrder = 'artist' | 'name' | 'newest' | 'year';
+export interface LibraryOptions {
+  readonly self: PeerId;
+  readonly corrections?: Corrections | undefined;
+}
 
-const NONE: readonly never[] = [];
-const coverOf = ({ details }: FileDescription): string | undefined => details.cover?.id;
-const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-const byName = (a: Album | Artist | Genre, b: Album | Artist | Genre): number =>
-  compareTexts(a.sort, b.sort) || compareTexts(a.id, b.id);
+/** An encoding with its files and their holders, as far as the table knows them. */
+export type HeldSong = Song<HeldFile> & { readonly names: { readonly title: string; readonly artist: string } };
 
-export const ALBUM_ORDERS: Readonly<Record<AlbumOrder, (a: Album, b: Album) => number>> = {
-  artist: (a, b) =>
-    compareTexts(a.facts.artistSort, b.facts.artistSort) || a.facts.year - b.facts.year || byName(a, b),
-  name: byName,
-  newest: (a, b) => b.facts.addedSeconds - a.facts.addedSeconds || byName(a, b),
-  year: (a, b) => b.facts.year - a.facts.year || byName(a, b),
-};
+/** Shared by all libraries, so that a cache never mistakes the library of another network for the one before. */
+let latestVersion = 0;
+
+/** Each encoding has exactly one entry with its own id. */
+const isEncoding = (song: LibrarySong): boolean => !song.is('reissue') && !song.is('cueTrack');
 
 export class Library {
-  readonly #songs = new Map<SongId, LibrarySong>();
-  readonly #albums = new NameTable<AlbumId, Album>(Album);
-  readonly #artists = new NameTable<ArtistId, Artist>(Artist);
-  readonly #genres = new NameTable<GenreId, Genre>(Genre);
-  /** By folder and name of the album: songs without an album artist. */
-  readonly #folderAlbums = new Map<string, FolderAlbum<LibrarySong>>();
-  /** Songs by albums that they were on before. */
-  readonly #former = new Map<string, Set<LibrarySong>>();
-  readonly #byCover = new Map<string, Set<LibrarySong>>();
-  readonly #peers = new Map<PeerId, PeerId>();
-  readonly #albumLists = {
-    artist: this.#albums.inOrder(ALBUM_ORDERS.artist),
-    name: this.#albums.inOrder(ALBUM_ORDERS.name),
-    newest: this.#albums.inOrder(ALBUM_ORDERS.newest),
-    year: this.#albums.inOrder(ALBUM_ORDERS.year),
-  } satisfies Readonly<Record<AlbumOrder, SortedList<Album>>>;
-  readonly #artistList = this.#artists.inOrder(byName);
-  readonly #genreList = this.#genres.inOrder(byName);
+  readonly #corrections: Corrections | undefined;
+  readonly #self: PeerId;
+  readonly #table = new SongTable();
+  readonly holders = new HolderTable();
+  /** The number of encodings for each combination of holders. */
+  readonly #holderCounts: number[] = [];
+  readonly index = new SongIndex();
+  readonly #listings = new Listings(this.index);
+  readonly #grouping = new Grouping(this.#table, (encodings) => this.#listings.show(encodings));
+  readonly recordings = new Recordings(this.#table, () => this.version);
+  readonly #formerAlbums = new FormerIds(this.#listings.albums.things, () => this.version);
+  readonly #formerArtists = new FormerIds(this.#listings.artists.things, () => this.version);
+  readonly #unreplaced = new Set<LibrarySong>();
+  #hasChanged = false;
 
   /** Grows with every song that comes, goes or changes. */
-  version = 0;
+  version = ++latestVersion;
 
-  get counts(): { readonly albums: number; readonly artists: number } {
-    return { albums: this.#albums.things.size, artists: this.#artists.things.size };
+  /** Grows whenever the holders of a song change. */
+  holdersVersion = 0;
+
+  constructor({ self, corrections }: LibraryOptions) {
+    this.#self = self;
+    this.#corrections = corrections;
+  }
+
+  get counts(): { readonly songs: number; readonly ownSongs: number; readonly albums: number; readonly artists: number } {
+    const { ownSongs, albums, artists } = this.#listings;
+    return { songs: this.size, ownSongs, albums: albums.things.size, artists: artists.things.size };
   }
 
   albums(order: AlbumOrder): readonly Album[] {
-    return this.#albumLists[order].items;
+    return this.#listings.albumLists[order].items;
   }
 
   get artists(): readonly Artist[] {
-    return this.#artistList.items;
+    return this.#listings.artistList.items;
   }
 
   get genres(): readonly Genre[] {
-    return this.#genreList.items;
+    return this.#listings.genreList.items;
   }
 
-  /** @param id also of an album whose tags were put right since: its songs lead to the one that they are on now */
+  /** @param id the album's id, or one that it had before */
   album(id: string): Album | undefined {
-    const found = this.#albums.things.get(id as AlbumId);
-    if (found !== undefined) return found;
-    let first: LibrarySong | undefined;
-    for (const song of this.#former.get(id) ?? [])
-      if (song.album !== undefined && (first === undefined || song.id < first.id)) first = song;
-    return first?.album?.of ?? this.#albumOfFolder(id);
+    return this.#formerAlbums.find(id as AlbumId);
   }
 
-  /** Ids by which an album was known before its tags were put right, and by which `album` finds it now. */
-  formerAlbums(id: string): readonly string[] {
-    const former = new Set<string>();
-    const album = this.#albums.things.get(id as AlbumId);
-    for (const { formerAlbums } of album?.songs ?? NONE)
-      for (const each of formerAlbums) if (this.album(`al-${each}`)?.id === id) former.add(`al-${each}`);
-    for (const each of album === undefined ? NONE : idsOfSingleSongs(album))
-      if (!this.#albums.things.has(each)) former.add(each);
-    return [...former];
-  }
-
-  /** Album of songs that name no album artist, by an id that it had while fewer of them were known. */
-  #albumOfFolder(id: string): Album | undefined {
-    for (const { name, undecided } of this.#folderAlbums.values()) {
-      if (undecided.length === 0) continue;
-      const artists = new Set(undecided.map(({ artists: [own] }) => own?.text ?? ''));
-      for (const artist of [VARIOUS_ARTISTS, ...artists]) {
-        if (albumIdOf(artist, name) !== id) continue;
-        const songs = undecided.filter(({ artists: [own] }) => artist === VARIOUS_ARTISTS || own?.text === artist);
-        return songs.reduce((first, song) => (song.id < first.id ? song : first)).album?.of;
-      }
-    }
-    return undefined;
-  }
-
+  /** @param id the artist's id, or one that their songs had before */
   artist(id: string): Artist | undefined {
-    return this.#artists.things.get(id as ArtistId);
+    return this.#formerArtists.find(id as ArtistId);
+  }
+
+  /** The ids that an album or artist had before. Likes and ratings may be stored under them. */
+  formerIds(id: string): readonly string[] {
+    return [...this.#formerAlbums.of(id as AlbumId), ...this.#formerArtists.of(id as ArtistId)];
   }
 
   genre(id: string): Genre | undefined {
-    return this.#genres.things.get(id as GenreId);
+    return this.#listings.genres.things.get(id as GenreId);
   }
 
-  /** Number of songs. */
+  /** The number of tracks. */
   get size(): number {
-    return this.#songs.size;
+    return this.index.songs;
   }
 
+  /** The number of entries, including other encodings and deleted files. */
+  get entries(): number {
+    return this.#table.size;
+  }
+
+  /** All tracks, each as its best encoding. */
   get songs(): Iterable<LibrarySong> {
-    return this.#songs.values();
+    return listedIn(this.#table);
   }
 
+  /** The encoding with this id, or its replacement if it was deleted. */
   song(id: SongId): LibrarySong | undefined {
-    return this.#songs.get(id);
+    return this.recordings.playable(id);
+  }
+
+  /** The id of the only song whose id starts with these digits. Existing songs take precedence over deleted ones. */
+  idStartingWith(digits: string): SongId | undefined {
+    const all = this.#table.startingWith(digits);
+    const songs = all.some((song) => song.exists) ? all.filter((song) => song.exists) : all;
+    return songs.length === 1 ? songs[0]?.id : undefined;
   }
 
   songsWithCover(cover: string): SongId[] {
-    return [...(this.#byCover.get(cover) ?? [])].map(({ id }) => id);
+    const songs = this.#table.having('cover', this.#table.columns.covers.find(cover));
+    return songs.flatMap((song) => (song.exists ? song.id : []));
   }
 
-  /** Takes in a song, or what it says now.
-   *  @param holdings see `LibrarySong` */
-  put({ id, shown: { description, owners }, files }: Song, holdings = ''): void {
-    this.delete(id);
-    const { tags, details } = description;
-    const { album: name, disc } = splitDisc(tags.album);
-    const isCompiled = isVarious(tags.albumArtist);
-    const isAlone = name === '' || details.folder === '';
-    const artists = details.artists.length > 0 ? details.artists : [withoutGuests(tags.artist)];
-    const song: LibrarySong = {
-      id: ownText(id),
-      artists: this.#spellArtists(artists, details.sort.artist),
-      genres: distinct(tags.genre.map((text) => this.#genres.spell(text, { idOf: () => genreIdOf(text) }))),
-      album: undefined,
-      albumArtists: NONE,
-      folderAlbum: isAlone ? undefined : this.#folderAlbumOf(details.folder, name),
-      namesAlbumArtist: tags.albumArtist !== '',
-      place: tags.track > 0 ? placeOn(disc || tags.disc, tags.track) : 0,
-      titleHash: hashOf(plainName(tags.title)),
-      year: tags.year,
-      durationMs: description.durationMs,
-      sizeBytes: sizeOf(description),
-      addedSeconds: Math.floor(details.addedMs / 1_000),
-      addedBy: this.#samePeer(owners[0]),
-      cover: this.#sameCover(
-        coverOf(description) ??
-          files.map((file) => coverOf(file.description)).find((cover) => cover !== undefined) ??
-          '',
-      ),
-      formerAlbums: details.formerAlbums.length > 0 ? details.formerAlbums : NONE,
-      holdings,
-    };
-    this.#songs.set(song.id, song);
-    for (const artist of song.artists) this.#count(this.#artists, artist, song, 1);
-    for (const genre of song.genres) this.#genres.count(genre, 1);
-    for (const former of song.formerAlbums) addTo(this.#former, `al-${former}`, song);
-    if (song.cover !== '') addTo(this.#byCover, song.cover, song);
-    if (name === '') return;
-    const { folderAlbum } = song;
-    folderAlbum?.add(song);
-    const shown = song.namesAlbumArtist
-      ? {
-          artist: isCompiled ? VARIOUS_ARTISTS : tags.albumArtist,
-          artists: isCompiled ? NONE : details.albumArtists,
-          artistSort: details.sort.albumArtist,
-        }
-      : albumArtistOf(song);
-    this.#putOn(song, { name, sort: details.sort.album, ...shown });
-    if (folderAlbum !== undefined) this.#decide(folderAlbum);
+  /** The entry with this id, even if its file was deleted. */
+  entry(id: SongId): LibrarySong | undefined {
+    return this.#table.find(id);
   }
 
-  delete(id: SongId): void {
-    this.version += 1;
-    const song = this.#songs.get(id);
-    if (song === undefined) return;
-    this.#songs.delete(id);
-    for (const artist of song.artists) this.#count(this.#artists, artist, song, -1);
-    for (const genre of song.genres) this.#genres.count(genre, -1);
-    for (const former of song.formerAlbums) deleteFrom(this.#former, `al-${former}`, song);
-    if (song.cover !== '') deleteFrom(this.#byCover, song.cover, song);
-    this.#takeOff(song);
-    const { folderAlbum } = song;
-    if (folderAlbum === undefined) return;
-    folderAlbum.delete(song);
-    if (folderAlbum.songs.size === 0) this.#folderAlbums.delete(folderAlbum.key);
-    else this.#decide(folderAlbum);
+  entriesOf(audio: SongId): readonly LibrarySong[] {
+    return this.#table.ofAudio(audio);
   }
 
-  /** The registers of a song have changed, and others may have come. */
-  forgetHoldings(id: SongId): void {
-    const song = this.#songs.get(id);
-    if (song !== undefined) song.holdings = '';
+  /** The correction of an entry, including what it inherits from other encodings. */
+  correctionOf(id: SongId): Correction | undefined {
+    const song = this.#table.find(id);
+    const { recordings } = this;
+    return this.#corrections?.of(song ? recordings.scopeOf([song, ...recordings.twinsOf(song)]) : everythingUnder(id));
   }
 
-  /** Equal texts are kept once: every register brings its own. */
-  #sameCover(cover: string): string {
-    for (const song of this.#byCover.get(cover) ?? []) return song.cover;
-    return cover;
+  /** Deleted entries for which no replacement has been recorded. */
+  get unreplaced(): ReadonlySet<LibrarySong> {
+    return this.#unreplaced;
   }
 
-  #samePeer(peer: PeerId | undefined): PeerId | undefined {
-    const known = peer && this.#peers.get(peer);
-    if (peer && !known) this.#peers.set(peer, peer);
-    return known ?? peer;
+  /** The files of a song's encoding, and who has them. */
+  filesOf(song: LibrarySong): Song<HeldFile> | undefined {
+    const shown = song.cell(COLUMN.shownFile);
+    const shownFirst = (a: HeldFile, b: HeldFile): number => Number(cellOf(b.file) === shown) - Number(cellOf(a.file) === shown);
+    const { audio } = song;
+    const files = this.holders.filesOf(audio);
+    return mergeFiles(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) }, shownFirst);
   }
 
-  #folderAlbumOf(folder: string, name: string): FolderAlbum<LibrarySong> {
-    const key = `${folder} ${plainName(name)}`;
-    const known = this.#folderAlbums.get(key) ?? new FolderAlbum<LibrarySong>(key, name);
-    this.#folderAlbums.set(key, known);
-    return known;
+  /** The machines that can play a song, in this encoding or another. */
+  machinesOf(song: LibrarySong): readonly PeerId[] {
+    const { recordings } = this;
+    const { owners, copiers } = song.holders;
+    if (recordings.standsAlone(song)) return owners.concat(copiers.filter((peer) => !owners.includes(peer)));
+    const encodings = recordings.encodingsOf(song.id).flatMap((id) => this.song(id) ?? []);
+    return [...new Set(encodings.flatMap(({ holders }) => [...machinesOf(holders)]))];
   }
 
-  /** Puts songs of a folder that name no album artist where they belong now. */
-  #decide(folderAlbum: FolderAlbum<LibrarySong>): void {
-    for (const song of folderAlbum.undecided) {
-      if (song.album === undefined) continue;
-      const { text: name, sort, by } = song.album;
-      const shown = albumArtistOf(song);
-      if (shown.artist === by && shown.artists.length <= 1 && song.albumArtists.length <= 1) continue;
-      this.#takeOff(song);
-      this.#putOn(song, { name, sort, ...shown });
+  get holderCounts(): readonly (readonly [Holders, number])[] {
+    const { holders } = this.#table.columns;
+    return this.#holderCounts.flatMap((count, number) => (count > 0 ? [[holders.at(number), count] as const] : []));
+  }
+
+  /** The encodings whose holders are of interest. Each combination of holders is judged only once. */
+  *encodings(isWanted: (holders: Holders) => boolean): Generator<HeldSong> {
+    const wanted = new Set(this.holderCounts.flatMap(([holders]) => (isWanted(holders) ? [holders] : [])));
+    if (wanted.size === 0) return;
+    for (const song of this.#table) {
+      const held = wanted.has(song.holders) && isEncoding(song) ? this.filesOf(song) : undefined;
+      if (held) yield { ...held, names: { title: song.title, artist: song.credit.text } };
     }
   }
 
-  #putOn(
-    song: LibrarySong,
-    {
-      name,
-      sort,
-      artist,
-      artists = NONE,
-      artistSort = '',
-    }: {
-      readonly name: string;
-      readonly sort: string;
-      readonly artist: string;
-      readonly artists?: readonly string[];
-      readonly artistSort?: string;
-    },
-  ): void {
-    song.album = this.#albums.spell(name, { sort, by: artist, idOf: () => albumIdOf(artist, name) });
-    song.albumArtists = this.#spellArtists(artists.length > 0 ? artists : [artist], artistSort);
-    this.#count(this.#albums, song.album, song, 1);
-    for (const spelling of song.albumArtists) this.#credit(spelling, song.album.of, 1);
+  /** Call this after the copies of an audio have changed. */
+  updateHolders(audio: SongId): void {
+    const songs = this.#table.ofAudio(audio);
+    if (songs[0]) this.#setHolders(songs, this.filesOf(songs[0]));
   }
 
-  #takeOff(song: LibrarySong): void {
-    if (song.album === undefined) return;
-    for (const spelling of song.albumArtists) this.#credit(spelling, song.album.of, -1);
-    this.#count(this.#albums, song.album, song, -1);
-    song.album = undefined;
+  /** Replaces everything that is known about one audio. Call `regroup` afterwards.
+   *  @returns the audios whose corrections have changed as a result, and which have to be put again */
+  put(audio: SongId, holdings: readonly Holding[]): readonly SongId[] {
+    this.holders.setHoldings(audio, holdings);
+    const files = holdings.filter(isFile);
+    const encoding = mergeSong(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) });
+    const entries = entriesOf(audio, encoding, holdings);
+    const isOwn = encoding?.owners.includes(this.#self) ?? false;
+    const outdated = new Set(this.#table.ofAudio(audio));
+    const heirsBefore = this.#heirsOf(outdated);
+    const drafts = entries.map((entry) => {
+      const before = [...outdated].find((song) => song.id === entry.id);
+      if (before) outdated.delete(before);
+      const correction = before && this.correctionOf(entry.id);
+      return { entry, correction, song: this.#write(entry, { correction, isOwn }, before) };
+    });
+    for (const song of outdated) this.#remove(song);
+    // Which corrections apply is only certain once all entries are in the table.
+    const songs = drafts.map(({ entry, song, correction: assumed }) => {
+      const correction = this.correctionOf(entry.id);
+      return correction === assumed ? song : this.#write(entry, { correction, isOwn }, song);
+    });
+    this.#setHolders(songs, encoding);
+    const heirs = this.#heirsOf(songs);
+    return [...heirsBefore, ...heirs].flatMap(([pair, heir]) => (heirsBefore.has(pair) && heirs.has(pair) ? [] : heir));
   }
 
-  /** @param sort belongs to all of them together, so it is left out where there are several */
-  #spellArtists(names: readonly string[], sort: string): readonly Spelling<Artist>[] {
-    const known = names.filter((name) => name !== '');
-    return distinct(
-      known.map((name) =>
-        this.#artists.spell(name, { sort: known.length === 1 ? sort : '', idOf: () => artistIdOf(name) }),
-      ),
+  /** Updates tracks, albums and artists after `put`. Yields the number of entries done, so the caller can take breaks. */
+  *regroup(): Generator<number> {
+    if (!this.#hasChanged) return;
+    this.#hasChanged = false;
+    yield* this.#grouping.regroup();
+    this.#listings.finish();
+    this.version = ++latestVersion;
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.#table, this.holders, this.index]) part.persist(archive);
+  }
+
+  /** Builds albums, artists and genres after the table and index were restored. Yields like `regroup`. */
+  *relist(): Generator<number> {
+    const single: LibrarySong[] = [];
+    const leaders = new Set<LibrarySong>();
+    for (const song of this.#table) if (song.cell(COLUMN.leader) !== 0) leaders.add(this.#table.leaderOf(song));
+    for (const song of this.#table) {
+      this.#countHolders(song, 1);
+      if (!song.exists && !song.successor) this.#unreplaced.add(song);
+      if (song.is('live') && song.cell(COLUMN.leader) === 0 && !leaders.has(song)) single.push(song);
+    }
+    yield* this.#listings.restore(single);
+    for (const leader of leaders) {
+      this.#listings.show([leader, ...this.#table.having('leader', leader.row).sort(bestFirst)], { isIndexed: true });
+      yield 1;
+    }
+    this.#listings.finish();
+    this.version = ++latestVersion;
+  }
+
+  #setHolders(songs: readonly LibrarySong[], encoding: Holders | undefined): void {
+    const { owners = [], copiers = [] } = encoding ?? {};
+    const holders = this.#table.columns.holders.numberOf({ owners: owners.toSorted(), copiers: copiers.toSorted() });
+    for (const song of songs.filter((each) => each.exists && each.cell(COLUMN.holders) !== holders)) {
+      this.#countHolders(song, -1);
+      this.#table.update(song, 'holders', holders);
+      this.#countHolders(song, 1);
+      this.holdersVersion += 1;
+    }
+  }
+
+  #countHolders(song: LibrarySong, by: 1 | -1): void {
+    const holders = song.cell(COLUMN.holders);
+    if (holders !== 0 && isEncoding(song)) this.#holderCounts[holders] = (this.#holderCounts[holders] ?? 0) + by;
+  }
+
+  /** The audios that inherit corrections from these entries, by the ids of both entries. */
+  #heirsOf(songs: Iterable<LibrarySong>): ReadonlyMap<string, SongId> {
+    const correctedSongs = [...songs].filter(
+      (song) => this.recordings.twinsOf(song).length > 0 && this.#corrections?.of(this.recordings.scopeOf([song])),
+    );
+    return new Map(
+      correctedSongs.flatMap((song) => this.recordings.twinsOf(song).map((twin) => [song.id + twin.id, twin.audio])),
     );
   }
 
-  #count<Id extends string, T extends Named<Id> & { readonly songs: Set<LibrarySong> }>(
-    shelf: NameTable<Id, T>,
-    spelling: Spelling<T>,
-    song: LibrarySong,
-    by: 1 | -1,
-  ): void {
-    if (by > 0) spelling.of.songs.add(song);
-    else spelling.of.songs.delete(song);
-    shelf.count(spelling, by);
+  #write(
+    entry: Entry,
+    { correction, isOwn }: { readonly correction: Correction | undefined; readonly isOwn: boolean },
+    before: LibrarySong | undefined,
+  ): LibrarySong {
+    const { columns } = this.#table;
+    const row = describeRow(columns, entry, corrected(entry.shown.description, correction), isOwn);
+    if (before && this.#table.holds(before, row)) return before;
+    if (before) this.#remove(before);
+    const song = this.#table.add(row);
+    this.#hasChanged = true;
+    if (!song.exists && !entry.successor) this.#unreplaced.add(song);
+    this.#grouping.added(song);
+    return song;
   }
 
-  #credit(spelling: Spelling<Artist>, album: Album, by: 1 | -1): void {
-    const { albums } = spelling.of;
-    const songs = (albums.get(album) ?? 0) + by;
-    if (songs > 0) albums.set(album, songs);
-    else albums.delete(album);
-    this.#artists.count(spelling, by);
+  #remove(song: LibrarySong): void {
+    this.#hasChanged = true;
+    this.#grouping.removing(song);
+    this.#countHolders(song, -1);
+    this.#unreplaced.delete(song);
+    this.#listings.hide(song);
+    this.#table.remove(song);
   }
 }
 
-/** Ids that an album had while its songs were alone, and while they seemed to be a compilation. */
-function idsOfSingleSongs({ name, songs }: Album): ReadonlySet<AlbumId> {
-  const artists = new Set<string>();
-  for (const { namesAlbumArtist, artists: [own], albumArtists } of songs)
-    if (!namesAlbumArtist && own !== undefined && own.of !== albumArtists[0]?.of) artists.add(own.text);
-  return new Set([...(artists.size > 0 ? [VARIOUS_ARTISTS] : []), ...artists].map((artist) => albumIdOf(artist, name)));
-}
-
-/** Album artist of a song that names none: the one that its folder shows, else its own artist. */
-function albumArtistOf(song: LibrarySong): AlbumArtist {
-  const shown = song.folderAlbum?.artistOf(song);
-  return shown?.artist ? shown : { artist: song.artists[0]?.text ?? '', artists: NONE };
-}
-
-/** The same text in memory of its own: part of a longer one would keep all of that. */
-const ownText = <T extends string>(text: T): T => Buffer.from(text, 'latin1').toString('latin1') as T;
-
-/** One spelling for each thing. Songs share the lists that most of them have. */
-function distinct<T extends { readonly id: string }>(spellings: readonly Spelling<T>[]): readonly Spelling<T>[] {
-  const [first] = spellings;
-  if (first === undefined) return NONE;
-  return spellings.length === 1
-    ? first.alone
-    : spellings.filter(({ of }, i) => spellings.findIndex((other) => other.of.id === of.id) === i);
-}
-
-function addTo<T>(sets: Map<string, Set<T>>, key: string, item: T): void {
-  const set = sets.get(key);
-  if (set === undefined) sets.set(key, new Set([item]));
-  else set.add(item);
-}
-
-function deleteFrom<T>(sets: Map<string, Set<T>>, key: string, item: T): void {
-  const set = sets.get(key);
-  if (set?.delete(item) && set.size === 0) sets.delete(key);
+function* listedIn(table: SongTable): Generator<LibrarySong> {
+  for (const song of table) if (song.is('live') && song.cell(COLUMN.leader) === 0) yield song;
 }

@@ -16,41 +16,46 @@ export const findableWords = (...texts: readonly string[]): string =>
     .map((word) => ` ${word}`)
     .join('');
 
-/** Words of all things in one text. To search it once takes a tenth of the time of searching each thing. */
+/** The things of a list, in their order, under the first two letters of each of their words. */
 interface Index {
   readonly version: number;
-  readonly text: string;
-  /** Where the words of each thing begin. */
-  readonly starts: Uint32Array;
+  readonly byPrefix: ReadonlyMap<number, readonly Findable[]>;
 }
 
 /** Indexes of lists that are searched again and again. */
 const indexes = new WeakMap<readonly Findable[], Index>();
 
+/** A hash of the two letters after a space, small enough to be an unboxed integer. */
+const prefixAt = (words: string, space: number): number =>
+  (words.charCodeAt(space + 1) << 14) ^ words.charCodeAt(space + 2);
+
 function indexOf(things: readonly Findable[], version: number): Index {
   const known = indexes.get(things);
   if (known?.version === version) return known;
-  const starts = new Uint32Array(things.length + 1);
-  for (const [i, { words }] of things.entries()) starts[i + 1] = (starts[i] as number) + words.length;
-  const index = { version, text: things.map(({ words }) => words).join(''), starts };
+  const byPrefix = new Map<number, Findable[]>();
+  for (const thing of things) {
+    const { words } = thing;
+    for (let space = words.indexOf(' '); space >= 0; space = words.indexOf(' ', space + 1)) {
+      const prefix = prefixAt(words, space);
+      const having = byPrefix.get(prefix);
+      if (having === undefined) byPrefix.set(prefix, [thing]);
+      else if (having.at(-1) !== thing) having.push(thing);
+    }
+  }
+  const index = { version, byPrefix };
   indexes.set(things, index);
   return index;
 }
 
-/** Things that have this word, in their order. */
-function* having<T extends Findable>(things: readonly T[], word: string, version: number): Generator<T> {
-  const { text, starts } = indexOf(things, version);
-  let thing = -1;
-  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, starts[thing + 1])) {
-    let [low, high] = [thing + 1, things.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((starts[middle + 1] as number) <= at) low = middle + 1;
-      else high = middle;
-    }
-    thing = low;
-    yield things[thing] as T;
+/** The shortest list that includes all things with these words. */
+function candidates<T extends Findable>(things: readonly T[], words: readonly string[], version: number): readonly T[] {
+  let shortest = things;
+  for (const word of words) {
+    if (word.length < ' ab'.length) continue;
+    const having = (indexOf(things, version).byPrefix.get(prefixAt(word, 0)) ?? []) as readonly T[];
+    if (having.length < shortest.length) shortest = having;
   }
+  return shortest;
 }
 
 /** In their order, but for those of that very name, and those whose names begin with the words: they come first.
@@ -60,15 +65,14 @@ export function matching<T extends Findable>(things: readonly T[], query: string
   if (typed.length === 0) return things;
   const said = typed.filter((word) => !isAnd(word));
   const words = (said.length > 0 ? said : typed).map((word) => ` ${word}`);
-  const longest = words.reduce((one, other) => (other.length > one.length ? other : one));
   const plain = plainName(query);
   const ranks: [T[], T[], T[]] = [[], [], []];
-  for (const thing of having(things, longest, version)) {
+  for (const thing of candidates(things, words, version)) {
     if (!words.every((word) => thing.words.includes(word))) continue;
     // Of the thousands that one letter finds, few begin with it, and plain names take a third of the search.
     const mayBegin = thing.words.startsWith(` ${plain[0]}`) || thing.words.startsWith(' the ');
     const name = mayBegin ? plainName(thing.name) : '';
     ranks[name === plain ? 0 : name.startsWith(plain) ? 1 : 2].push(thing);
   }
-  return ranks.flat();
+  return ranks[0].concat(ranks[1], ranks[2]);
 }

@@ -19,29 +19,35 @@ export class NameTable<Id extends string, T extends Named<Id>> {
     return list;
   }
 
-  /** Spelling that a song uses. It is in the table once a song is counted for it.
+  /** Spelling that a song uses. Count a song for it before anything else reads the table.
    *  @param by keeps apart what is written alike: albums of two artists
    *  @param idOf is asked for new spellings alone */
   spell(
     text: string,
-    { sort = '', by = '', idOf }: { readonly sort?: string; readonly by?: string; readonly idOf: () => Id },
+    { sort = '', by = '', idOf }: { readonly sort?: string | undefined; readonly by?: string; readonly idOf: () => Id },
   ): Spelling<T> {
     const key = `${text}\0${sort}\0${by}`;
     const known = this.#spellings.get(key);
     if (known !== undefined) return known;
     const id = idOf();
     const of = this.things.get(id) ?? new this.#make(id);
-    const spelling: Spelling<T> = { key, text, sort, by, of, songs: 0, alone: [] };
-    spelling.alone = [spelling];
+    const spelling: Spelling<T> = { key, text, sort, of, songs: 0 };
+    this.things.set(id, of);
     return spelling;
   }
 
-  /** Counts a song that uses a spelling, or no longer does. A thing goes with its last song. */
-  count(spelling: Spelling<T>, by: 1 | -1): void {
+  changed(thing: T): void {
+    thing.changed();
+    for (const list of this.#lists) list.changed(thing);
+  }
+
+  /** Counts songs that use a spelling, or no longer do. A thing goes with its last song. */
+  count(spelling: Spelling<T>, by: number): void {
     const { of, key } = spelling;
+    const wasUsed = spelling.songs > 0;
     spelling.songs += by;
-    of.changed();
-    for (const list of this.#lists) list.changed(of);
+    this.changed(of);
+    if (wasUsed && spelling.songs > 0) return;
     if (spelling.songs > 0) {
       of.spellings.add(spelling);
       this.#spellings.set(key, spelling);

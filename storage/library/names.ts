@@ -1,6 +1,7 @@
 // Names of artists, albums and genres: which spellings are one name, and where a name stands in a list.
 import { contentId } from '../../lib/ids.ts';
-import type { Tags } from '../../lib/music/song.ts';
+import { mix } from '../../lib/mix.ts';
+import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { fold } from './search/fold.ts';
 
 declare const brand: unique symbol;
@@ -15,12 +16,23 @@ const AND = /\s*&\s*|\s+\+\s+/g;
 const NOT_IN_NAMES = /[^\p{L}\p{N}\p{M}]+/gu;
 const LEADING_THE = /^the (?=\S)/;
 
+/** Cataloguing one song asks for the same few names several times. */
+const RECENT_NAMES = 8;
+const recentTexts = Array<string>(RECENT_NAMES).fill('');
+const recentNames = Array<string>(RECENT_NAMES).fill('');
+let oldest = 0;
+
 /** Equal for spellings that a listener takes for one name: "Beyoncé" and "BEYONCE", "The Beatles" and "Beatles",
  *  "AC/DC" and "AC-DC", "Rock & Rye" and "Rock and Rye". A name of signs alone stays as it is. Ids are made of it:
  *  after a change here albums would have other ids than on machines of other versions, and than in people's apps. */
 export function plainName(text: string): string {
+  const recent = recentTexts.indexOf(text);
+  if (recent >= 0) return recentNames[recent] as string;
   const folded = fold(text).replace(/\s+/g, ' ').trim();
-  return folded.replace(LEADING_THE, '').replace(AND, ' and ').replace(NOT_IN_NAMES, '') || folded;
+  const name = folded.replace(LEADING_THE, '').replace(AND, ' and ').replace(NOT_IN_NAMES, '') || folded;
+  oldest = (oldest + 1) % RECENT_NAMES;
+  [recentTexts[oldest], recentNames[oldest]] = [text, name];
+  return name;
 }
 
 /** Other names that tags have for them, plain. */
@@ -38,14 +50,40 @@ const VARIOUS = new Set([
 export const isVarious = (artist: string): boolean => VARIOUS.has(plainName(artist));
 const plainArtist = (name: string): string => (isVarious(name) ? plainName(VARIOUS_ARTISTS) : plainName(name));
 
-/** "(Disc 2)" at the end of an album's name. A disc is a part of an album, and no album. */
-const DISC = /(?:[\s,:-]+(?:cd|dis[ck])|\s*[([{](?:cd|dis[ck]|disque|disco)) ?#?(\d{1,2})[)\]}]*$/i;
+/** A disc at the end of an album's name: "CD2", "(Disc 1 of 2)", "[disc 2: Night]". */
+const DISC = new RegExp(
+  [
+    /[\s,:-](?:cd|dis[ck]) ?#?(\d{1,2})(?: ?(?:of|\/) ?\d{1,2})?[)\]}]*$/,
+    /[([{](?:cd|dis[ck]|disque|disco) ?#?(\d{1,2})(?: ?(?:of|de|von|sur|\/) ?\d{1,2})?[)\]}]*$/,
+    /[([{](?:cd|dis[ck]) ?#?(\d{1,2})(?: of \d{1,2})? ?[:–-] [^()[\]{}]+[)\]}]$/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'i',
+);
 
+/** A disc is a part of an album, not an album of its own. */
 export function splitDisc(album: string): { readonly album: string; readonly disc: number } {
   const found = DISC.exec(album);
-  return found === null || found.index === 0
-    ? { album, disc: 0 }
-    : { album: album.slice(0, found.index), disc: Number(found[1]) };
+  let end = found?.index ?? 0;
+  while (end > 0 && /[\s,:-]/.test(album.charAt(end - 1))) end -= 1;
+  if (found === null || end === 0) return { album, disc: 0 };
+  return { album: album.slice(0, end), disc: Number(found[1] ?? found[2] ?? found[3]) };
+}
+
+/** Only words that say that the recordings are the same: "(Live)", "(Mono)" and "(Acoustic Edition)" are not editions. */
+const EDITION_WORD =
+  /^(?:\d+(?:st|nd|rd|th)?|anniversary|bonus|collectors|deluxe|digital|edition|expanded|limited|reissue|remaster(?:ed)?|special|super|tracks?|version)$/;
+const EDITION_SIGN = /anniversary|bonus|deluxe|edition|expanded|reissue|remaster/i;
+const LAST_PART = / [([]([^()[\]]{1,60})[)\]]$| - ([^-]{1,60})$/;
+
+/** An album's name without "(Deluxe Edition)" or "- 2011 Remaster". */
+export function withoutEdition(album: string): string {
+  const found = EDITION_SIGN.test(album) ? LAST_PART.exec(album) : null;
+  const part = found?.[1] ?? found?.[2] ?? '';
+  const isEdition =
+    EDITION_SIGN.test(part) && part.split(/[ ,&/]+/).every((word) => EDITION_WORD.test(plainName(word)));
+  return found && isEdition ? album.slice(0, found.index) : album;
 }
 
 const GUESTS = /[\s([]+(?:feat|ft|featuring)\b\.?.*$/i;
@@ -53,10 +91,48 @@ const GUESTS = /[\s([]+(?:feat|ft|featuring)\b\.?.*$/i;
 /** Artist without the guests of one song. */
 export const withoutGuests = (artist: string): string => artist.replace(GUESTS, '') || artist;
 
+/** The artists of a song one by one, the main artist first. */
+export const creditedArtists = ({ tags, details }: FileDescription): readonly string[] =>
+  details.artists.length > 0 ? details.artists : [withoutGuests(tags.artist)];
+
+const BETWEEN_ARTISTS = /[,;/&]| and /i;
+
+/** The plain name of the first artist, which is the same however a tagger has joined several. */
+export function leadArtist(artist: string): string {
+  const [first = ''] = withoutGuests(artist).split(BETWEEN_ARTISTS, 1);
+  return plainName(first) || plainName(artist);
+}
+
+/** Plain forms of what rippers write when they know nothing, in the most common languages. */
+const PLACEHOLDER_TITLE = /^\d*(?:(?:audio)?track|pista|piste|titel|traccia|faixa|spur|unknown(?:title|track)?)\d*$/;
+const PLACEHOLDER_NAME = /^(?:|no(?:artist|title)|.*(?:unknown|unbekannt|desconocid|inconnu|sconosciut).*)$/;
+
+/** Whether the tags say too little to recognise another file as the same recording. */
+export function isVague({ tags, details }: FileDescription): boolean {
+  const title = plainName(tags.title);
+  const isGuessed = details.guessed.includes('title');
+  if (PLACEHOLDER_TITLE.test(title) || (isGuessed && /^\d+$/.test(title))) return true;
+  if (tags.track === 0 && /^untitled\d*$/.test(title)) return true;
+  return PLACEHOLDER_NAME.test(plainName(tags.artist)) && (isGuessed || PLACEHOLDER_NAME.test(plainName(tags.album)));
+}
+
+/** 32 bits of a text. */
+export function hashOf(text: string): number {
+  let hash = 0;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash, 31) + text.charCodeAt(i);
+  return mix(hash) | 0;
+}
+
+/** Equal for all spellings of an album's artist and name. */
+export const albumKeyOf = (artist: string, album: string): string => `${plainArtist(artist)}\0${plainName(album)}`;
+
 /** Ids begin with a letter and hold nothing else than lower-case letters, digits and a hyphen: music apps cut other
  *  ids apart. */
-export const albumIdOf = (artist: string, album: string): AlbumId =>
-  `al-${contentId('album', plainArtist(artist), '\0', plainName(album))}` as AlbumId;
+export const albumIdOfKey = (key: string): AlbumId => `al-${contentId('album', key)}` as AlbumId;
+export const albumIdOf = (artist: string, album: string): AlbumId => albumIdOfKey(albumKeyOf(artist, album));
+
+/** The id of one of several albums with the same artist and name. */
+export const editionIdOf = (shared: AlbumId, mark: string): AlbumId => `al-${contentId(shared, mark)}` as AlbumId;
 
 /** Albums that a file's tags may put it on, by their ids without the letters. Without an album artist other songs
  *  decide, and it may be a compilation. */
@@ -71,8 +147,8 @@ export const genreIdOf = (name: string): GenreId => `ge-${contentId('genre', pla
 
 const ARTICLE = /^(?:the|el|la|los|las|le|les) (?=\S)/;
 
-/** Text by which a list is ordered. @param sort what the tags want the name sorted as, if they say so */
+/** Text by which a list is ordered. A sort name keeps its article, except for the "The" that taggers copy there. */
 export const sortText = (name: string, sort = ''): string =>
   fold(sort || name)
     .trim()
-    .replace(ARTICLE, '');
+    .replace(sort === '' ? ARTICLE : LEADING_THE, '');

@@ -2,8 +2,10 @@
 // reach these songs there.
 import type { SongId } from '../../lib/ids.ts';
 import { Album, type LibrarySong } from './album-artist-genre.ts';
-import { ALBUM_ORDERS, type AlbumOrder, type Library } from './library.ts';
+import type { Library } from './library.ts';
+import { ALBUM_ORDERS, type AlbumOrder } from './listings.ts';
 import { type AlbumId, artistIdOf, sortText } from './names.ts';
+import { perVersion } from './per-version.ts';
 
 export const OTHER_SONGS = 'Other songs';
 
@@ -29,7 +31,9 @@ function gather(songs: Iterable<LibrarySong>): ReadonlyMap<string, Album> {
     if (song.album !== undefined) continue;
     const id = otherSongsIdOf(song.artists[0]?.of.id);
     const album = albums.get(id) ?? new OtherSongs(id);
-    album.songs.add({ ...song, albumArtists: song.artists.slice(0, 1) });
+    const [listing] = album.songs.listings;
+    if (listing) listing.songs.push(song);
+    else album.songs.listings.push({ songs: [song] });
     albums.set(id, album);
   }
   return albums;
@@ -37,39 +41,23 @@ function gather(songs: Iterable<LibrarySong>): ReadonlyMap<string, Album> {
 
 /** An album by its id, or the other songs of an artist. */
 export function albumOrOthers(library: Library, id: string): Album | undefined {
-  const songs = id === otherSongsIdOf() ? library.songs : library.artist(`ar-${id.slice('al-'.length)}`)?.songs;
-  return gather(songs ?? []).get(id) ?? library.album(id);
+  if (id === otherSongsIdOf()) return othersOf(library).get(id);
+  const album = library.album(id);
+  const artist = album ? undefined : library.artist(`ar-${id.slice('al-'.length)}`);
+  return artist ? gather(artist.songs).get(otherSongsIdOf(artist.id)) : album;
 }
 
-interface Lists {
-  readonly version: number;
-  readonly others: ReadonlyMap<string, Album>;
-  readonly inOrder: Map<AlbumOrder, readonly Album[]>;
-}
-
-/** Lists of each library as it is now. Apps ask for them page by page. */
-const latest = new WeakMap<Library, Lists>();
-
-function listsOf(library: Library): Lists {
-  const known = latest.get(library);
-  if (known?.version === library.version) return known;
-  const lists = { version: library.version, others: gather(library.songs), inOrder: new Map() };
-  latest.set(library, lists);
-  return lists;
-}
+const othersOf = perVersion((library: Library) => gather(library.songs));
 
 /** The album of a song, or the other songs of its artist. */
 export function albumOrOthersWith(library: Library, id: SongId): Album | undefined {
   const song = library.song(id);
-  return song && (song.album?.of ?? listsOf(library).others.get(otherSongsIdOf(song.artists[0]?.of.id)));
+  return song && (song.album?.of ?? othersOf(library).get(otherSongsIdOf(song.artists[0]?.of.id)));
 }
 
 /** All albums in order, with those of other songs among them. */
 export function albumsAndOthers(library: Library, order: AlbumOrder): readonly Album[] {
-  const lists = listsOf(library);
+  const others = othersOf(library);
   const albums = library.albums(order);
-  if (lists.others.size === 0) return albums;
-  const known = lists.inOrder.get(order) ?? [...albums, ...lists.others.values()].sort(ALBUM_ORDERS[order]);
-  lists.inOrder.set(order, known);
-  return known;
+  return others.size === 0 ? albums : [...albums, ...others.values()].sort(ALBUM_ORDERS[order]);
 }

@@ -7,9 +7,9 @@ import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { compareFullness } from './fullest.ts';
 
-export interface Holding {
+export interface Holding<File = FileDescription> {
   readonly origin: PeerId;
-  readonly description: FileDescription;
+  readonly description: File;
   /** Somebody told the network that its origin will not return: it holds nothing, and what it said of the file is still true. */
   readonly forgotten?: true;
 }
@@ -20,48 +20,68 @@ export interface Copy {
   readonly files: readonly FileId[];
 }
 
-export interface SongFile {
-  readonly description: FileDescription;
+export interface SongFile<File = FileDescription> {
+  readonly description: File;
   /** Machines with this very file on their disk. */
   readonly owners: readonly PeerId[];
   /** Machines with all of its bytes, those that copied it included. */
   readonly providers: readonly PeerId[];
 }
 
-export interface Song {
-  readonly id: SongId;
-  /** The file whose tags are shown, and which `--output` writes: the one with the fullest tags. */
-  readonly shown: SongFile;
-  /** In the order in which a player should try them. */
-  readonly files: readonly [SongFile, ...SongFile[]];
-  /** Machines with all of the audio, by a file or by a cached copy. */
-  readonly providers: readonly PeerId[];
+/** The machines that hold a song so that all of it plays, whether they are online or not. */
+export interface Holders {
   /** Machines with a file of it on their disk. */
   readonly owners: readonly PeerId[];
   /** Machines that copied one of its files whole: they can play it and give the file when all owners are gone. */
   readonly copiers: readonly PeerId[];
+}
+
+export interface Song<File = FileDescription> extends Holders {
+  readonly id: SongId;
+  /** The file whose tags are shown, and which `--output` writes: the one with the fullest tags. */
+  readonly shown: SongFile<File>;
+  /** In the order in which a player should try them. */
+  readonly files: readonly [SongFile<File>, ...SongFile<File>[]];
+  /** Machines with all of the audio, by a file or by a cached copy. */
+  readonly providers: readonly PeerId[];
   /** Machines that cached the whole of a payload. */
   readonly copies: ReadonlyMap<PayloadId, readonly Copy[]>;
 }
 
+/** Whether a holding describes a whole file that exists, rather than a cue track or a deleted file. */
+export const isFile = ({ description }: Holding): boolean =>
+  description.excerpt === undefined && description.goneAtMs === undefined;
+
 /** @param copies of each payload of the song
  *  @returns undefined when nobody holds a file of it: without a description there is nothing to show */
-export function mergeSong(
+export const mergeSong = (id: SongId, holdings: readonly Holding[], context: MergeContext): Song | undefined =>
+  mergeFiles(id, holdings, context, compareFullness);
+
+interface MergeContext {
+  readonly self: PeerId;
+  readonly copies: ReadonlyMap<PayloadId, readonly Copy[]>;
+}
+
+/** @param compare puts the file that is shown first */
+export function mergeFiles<File extends Pick<FileDescription, 'file' | 'payload'>>(
   id: SongId,
-  holdings: readonly Holding[],
-  { self, copies }: { readonly self: PeerId; readonly copies: ReadonlyMap<PayloadId, readonly Copy[]> },
-): Song | undefined {
-  const byFile = new Map<FileId, { description: FileDescription; owners: PeerId[] }>();
+  holdings: readonly Holding<File>[],
+  { self, copies }: MergeContext,
+  compare: (a: File, b: File) => number,
+): Song<File> | undefined {
+  const [only] = holdings;
+  if (only && holdings.length === 1 && !only.forgotten) return soleFile(id, only, copies);
+  const byFile = new Map<FileId, { description: File; owners: PeerId[] }>();
   for (const { origin, description, forgotten } of holdings) {
     // equal bytes under other names are guessed to be something else
     const file = byFile.get(description.file);
     if (file === undefined) byFile.set(description.file, { description, owners: forgotten ? [] : [origin] });
     else {
-      if (compareFullness(description, file.description) < 0) file.description = description;
+      if (compare(description, file.description) < 0) file.description = description;
       if (!forgotten) file.owners.push(origin);
     }
   }
-  const files: SongFile[] = [];
+  const files: SongFile<File>[] = [];
   const copiers = new Set<PeerId>();
   for (const { description, owners } of byFile.values()) {
     const providers = new Set(owners);
@@ -72,7 +92,7 @@ export function mergeSong(
     }
     if (providers.size > 0) files.push({ description, owners, providers: [...providers] });
   }
-  const mine = (file: SongFile): number => Number(file.owners.includes(self));
+  const mine = (file: SongFile<File>): number => Number(file.owners.includes(self));
   // mine, else the one with most owners, else the smallest id
   const [first, ...rest] = files.sort(
     (a, b) => mine(b) - mine(a) || b.owners.length - a.owners.length || (a.description.file < b.description.file ? -1 : 1),
@@ -81,11 +101,25 @@ export function mergeSong(
   const owners = new Set([first, ...rest].flatMap((file) => file.owners));
   const providers = new Set(owners);
   for (const some of copies.values()) for (const { peer } of some) providers.add(peer);
-  const shown = rest.reduce((best, file) => (compareFullness(file.description, best.description) < 0 ? file : best), first);
+  const shown = rest.reduce((best, file) => (compare(file.description, best.description) < 0 ? file : best), first);
   return { id, shown, files: [first, ...rest], providers: [...providers], owners: [...owners], copiers: [...copiers], copies };
 }
 
+/** A shortcut for most songs: one file on one machine. */
+function soleFile<File extends Pick<FileDescription, 'file' | 'payload'>>(
+  id: SongId,
+  { origin, description }: Holding<File>,
+  copies: MergeContext['copies'],
+): Song<File> {
+  const cached = copies.get(description.payload) ?? [];
+  const owners = [origin];
+  const withOwner = (peers: readonly PeerId[]): PeerId[] => [origin, ...peers.filter((peer) => peer !== origin)];
+  const copiers = cached.filter(({ files }) => files.includes(description.file)).map(({ peer }) => peer);
+  const shown = { description, owners, providers: withOwner(copiers) };
+  return { id, shown, files: [shown], providers: withOwner(cached.map(({ peer }) => peer)), owners, copiers, copies };
+}
+
 /** Machines that hold the song so that all of it plays, each once. */
-export function machinesOf({ owners, copiers }: Pick<Song, 'owners' | 'copiers'>): ReadonlySet<PeerId> {
+export function machinesOf({ owners, copiers }: Holders): ReadonlySet<PeerId> {
   return new Set([...owners, ...copiers]);
 }

@@ -16,6 +16,11 @@ export class SortedList<T extends { readonly isEmpty: boolean }> {
     this.#compare = compare;
   }
 
+  /** False until somebody has looked at the list. Until then, changes need not be reported. */
+  get isSorted(): boolean {
+    return this.#items !== undefined;
+  }
+
   /** To be called for everything that is added, changed or emptied. */
   changed(item: T): void {
     if (this.#items !== undefined) this.#changed.add(item);

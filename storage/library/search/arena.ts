@@ -1,6 +1,7 @@
 // Room for millions of small things of changing size, without a JavaScript object for each: one typed array that gives out
 // stretches of words (4 bytes) and takes them back into a free list for each size ("segregated storage", Wilson et al.,
 // "Dynamic Storage Allocation", 1995). Freed room is reused, never moved, so that no change ever has to wait for a tidying.
+import type { Archive } from '../snapshot/archive.ts';
 
 /** Up to here every size has its own free list; larger ones are rounded up to powers of two. */
 const EXACT_WORDS_MAX = 32;
@@ -53,5 +54,12 @@ export class Arena {
     const kind = classOf(roomOf(size));
     this.words[at] = this.#free[kind] as number;
     this.#free[kind] = at;
+  }
+
+  persist(archive: Archive): void {
+    this.words = archive.array(this.words);
+    this.bytes = new Uint8Array(this.words.buffer);
+    this.#used = archive.value(this.#used);
+    this.#free.set(archive.array(this.#free));
   }
 }

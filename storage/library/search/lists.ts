@@ -1,6 +1,7 @@
 // Many sorted sets of numbers, most of them tiny and a few very long: which songs have a word in their title, which songs a
 // release has. A set of one costs no room beyond its two header numbers; larger ones lie in an arena with room for the next
 // power of two. Adding in ascending order, as loading does, is a plain append; anywhere else it is one memory move.
+import type { Archive } from '../snapshot/archive.ts';
 import { Arena, grown, powerOfTwoFrom } from './arena.ts';
 
 export type Compare = (a: number, b: number) => number;
@@ -59,6 +60,12 @@ export class Lists {
     }
     this.#length[key] = length - 1;
     return true;
+  }
+
+  persist(archive: Archive): void {
+    this.#arena.persist(archive);
+    this.#at = archive.array(this.#at);
+    this.#length = archive.array(this.#length);
   }
 
   /** The index of `value`, or the complement of where it belongs. */

@@ -1,5 +1,6 @@
 // The names of artists and albums, each once however many songs have it. Names that fold to the same words ("Beyoncé",
 // "BEYONCE") are one name: people mean one artist, and counts and lists should show one.
+import type { Archive } from '../snapshot/archive.ts';
 import { grown } from './arena.ts';
 import { NumberTable } from './number-table.ts';
 import { Texts, WordNumbers } from './texts.ts';
@@ -54,6 +55,13 @@ export class Names {
     this.#table.remove(this.texts.hashOf(name), name);
     this.texts.delete(name);
     this.#free.push(name);
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.texts, this.#table]) part.persist(archive);
+    this.#holders = archive.array(this.#holders);
+    this.#count = archive.value(this.#count);
+    archive.list(this.#free);
   }
 
   #intern(name: string): number {

@@ -1,6 +1,7 @@
 // Finds the number of a thing by the thing's content, where a JavaScript Map would keep an object or a string for each of a
 // million. Open addressing with linear probing and deletion by shifting back (Knuth, TAOCP 3, 6.4, algorithm R). It is cut
 // into shards that grow one at a time: doubling a single table of a million would hold up everything else for 100 ms.
+import type { Archive } from '../snapshot/archive.ts';
 
 const SHARD_BITS = 6;
 const SHARDS = 1 << SHARD_BITS;
@@ -59,6 +60,11 @@ export class NumberTable {
     }
     slots[hole] = 0;
     this.#used[shard] = (this.#used[shard] as number) - 1;
+  }
+
+  persist(archive: Archive): void {
+    for (const [i, slots] of this.#shards.entries()) this.#shards[i] = archive.array(slots);
+    this.#used.set(archive.array(this.#used));
   }
 
   #place(slots: Uint32Array, hash: number, entry: number): void {

@@ -1,6 +1,7 @@
 // Releases: songs that an artist put out under one name, in playing order. The catalog's order is the order of releases,
 // and within them that of songs: a new song moves a few numbers in its own release, a million songs are never sorted.
 import { mix } from '../../../lib/mix.ts';
+import type { Archive } from '../snapshot/archive.ts';
 import { grown } from './arena.ts';
 import { type Compare, Lists } from './lists.ts';
 import type { Names } from './names.ts';
@@ -117,6 +118,14 @@ export class Releases {
       skip = Math.max(0, skip - count);
     }
     return songs;
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.#order, this.songs, this.byArtist, this.byAlbum, this.#table]) part.persist(archive);
+    this.#artist = archive.array(this.#artist);
+    this.#album = archive.array(this.#album);
+    this.#count = archive.value(this.#count);
+    archive.list(this.#free);
   }
 
   #compare(a: number, b: number): number {

@@ -12,10 +12,11 @@
 // A search lists the songs of its rarest term and ranks those that have the others too, reading their words from texts.ts.
 import type { SongId } from '../../../lib/ids.ts';
 import { SEARCH_RESULTS_MAX } from '../../../lib/limits.ts';
+import type { Archive } from '../snapshot/archive.ts';
 import { Best } from './best.ts';
 import { Lists } from './lists.ts';
 import { Names } from './names.ts';
-import { type CopyTags, wordsOfOthers } from './other-copies.ts';
+import { keywordsBeside } from './keywords.ts';
 import { type Match, matchTerm, type Term, termsOf } from './query.ts';
 import { Judgements, Ranking, rarity } from './ranking.ts';
 import { Releases } from './releases.ts';
@@ -27,13 +28,18 @@ import { typosAllowed } from './typos.ts';
 import { Vocabulary } from './vocabulary.ts';
 import { wordsOf } from './words.ts';
 
-export interface IndexedSong extends CopyTags {
+export interface IndexedSong {
   readonly id: SongId;
+  readonly title: string;
+  readonly artist: string;
+  readonly album: string;
+  /** Empty when it is the artist. */
+  readonly albumArtist: string;
   /** 0 when unknown, as is disc. */
   readonly track: number;
   readonly disc: number;
-  /** Tags of further copies. The song is found by them too, behind songs that are found by what is shown. */
-  readonly others?: readonly CopyTags[];
+  /** Further texts that find the song, one per line. Such matches rank behind those of the fields above. */
+  readonly keywords?: string;
   readonly durationMs?: number;
   /** Unix time when the song was added. */
   readonly addedSeconds?: number;
@@ -108,8 +114,9 @@ export class SongIndex {
     if (known >= 0) this.#detach(known);
     const number = known >= 0 ? known : this.#songs.addSought();
     // Only now, because words of names that are gone by this are gone too.
-    this.#title.fill(wordsOf(song.title), this.#vocabulary);
-    if (song.others !== undefined) this.#title.addOthers(wordsOfOthers(song, song.others), this.#vocabulary);
+    const title = wordsOf(song.title);
+    this.#title.fill(title, this.#vocabulary);
+    if (song.keywords) this.#title.addOthers(keywordsBeside(title, song.keywords), this.#vocabulary);
     this.#titles.prepare(this.#title);
     if (known < 0) this.#titles.set(number);
     else if (!this.#titles.holds(number)) this.#titles.replace(number);
@@ -152,6 +159,10 @@ export class SongIndex {
   /** Adds to `found` all songs that `find` finds, by their numbers. */
   findAll(words: string, found: SongSet): void {
     this.#findBest(termsOf(words), () => ({ offer: (_key, song) => found.add(song) }));
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.#vocabulary, this.#songs, this.#titles, this.#names, this.#releases, this.#guests]) part.persist(archive);
   }
 
   /** Adds a song to its release and artist. */

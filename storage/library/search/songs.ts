@@ -3,6 +3,7 @@
 // else in the index.
 import { ID_BYTES, type SongId } from '../../../lib/ids.ts';
 import { mix } from '../../../lib/mix.ts';
+import type { Archive } from '../snapshot/archive.ts';
 import { grown } from './arena.ts';
 import { NumberTable } from './number-table.ts';
 
@@ -127,6 +128,21 @@ export class Songs {
   /** Unix time in seconds. */
   addedAt(song: number): number {
     return this.#added[song] as number;
+  }
+
+  persist(archive: Archive): void {
+    this.#ids = archive.array(this.#ids);
+    this.#idBytes = Buffer.from(this.#ids.buffer);
+    this.#releases = archive.array(this.#releases);
+    this.#artists = archive.array(this.#artists);
+    this.#places = archive.array(this.#places);
+    this.#durations = archive.array(this.#durations);
+    this.#added = archive.array(this.#added);
+    this.#count = archive.value(this.#count);
+    this.#deletions = archive.value(this.#deletions);
+    archive.list(this.#free);
+    archive.list(this.#freedAt);
+    this.#table.persist(archive);
   }
 }
 

@@ -1,5 +1,6 @@
 // One long sorted sequence that takes new members cheaply: those wait in a short row beside it and are merged a few hundred
 // at a time, each merge being one pass of memory moves. (A log-structured merge tree with two levels; O'Neil et al., 1996.)
+import type { Archive } from '../snapshot/archive.ts';
 import { grown } from './arena.ts';
 import type { Compare } from './lists.ts';
 
@@ -49,6 +50,13 @@ export class SortedNumbers {
   search(order: (member: number) => number): number {
     this.#merge();
     return this.#firstNotBelow(order, this.#length);
+  }
+
+  persist(archive: Archive): void {
+    // Otherwise a search could merge while the array is being written.
+    this.#merge();
+    this.#sorted = archive.array(this.#sorted);
+    this.#length = archive.value(this.#length);
   }
 
   #firstNotBelow(order: (member: number) => number, end: number): number {

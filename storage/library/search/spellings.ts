@@ -1,6 +1,7 @@
 // Where to look for words that are spelled nearly like another: words by their length, each with the letters that it has, so that
 // of hundreds of thousands a few hundred are left to be compared letter by letter. A scan of small numbers in a row is quicker
 // and ten times smaller here than an index of all deletions (SymSpell) would be.
+import type { Archive } from '../snapshot/archive.ts';
 import { grown } from './arena.ts';
 import { lettersMissing, lettersOf, signatureOf, TYPO_LETTERS_MAX, typosAllowed } from './typos.ts';
 
@@ -54,6 +55,14 @@ export class Spellings {
         const other = signatures[i] as number;
         if (lettersMissing(signature, other) <= lost && lettersMissing(other, signature) <= gained) visit(words[i] as number);
       }
+    }
+  }
+
+  persist(archive: Archive): void {
+    for (const shelf of this.#shelves) {
+      shelf.signatures = archive.array(shelf.signatures);
+      shelf.words = archive.array(shelf.words);
+      shelf.count = archive.value(shelf.count);
     }
   }
 }

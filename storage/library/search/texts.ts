@@ -5,13 +5,14 @@
 // only other copies of the song have. Each is kept as a joined spelling of no words (OF_OTHERS, 0, word): a search finds it like any
 // other word, removal takes it along, and a song without such words has not one byte more.
 import { mix } from '../../../lib/mix.ts';
+import type { Archive } from '../snapshot/archive.ts';
 import { Arena, grown } from './arena.ts';
 import { Lists } from './lists.ts';
 import { THE, type Vocabulary } from './vocabulary.ts';
 import type { Words } from './words.ts';
 
 /** A text of TAG_CHARACTERS_MAX characters has at most 512 words of 5 bytes, and half as many joined spellings of
- *  three numbers. OTHER_WORDS_MAX words of other copies take 7 bytes each. */
+ *  three numbers. KEYWORDS_MAX keywords take 7 bytes each. */
 const ENCODED_BYTES_MAX = 16 * 1024;
 const HEADER_BYTES = 2;
 
@@ -173,6 +174,11 @@ export class Texts {
   sortWords(id: number): Uint32Array {
     const { words, count } = this.read(id, this.#one);
     return words.subarray(count > 1 && words[0] === THE ? 1 : 0, count);
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.withWord, this.#arena]) part.persist(archive);
+    this.#at = archive.array(this.#at);
   }
 
   #store(id: number): void {

@@ -2,6 +2,7 @@
 // found by a hash table, and stand in byte order (which is code point order) for prefixes. A word lives as long as a
 // text has it.
 import { mix } from '../../../lib/mix.ts';
+import type { Archive } from '../snapshot/archive.ts';
 import { Arena, grown } from './arena.ts';
 import { letterOf, LETTERS } from './letters.ts';
 import { NumberTable } from './number-table.ts';
@@ -143,6 +144,14 @@ export class Vocabulary {
     let place = 0;
     for (const words of byLetter) for (const word of words) places[word] = place++;
     return { places, letters };
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.#sorted, this.#arena, this.#spellings, this.#table]) part.persist(archive);
+    this.#at = archive.array(this.#at);
+    this.#holders = archive.array(this.#holders);
+    this.#count = archive.value(this.#count);
+    archive.list(this.#free);
   }
 
   #firstCodePoint(word: number): number {

@@ -29,7 +29,10 @@ for (const [state, library] of Object.entries(libraries)) {
       // node-gyp-build looks for the library in the folder that this variable names.
       { env: { ...process.env, CLASSIC_LEVEL_PREBUILD: join(folder, 'library') }, encoding: 'utf8', timeout: 60_000 },
     );
-    t.match(stderr, /^spotify-peer: cannot load the database library classic-level on .*TROUBLESHOOTING\.md\n$/);
+    t.match(
+      stderr,
+      /^spotify-peer: cannot load the database library classic-level on .*docs\/reference\/platforms\.md\n$/,
+    );
     t.equal(status, 1);
   });
 }

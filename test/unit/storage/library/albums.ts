@@ -5,14 +5,14 @@ import { contentId, type PeerId, type SongId } from '../../../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../../../lib/random.ts';
 import type { FileDescription, Tags } from '../../../../lib/music/song.ts';
 import { LibraryApi } from '../../../../peer/library/browse.ts';
-import { mostPlayed, shuffled } from '../../../../storage/library/album-orders.ts';
-import { Library } from '../../../../storage/library/library.ts';
+import { mostPlayed, Shuffle } from '../../../../storage/library/album-orders.ts';
+import type { Library } from '../../../../storage/library/library.ts';
 import { matching } from '../../../../storage/library/matching.ts';
 import { albumIdOf, albumsOfTags, artistIdOf, plainName, sortText, splitDisc } from '../../../../storage/library/names.ts';
 import { mergeSong, type Song } from '../../../../storage/library/song-view.ts';
 import type { Album, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
-import { recordingsOf } from '../../../../storage/library/versions.ts';
 import { describeFile } from '../../../fixtures/description.ts';
+import { deleteSong, emptyLibrary, putSong } from '../../../fixtures/library.ts';
 
 const self = contentId<PeerId>('peer');
 
@@ -29,13 +29,13 @@ function song(name: string, { folder = '', durationMs = 180_000, details = {}, .
 }
 
 const libraryOf = (songs: Iterable<Song>): Library => {
-  const library = new Library();
-  for (const each of songs) library.put(each);
+  const library = emptyLibrary();
+  for (const each of songs) putSong(library, each);
   return library;
 };
 
 const shown = ({ name, facts: { artist, year } }: Album): string => `${artist}: ${name}${year > 0 ? ` (${year})` : ''}`;
-const albumsIn = (...songs: readonly Song[]): string[] => libraryOf(songs).albums('artist').map((album) => `${shown(album)}, ${recordingsOf(album.songs).length}`);
+const albumsIn = (...songs: readonly Song[]): string[] => libraryOf(songs).albums('artist').map((album) => `${shown(album)}, ${album.songs.size}`);
 
 t.test('spellings that a listener takes for one name are one album and one artist, under the name that most songs use', async (t) => {
   for (const [a, b] of [['Beyoncé', 'BEYONCE'], ['The Beatles', 'Beatles'], ['AC/DC', 'AC-DC'], ['Rock & Rye', 'rock and rye'], ['Don’t Wait', "Don't wait"]] as const) {
@@ -45,7 +45,7 @@ t.test('spellings that a listener takes for one name are one album and one artis
   const library = libraryOf(['Lemonade', 'LEMONADE', 'Lemonade'].map((album, i) => song(`${i}`, { album, artist: i === 1 ? 'BEYONCE' : 'Beyoncé' })));
   t.same(library.albums('name').map(shown), ['Beyoncé: Lemonade']);
   t.same(library.artists.map(({ name }) => name), ['Beyoncé']);
-  t.same(library.counts, { albums: 1, artists: 1 });
+  t.has(library.counts, { albums: 1, artists: 1 });
   t.match(albumIdOf('Beyoncé', 'Lemonade'), /^al-[0-9a-f]{32}$/);
 });
 
@@ -88,7 +88,7 @@ t.test('songs without an album artist go to the album whose other songs name one
     t.same(library.artists.map(({ name, albums }) => [name, albums.size]), [['Ben', 1], ['Cleo', 0], ['Nora', 0], ['Nora Feld', 1]]);
     const [now, before] = [library.albums('name')[0]?.id ?? '', albumIdOf('Cleo', 'Blue Hour')];
     t.equal(library.album(before)?.id, now, 'the id that the song alone had leads there');
-    t.ok(library.formerAlbums(now).includes(before), 'and so do its stars');
+    t.ok(library.formerIds(now).includes(before), 'and so do its stars');
   }
   t.end();
 });
@@ -148,18 +148,18 @@ t.test('an album is found by the ids that it had before its tags were put right'
   const library = libraryOf([song('a', { album: 'Blue Hour', artist: 'Nora', details: { formerAlbums: albumsOfTags(before) } })]);
   t.equal(library.album(albumIdOf('Nora', 'Blue Huor'))?.name, 'Blue Hour');
   t.equal(library.album(albumIdOf('Nora', 'Blue')), undefined);
-  const hasFormer = (): boolean => library.formerAlbums(albumIdOf('Nora', 'Blue Hour')).includes(albumIdOf('Nora', 'Blue Huor'));
+  const hasFormer = (): boolean => library.formerIds(albumIdOf('Nora', 'Blue Hour')).includes(albumIdOf('Nora', 'Blue Huor'));
   t.ok(hasFormer(), 'and names these ids');
-  library.put(song('b', { album: 'Blue Huor', artist: 'Nora' }));
+  putSong(library, song('b', { album: 'Blue Huor', artist: 'Nora' }));
   t.notOk(hasFormer(), 'unless the id belongs to an album that is there');
 });
 
 t.test('a compilation keeps the ids that it had while fewer of its songs were known', async (t) => {
   const songs = ['Ann', 'Ben', 'Cleo', 'Ann', 'Ann', 'Ann', 'Ann'].map((artist, i) => song(`${i}`, { folder: 'Mix', album: 'Mix', artist, track: i + 1 }));
-  const library = new Library();
+  const library = emptyLibrary();
   const ids = new Set<string>();
   for (const each of songs) {
-    library.put(each);
+    putSong(library, each);
     for (const { id } of library.albums('name')) ids.add(id);
   }
   t.ok(ids.size > 1);
@@ -173,7 +173,7 @@ t.test('discs that only the names of albums tell apart play one after the other'
   const library = libraryOf(songs);
   const songOf = (id: SongId) => songs.find((each) => each.id === id);
   const catalog = { library: async () => library, songs: async (ids: readonly SongId[]) => ids.map(songOf) };
-  const people = { plays: { ofAll: () => new Map() } };
+  const people = { plays: { times: () => new Map() } };
   const api = new LibraryApi({ catalog, people, lives: () => true });
   const page = await api.album(library.albums('name')[0]?.id as string);
   t.same(page?.tracks.map(({ title }) => title), ['Live (Disc 1) 1', 'Live (Disc 1) 2', 'Live (Disc 2) 1', 'Live (Disc 2) 2']);
@@ -203,6 +203,7 @@ t.test('lists stand in their order, without regard to articles', async (t) => {
   t.same(library.artists.map(({ name }) => name), ['Ann', 'The Cure', 'Zed']);
   t.equal(sortText('The Beatles', 'Beatles, The'), 'beatles, the');
   const albums = library.albums('name');
+  const shuffled = (some: readonly Album[], seed: number): Album[] => new Shuffle(some).first(Infinity, seed);
   t.same(new Set(shuffled(albums, 7)), new Set(albums));
   t.same(shuffled(albums, 7), shuffled([...albums].reverse(), 7), 'one seed, one order');
   t.ok(Array.from({ length: 20 }, (_, seed) => shuffled(albums, seed)[0]).some((first) => first !== shuffled(albums, 7)[0]));
@@ -214,7 +215,7 @@ t.test('lists stand in their order, without regard to articles', async (t) => {
 function whole(library: Library): unknown {
   const ids = (songs: Iterable<LibrarySong>): string[] => [...songs].map(({ id }) => id).sort();
   return {
-    albums: (['artist', 'name', 'newest', 'year'] as const).map((order) => library.albums(order).map((album) => [album.id, shown(album), album.facts, ids(album.songs)])),
+    albums: (['artist', 'name', 'newest', 'year'] as const).map((order) => library.albums(order).map((album) => [album.id, shown(album), { ...album.facts, mainArtist: album.facts.mainArtist?.id }, ids(album.songs)])),
     artists: library.artists.map((artist) => [artist.id, artist.name, ids(artist.songs), [...artist.albums].map(([{ id }, songs]) => `${id} ${songs}`).sort()]),
     genres: library.genres.map((genre) => [genre.id, genre.name, genre.songs, library.albums('name').filter((album) => album.has(genre)).length]),
     former: ['One', 'Two'].map((name) => library.album(albumIdOf('Ann', name))?.id),
@@ -245,15 +246,15 @@ t.test('after any change the lists are those that are built anew', async (t) => 
       },
     });
   const songs = new Map<SongId, Song>();
-  const kept = new Library();
+  const kept = emptyLibrary();
   for (let change = 0; change < 2_000; change++) {
     const next = some();
     if (random() < 0.3) {
       songs.delete(next.id);
-      kept.delete(next.id);
+      deleteSong(kept, next.id);
     } else {
       songs.set(next.id, next);
-      kept.put(next);
+      putSong(kept, next);
     }
     if (JSON.stringify(whole(kept)) === JSON.stringify(whole(libraryOf(songs.values())))) continue;
     t.same(whole(kept), whole(libraryOf(songs.values())), `seed ${seed}, change ${change}`);

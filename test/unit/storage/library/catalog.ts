@@ -28,6 +28,20 @@ class SlowStore extends OperationStore {
       yield some;
     }
   }
+
+  /** Reads of registers by name. */
+  reads = 0;
+
+  override async held(registers: Parameters<OperationStore['held']>[0]): ReturnType<OperationStore['held']> {
+    const held = await super.held(registers);
+    // The ledger reads through here too, and must not be held back.
+    if (this.isWriting) return held;
+    this.reads += 1;
+    await this.gate;
+    return held;
+  }
+
+  isWriting = false;
 }
 
 interface World {
@@ -46,7 +60,13 @@ interface World {
 async function world(t: Test): Promise<World> {
   const { self, store, replica } = await openReplica(t, SlowStore);
   const catalog = new Catalog({ store, self, onError: (error) => t.fail(String(error)) });
-  replica.listen({ changed: (changes) => catalog.refresh(changes.map(({ after }) => after)), dropped: () => catalog.dropped() });
+  replica.listen({
+    changed: (changes) => {
+      store.isWriting = false;
+      catalog.refresh(changes.map(({ after }) => after));
+    },
+    dropped: () => catalog.dropped(),
+  });
   t.teardown(() => catalog.settled());
   catalog.load();
   await catalog.loaded;
@@ -57,6 +77,7 @@ async function world(t: Test): Promise<World> {
     logs.set(origin, log);
     log.seq += 1;
     latest = Math.max(latest, lamport);
+    store.isWriting = true;
     await replica.append([{ origin, epoch: log.epoch, seq: log.seq, lamport, key, value }]);
   };
   return {
@@ -197,7 +218,8 @@ t.test('the counts follow what comes, goes, is forgotten and is back', async (t)
 
 t.test('albums and artists are counted once, however many songs they have', async (t) => {
   const { catalog, holds } = await world(t);
-  for (const album of ['one', 'one', 'two']) await holds(ANN, describeFile({ album, artist: 'same' }));
+  for (const [track, album] of ['one', 'one', 'two'].entries())
+    await holds(ANN, describeFile({ album, artist: 'same', track: track + 1 }));
   await catalog.settled();
   const { songs, albums, artists } = catalog.counts;
   t.same({ songs, albums, artists }, { songs: 3, albums: 2, artists: 1 });
@@ -260,8 +282,9 @@ t.test('a song that changes while it is read is read again the next time', { tim
 
 t.test('a song that nothing has touched is not read again', async (t) => {
   const { store, catalog, holds } = await world(t);
-  const [file, other] = [describeFile(), describeFile()];
+  const [file, other] = [describeFile(), describeFile({ title: 'other' })];
   await holds(ANN, file);
+  await catalog.settled();
   const song = await catalog.song(file.song);
   await holds(ANN, other);
   await catalog.settled();
@@ -330,16 +353,16 @@ t.test('a page shows a song that changed again while the index read it', { timeo
     store.gate = new Promise((resolve) => (open = resolve));
     return open;
   };
-  store.prefixes.length = 0;
+  store.reads = 0;
   const openFirst = hold();
   await holds(BEN, file);
-  while (store.prefixes.length < 1) await setImmediate();
+  while (store.reads < 1) await setImmediate();
   // The read of the index has reached the gate.
   await pause(50);
   await holds(CAT, file);
   const openSecond = hold();
   openFirst();
-  while (store.prefixes.length < 2) await setImmediate();
+  while (store.reads < 2) await setImmediate();
   const page = catalog.songs([file.song]);
   await pause(50);
   openSecond();
@@ -348,7 +371,7 @@ t.test('a page shows a song that changed again while the index read it', { timeo
 
 // --- what comes in floods
 
-t.test('a song that is new is indexed from what has come, without reading', async (t) => {
+t.test('changes are read by the names of their registers, without searching the database', async (t) => {
   const { store, catalog, holds, shown } = await world(t);
   store.prefixes.length = 0;
   const file = describeFile({ title: 'new' });
@@ -357,7 +380,8 @@ t.test('a song that is new is indexed from what has come, without reading', asyn
   t.same(store.prefixes, []);
   await holds(BEN, file);
   await catalog.settled();
-  t.same(store.prefixes, [`holding/${file.song}/`], 'one that is known is looked up: others may hold it');
+  t.same(store.prefixes, [], 'also those of a song that is known');
+  t.same((await catalog.song(file.song))?.owners, [ANN, BEN]);
   t.same(await shown(), ['new']);
 });
 
@@ -437,10 +461,9 @@ t.test('a walk meets every song as it is shown one by one, whatever was forgotte
   await says(BEN, `forget/${ANN}`, TRUE);
   await catalog.settled();
   const walked = [];
-  for await (const songs of catalog.walk()) walked.push(...songs);
+  for await (const songs of catalog.encodings(() => true)) walked.push(...songs);
   t.equal(walked.length, (await shown()).length);
-  for (const song of walked) t.same(song, await catalog.song(song.id));
-  t.same(walked.map(({ id }) => id), walked.map(({ id }) => id).sort());
+  for (const { names: _, ...song } of walked) t.has(await catalog.song(song.id), song);
   t.ok(walked.some(({ owners }) => owners.length === 0), 'inherited ones among them');
 });
 

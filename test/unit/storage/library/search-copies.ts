@@ -2,14 +2,14 @@
 import fc from 'fast-check';
 import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
-import { type CopyTags, OTHER_WORDS_MAX } from '../../../../storage/library/search/other-copies.ts';
+import { KEYWORDS_MAX } from '../../../../storage/library/search/keywords.ts';
 import { type IndexedSong, SongIndex } from '../../../../storage/library/search/song-index.ts';
 
 type Copy = readonly [title: string, artist?: string, album?: string, albumArtist?: string];
-const tagsOf = ([title, artist = '', album = '', albumArtist = '']: Copy): CopyTags => ({ title, artist, album, albumArtist });
+const tagsOf = ([title, artist = '', album = '', albumArtist = '']: Copy) => ({ title, artist, album, albumArtist });
 const idOf = (name: string): SongId => contentId<SongId>(name);
 const songOf = (name: string, shown: Copy, ...others: readonly Copy[]): IndexedSong => ({
-  id: idOf(name), ...tagsOf(shown), track: 0, disc: 0, ...(others.length > 0 && { others: others.map(tagsOf) }),
+  id: idOf(name), ...tagsOf(shown), track: 0, disc: 0, ...(others.length > 0 && { keywords: others.flat().join('\n') }),
 });
 
 /** Answers by the songs' names. */
@@ -59,10 +59,10 @@ t.test('changed and deleted songs are not found by words that their copies had',
 });
 
 t.test('tags that are made up cost a bounded number of words', async (t) => {
-  const words = Array.from({ length: OTHER_WORDS_MAX + 44 }, (_, i) => String(100 + i));
+  const words = Array.from({ length: KEYWORDS_MAX + 44 }, (_, i) => String(100 + i));
   const copies = Array.from({ length: 4 }, (_, i): Copy => [words.slice(i * 75, (i + 1) * 75).join(' ')]);
   const { find } = indexOf(['made-up', ['Shown'], ...copies]);
-  t.equal(words.filter((word) => find(word).length > 0).length, OTHER_WORDS_MAX);
+  t.equal(words.filter((word) => find(word).length > 0).length, KEYWORDS_MAX);
 });
 
 const text = fc.array(fc.constantFrom('the', 'red', 'blue', 'reds', 'AC/DC', 'acdc', "don't", 'night', 'nights', '2', '日本'), { maxLength: 3 }).map((words) => words.join(' '));
@@ -75,13 +75,14 @@ t.test('after any changes lists and counts are those of the shown tags, and a wo
   fc.assert(
     fc.property(fc.array(song, { maxLength: 20 }), fc.constantFrom('red', 'ac/dc', 'night', 'don', 'dont', '2', '日'), (changes, word) => {
       const [index, shownOnly] = [new SongIndex(), new SongIndex()];
-      const last = new Map<SongId, IndexedSong>();
+      const last = new Map<SongId, IndexedSong & { others: (typeof changes)[number]['others'] }>();
       for (const { shown, others, id: name, track } of changes) {
         const id = idOf(String(name));
         const song = { id, ...shown, track, disc: 0 };
-        index.put({ ...song, others });
+        const keywords = others.flatMap((other) => Object.values(other)).join('\n');
+        index.put({ ...song, keywords });
         shownOnly.put(song);
-        last.set(id, { ...song, others });
+        last.set(id, { ...song, keywords, others });
       }
       const fresh = new SongIndex();
       for (const song of last.values()) fresh.put(song);
@@ -91,7 +92,7 @@ t.test('after any changes lists and counts are those of the shown tags, and a wo
       const first = all(shownOnly, word);
       if (all(index, word).slice(0, first.length).join() !== first.join()) throw new Error(`"${word}" has another order`);
       const found = new Set(all(index, word));
-      for (const { id, others = [], ...tags } of last.values()) {
+      for (const { id, others, keywords: _, ...tags } of last.values()) {
         const one = new SongIndex();
         [tags, ...others].forEach((copy, i) => one.put({ ...copy, id: idOf(`copy ${i}`), track: 0, disc: 0 }));
         if (found.has(id) !== all(one, word).length > 0) throw new Error(`"${word}" ${found.has(id) ? 'finds' : 'misses'} ${JSON.stringify([tags, others])}`);

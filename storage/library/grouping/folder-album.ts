@@ -1,32 +1,22 @@
 // Songs of one folder that name the same album. Some of them name no album artist, and then the others show whose album
 // it is: most songs of an album are by its artist, and where nobody has most of them it is a compilation.
-import { mostUsed } from './most-used.ts';
-import { artistIdOf, VARIOUS_ARTISTS } from './names.ts';
-import { isFirstTrack } from './search/songs.ts';
+import { mostUsed } from '../most-used.ts';
+import { artistIdOf, VARIOUS_ARTISTS } from '../names.ts';
+import { isFirstTrack } from '../search/songs.ts';
+import { COLUMN } from '../table/columns.ts';
+import type { Row } from '../table/row.ts';
+import { type Credit, NO_CREDIT } from '../table/shared-tags.ts';
 
-/** The name of an artist or album, as one song's tags spell it. */
-interface TaggedName {
-  readonly of: { readonly id: string };
-  readonly text: string;
-  readonly by: string;
-}
-
-export interface FolderSong {
-  readonly artists: readonly TaggedName[];
-  readonly album: TaggedName | undefined;
-  readonly albumArtists: readonly TaggedName[];
-  /** Whether its tags name an album artist. */
+interface FolderSong {
+  /** The id of its main artist. */
+  readonly singer: string;
+  /** The ids of its album artists, or else `singer`. */
+  readonly artists: string;
+  readonly credit: Credit;
   readonly namesAlbumArtist: boolean;
   /** Disc and track in one number; 0 when the track is unknown. */
   readonly place: number;
   readonly titleHash: number;
-}
-
-export interface AlbumArtist {
-  /** Name that the id of the album is made of. */
-  readonly artist: string;
-  /** Names of several artists one by one. */
-  readonly artists: readonly string[];
 }
 
 /** Two duets make no compilation. */
@@ -41,60 +31,47 @@ const EQUAL_NAMES_MAX = 8;
  *  200. */
 const SONGS_MAX = 2_000;
 
-const VARIOUS: AlbumArtist = { artist: VARIOUS_ARTISTS, artists: [] };
+const VARIOUS: Credit = { text: VARIOUS_ARTISTS, names: [VARIOUS_ARTISTS] };
 const VARIOUS_ID: string = artistIdOf(VARIOUS_ARTISTS);
 
 /** Songs by the ids of their artists. */
 type Group<T> = readonly [artists: string, songs: readonly T[]];
 
-export class FolderAlbum<T extends FolderSong> {
-  readonly key: string;
-  /** Name of the album as one of its songs writes it. */
-  readonly name: string;
-  readonly songs = new Set<T>();
-  /** Songs that name no album artist. */
-  #open = 0;
-  /** Undefined until somebody asks. */
-  #owners: ReadonlyMap<string, AlbumArtist> | undefined;
-
-  /** @param key of the folder and the album's name */
-  constructor(key: string, name: string) {
-    this.key = key;
-    this.name = name;
-  }
-
-  add(song: T): void {
-    this.songs.add(song);
-    if (!song.namesAlbumArtist) this.#open += 1;
-    this.#owners = undefined;
-  }
-
-  delete(song: T): void {
-    this.songs.delete(song);
-    if (!song.namesAlbumArtist) this.#open -= 1;
-    this.#owners = undefined;
-  }
-
-  /** Songs whose album artist may be another one since the last song came or went. */
-  get undecided(): readonly T[] {
-    // Nothing changes beyond the first song that is too many.
-    if (this.#open === 0 || this.songs.size > SONGS_MAX + 1) return [];
-    return [...this.songs].filter((song) => !isNamed(song));
-  }
-
-  /** Album artist of a song that names none. Undefined where songs only happen to lie together: then each is on an
-   *  album of its own artist. */
-  artistOf(song: T): AlbumArtist | undefined {
-    this.#owners ??= this.songs.size > SONGS_MAX ? new Map() : ownersOf(this.songs);
-    return this.#owners.get(artistsOf(song));
-  }
+/** The album artist of a song by its own tags: the one that it names, or else its main artist. */
+export function ownAlbumCredit(song: Row): Credit {
+  if (song.namesAlbumArtist) return song.columns.credits.at(song.cell(COLUMN.taggedAlbumCredit));
+  const [name] = song.credit.names;
+  return name === undefined ? NO_CREDIT : { text: name, names: [name] };
 }
 
-const singerOf = ({ artists }: FolderSong): string => artists[0]?.of.id ?? '';
-const artistsOf = (song: FolderSong): string =>
-  song.namesAlbumArtist ? song.albumArtists.map(({ of }) => of.id).join(' ') : singerOf(song);
+/** The album artist of each song in a folder. Deleted files keep theirs, but have no say about the remaining ones. */
+export function albumCreditsIn<T extends Row>(songs: readonly T[]): ReadonlyMap<T, Credit> {
+  const existing = songs.filter((song) => song.exists);
+  return new Map([...(existing.length < songs.length ? inferCredits(songs) : []), ...inferCredits(existing)]);
+}
 
-function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<string, AlbumArtist> {
+function inferCredits<T extends Row>(rows: readonly T[]): (readonly [T, Credit])[] {
+  const own = rows.map((row) => [row, ownAlbumCredit(row)] as const);
+  const isSettled = rows.every((row) => row.namesAlbumArtist) || new Set(own.map(([, { text }]) => text)).size === 1;
+  if (isSettled && rows.every((row) => row.namesAlbumArtist === rows[0]?.namesAlbumArtist)) return own;
+  if (rows.length > SONGS_MAX) return own;
+  const songs = own.map(([{ credit: artists, namesAlbumArtist, place, titleHash }, credit]): FolderSong => {
+    const [singer = ''] = artists.names.slice(0, 1).map(artistIdOf);
+    const ids = namesAlbumArtist ? credit.names.map(artistIdOf).join(' ') : singer;
+    return { singer, artists: ids, credit, namesAlbumArtist, place, titleHash };
+  });
+  const owners = ownersOf(new Set(songs));
+  return own.map(([row, credit], i) => {
+    // Without an owner the songs only happen to lie together, and each is on an album of its own artist.
+    const owner = row.namesAlbumArtist ? undefined : owners.get(artistsOf(songs[i] as FolderSong));
+    return [row, owner?.text ? owner : credit];
+  });
+}
+
+const singerOf = ({ singer }: FolderSong): string => singer;
+const artistsOf = ({ artists }: FolderSong): string => artists;
+
+function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<string, Credit> {
   const named = namedAlbumsByArtist(songs);
   const byArtists = new Map<string, T[]>();
   for (const song of songs) {
@@ -103,10 +80,10 @@ function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<stri
     if (known === undefined) byArtists.set(artists, [song]);
     else known.push(song);
   }
-  let groups: Group<T>[] = [...byArtists].sort(([a, { length: songsOfA }], [b, { length: songsOfB }]) =>
-    songsOfB - songsOfA || (a < b ? -1 : 1),
+  let groups: Group<T>[] = [...byArtists].sort(
+    ([a, { length: songsOfA }], [b, { length: songsOfB }]) => songsOfB - songsOfA || (a < b ? -1 : 1),
   );
-  const owners = new Map<string, AlbumArtist>();
+  const owners = new Map<string, Credit>();
   while (groups.length > 1 && owners.size < EQUAL_NAMES_MAX && isAnotherAlbum(groups)) {
     const [[artists, own], ...others] = groups as [Group<T>, ...Group<T>[]];
     owners.set(artists, nameOf(own));
@@ -117,8 +94,10 @@ function ownersOf<T extends FolderSong>(songs: ReadonlySet<T>): ReadonlyMap<stri
     if (own.some(isNamed)) owners.set(artists, nameOf(own));
     else if (owner !== undefined) owners.set(artists, owner);
   }
-  for (const [artist, artists] of named) owners.set(artist, owners.get(artists) as AlbumArtist);
-  return owners;
+  return new Map([
+    ...owners,
+    ...[...named].map(([artist, artists]) => [artist, owners.get(artists) as Credit] as const),
+  ]);
 }
 
 /** Albums with an album artist, by the artist of most of their songs. Their songs without one belong there too: the
@@ -143,7 +122,14 @@ function namedAlbumsByArtist(songs: ReadonlySet<FolderSong>): ReadonlyMap<string
     const named = [...songs].filter((song) => isNamed(song) && artistsOf(song) === artists);
     const others = [...songs].filter((song) => !isNamed(song) && singerOf(song) === singer);
     const [most, rest] = others.length > named.length ? [others, named] : [named, others];
-    if (unclear.has(singer) || isAnotherAlbum([['', most], ['', rest]])) found.delete(singer);
+    if (
+      unclear.has(singer) ||
+      isAnotherAlbum([
+        ['', most],
+        ['', rest],
+      ])
+    )
+      found.delete(singer);
   }
   return found;
 }
@@ -162,7 +148,7 @@ function isAnotherAlbum<T extends FolderSong>([first, ...others]: readonly Group
 }
 
 /** Artist of the album that these songs are on, if they are on one. */
-function ownerOf<T extends FolderSong>(groups: readonly Group<T>[]): AlbumArtist | undefined {
+function ownerOf<T extends FolderSong>(groups: readonly Group<T>[]): Credit | undefined {
   const [most = []] = groups.map(([, songs]) => songs);
   const songs = groups.flatMap(([, some]) => some);
   const hasMost = most.length * 2 > songs.length;
@@ -191,14 +177,13 @@ const placesOf = (songs: readonly FolderSong[]): ReadonlySet<number> =>
   new Set(songs.map(({ place }) => place).filter((place) => place > 0));
 
 /** The spelling that most songs use. Album artists go before artists of songs. */
-function nameOf(songs: readonly FolderSong[]): AlbumArtist {
+function nameOf(songs: readonly FolderSong[]): Credit {
   const counts = new Map<string, number>();
   const named = songs.filter(isNamed);
-  for (const { album, albumArtists, artists } of named.length > 0 ? named : songs) {
-    const names = named.length > 0 ? [album?.by, ...albumArtists.map(({ text }) => text)] : [artists[0]?.text];
-    const text = names.join('\0');
+  for (const { credit } of named.length > 0 ? named : songs) {
+    const text = [credit.text, ...credit.names].join('\0');
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
-  const [artist = '', ...artists] = mostUsed(counts).split('\0');
-  return { artist, artists };
+  const [text = '', ...names] = mostUsed(counts).split('\0');
+  return { text, names };
 }

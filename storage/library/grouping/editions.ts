@@ -1,0 +1,99 @@
+// Tells apart albums that have the same artist and name, such as two self-titled albums or two concerts. Different
+// years or MusicBrainz ids alone prove little: a compilation has many years, and taggers scatter one album over several
+// pressings. So songs are first sorted into parts, and parts stay together unless their track lists contradict.
+import { COLUMN } from '../table/columns.ts';
+import type { Row } from '../table/row.ts';
+import { fitSamePosition } from './same-recording.ts';
+
+/** One contradiction is a typo or a bonus track. */
+const CONTRADICTIONS_MIN = 2;
+/** These bound the work for a pile of rips that are all called "Unknown Album". */
+const EDITIONS_MAX = 64;
+const COMPARED_PER_POSITION = 8;
+
+class Edition<T extends Row> {
+  readonly songs: T[] = [];
+  readonly positions = new Map<number, T[]>();
+  readonly releases = new Set<string>();
+  readonly releaseGroups = new Set<string>();
+  readonly years = new Set<number>();
+  readonly folders = new Set<number>();
+
+  add(songs: readonly T[]): this {
+    for (const song of songs) {
+      const { place, year, albumTags } = song;
+      this.songs.push(song);
+      const there = this.positions.get(place) ?? [];
+      if (place > 0 && there.length < COMPARED_PER_POSITION) this.positions.set(place, [...there, song]);
+      if (albumTags.release) this.releases.add(albumTags.release);
+      if (albumTags.releaseGroup) this.releaseGroups.add(albumTags.releaseGroup);
+      if (year > 0) this.years.add(year);
+      this.folders.add(song.cell(COLUMN.folder));
+    }
+    return this;
+  }
+
+  get contradictsItself(): boolean {
+    const clashes = [...this.positions.values()].filter(([first, ...rest]) =>
+      rest.some((song) => !fitSamePosition(first as T, song)),
+    );
+    return clashes.length >= CONTRADICTIONS_MIN;
+  }
+}
+
+const overlap = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => [...a].some((each) => b.has(each));
+const differ = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): boolean => a.size > 0 && b.size > 0 && !overlap(a, b);
+
+/** How well a part fits an edition; undefined if it is another album. */
+function fitOf<T extends Row>(part: Edition<T>, edition: Edition<T>): number | undefined {
+  let [agreeing, contradicting] = [0, 0];
+  for (const [place, songs] of part.positions) {
+    const there = edition.positions.get(place);
+    if (there?.some((one) => songs.some((song) => fitSamePosition(one, song)))) agreeing += 1;
+    else if (there) contradicting += 1;
+  }
+  if (differ(part.releaseGroups, edition.releaseGroups)) return undefined;
+  const areOtherReleases =
+    differ(part.releases, edition.releases) && !overlap(part.releaseGroups, edition.releaseGroups);
+  if (areOtherReleases && agreeing === 0 && (contradicting > 0 || differ(part.years, edition.years))) return undefined;
+  const shorter = Math.min(part.positions.size, edition.positions.size);
+  if (contradicting >= CONTRADICTIONS_MIN && contradicting > agreeing && 2 * contradicting >= shorter) return undefined;
+  const clues = [
+    overlap(part.releases, edition.releases),
+    overlap(part.years, edition.years),
+    overlap(part.folders, edition.folders),
+  ];
+  // Positions count most, then the clues in the order above.
+  return clues.reduce((fit, clue) => 2 * fit + Number(clue), agreeing - contradicting);
+}
+
+function partsBy<T extends Row>(songs: readonly T[], keyOf: (song: T) => string | number): Edition<T>[] {
+  const parts = new Map<string | number, Edition<T>>();
+  for (const song of songs) parts.set(keyOf(song), (parts.get(keyOf(song)) ?? new Edition<T>()).add([song]));
+  return [...parts.values()];
+}
+
+/** The text that tells an edition from others of its name, as long as there are any. */
+export const editionMarkOf = ({ albumTags, year }: Row): string => albumTags.release ?? String(year);
+
+/** @returns the songs of each album, the most telling one first. The order of `entries` makes no difference. */
+export function editionsOf<T extends Row>(entries: readonly T[]): (readonly T[])[] {
+  const sorted = entries.toSorted((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
+  const exists = ({ songs }: Edition<T>): number => Number(songs[0]?.exists);
+  const parts = partsBy(sorted, (song) => `${song.exists} ${editionMarkOf(song)}`)
+    .flatMap((part) => (part.contradictsItself ? partsBy(part.songs, (song) => song.cell(COLUMN.folder)) : [part]))
+    // Deleted files come last, so that they never change how the existing ones are grouped.
+    .sort((a, b) => exists(b) - exists(a) || b.positions.size - a.positions.size);
+  const editions: Edition<T>[] = [];
+  for (const part of parts) {
+    let best: { readonly edition: Edition<T>; readonly fit: number } | undefined;
+    for (const edition of editions) {
+      const fit = fitOf(part, edition);
+      if (fit !== undefined && (best === undefined || fit > best.fit)) best = { edition, fit };
+    }
+    const edition = best?.edition ?? editions[EDITIONS_MAX - 1];
+    if (edition) edition.add(part.songs);
+    else editions.push(part);
+  }
+  return editions.map(({ songs }) => songs);
+}

@@ -1,0 +1,106 @@
+// Decides which album and track each entry of the song table belongs to. After a change, the affected folders and
+// albums are grouped again from scratch, so the result depends only on the entries and never on their order of arrival.
+import type { LibrarySong } from '../album-artist-genre.ts';
+import { type AlbumId, albumIdOfKey, albumKeyOf, editionIdOf, splitDisc } from '../names.ts';
+import { COLUMN } from '../table/columns.ts';
+import type { SongTable } from '../table/song-table.ts';
+import { editionMarkOf, editionsOf } from './editions.ts';
+import { albumCreditsIn, ownAlbumCredit } from './folder-album.ts';
+import { tracksOf } from './tracks.ts';
+
+export class Grouping {
+  readonly #table: SongTable;
+  readonly #onTrack: (encodings: readonly LibrarySong[]) => void;
+  readonly #folders = new Set<number>();
+  readonly #albums = new Set<number>();
+  /** Songs on no album are grouped with those that have the same tags. */
+  readonly #singles = new Set<number>();
+
+  /** @param onTrack gets the encodings of every track that may have changed, the best first */
+  constructor(table: SongTable, onTrack: (encodings: readonly LibrarySong[]) => void) {
+    this.#table = table;
+    this.#onTrack = onTrack;
+  }
+
+  added(song: LibrarySong): void {
+    if (song.is('image')) return;
+    const hasAlbum = song.albumTags.name !== '';
+    if (hasAlbum && song.cell(COLUMN.folder) === 0) this.#credit(song, this.#numberOf(ownAlbumCredit(song)));
+    if (hasAlbum || song.cell(COLUMN.match) !== 0) this.removing(song);
+    else this.#onTrack([song]);
+  }
+
+  removing(song: LibrarySong): void {
+    this.#folders.add(song.cell(COLUMN.folder));
+    this.#albums.add(song.cell(COLUMN.albumKey));
+    if (song.albumTags.name === '') this.#singles.add(song.cell(COLUMN.match));
+  }
+
+  /** Groups whatever has changed. Yields the number of entries after each group, so the caller can take breaks. */
+  *regroup(): Generator<number> {
+    for (const folder of drain(this.#folders)) {
+      const songs = this.#table.having('folder', folder);
+      for (const [song, credit] of albumCreditsIn(songs)) this.#credit(song, this.#numberOf(credit));
+      yield songs.length;
+    }
+    for (const key of drain(this.#albums)) {
+      const songs = this.#table.having('albumKey', key);
+      const base = albumIdOfKey(this.#table.columns.texts.at(key));
+      for (const [id, edition] of withAlbumIds(base, editionsOf(songs))) this.#groupTracks(edition, id);
+      yield songs.length;
+    }
+    for (const match of drain(this.#singles)) {
+      const songs = this.#table
+        .having('match', match)
+        .filter((song) => song.albumTags.name === '' && !song.is('image'));
+      this.#groupTracks(songs, '');
+      yield songs.length;
+    }
+  }
+
+  #numberOf(credit: LibrarySong['credit']): number {
+    return this.#table.columns.credits.numberOf(credit);
+  }
+
+  #credit(song: LibrarySong, credit: number): void {
+    if (song.cell(COLUMN.albumKey) !== 0 && song.cell(COLUMN.albumCredit) === credit) return;
+    this.#albums.add(song.cell(COLUMN.albumKey));
+    this.#table.update(song, 'albumCredit', credit);
+    const key = albumKeyOf(song.albumCredit.text, splitDisc(song.albumTags.name).album);
+    this.#table.update(song, 'albumKey', this.#table.columns.texts.numberOf(key));
+    this.#albums.add(song.cell(COLUMN.albumKey));
+  }
+
+  #groupTracks(songs: readonly LibrarySong[], album: AlbumId | ''): void {
+    const albumId = this.#table.columns.texts.numberOf(album);
+    for (const encodings of tracksOf(songs)) {
+      const [best] = encodings as [LibrarySong];
+      for (const song of encodings) {
+        this.#table.update(song, 'albumId', albumId);
+        this.#table.update(song, 'leader', song === best ? 0 : best.row);
+      }
+      this.#onTrack(encodings);
+    }
+  }
+}
+
+function* drain(keys: Set<number>): Generator<number> {
+  for (const key of keys) {
+    keys.delete(key);
+    if (key !== 0) yield key;
+  }
+}
+
+/** An album keeps the id of its artist and name unless it has to share it. Editions of deleted files don't count. */
+function withAlbumIds<T extends readonly LibrarySong[]>(base: AlbumId, editions: readonly T[]): [AlbumId, T][] {
+  const firsts = editions.map(([first]) => first as LibrarySong);
+  const existing = firsts.filter((first) => first.exists);
+  return firsts.map((first, i) => {
+    const mark = editionMarkOf(first);
+    const rivals = existing.filter((other) => other !== first);
+    const namesakes = rivals.filter((other) => editionMarkOf(other) === mark);
+    const detail = namesakes.some(({ titleHash }) => titleHash === first.titleHash) ? first.id : first.titleHash;
+    const id = rivals.length === 0 ? base : editionIdOf(base, namesakes.length === 0 ? mark : `${mark} ${detail}`);
+    return [id, editions[i] as T];
+  });
+}

@@ -1,0 +1,53 @@
+// The rules for whether two entries are the same recording. When in doubt they say no: a duplicate in a list is a
+// nuisance, but a wrong merge hides a song.
+import { COLUMN } from '../table/columns.ts';
+import type { Row } from '../table/row.ts';
+
+/** Encoders add silence, and rippers place the gap between tracks differently. */
+const LENGTH_TOLERANCE_MS = 2_000;
+/** Without a track number, the length is all that tells two songs with one title apart. */
+const UNNUMBERED_TOLERANCE_MS = 1_000;
+/** Masterings of one recording differ in their fades and pauses. More than this is a wrong tag. */
+const IDENTIFIED_TOLERANCE_MS = 15_000;
+
+/** More entries than this with the same tags or id are a tagging accident, and none of them are matched. */
+export const CANDIDATES_MAX = 64;
+
+const lengthsAgree = (a: Row, b: Row, toleranceMs: number): boolean =>
+  Math.abs(a.durationMs - b.durationMs) <= toleranceMs;
+
+const haveEqual = (a: Row, b: Row, column: typeof COLUMN.match | typeof COLUMN.recording): boolean =>
+  a.cell(column) !== 0 && a.cell(column) === b.cell(column) && a.cell(column, 1) === b.cell(column, 1);
+
+export const hasRecordingId = (song: Row): boolean => song.cell(COLUMN.recording) !== 0;
+
+export const haveDifferentIds = (a: Row, b: Row): boolean =>
+  hasRecordingId(a) && hasRecordingId(b) && !haveEqual(a, b, COLUMN.recording);
+
+/** Whether MusicBrainz ids say so. An id that was pasted onto all tracks of an album does not count. */
+export function haveSameId(a: Row, b: Row): boolean {
+  const albumKey = a.cell(COLUMN.albumKey);
+  const areNeighbours = albumKey !== 0 && albumKey === b.cell(COLUMN.albumKey) && a.place !== b.place;
+  if (areNeighbours && a.titleHash !== b.titleHash) return false;
+  return haveEqual(a, b, COLUMN.recording) && lengthsAgree(a, b, IDENTIFIED_TOLERANCE_MS);
+}
+
+function soundAlike(a: Row, b: Row): boolean {
+  const toleranceMs = a.place > 0 && b.place > 0 ? LENGTH_TOLERANCE_MS : UNNUMBERED_TOLERANCE_MS;
+  return a.durationMs > 0 && lengthsAgree(a, b, toleranceMs) && !haveDifferentIds(a, b);
+}
+
+/** Whether the files' own tags, before any correction, name the same artist, title, album and position. */
+export const haveSameFileTags = (a: Row, b: Row): boolean => haveEqual(a, b, COLUMN.match) && soundAlike(a, b);
+
+/** Whether two entries of one album are encodings of the same track. */
+export function areSameTrack(a: Row, b: Row): boolean {
+  if (a.place > 0 && b.place > 0 && a.place !== b.place) return false;
+  if (haveSameId(a, b)) return true;
+  const haveSameNames = a.titleHash === b.titleHash && a.cell(COLUMN.artistHash) === b.cell(COLUMN.artistHash);
+  return haveSameNames && !a.is('vague') && !b.is('vague') && soundAlike(a, b);
+}
+
+/** Whether two entries at the same position look like the same track list. This is weaker than `areSameTrack`. */
+export const fitSamePosition = (a: Row, b: Row): boolean =>
+  haveSameId(a, b) || (a.titleHash === b.titleHash && lengthsAgree(a, b, LENGTH_TOLERANCE_MS));

@@ -1,0 +1,43 @@
+// Groups the entries of one album into tracks, each with one or more encodings.
+import { bestFirst } from '../quality.ts';
+import { COLUMN } from '../table/columns.ts';
+import type { Row } from '../table/row.ts';
+import { areSameTrack, CANDIDATES_MAX, haveDifferentIds, hasRecordingId, haveSameId } from './same-recording.ts';
+
+/** The clearest entries found the tracks, so that a vague or deleted one cannot join two of them together. */
+const clearestFirst = (a: Row, b: Row): number =>
+  Number(b.exists) - Number(a.exists) ||
+  Number(b.place > 0) - Number(a.place > 0) ||
+  Number(hasRecordingId(b)) - Number(hasRecordingId(a)) ||
+  a.durationMs - b.durationMs ||
+  (a.id < b.id ? -1 : 1);
+
+/** @returns the encodings of each track, the best first. The order of `entries` makes no difference. */
+export function tracksOf<T extends Row>(entries: readonly T[]): T[][] {
+  const tracks: T[][] = [];
+  const byKey = new Map<string, Set<T[]>>();
+  for (const entry of entries.toSorted(clearestFirst)) {
+    const names = [`t${entry.titleHash}`, ...(hasRecordingId(entry) ? [`r${entry.cell(COLUMN.recording)}`] : [])];
+    const placed = names.map((name) => `${name} ${entry.place}`);
+    // An entry without a number may belong to a track at any position; one with a number, to one that has none.
+    const sought = entry.place === 0 ? names : [...placed, ...names.map((name) => `${name} 0`)];
+    const candidates = sought.flatMap((key) => {
+      const some = byKey.get(key);
+      return some && some.size <= CANDIDATES_MAX ? [...some] : [];
+    });
+    const [only, ...further] = [...new Set(candidates)].filter((track) => belongsTo(entry, track));
+    const track = only && further.length === 0 ? only : [];
+    if (track.push(entry) === 1) tracks.push(track);
+    for (const key of [...names, ...placed]) byKey.set(key, (byKey.get(key) ?? new Set()).add(track));
+  }
+  return tracks.map((track) => track.sort(bestFirst));
+}
+
+/** An entry has to match the first of a track, or lengths could drift apart from one encoding to the next. */
+function belongsTo(entry: Row, track: readonly Row[]): boolean {
+  const conflicts = (other: Row): boolean =>
+    haveDifferentIds(entry, other) || (entry.place > 0 && other.place > 0 && entry.place !== other.place);
+  if (track.length > CANDIDATES_MAX || track.some(conflicts)) return false;
+  const [first] = track as [Row];
+  return track.some((other) => areSameTrack(entry, other) && (other === first || haveSameId(first, other)));
+}

@@ -1,0 +1,369 @@
+// Keeps the library in sync with the registers: loads it from a snapshot or rebuilds it, applies changes in batches, and
+// saves it again. Only one of these runs at a time.
+import { setImmediate } from 'node:timers/promises';
+import { PeerError } from '../../lib/errors.ts';
+import { isId, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
+import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
+import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { RegisterId } from '../operation-batch.ts';
+import type { OperationStore } from '../operation-store.ts';
+import type { Corrections } from './correction.ts';
+import { copyIn, type Holdings } from './holdings.ts';
+import { Library } from './library.ts';
+import { type SnapshotOptions, Snapshots, type Vectors } from './snapshot/snapshots.ts';
+
+export interface UpdaterOptions {
+  readonly store: OperationStore;
+  readonly self: PeerId;
+  readonly corrections?: Corrections;
+  /** Without this, every start rebuilds the library. */
+  readonly snapshot?: SnapshotOptions;
+  /** Called when `indexingPercent` has changed. */
+  readonly onProgress?: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Songs put into the library before the event loop gets its turn: some 10 ms. */
+const SONGS_PER_TURN = 256;
+/** A snapshot is saved once this many operations, and this share of the library, would have to be replayed. */
+const UNSAVED_MIN = 500;
+const UNSAVED_SHARE = 1 / 100;
+/** Saving waits for a pause, so that a scan or a join doesn't write the library again and again. */
+const QUIET_MS: Millis = 5_000;
+/** The pause before the database is read again after an error. */
+const RETRY_MS: Millis = 5_000;
+/** With more changed songs than this, and more than a quarter of the library, a rebuild is quicker than a replay. */
+const REPLAYED_MIN = 10_000;
+/** The share of a rebuild that reading takes. The rest is grouping, which passes over each song up to twice. */
+const READING_SHARE = 0.5;
+/** A smaller library is rebuilt too quickly for progress reports. */
+const NOTICED_SONGS = 2_000;
+
+const stopping = (): PeerError => new PeerError('CLOSED', 'the peer is stopping');
+
+/** Changed registers by subject. A subject stays until it is applied, so readers know that the library is behind. */
+class Backlog<Key> {
+  readonly #entries = new Map<Key, { readonly registers: RegisterId[]; isTaken: boolean }>();
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  has(key: Key): boolean {
+    return this.#entries.has(key);
+  }
+
+  add(key: Key, register?: RegisterId): void {
+    const entry = this.#entries.get(key) ?? { registers: [], isTaken: false };
+    if (register) entry.registers.push({ origin: register.origin, key: register.key });
+    entry.isTaken = false;
+    this.#entries.set(key, entry);
+  }
+
+  take(count: number): Map<Key, readonly RegisterId[]> {
+    const taken = new Map<Key, readonly RegisterId[]>();
+    for (const [key, entry] of this.#entries) {
+      if (taken.size === count) break;
+      entry.isTaken = true;
+      taken.set(key, entry.registers);
+    }
+    return taken;
+  }
+
+  /** Removes a subject, unless it has changed again since it was taken. */
+  done(key: Key): void {
+    if (this.#entries.get(key)?.isTaken) this.#entries.delete(key);
+  }
+
+  clear(): void {
+    this.#entries.clear();
+  }
+}
+
+export class LibraryUpdater {
+  library: Library;
+  /** Null unless the library is being rebuilt, or is far behind the registers. */
+  indexingPercent: number | null = null;
+  readonly #options: UpdaterOptions;
+  readonly #holdings: Holdings;
+  readonly #snapshots: Snapshots | undefined;
+  readonly #onChange: (audios: Iterable<SongId> | 'all') => void;
+  readonly #audios = new Backlog<SongId>();
+  readonly #payloads = new Backlog<PayloadId>();
+  readonly #corrected = new Backlog<SongId>();
+  #areMachinesChanged = false;
+  /** False while the library lacks registers that the backlogs don't name. */
+  #isComplete = false;
+  #isClosed = false;
+  #work: Promise<void> = Promise.resolve();
+  #tasks = 0;
+  #saving: Promise<void> = Promise.resolve();
+  #unsaved = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #retry: NodeJS.Timeout | undefined;
+
+  /** @param onChange gets the audios that were put again; none if only copies have changed */
+  constructor(options: UpdaterOptions, holdings: Holdings, onChange: (audios: Iterable<SongId> | 'all') => void) {
+    const { self, store, corrections, snapshot } = options;
+    this.#options = options;
+    this.#holdings = holdings;
+    this.#onChange = onChange;
+    this.#snapshots = snapshot && new Snapshots(snapshot, () => `${self} ${store.tableId}`);
+    this.library = new Library({ self, corrections });
+  }
+
+  get isComplete(): boolean {
+    return this.#isComplete;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Whether the library's holder table names all registers of this audio. */
+  knowsHoldings(audio: SongId): boolean {
+    return this.#isComplete && !this.#audios.has(audio);
+  }
+
+  knowsCopies(payload: PayloadId): boolean {
+    return this.#isComplete && !this.#payloads.has(payload);
+  }
+
+  /** Resolves when everything that was reported so far is in the library. */
+  settled(): Promise<void> {
+    return this.#work;
+  }
+
+  /** Starts with a new library. */
+  load(): Promise<void> {
+    this.#isComplete = false;
+    return this.enqueue(async () => {
+      this.#isComplete = false;
+      const restored = new Library(this.#options);
+      const covered = await this.#snapshots?.load(restored);
+      this.library = covered ? restored : new Library(this.#options);
+      if (covered && (await this.#replay(covered))) await this.#pace(restored.relist());
+      else {
+        if (covered) this.library = new Library(this.#options);
+        await this.#rebuild();
+      }
+      this.#isComplete = true;
+      await this.#applyChanges();
+      this.#onChange('all');
+    });
+  }
+
+  changed(registers: readonly RegisterId[]): void {
+    const isRelevant = registers.reduce((any, register) => this.#note(register) || any, false);
+    if (isRelevant) void this.enqueue(() => this.#applyChanges());
+    else if (this.#timer === undefined) this.#saveWhenQuiet();
+  }
+
+  enqueue(task: () => Promise<void>): Promise<void> {
+    this.#tasks += 1;
+    this.#work = this.#work
+      .then(() => this.#saving)
+      .then(task)
+      .catch((error: unknown) => this.#failed(error))
+      .finally(() => {
+        if (--this.#tasks === 0) this.#saveWhenQuiet();
+      });
+    return this.#work;
+  }
+
+  /** Saves a snapshot, unless changes are pending. Readers carry on meanwhile, and only further changes wait. */
+  async save(): Promise<void> {
+    await this.#work;
+    // Another save may begin while this one waits.
+    for (let saving: Promise<void> | undefined; saving !== this.#saving;) await (saving = this.#saving);
+    const isPending = this.#areMachinesChanged || this.#audios.size + this.#payloads.size + this.#corrected.size > 0;
+    if (!this.#snapshots || !this.#isComplete || this.#tasks > 0 || isPending || this.#unsaved === 0) return;
+    this.#unsaved = 0;
+    this.#saving = this.#snapshots.save(this.library).catch(this.#options.onError);
+    await this.#saving;
+  }
+
+  /** The first step of a shutdown. It abandons a rebuild, which would hold up everything that waits for the library,
+   *  and starts saving, which takes a large library most of the time that a shutdown may take. */
+  stopLoading(): void {
+    if (!this.#isClosed && this.#isWorthSaving) void this.save();
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+    clearTimeout(this.#retry);
+  }
+
+  /** Saves a snapshot if that is worthwhile. */
+  async close(): Promise<void> {
+    this.stopLoading();
+    await this.#work;
+    await this.#saving;
+    if (this.#isWorthSaving) await this.save();
+    await this.#saving;
+  }
+
+  /** A failed task leaves its changes in the backlogs, or the library incomplete, so trying again puts it right. */
+  #failed(error: unknown): void {
+    if (this.#isClosed) return;
+    this.#options.onError(error);
+    clearTimeout(this.#retry);
+    const retry = (): Promise<void> => (this.#isComplete ? this.enqueue(() => this.#applyChanges()) : this.load());
+    this.#retry = setTimeout(() => void retry(), RETRY_MS).unref();
+  }
+
+  get #isWorthSaving(): boolean {
+    return this.#unsaved >= Math.max(UNSAVED_MIN, UNSAVED_SHARE * this.library.size);
+  }
+
+  #saveWhenQuiet(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#isClosed || !this.#isWorthSaving) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      void this.save();
+    }, QUIET_MS).unref();
+  }
+
+  /** @returns whether the register matters to the library */
+  #note(register: RegisterId): boolean {
+    const { key } = register;
+    this.#unsaved += 1;
+    const audio = parseDescriptionKey(key)?.song;
+    const payload = parseCopyKey(key);
+    const [kind, corrected] = key.split('/');
+    if (audio) this.#audios.add(audio, register);
+    else if (payload) this.#payloads.add(payload, register);
+    else if (kind === 'correction' && isId(corrected)) this.#corrected.add(corrected as SongId);
+    else if (key === HERE_KEY || forgottenPeer(key) !== undefined) this.#areMachinesChanged = true;
+    else return false;
+    return true;
+  }
+
+  /** Notes what was written after the snapshot. @returns false if that is too much */
+  async #replay(covered: Vectors): Promise<boolean> {
+    this.#holdings.forgotten = this.library.holders.forgotten;
+    for await (const registers of this.#options.store.registersBeyond(covered)) {
+      for (const register of registers) this.#note(register);
+      if (this.#audios.size > Math.max(REPLAYED_MIN, this.library.size / 4)) return false;
+    }
+    return true;
+  }
+
+  /** Puts every encoding again. Register rows are never removed, so this also meets those that are gone. */
+  async #rebuild(): Promise<void> {
+    const { library } = this;
+    this.#isComplete = false;
+    this.indexingPercent = 0;
+    let read = 0;
+    try {
+      this.#areMachinesChanged = false;
+      for (const backlog of [this.#audios, this.#payloads, this.#corrected]) backlog.clear();
+      library.holders.forgotten = await this.#holdings.readForgotten();
+      await this.#options.corrections?.settled?.();
+      for await (const operations of this.#options.store.registers('copy/')) {
+        for (const { payload, peer, files } of operations.flatMap((operation) => copyIn(operation) ?? []))
+          library.holders.setCopy(payload, peer, files);
+      }
+      for await (const [audio, holdings] of this.#holdings.all()) {
+        if (this.#isClosed) throw stopping();
+        for (const heir of library.put(audio, holdings)) this.#audios.add(heir);
+        this.#unsaved += 1;
+        // Ids are hashes and come in order, so their first digits tell how far the reading is.
+        if (++read >= NOTICED_SONGS)
+          this.#setProgress((READING_SHARE * Number.parseInt(audio.slice(0, 4), 16)) / 0x1_0000);
+      }
+      await this.#pace(library.regroup(), (songs) => {
+        if (read >= NOTICED_SONGS)
+          this.#setProgress(READING_SHARE + ((1 - READING_SHARE) * songs) / (2 * library.entries));
+      });
+      this.#isComplete = true;
+    } finally {
+      if (read >= NOTICED_SONGS) this.#setProgress(null);
+      this.indexingPercent = null;
+    }
+  }
+
+  #setProgress(share: number | null): void {
+    const percent = share === null ? null : Math.min(99, Math.floor(100 * share));
+    if (percent === this.indexingPercent) return;
+    this.indexingPercent = percent;
+    this.#options.onProgress?.();
+  }
+
+  /** Runs steps that yield how many songs they have done, with breaks for the event loop. */
+  async #pace(steps: Iterable<number>, onProgress?: (songs: number) => void): Promise<void> {
+    let [done, breakAt] = [0, 4 * SONGS_PER_TURN];
+    for (const songs of steps) {
+      if ((done += songs) < breakAt) continue;
+      breakAt = done + 4 * SONGS_PER_TURN;
+      if (this.#isClosed) throw stopping();
+      onProgress?.(done);
+      await setImmediate();
+    }
+  }
+
+  async #applyChanges(): Promise<void> {
+    if (this.#areMachinesChanged) {
+      this.#areMachinesChanged = false;
+      const forgotten = await this.#holdings.readForgotten().catch((error: unknown) => {
+        this.#areMachinesChanged = true;
+        throw error;
+      });
+      if (forgotten.join() !== this.library.holders.forgotten.join()) {
+        await this.#rebuild();
+        this.#onChange('all');
+      }
+    }
+    while (this.#payloads.size > 0) await this.#applyCopies();
+    try {
+      for (let done = 0; this.#audios.size + this.#corrected.size > 0; done += SONGS_PER_TURN) {
+        if (this.#isClosed && this.indexingPercent !== null) throw stopping();
+        // A newcomer receives songs faster than it indexes them, and searches wait for the rest.
+        const isBehind = this.#audios.size > REPLAYED_MIN || this.indexingPercent !== null;
+        if (isBehind) this.#setProgress(done / (done + this.#audios.size + 1));
+        await this.#applyHoldings();
+      }
+    } finally {
+      this.#setProgress(null);
+    }
+  }
+
+  async #applyCopies(): Promise<void> {
+    const { library } = this;
+    const batch = this.#payloads.take(SONGS_PER_TURN);
+    for (const operation of await this.#options.store.held([...batch.values()].flat())) {
+      const copy = operation && copyIn(operation);
+      if (copy) library.holders.setCopy(copy.payload, copy.peer, copy.files);
+    }
+    for (const payload of batch.keys()) {
+      this.#payloads.done(payload);
+      for (const audio of library.holders.audiosOf(payload)) {
+        // The file of a forgotten machine is shown only while somebody has a copy.
+        if (library.holders.filesOf(audio).some(({ forgotten }) => forgotten)) this.#audios.add(audio);
+        else library.updateHolders(audio);
+      }
+    }
+    this.#onChange([]);
+  }
+
+  /** A batch is put and grouped without a pause, so that no reader sees a song between two albums. */
+  async #applyHoldings(): Promise<void> {
+    const { library } = this;
+    const corrected = this.#corrected.take(Infinity);
+    await this.#options.corrections?.settled?.();
+    for (const id of corrected.keys()) this.#corrected.done(id);
+    for (const audio of new Set([...corrected.keys()].flatMap((id) => library.entry(id)?.audio ?? []))) {
+      for (const song of library.entriesOf(audio))
+        for (const each of [song, ...library.recordings.twinsOf(song)]) this.#audios.add(each.audio);
+    }
+    const batch = this.#audios.take(SONGS_PER_TURN);
+    const registers = [...batch].flatMap(([audio, changed]) => [...library.holders.registersOf(audio), ...changed]);
+    const holdings = await this.#holdings.named(registers);
+    for (const audio of batch.keys()) this.#audios.done(audio);
+    for (const audio of batch.keys())
+      for (const heir of library.put(audio, holdings.get(audio) ?? [])) this.#audios.add(heir);
+    Array.from(library.regroup());
+    this.#onChange(batch.keys());
+  }
+}

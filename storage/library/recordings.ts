@@ -1,0 +1,226 @@
+// Relates song ids to each other. A track is a position on an album, with one or more encodings. A recording is a set
+// of tracks that share their audio, their MusicBrainz id or their tags; it is what people like, rate and play.
+// Recordings are not stored: an answer follows a few links in the song table.
+import type { SongId } from '../../lib/ids.ts';
+import type { LibrarySong } from './album-artist-genre.ts';
+import { type CorrectionOrigin, type CorrectionScope, everythingUnder } from './correction.ts';
+import { CANDIDATES_MAX, haveSameFileTags, haveSameId } from './grouping/same-recording.ts';
+import { bestFirst } from './quality.ts';
+import { COLUMN } from './table/columns.ts';
+import type { SongTable } from './table/song-table.ts';
+
+export interface MissingSong {
+  readonly title: string;
+  readonly artist: string;
+  readonly album: string;
+  readonly durationMs: number;
+}
+
+/** Following the links takes quadratic time, so recordings with this many entries are remembered. */
+const LARGE_RECORDING = 5;
+
+const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
+
+/** Every method accepts any id that was ever handed out. An unknown id stands alone. */
+export class Recordings {
+  readonly #table: SongTable;
+  readonly #version: () => number;
+  #large = { version: 0, byEntry: new Map<LibrarySong, readonly LibrarySong[]>() };
+
+  constructor(table: SongTable, version: () => number) {
+    this.#table = table;
+    this.#version = version;
+  }
+
+  /** Changes whenever an answer below may have changed. */
+  get version(): number {
+    return this.#version();
+  }
+
+  /** The id that stands for the whole recording: that of its best encoding. */
+  idOf(id: SongId): SongId {
+    return this.#recording(id)[0]?.storedId ?? id;
+  }
+
+  /** Whether an entry is a recording by itself, as most are. This is much quicker than the other methods. */
+  standsAlone(song: LibrarySong): boolean {
+    const { successors } = this.#table.columns;
+    return song.exists && this.#table.isAlone(song) && (successors.all.length === 1 || successors.find(song.id) === 0);
+  }
+
+  /** All ids under which user data about the recording may be stored, including those of deleted files. */
+  storedIds(id: SongId): readonly SongId[] {
+    const ids = distinct(this.#recording(id).map((song) => song.storedId));
+    return ids.length > 0 ? ids : [id];
+  }
+
+  /** The id to store in new user data. Released versions know it too, unless it is a track of a cue sheet. */
+  idToStore(id: SongId): SongId {
+    return (this.playable(id) ?? this.#table.find(id))?.storedId ?? id;
+  }
+
+  /** The id under which the library lists this song now. It stays on the same album where it can. */
+  trackOf(id: SongId): SongId {
+    const song = this.playable(id);
+    return song ? this.#table.leaderOf(song).id : id;
+  }
+
+  /** The ids of all encodings of this one album track, including deleted ones. */
+  idsOfTrack(id: SongId): readonly SongId[] {
+    const song = this.playable(id) ?? this.#table.find(id);
+    return song ? this.#track(song).map((each) => each.id) : [id];
+  }
+
+  /** The ids of the track's other existing encodings, the best first. */
+  versionsOf(id: SongId): readonly SongId[] {
+    const song = this.playable(id);
+    return song ? this.#track(song).flatMap((each) => (each !== song && each.exists ? each.id : [])) : [];
+  }
+
+  /** The listed tracks of the recording, one for each album that it is on. */
+  tracksOf(id: SongId): readonly SongId[] {
+    const songs = this.#recording(id).filter((song) => song.exists && song.cell(COLUMN.leader) === 0);
+    return songs.length > 0 ? songs.map((song) => song.id) : [id];
+  }
+
+  /** The encodings that could be played for this id, in order of preference: the id's own, the track's others from
+   *  best to worst, then those on other albums. */
+  encodingsOf(id: SongId): readonly SongId[] {
+    const own = this.playable(id);
+    if (!own) return [id];
+    const encodings = new Map<SongId, SongId>();
+    for (const song of [own, ...this.#track(own), ...this.#recording(id)])
+      if (song.exists && !encodings.has(song.storedId)) encodings.set(song.storedId, song.id);
+    return [...encodings.values()];
+  }
+
+  /** The last known tags of a recording of which no file is left. */
+  missing(id: SongId): MissingSong | undefined {
+    const song = this.#table.find(id);
+    if (!song || this.playable(id)) return undefined;
+    return { title: song.title, artist: song.credit.text, album: song.albumTags.name, durationMs: song.durationMs };
+  }
+
+  /** The id's own entry if its file exists, otherwise its replacement: on the same album if possible. */
+  playable(id: SongId): LibrarySong | undefined {
+    const song = this.#table.find(id);
+    if (!song || song.exists) return song;
+    return [this.#table.leaderOf(song), ...this.#recording(id)].find((each) => each.exists);
+  }
+
+  /** The other entries whose files have the same tags. They share corrections, which would otherwise separate them. */
+  twinsOf(song: LibrarySong): LibrarySong[] {
+    const album = song.cell(COLUMN.fileAlbum);
+    return this.#alike(song).filter((other) => other.cell(COLUMN.fileAlbum) === album);
+  }
+
+  /** Where to store a correction. Released versions only read the audio's own id, so that is used while it is unambiguous. */
+  correctionTarget(id: SongId): { readonly id: SongId; readonly madeFor?: SongId } {
+    const song = this.playable(id);
+    if (!song) return { id };
+    const isOnlyAlbum = this.#withSameAudio(song).length === 1;
+    return { id: isOnlyAlbum ? song.id : song.stableId, madeFor: song.stableId };
+  }
+
+  /** The corrections of a track, in all its encodings. */
+  correctionScope(id: SongId): CorrectionScope {
+    const song = this.#table.find(id);
+    if (!song || (id !== song.id && id !== song.stableId)) return everythingUnder(id);
+    return this.scopeOf(this.#track(song).flatMap((each) => [each, ...this.twinsOf(each)]));
+  }
+
+  scopeOf(songs: readonly LibrarySong[]): CorrectionScope {
+    const ids = distinct(songs.flatMap((song) => [song.storedId, song.stableId]));
+    return { ids, includes: (id, origin) => songs.includes(this.#corrected(id, origin) as LibrarySong) };
+  }
+
+  /** The id of the track that a stored correction applies to, or of its deleted file if no encoding is left. */
+  correctedTrack(id: SongId, origin: CorrectionOrigin): SongId {
+    const song = this.#corrected(id, origin);
+    return song ? this.#table.leaderOf(song).id : id;
+  }
+
+  #corrected(id: SongId, { at, madeFor = id }: CorrectionOrigin): LibrarySong | undefined {
+    const found = this.#table.find(id);
+    if (!found) return undefined;
+    const songs = this.#withSameAudio(found);
+    const named = songs.find((song) => song.stableId === madeFor);
+    if (named || id !== found.audio) return named;
+    // The album that it was made for has been retagged.
+    if (madeFor !== id) return found;
+    // Released versions showed each audio once, usually on the album that was added last.
+    const shown = songs.filter((song) => song.exists && song.addedSeconds * 1_000 <= at).sort(bestFirst);
+    return shown.sort((a, b) => b.addedSeconds - a.addedSeconds)[0] ?? found;
+  }
+
+  #withSameAudio(song: LibrarySong): LibrarySong[] {
+    return song.is('cueTrack') ? [song] : this.#table.ofAudio(song.audio).filter((other) => !other.is('cueTrack'));
+  }
+
+  #alike(song: LibrarySong): LibrarySong[] {
+    return this.#candidates('match', song).filter((other) => haveSameFileTags(song, other));
+  }
+
+  #candidates(column: 'match' | 'recording', song: LibrarySong): LibrarySong[] {
+    const songs = this.#table.having(column, song.cell(COLUMN[column]), CANDIDATES_MAX + 1);
+    if (songs.length > CANDIDATES_MAX || song.is('image')) return [];
+    return songs.filter((other) => other !== song && !other.is('image'));
+  }
+
+  #track(song: LibrarySong): LibrarySong[] {
+    const leader = this.#table.leaderOf(song);
+    return [leader, ...this.#table.having('leader', leader.row).sort(bestFirst)];
+  }
+
+  /** All entries of a recording, the best first. Where tags link nothing that exists, a recorded successor does. */
+  #recording(id: SongId): readonly LibrarySong[] {
+    const first = this.#table.find(id);
+    if (!first || this.standsAlone(first)) return first ? [first] : [];
+    if (this.#large.version !== this.version) this.#large = { version: this.version, byEntry: new Map() };
+    const known = this.#large.byEntry.get(first);
+    if (known) return known;
+    const songs = this.#follow(first);
+    if (songs.length >= LARGE_RECORDING) for (const song of songs) this.#large.byEntry.set(song, songs);
+    return songs;
+  }
+
+  #follow(first: LibrarySong): LibrarySong[] {
+    const songs = new Set<LibrarySong>();
+    for (let next: LibrarySong | undefined = first; next && !songs.has(next);) {
+      const linked = this.#linkedTo(next);
+      for (const song of linked) songs.add(song);
+      next = this.#successorOf(linked);
+    }
+    for (const song of songs) {
+      for (const earlier of this.#table.having('successor', this.#table.columns.successors.find(song.id))) {
+        const linked = songs.has(earlier) ? [] : this.#linkedTo(earlier);
+        if (songs.has(this.#successorOf(linked) as LibrarySong)) for (const each of linked) songs.add(each);
+      }
+    }
+    return [...songs].sort(bestFirst);
+  }
+
+  #successorOf(linked: readonly LibrarySong[]): LibrarySong | undefined {
+    if (linked.some((song) => song.exists)) return undefined;
+    const successors = linked.flatMap(({ successor }) => (successor && this.#table.find(successor)) ?? []);
+    return successors.filter((song) => !linked.includes(song)).sort(bestFirst)[0];
+  }
+
+  /** The entries that audio, ids or tags link to this one, directly or not. */
+  #linkedTo(first: LibrarySong): LibrarySong[] {
+    const songs = new Set([first]);
+    const visited = new Set<SongId>();
+    for (const song of songs) {
+      const isNewAudio = visited.size < visited.add(song.storedId).size;
+      const linked = [
+        ...this.#track(song),
+        ...(isNewAudio ? this.#withSameAudio(song) : []),
+        ...this.#candidates('recording', song).filter((other) => haveSameId(song, other)),
+        // Within one album, grouping has already decided. This links editions, and albums whose album artists differ.
+        ...this.#alike(song).filter((other) => other.cell(COLUMN.albumKey) !== song.cell(COLUMN.albumKey)),
+      ];
+      for (const other of linked) songs.add(other);
+    }
+    return [...songs];
+  }
+}

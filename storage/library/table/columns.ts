@@ -1,0 +1,117 @@
+// The storage of the song table: a fixed number of cells for each row, two byte strings, and the shared values that the
+// cells refer to.
+import type { PeerId, SongId } from '../../../lib/ids.ts';
+import { type ArtistId, artistIdOf } from '../names.ts';
+import type { Archive } from '../snapshot/archive.ts';
+import type { Holders } from '../song-view.ts';
+import { Cells } from './cells.ts';
+import { RowBytes } from './row-bytes.ts';
+import { type AlbumTags, type Credit, type Format, NO_CREDIT, NO_FORMAT } from './shared-tags.ts';
+import { SharedValues } from './shared-values.ts';
+
+/** The position of each cell within a row. */
+export const COLUMN = {
+  /** Four cells each. */
+  id: 0,
+  audio: 4,
+  /** The first 64 bits of the MusicBrainz recording id. */
+  recording: 8,
+  /** A 64-bit hash of the file's own artist, title, album and position, ignoring the edition; 0 if too vague. */
+  match: 10,
+  /** Two cells. */
+  sizeBytes: 12,
+  flags: 14,
+  titleHash: 15,
+  artistHash: 16,
+  disc: 17,
+  track: 18,
+  year: 19,
+  durationMs: 20,
+  addedSeconds: 21,
+  quality: 22,
+  // The numbers of shared values.
+  addedBy: 23,
+  credit: 24,
+  albumTags: 25,
+  taggedAlbumCredit: 26,
+  genres: 27,
+  cover: 28,
+  keywords: 29,
+  /** The folder together with the album's name. */
+  folder: 30,
+  successor: 31,
+  /** See `Entry.album`. */
+  fileAlbum: 32,
+  format: 33,
+  bitrate: 34,
+  /** The disc tag, whereas `disc` may come from the album's name. */
+  taggedDisc: 35,
+  changedSeconds: 36,
+  /** The first cell of the id of the file that is shown. */
+  shownFile: 37,
+  /** For a cue track. An end of 0 is the end of the file. */
+  startFrames: 38,
+  endFrames: 39,
+  /** When the first of its files was added, whereas `addedSeconds` is that of the file that is shown. */
+  firstAddedSeconds: 40,
+  // The remaining cells are set once the row is in the table.
+  holders: 41,
+  albumCredit: 42,
+  /** The album's artist and name. Several albums can have the same. */
+  albumKey: 43,
+  albumId: 44,
+  /** The row that represents the track; 0 if that is the row itself. */
+  leader: 45,
+} as const;
+
+export type Column = (typeof COLUMN)[keyof typeof COLUMN];
+
+/** The cells before this one come from the description. */
+export const DESCRIBED_CELLS = COLUMN.holders;
+
+export const FLAG = {
+  live: 1,
+  image: 2,
+  cueTrack: 4,
+  /** Its id is not the audio's, because that belongs to another album. */
+  reissue: 8,
+  /** This machine has a file of it. */
+  own: 16,
+  /** Its tags are too vague to tell whether another file is the same recording. */
+  vague: 32,
+} as const;
+
+export class Columns extends Cells<Column> {
+  /** In UTF-8. */
+  readonly titles = new RowBytes();
+  /** The details that have no column, encoded as in a register. Many songs have none. */
+  readonly details = new RowBytes();
+  readonly peers = new SharedValues<PeerId | ''>('');
+  readonly credits = new SharedValues<Credit>(NO_CREDIT);
+  readonly albumTags = new SharedValues<AlbumTags>({ name: '', artist: '' });
+  readonly genres = new SharedValues<readonly string[]>([]);
+  readonly formats = new SharedValues<Format>(NO_FORMAT);
+  readonly texts = new SharedValues<string>('');
+  readonly covers = new SharedValues<string>('');
+  readonly successors = new SharedValues<SongId | ''>('');
+  readonly holders = new SharedValues<Holders>({ owners: [], copiers: [] });
+  #artistIds: (readonly ArtistId[])[] = [];
+
+  constructor() {
+    super(COLUMN.leader + 1);
+  }
+
+  /** The ids of a credit's artists. Hashing their names would take a third of the time of a restart. */
+  artistIdsOf(credit: number): readonly ArtistId[] {
+    while (this.#artistIds.length <= credit)
+      this.#artistIds.push(this.credits.at(this.#artistIds.length).names.map(artistIdOf));
+    return this.#artistIds[credit] as readonly ArtistId[];
+  }
+
+  override persist(archive: Archive): void {
+    super.persist(archive);
+    this.#artistIds = archive.value(this.#artistIds);
+    const shared = [this.peers, this.credits, this.albumTags, this.genres, this.formats, this.texts, this.covers];
+    for (const part of [this.titles, this.details, ...shared, this.successors, this.holders]) part.persist(archive);
+  }
+}

@@ -1,0 +1,105 @@
+// Computes the cells of a row from a catalog entry.
+import { hash } from 'node:crypto';
+import { encode } from '../../../lib/codec.ts';
+import { encodeDetails, type FileDetails, NO_DETAILS } from '../../../lib/music/file-details.ts';
+import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
+import type { Entry } from '../entries.ts';
+import { hashOf, isVague, leadArtist, plainName, splitDisc, withoutEdition } from '../names.ts';
+import { qualityOf } from '../quality.ts';
+import { COLUMN, type Columns, DESCRIBED_CELLS, FLAG } from './columns.ts';
+import { NO_BYTES } from './row-bytes.ts';
+import { albumCreditOf, albumTagsOf, creditOf, formatOf, keywordsOf } from './shared-tags.ts';
+
+const CELL_MAX = 2 ** 32 - 1;
+
+const cells = new Uint32Array(DESCRIBED_CELLS);
+const bytes = Buffer.from(cells.buffer);
+
+export interface DescribedRow {
+  /** Valid until the next row is described. */
+  readonly cells: Uint32Array;
+  readonly title: Buffer;
+  readonly details: Buffer;
+}
+
+/** The details that lists or smart playlists use and that have no column. */
+const KEPT_DETAILS = [
+  ...(['artists', 'albumArtists', 'composers', 'contributors', 'musicBrainz', 'sort', 'isrcs'] as const),
+  ...(['compilation', 'hasLyrics', 'trackLoudness', 'albumLoudness', 'bpm', 'explicit', 'comment'] as const),
+  ...(['moods', 'groupings', 'works', 'movements'] as const),
+];
+
+function encodeKept(details: FileDetails): Buffer {
+  const kept = { ...NO_DETAILS };
+  for (const name of KEPT_DETAILS) (kept as Record<string, unknown>)[name] = details[name];
+  const groups = encodeDetails(kept);
+  return groups.length === 0 ? NO_BYTES : encode(groups);
+}
+
+/** Identifies the files that say they are the same position of an album, in any of its editions. */
+function matchOf(description: FileDescription): string {
+  if (isVague(description)) return '';
+  const { title, artist, album, disc, track } = description.tags;
+  const split = splitDisc(album);
+  const position = track > 0 ? `${split.disc || disc || 1}.${track}` : '';
+  return hash(
+    'sha256',
+    [leadArtist(artist), plainName(title), plainName(withoutEdition(split.album)), position].join('\0'),
+  );
+}
+
+/** @param shown the entry's description with people's corrections applied
+ *  @param isOwn whether this machine has a file with the entry's audio */
+export function describeRow(columns: Columns, entry: Entry, shown: FileDescription, isOwn: boolean): DescribedRow {
+  const { description: original, owners } = entry.shown;
+  const { tags, details, excerpt } = shown;
+  const { album, disc } = splitDisc(tags.album);
+  const others = shown === original ? entry.others : [original, ...entry.others];
+  cells.fill(0);
+  bytes.write(entry.id, 4 * COLUMN.id, 'hex');
+  bytes.write(shown.song, 4 * COLUMN.audio, 'hex');
+  bytes.write(details.musicBrainz.recording, 4 * COLUMN.recording, 8, 'hex');
+  bytes.write(matchOf(original), 4 * COLUMN.match, 8, 'hex');
+  const sizeBytes = excerpt ? Math.round((shown.bitrate * shown.durationMs) / 8_000) : sizeOf(shown);
+  cells[COLUMN.sizeBytes] = sizeBytes % 2 ** 32;
+  cells[COLUMN.sizeBytes + 1] = Math.floor(sizeBytes / 2 ** 32);
+  cells[COLUMN.flags] =
+    (entry.state === 'gone' ? 0 : FLAG[entry.state]) |
+    (excerpt ? FLAG.cueTrack : entry.id === shown.song ? 0 : FLAG.reissue) |
+    (isOwn ? FLAG.own : 0) |
+    (isVague(shown) ? FLAG.vague : 0);
+  cells[COLUMN.titleHash] = hashOf(plainName(tags.title));
+  cells[COLUMN.artistHash] = hashOf(leadArtist(tags.artist));
+  // "Live (Disc 2)" is often the only sign of the disc, while the disc tag says 1.
+  cells[COLUMN.disc] = Math.min(disc || tags.disc, CELL_MAX);
+  cells[COLUMN.track] = Math.min(tags.track, CELL_MAX);
+  cells[COLUMN.year] = Math.min(tags.year, CELL_MAX);
+  cells[COLUMN.durationMs] = shown.durationMs;
+  cells[COLUMN.addedSeconds] = Math.min(Math.floor(details.addedMs / 1_000), CELL_MAX);
+  const firstAddedMs = others.reduce(
+    (first, other) => Math.min(first, other.details.addedMs || first),
+    details.addedMs,
+  );
+  cells[COLUMN.firstAddedSeconds] = Math.min(Math.floor(firstAddedMs / 1_000), CELL_MAX);
+  cells[COLUMN.quality] = qualityOf(shown);
+  cells[COLUMN.addedBy] = columns.peers.numberOf(owners[0] ?? '');
+  cells[COLUMN.credit] = columns.credits.numberOf(creditOf(shown));
+  cells[COLUMN.albumTags] = columns.albumTags.numberOf(albumTagsOf(shown));
+  cells[COLUMN.taggedAlbumCredit] = columns.credits.numberOf(albumCreditOf(shown));
+  cells[COLUMN.genres] = columns.genres.numberOf(tags.genre);
+  const cover = details.cover ?? others.find((other) => other.details.cover)?.details.cover;
+  cells[COLUMN.cover] = columns.covers.numberOf(cover?.id ?? '');
+  cells[COLUMN.keywords] = columns.texts.numberOf(keywordsOf(shown, others));
+  cells[COLUMN.successor] = columns.successors.numberOf(entry.successor ?? '');
+  cells[COLUMN.fileAlbum] = entry.album;
+  const isInFolder = album !== '' && details.folder !== '' && entry.state !== 'image';
+  cells[COLUMN.folder] = isInFolder ? columns.texts.numberOf(`${details.folder} ${plainName(album)}`) : 0;
+  cells[COLUMN.format] = columns.formats.numberOf(formatOf(shown));
+  cells[COLUMN.bitrate] = Math.min(shown.bitrate, CELL_MAX);
+  cells[COLUMN.taggedDisc] = Math.min(tags.disc, CELL_MAX);
+  cells[COLUMN.changedSeconds] = Math.min(Math.floor(details.changedMs / 1_000), CELL_MAX);
+  bytes.write(shown.file, 4 * COLUMN.shownFile, 4, 'hex');
+  cells[COLUMN.startFrames] = Math.min(excerpt?.startFrames ?? 0, CELL_MAX);
+  cells[COLUMN.endFrames] = Math.min(excerpt?.endFrames ?? 0, CELL_MAX);
+  return { cells, title: Buffer.from(tags.title), details: encodeKept(details) };
+}

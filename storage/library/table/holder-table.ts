@@ -1,0 +1,161 @@
+// Who has what: a row for each `holding` register and for each cached file. This answers where a song is without the
+// database, and names the registers to read when its full description is needed.
+import type { FileId, PayloadId, PeerId, SongId } from '../../../lib/ids.ts';
+import { type FileDescription, GONE_SUFFIX, holdingKey } from '../../../lib/music/song.ts';
+import type { RegisterId } from '../../operation-batch.ts';
+import type { Archive } from '../snapshot/archive.ts';
+import type { Copy, Holding } from '../song-view.ts';
+import { cellOf, Cells } from './cells.ts';
+import { RowIndex } from './row-index.ts';
+import { SharedValues } from './shared-values.ts';
+
+export type HeldFile = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
+
+/** Ids take four cells, and `payloadBytes` two. `part` is twice the cue track's index, plus 1 for a deleted file. */
+const HOLDING = {
+  audio: 0,
+  file: 4,
+  payload: 8,
+  origin: 12,
+  part: 13,
+  prefixBytes: 14,
+  suffixBytes: 15,
+  payloadBytes: 16,
+};
+const HOLDING_CELLS = 18;
+const COPY = { payload: 0, file: 4, origin: 8, hasFile: 9 };
+const COPY_CELLS = 10;
+
+export class HolderTable {
+  readonly #peers = new SharedValues<PeerId | ''>('');
+  readonly #holdings = new Cells(HOLDING_CELLS);
+  readonly #byAudio = new RowIndex((row) => this.#holdings.get(row, HOLDING.audio) || 1);
+  /** Only for Ogg files, whose payload has another id than their audio. */
+  readonly #byPayload = new RowIndex((row) =>
+    [0, 1, 2, 3].every((i) => this.#holdings.get(row, HOLDING.payload, i) === this.#holdings.get(row, HOLDING.audio, i))
+      ? 0
+      : this.#holdings.get(row, HOLDING.payload) || 1,
+  );
+  readonly #copies = new Cells(COPY_CELLS);
+  readonly #copiesByPayload = new RowIndex((row) => this.#copies.get(row, COPY.payload) || 1);
+  /** Machines that will not return. They hold nothing, but what they said about a file is still true. */
+  forgotten: readonly PeerId[] = [];
+
+  setHoldings(audio: SongId, holdings: readonly Holding[]): void {
+    const cells = this.#holdings;
+    for (const row of this.#holdingRows(audio)) {
+      for (const index of [this.#byAudio, this.#byPayload]) index.remove(row);
+      cells.removeRow(row);
+    }
+    for (const { origin, description } of holdings) {
+      const row = cells.addRow();
+      cells.setId(row, HOLDING.audio, audio);
+      cells.setId(row, HOLDING.file, description.file);
+      cells.setId(row, HOLDING.payload, description.payload);
+      cells.set(row, HOLDING.origin, this.#peers.numberOf(origin));
+      cells.set(row, HOLDING.part, 2 * (description.excerpt?.index ?? 0) + Number(description.goneAtMs !== undefined));
+      cells.set(row, HOLDING.prefixBytes, description.prefixBytes);
+      cells.set(row, HOLDING.suffixBytes, description.suffixBytes);
+      cells.set(row, HOLDING.payloadBytes, description.payloadBytes % 2 ** 32);
+      cells.set(row, HOLDING.payloadBytes + 1, Math.floor(description.payloadBytes / 2 ** 32));
+      for (const index of [this.#byAudio, this.#byPayload]) index.add(row);
+    }
+  }
+
+  /** The names of all registers that describe this audio. */
+  registersOf(audio: SongId): RegisterId[] {
+    return this.#holdingRows(audio).map((row) => {
+      const part = this.#holdings.get(row, HOLDING.part);
+      const suffix = `${part > 1 ? `/${part >>> 1}` : ''}${part % 2 === 1 ? GONE_SUFFIX : ''}`;
+      return { origin: this.#originOf(row), key: holdingKey(audio, this.#holdings.idAt(row, HOLDING.file)) + suffix };
+    });
+  }
+
+  /** The holdings of whole files that exist, in the order of the database. */
+  filesOf(audio: SongId): Holding<HeldFile>[] {
+    const cells = this.#holdings;
+    const rows = this.#holdingRows(audio).filter((row) => cells.get(row, HOLDING.part) === 0);
+    const holdings = rows.map((row): Holding<HeldFile> => {
+      const origin = this.#originOf(row);
+      const description = {
+        file: cells.idAt<FileId>(row, HOLDING.file),
+        payload: cells.hasId(row, HOLDING.payload, audio)
+          ? (audio as string as PayloadId)
+          : cells.idAt<PayloadId>(row, HOLDING.payload),
+        prefixBytes: cells.get(row, HOLDING.prefixBytes),
+        payloadBytes: cells.get(row, HOLDING.payloadBytes) + cells.get(row, HOLDING.payloadBytes, 1) * 2 ** 32,
+        suffixBytes: cells.get(row, HOLDING.suffixBytes),
+      };
+      return this.forgotten.includes(origin) ? { origin, description, forgotten: true } : { origin, description };
+    });
+    return holdings.sort((a, b) => (a.description.file + a.origin < b.description.file + b.origin ? -1 : 1));
+  }
+
+  /** The audios that have a file with this payload. */
+  audiosOf(payload: PayloadId): SongId[] {
+    const own = this.#holdingRows(payload as string as SongId);
+    const rows = [...own, ...this.#byPayload.rowsWith(cellOf(payload) || 1)];
+    const matching = rows.filter((row) => this.#holdings.hasId(row, HOLDING.payload, payload));
+    return [...new Set(matching.map((row) => this.#holdings.idAt<SongId>(row, HOLDING.audio)))];
+  }
+
+  /** @param files those that the machine can give whole; undefined if it has no copy */
+  setCopy(payload: PayloadId, peer: PeerId, files: readonly FileId[] | undefined): void {
+    const cells = this.#copies;
+    const origin = this.#peers.numberOf(peer);
+    for (const row of this.#copyRows(payload).filter((each) => cells.get(each, COPY.origin) === origin)) {
+      this.#copiesByPayload.remove(row);
+      cells.removeRow(row);
+    }
+    // A copy that can give no file whole still gets a row.
+    for (const file of files?.length === 0 ? [undefined] : (files ?? [])) {
+      const row = cells.addRow();
+      cells.setId(row, COPY.payload, payload);
+      if (file) cells.setId(row, COPY.file, file);
+      cells.set(row, COPY.origin, origin);
+      cells.set(row, COPY.hasFile, Number(file !== undefined));
+      this.#copiesByPayload.add(row);
+    }
+  }
+
+  /** In the order of their machines. */
+  copiesOf(payload: PayloadId): Copy[] {
+    const copies: { peer: PeerId; files: FileId[] }[] = [];
+    for (const row of this.#copyRows(payload)) {
+      const peer = this.#peers.at(this.#copies.get(row, COPY.origin)) as PeerId;
+      if (this.forgotten.includes(peer)) continue;
+      const files = this.#copies.get(row, COPY.hasFile) === 1 ? [this.#copies.idAt<FileId>(row, COPY.file)] : [];
+      const known = copies.find((copy) => copy.peer === peer);
+      if (known) known.files = [...known.files, ...files].sort();
+      else copies.push({ peer, files });
+    }
+    return copies.sort((a, b) => (a.peer < b.peer ? -1 : 1));
+  }
+
+  /** The copies of each payload that these holdings have. */
+  copiesFor(holdings: readonly Holding<HeldFile>[]): ReadonlyMap<PayloadId, readonly Copy[]> {
+    const copies = new Map<PayloadId, readonly Copy[]>();
+    for (const { description } of holdings)
+      if (!copies.has(description.payload)) copies.set(description.payload, this.copiesOf(description.payload));
+    return copies;
+  }
+
+  persist(archive: Archive): void {
+    const parts = [this.#peers, this.#holdings, this.#byAudio, this.#byPayload, this.#copies, this.#copiesByPayload];
+    for (const part of parts) part.persist(archive);
+    this.forgotten = archive.value(this.forgotten);
+  }
+
+  #originOf(row: number): PeerId {
+    return this.#peers.at(this.#holdings.get(row, HOLDING.origin)) as PeerId;
+  }
+
+  #holdingRows(audio: SongId): number[] {
+    return this.#byAudio.rowsWith(cellOf(audio) || 1).filter((row) => this.#holdings.hasId(row, HOLDING.audio, audio));
+  }
+
+  #copyRows(payload: PayloadId): number[] {
+    const rows = this.#copiesByPayload.rowsWith(cellOf(payload) || 1);
+    return rows.filter((row) => this.#copies.hasId(row, COPY.payload, payload));
+  }
+}

@@ -1,0 +1,118 @@
+// The parts of a description that many songs share. Optional fields are left out when the tags have nothing, which
+// keeps the values of a large library small.
+import type { FileDescription } from '../../../lib/music/song.ts';
+import { creditedArtists, isVarious, VARIOUS_ARTISTS } from '../names.ts';
+
+export interface Credit {
+  /** The artists as one text, as lists show them. */
+  readonly text: string;
+  readonly names: readonly string[];
+  /** The sort name of each of `names`. */
+  readonly sorts?: readonly string[] | undefined;
+  /** The MusicBrainz id of each of `names`. */
+  readonly ids?: readonly string[] | undefined;
+  /** Artist ids that these songs had before their tags changed, without the `ar-`. */
+  readonly former?: readonly string[] | undefined;
+}
+
+export interface AlbumTags {
+  /** As tagged, including any "(Disc 2)". */
+  readonly name: string;
+  /** As tagged; empty if the song names none. */
+  readonly artist: string;
+  readonly sort?: string | undefined;
+  /** Album ids that these songs had before their tags changed, without the `al-`. */
+  readonly former?: readonly string[] | undefined;
+  /** MusicBrainz ids. */
+  readonly release?: string | undefined;
+  readonly releaseGroup?: string | undefined;
+  readonly isCompilation?: true | undefined;
+  readonly discTitle?: string | undefined;
+  readonly version?: string | undefined;
+  readonly releaseDate?: string | undefined;
+  readonly originalReleaseDate?: string | undefined;
+  readonly releaseTypes?: readonly string[] | undefined;
+  readonly recordLabels?: readonly string[] | undefined;
+  readonly moods?: readonly string[] | undefined;
+  readonly explicit?: string | undefined;
+}
+
+export interface Format {
+  readonly codec: string;
+  readonly suffix: string;
+  readonly samplesPerSecond: number;
+  readonly channels: number;
+  readonly bitsPerSample: number;
+}
+
+export const NO_FORMAT: Format = { codec: '', suffix: '', samplesPerSecond: 0, channels: 0, bitsPerSample: 0 };
+
+export const formatOf = ({ codec, suffix, details }: FileDescription): Format => ({
+  codec,
+  suffix,
+  samplesPerSecond: details.samplesPerSecond,
+  channels: details.channels,
+  bitsPerSample: details.bitsPerSample,
+});
+
+export const NO_CREDIT: Credit = { text: '', names: [] };
+
+const ifAny = <T extends { readonly length: number }>(value: T): T | undefined =>
+  value.length > 0 ? value : undefined;
+
+/** Lists that parallel the names are only of use when they have one element for each name. */
+function credit(text: string, all: readonly string[], sorts: readonly string[], ids: readonly string[]): Credit {
+  const names = all.filter((name) => name !== '');
+  const forEach = (values: readonly string[]): readonly string[] | undefined =>
+    values.length === names.length && values.some((value) => value !== '') ? values : undefined;
+  return { text, names, sorts: forEach(sorts), ids: forEach(ids) };
+}
+
+export function creditOf(description: FileDescription): Credit {
+  const { artistSorts, sort, musicBrainz, formerArtists } = description.details;
+  const sorts = ifAny(artistSorts) ?? [sort.artist];
+  const artists = credit(description.tags.artist, creditedArtists(description), sorts, musicBrainz.artists);
+  return formerArtists.length > 0 ? { ...artists, former: formerArtists } : artists;
+}
+
+/** The album artist that the tags name, if any. */
+export function albumCreditOf({ tags: { albumArtist }, details }: FileDescription): Credit {
+  if (albumArtist === '') return NO_CREDIT;
+  const sorts = ifAny(details.albumArtistSorts) ?? [details.sort.albumArtist];
+  const text = isVarious(albumArtist) ? VARIOUS_ARTISTS : albumArtist;
+  const names = text === VARIOUS_ARTISTS ? [text] : (ifAny(details.albumArtists) ?? [text]);
+  return credit(text, names, sorts, details.musicBrainz.albumArtists);
+}
+
+export const albumTagsOf = ({ tags, details }: FileDescription): AlbumTags => ({
+  name: tags.album,
+  artist: tags.albumArtist,
+  sort: ifAny(details.sort.album),
+  former: ifAny(details.formerAlbums),
+  release: ifAny(details.musicBrainz.release),
+  releaseGroup: ifAny(details.musicBrainz.releaseGroup),
+  isCompilation: details.compilation || undefined,
+  discTitle: ifAny(details.discTitle),
+  version: ifAny(details.albumVersion),
+  releaseDate: ifAny(details.releaseDate),
+  originalReleaseDate: ifAny(details.originalReleaseDate),
+  releaseTypes: ifAny(details.releaseTypes),
+  recordLabels: ifAny(details.recordLabels),
+  moods: ifAny(details.moods),
+  explicit: ifAny(details.explicit),
+});
+
+/** Texts that also find a song, after the songs that have the words in their title, artist or album.
+ *  @param others further descriptions of the same audio */
+export function keywordsOf({ tags, details }: FileDescription, others: readonly FileDescription[]): string {
+  const shown = [tags.title, tags.artist, tags.album, tags.albumArtist];
+  const texts = new Set([
+    ...others.flatMap(({ tags: { title, artist, album, albumArtist } }) => [title, artist, album, albumArtist]),
+    ...details.composers,
+    ...details.works,
+    ...details.contributors.flatMap(({ role, name }) => (role === 'conductor' || role === 'performer' ? name : [])),
+    ...tags.genre,
+    tags.year > 0 ? String(tags.year) : '',
+  ]);
+  return [...texts].filter((text) => text !== '' && !shown.includes(text)).join('\n');
+}

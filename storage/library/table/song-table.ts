@@ -1,0 +1,122 @@
+// The table of all catalog entries, with the indexes that relate them to each other.
+import type { SongId } from '../../../lib/ids.ts';
+import { LibrarySong } from '../album-artist-genre.ts';
+import { isAlbumTrackOf } from '../entries.ts';
+import type { Archive } from '../snapshot/archive.ts';
+import { CELL_DIGITS, cellOf, ID_CELLS } from './cells.ts';
+import { COLUMN, type Column, Columns } from './columns.ts';
+import type { DescribedRow } from './describe-row.ts';
+import { NO_BYTES } from './row-bytes.ts';
+import { RowIndex } from './row-index.ts';
+
+const KEY_COLUMNS = ['recording', 'match', 'cover', 'folder', 'successor', 'albumKey', 'leader'] as const;
+type IdColumn = 'id' | 'audio';
+type KeyColumn = (typeof KEY_COLUMNS)[number];
+
+const keyOfId = (digits: string): number => cellOf(digits) || 1;
+const keyOfAudio = (id: string): number => cellOf(id, ID_CELLS - 1) || 1;
+
+export class SongTable {
+  readonly columns = new Columns();
+  readonly #songs: (LibrarySong | undefined)[] = [undefined];
+  readonly #indexes = Object.fromEntries([
+    // People type the start of an id, while the end of an audio's id is part of those of its album tracks.
+    ['id', new RowIndex((row) => this.columns.get(row, COLUMN.id) || 1)],
+    ['audio', new RowIndex((row) => this.columns.get(row, COLUMN.audio, ID_CELLS - 1) || 1)],
+    ...KEY_COLUMNS.map((name) => [name, new RowIndex((row) => this.columns.get(row, COLUMN[name]))]),
+  ]) as Readonly<Record<IdColumn | KeyColumn, RowIndex>>;
+  readonly #allIndexes = Object.values(this.#indexes);
+
+  *[Symbol.iterator](): Generator<LibrarySong> {
+    for (const song of this.#songs) if (song) yield song;
+  }
+
+  get size(): number {
+    return this.columns.end - 1 - this.columns.free.length;
+  }
+
+  /** The entry with this id. The id of a track whose album is gone finds the same audio's original entry. */
+  find(id: SongId): LibrarySong | undefined {
+    return (
+      this.#with('id', keyOfId(id)).find(({ row }) => this.columns.hasId(row, COLUMN.id, id)) ??
+      this.#with('audio', keyOfAudio(id)).find((song) => isAlbumTrackOf(song.id, id))
+    );
+  }
+
+  startingWith(digits: string): LibrarySong[] {
+    const songs = digits.length < CELL_DIGITS ? [...this] : this.#with('id', keyOfId(digits));
+    return songs.filter((song) => song.id.startsWith(digits));
+  }
+
+  /** All entries of one audio: its albums, or its cue tracks. */
+  ofAudio(audio: SongId): LibrarySong[] {
+    return this.#with('audio', keyOfAudio(audio)).filter(({ row }) => this.columns.hasId(row, COLUMN.audio, audio));
+  }
+
+  /** The entries that have this value in a column; none for 0. */
+  having(column: KeyColumn, value: number, limit?: number): LibrarySong[] {
+    return this.#with(column, value, limit);
+  }
+
+  /** The entry that represents a song's track: its best encoding. */
+  leaderOf(song: LibrarySong): LibrarySong {
+    return this.#songs[song.cell(COLUMN.leader)] ?? song;
+  }
+
+  /** Whether no other entry shares its audio, tags, recording id or track, which is true of most. May err towards no. */
+  isAlone(song: LibrarySong): boolean {
+    const { audio, match, recording, leader } = this.#indexes;
+    const { row } = song;
+    if (song.cell(COLUMN.leader) !== 0 || leader.rowsWith(row, 1).length > 0) return false;
+    return !audio.isShared(row) && !match.isShared(row) && !recording.isShared(row);
+  }
+
+  holds({ row }: LibrarySong, { cells, title, details }: DescribedRow): boolean {
+    const { columns } = this;
+    return (
+      columns.holds(row, cells) && columns.titles.get(row).equals(title) && columns.details.get(row).equals(details)
+    );
+  }
+
+  add({ cells, title, details }: DescribedRow): LibrarySong {
+    const row = this.columns.addRow();
+    this.columns.write(row, cells);
+    this.columns.titles.set(row, title);
+    this.columns.details.set(row, details);
+    for (const index of this.#allIndexes) index.add(row);
+    return (this.#songs[row] = new LibrarySong(this.columns, row));
+  }
+
+  remove(song: LibrarySong): void {
+    const { row } = song;
+    for (const follower of this.having('leader', row)) this.update(follower, 'leader', 0);
+    for (const index of this.#allIndexes) index.remove(row);
+    this.columns.titles.set(row, NO_BYTES);
+    this.columns.details.set(row, NO_BYTES);
+    this.#songs[row] = undefined;
+    this.columns.removeRow(row);
+    song.row = 0;
+  }
+
+  /** Sets a cell that doesn't come from the description. */
+  update(song: LibrarySong, name: 'holders' | 'albumCredit' | 'albumKey' | 'albumId' | 'leader', value: number): void {
+    const column: Column = COLUMN[name];
+    if (song.cell(column) === value) return;
+    const index = name === 'albumKey' || name === 'leader' ? this.#indexes[name] : undefined;
+    index?.remove(song.row);
+    this.columns.set(song.row, column, value);
+    index?.add(song.row);
+  }
+
+  persist(archive: Archive): void {
+    for (const part of [this.columns, ...this.#allIndexes]) part.persist(archive);
+    // Only after restoring are there rows without a view.
+    const free = new Set(this.columns.free);
+    for (let row = this.#songs.length; row < this.columns.end; row++)
+      this.#songs.push(free.has(row) ? undefined : new LibrarySong(this.columns, row));
+  }
+
+  #with(column: IdColumn | KeyColumn, key: number, limit?: number): LibrarySong[] {
+    return this.#indexes[column].rowsWith(key, limit).map((row) => this.#songs[row] as LibrarySong);
+  }
+}

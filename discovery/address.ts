@@ -52,3 +52,10 @@ export const isPrivate = (host: string): boolean => {
 /** Reaches no peer at all: the wildcard, multicast, broadcast. */
 export const isNowhere = (host: string): boolean =>
   host === '::' || /^ff/i.test(host) && isIP(host) === 6 || (isIPv4(host) && (host.startsWith('0.') || Number(host.split('.', 1)[0]) >= 224));
+
+/** Domains that only resolve inside a home, including those that common routers hand out. */
+const HOME_DOMAINS = /\.(local|localhost|localdomain|lan|home|home\.arpa|internal|intranet|private|fritz\.box)\.?$/i;
+
+/** Whether an address or a name is one that people on the internet could use. */
+export const isPublicHost = (host: string): boolean =>
+  isIP(host) === 0 ? /\../.test(host) && !HOME_DOMAINS.test(host) : !isPrivate(host);

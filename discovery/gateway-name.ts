@@ -4,7 +4,8 @@ import type { RemoteInfo } from 'node:dgram';
 import type { MulticastDNS, QueryPacket, ResponsePacket } from 'multicast-dns';
 import type { Millis } from '../lib/time.ts';
 import { HostName } from './host-name.ts';
-import { type Interface, interfaceTowards } from './interfaces.ts';
+import { kindOfInterface } from './interface-kind.ts';
+import { differenceOf, type Interface, interfaceTowards } from './interfaces.ts';
 import { CLAIM_KEPT_MS, createState, type Effect, type Input, type Named, nameHeard, namesToAsk, type State, step, type Timer } from './lan-name.ts';
 
 export interface GatewayNameOptions {
@@ -71,10 +72,12 @@ export class GatewayName extends EventEmitter<{ named: [Named] }> {
   }
 
   setInterfaces(interfaces: readonly Interface[]): void {
+    const hasArrived = differenceOf(this.#interfaces, interfaces).added.some((one) => !one.loopback && kindOfInterface(one) === 'lan');
     for (const { address } of this.#interfaces) this.#mineUntil.set(address, performance.now());
     this.#interfaces = interfaces;
     // whom its successor may have replaced meanwhile does not draw people back to itself
     this.#host.setInterfaces(interfaces, { announces: !this.#state.leaving });
+    if (hasArrived) this.#feed({ kind: 'arrived' });
     this.ask();
   }
 

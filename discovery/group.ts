@@ -21,7 +21,7 @@ export type PeerGroup = Exclude<GroupName, 'checks'>;
 export function groupAddress(base: string, name: GroupName): string {
   const number = isIPv4(base) ? Buffer.from(base.split('.').map(Number)).readUInt32BE() + OFFSETS[name] : 0;
   if (number < 0xe000_0000 || number > 0xefff_ffff) {
-    throw new PeerError('ADDRESS_INVALID', `'${base}' is not a multicast address for groups, as ${GROUP_BASE} is`);
+    throw new PeerError('ADDRESS_INVALID', `'${base}' is not a valid multicast group address, such as ${GROUP_BASE}`);
   }
   return [24, 16, 8, 0].map((shift) => (number >>> shift) & 0xff).join('.');
 }

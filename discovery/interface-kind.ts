@@ -6,7 +6,7 @@ export type InterfaceKind = 'lan' | 'vpn' | 'inside';
 
 const VPN = /^(tun|tap|wg|utun|ppp|ipsec|gpd|tailscale|zt|nordlynx|proton|mullvad|wireguard|openvpn)/i;
 const INSIDE =
-  /^(docker|br-|veth|virbr|vmnet|vboxnet|bridge\d|lxc|podman|cni|virtualbox|vmware|vethernet \((wsl|default|nat|internal))/i;
+  /^(docker|br-[\da-f]{4}|veth|virbr|vmnet|vboxnet|bridge1\d\d|lxc|podman|cni|virtualbox|vmware|vethernet \((wsl|default|nat|internal))/i;
 
 export const kindOfInterface = ({ name }: Pick<Interface, 'name'>): InterfaceKind =>
   VPN.test(name) ? 'vpn' : INSIDE.test(name) ? 'inside' : 'lan';

@@ -3,8 +3,8 @@
 // Carrier loss shows too: the system lists an interface only while it is up and running.
 import { EventEmitter } from 'node:events';
 import { networkInterfaces } from 'node:os';
+import { everySecond } from '../lib/every-second.ts';
 import { INTERFACES_MAX } from '../lib/limits.ts';
-import type { Millis } from '../lib/time.ts';
 import { defaultRouteSource } from './route.ts';
 
 export interface Interface {
@@ -24,7 +24,7 @@ export interface InterfaceChange {
 
 export type ReadInterfaces = typeof networkInterfaces;
 
-const POLL_EVERY_MS: Millis = 1_000;
+export const LOOPBACK: Interface = { name: 'loopback', address: '127.0.0.1', netmask: '255.0.0.0', loopback: true };
 
 export const isLinkLocal = (address: string): boolean => address.startsWith('169.254.');
 
@@ -93,7 +93,7 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
   readonly #readDefaultRoute: typeof defaultRouteSource;
   #interfaces: readonly Interface[];
   #defaultRoute: string | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #stopPolling: (() => void) | undefined;
 
   constructor({ names = [], read = networkInterfaces, readDefaultRoute = defaultRouteSource }: InterfaceWatcherOptions = {}) {
     super();
@@ -115,10 +115,10 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
 
   start(): void {
     void this.#updateDefaultRoute();
-    this.#timer ??= setInterval(() => {
+    this.#stopPolling ??= everySecond(() => {
       this.poll();
       void this.#updateDefaultRoute();
-    }, POLL_EVERY_MS).unref();
+    });
   }
 
   async #updateDefaultRoute(): Promise<void> {
@@ -126,8 +126,8 @@ export class InterfaceWatcher extends EventEmitter<{ change: [InterfaceChange] }
   }
 
   stop(): void {
-    clearInterval(this.#timer);
-    this.#timer = undefined;
+    this.#stopPolling?.();
+    this.#stopPolling = undefined;
   }
 
   /** Looks now. */

@@ -42,6 +42,8 @@ const CONFLICT_ASKS = 5;
 /** Claims after which a holder withdraws. The smaller address goes first, and then the greater one is alone. The
  *  greater one waits because its defence may be lost. In the end it goes too, since the other one will not. */
 const CLAIMS_TO_YIELD = { smaller: 2, greater: 4 } as const;
+/** For so long after it joins a LAN, a computer is the newcomer in any dispute, and gives way at once. */
+const NEWCOMER_MS: Millis = 3_000;
 /** After the role ends, the name stays so long for a successor, so that it always resolves. */
 const LEAVE_MS: Millis = 2_000;
 
@@ -74,6 +76,8 @@ export type Input =
   /** This machine becomes gateway; a repetition does nothing. */
   | { readonly kind: 'hold'; readonly now: Millis }
   | { readonly kind: 'drop'; readonly now: Millis }
+  /** This computer has joined a LAN, which may be a different one from before. */
+  | { readonly kind: 'arrived'; readonly now: Millis }
   | { readonly kind: 'expired'; readonly timer: Timer; readonly now: Millis };
 
 export type Effect =
@@ -117,6 +121,7 @@ export interface State {
   /** The role has ended, and `held` waits for its successor. */
   leaving: boolean;
   conflict: Conflict | undefined;
+  arrivedAt: Millis;
 }
 
 export function createState(options: { readonly network: string; readonly whose: (address: string) => Whose }): State {
@@ -129,6 +134,7 @@ export function createState(options: { readonly network: string; readonly whose:
     youngSince: Number.NEGATIVE_INFINITY,
     leaving: false,
     conflict: undefined,
+    arrivedAt: Number.NEGATIVE_INFINITY,
   };
 }
 
@@ -157,9 +163,21 @@ export function step(state: State, input: Input): Effect[] {
       return hold(state, input.now);
     case 'drop':
       return drop(state, input.now);
+    case 'arrived':
+      return arrived(state, input.now);
     case 'expired':
       return input.timer === 'leave' ? left(state) : askAgain(state);
   }
+}
+
+/** Names that were taken on the previous LAN may be free on this one. */
+function arrived(state: State, now: Millis): Effect[] {
+  state.arrivedAt = now;
+  for (const claims of state.claims.values()) {
+    for (const address of claims.keys()) if (state.whose(address) === 'foreign') claims.delete(address);
+  }
+  const hasNumberedName = state.held !== undefined && state.held !== state.names[0];
+  return hasNumberedName && !state.leaving ? take(state, 0, now) : [];
 }
 
 function hold(state: State, now: Millis): Effect[] {
@@ -253,7 +271,8 @@ function contested(state: State, { isSmaller, now }: { readonly isSmaller: boole
   if (now - state.conflict.lastCountedAt < CLAIMS_APART_MS) return [];
   state.conflict.heard += 1;
   state.conflict.lastCountedAt = now;
-  if (state.conflict.heard >= CLAIMS_TO_YIELD[isSmaller ? 'smaller' : 'greater']) {
+  const isNewcomer = now - state.arrivedAt < NEWCOMER_MS;
+  if (isNewcomer || state.conflict.heard >= CLAIMS_TO_YIELD[isSmaller ? 'smaller' : 'greater']) {
     return take(state, state.names.indexOf(state.held as string) + 1, now);
   }
   return [{ kind: 'announce' }, ...(isNew ? [{ kind: 'arm', timer: 'conflict', ms: CONFLICT_ASK_MS } as const] : [])];

@@ -69,8 +69,10 @@ export class Names extends EventEmitter<NamesEvents> {
       this.counters.errors += 1;
       this.counters.lastError = messageOf(error);
     };
+    // Our socket joins the group itself. `multicast: false` stops multicast-dns from polling the interfaces to do so.
+    const socket = this.#socket.asSocket();
+    const options = { socket, multicast: false, ...(port !== undefined && { port }) } as object;
     // Without these two a lost route ends the process: the default callback throws, and so does an unheard 'error'.
-    const options = { socket: this.#socket.asSocket(), ...(port !== undefined && { port }) } as object;
     this.#bonjour = new Bonjour(options, failed);
     this.#inside = this.#bonjour as unknown as Inside;
     const { server } = this.#inside;

@@ -30,7 +30,7 @@ export class Unicast extends EventEmitter<{ message: [bytes: Buffer, from: Remot
     return new Promise((resolve, reject) => {
       const refuse = (cause: Error): void => {
         socket.close();
-        reject(codeOf(cause) === 'EADDRINUSE' ? new PeerError('PORT_TAKEN', `UDP port ${port} is taken by another program`, { cause }) : cause);
+        reject(codeOf(cause) === 'EADDRINUSE' ? new PeerError('PORT_TAKEN', `UDP port ${port} is in use by another program`, { cause }) : cause);
       };
       socket.once('error', refuse);
       socket.bind({ port, address: '0.0.0.0', exclusive: true }, () => {

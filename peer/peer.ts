@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
 import { lanAddresses } from '../discovery/lan-addresses.ts';
-import type { Network } from '../lib/crypto/network-key.ts';
+import { LanWatcher } from '../discovery/lan-watcher.ts';
+import { type Network, openNetwork } from '../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../lib/errors.ts';
 import { shortId } from '../lib/ids.ts';
 import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
@@ -25,6 +26,7 @@ import { Session } from './core/session.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server.ts';
+import { TrustedLans } from './transport/trusted-lans.ts';
 
 export class Peer {
   readonly core: Core;
@@ -80,7 +82,14 @@ export class Peer {
       log,
     });
     const name = (plan.settings.name ?? hostname()).slice(0, 63) || shortId(settings.identity.peer);
-    this.core = new Core({ name, folders, clock, machine, music, belongings, current });
+    const lans = new TrustedLans({
+      watcher: new LanWatcher(options.interfaces),
+      store: settings,
+      interfaces: options.interfaces,
+      advertised: options.advertise.map(({ host }) => host),
+    });
+    lans.on('change', () => this.core.emit('network'));
+    this.core = new Core({ name, folders, clock, machine, music, belongings, current, lans });
     this.#options = options;
     this.#clock = clock;
     this.#machine = machine;
@@ -92,6 +101,7 @@ export class Peer {
 
   async #start(): Promise<void> {
     const { http, version, advertise } = this.#options;
+    await this.core.lans.start();
     this.#http = await openHttp({ core: this.core, address: http, version, names: advertise.map(({ host }) => host) });
     this.#interfaces.start();
     await this.#current.start();
@@ -115,7 +125,7 @@ export class Peer {
     try {
       await writeFile(path, `${JSON.stringify(running)}\n`, { mode: 0o600 });
     } catch (cause) {
-      const why = `${path} cannot be written (${messageOf(cause)}); without it, commands do not find this peer`;
+      const why = `cannot write ${path} (${messageOf(cause)}); commands need this file to find spotify-peer`;
       throw new PeerError('DATA_FOLDER_UNUSABLE', why, { cause });
     }
   }
@@ -127,11 +137,13 @@ export class Peer {
       () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
       () => this.core.house.time.stop(),
       async () => (session = await this.#current.settle()),
+      () => session?.catalog.stopLoading(),
       () => session?.handOver(),
       () => this.#http?.close(),
       () => this.#music.stop(),
       () => session?.stop(),
       () => this.#interfaces.stop(),
+      () => this.core.lans.stop(),
       () => this.#music.close(),
       () => this.#machine.close(),
     ]);
@@ -212,6 +224,8 @@ export class Peer {
       unicast,
       database,
       known,
+      lans: this.core.lans,
+      wasOpen: () => settings.areOneHouse(hashOf(openNetwork(network.name)), hashOf(network)),
       nameOf: this.core.nameOf,
       roles: this.#mayHold,
       programs,
@@ -220,9 +234,9 @@ export class Peer {
       isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),
       clock: this.#clock,
       log,
-      onChange: (what) => {
+      onChange: (what, changes) => {
         if (what === 'network') this.#belongings.lookForMore(this.#current);
-        this.core.emit(what);
+        this.core.emit(what, changes);
       },
       wereIn: (id, machines) => former.wereIn(id, { here: hashOf(network), machines }),
       onApplied: (operations, settledTime) => {
@@ -232,7 +246,7 @@ export class Peer {
       },
       onDropped: () => this.core.eventLog.over(),
       onClone: () => {
-        const what = 'this machine runs with the identity of another and could not take a new one';
+        const what = 'this computer has the same identity as another one and could not create a new one';
         this.#current.renewIdentity().catch((error: unknown) => log('trouble', { what, why: messageOf(error) }));
       },
     });

@@ -6,19 +6,20 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import type { PeerId, SongId } from '../../lib/ids.ts';
+import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
-import { toSongJson } from '../library/song-json.ts';
+import { toSongJson, toSongsJson } from '../library/song-json.ts';
 import { House } from '../playback/house.ts';
 import { Party } from '../playback/party.ts';
 import { Remote } from '../playback/remote.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
 import type { AudioOptions } from '../streaming/audio.ts';
+import type { TrustedLans } from '../transport/trusted-lans.ts';
 import { Logins } from '../user-data/accounts/logins.ts';
 import type { People } from '../user-data/user-data.ts';
 import { EventLogApi } from './event-log.ts';
@@ -26,6 +27,7 @@ import type { OwnMusic } from './local-music.ts';
 import type { Machine } from './machine.ts';
 import { NetworkApi } from './networks/commands.ts';
 import type { CurrentNetwork } from './networks/current.ts';
+import { exposureOf } from './networks/exposure.ts';
 import type { Belongings } from './networks/migration.ts';
 import type { Session } from './session.ts';
 import { statusOf } from './status.ts';
@@ -39,6 +41,7 @@ export interface CoreOptions {
   readonly music: OwnMusic;
   readonly belongings: Belongings;
   readonly current: CurrentNetwork;
+  readonly lans: TrustedLans;
 }
 
 export class Core {
@@ -52,6 +55,7 @@ export class Core {
   /** Logins of people and their music apps. They count on closed networks only. */
   readonly logins: Logins;
   readonly network: NetworkApi;
+  readonly lans: TrustedLans;
   /** Playlist files, such as M3U. */
   readonly playlistFiles: PlaylistFiles;
   readonly #options: CoreOptions;
@@ -60,7 +64,7 @@ export class Core {
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { name, folders, clock, machine, music, belongings, current } = options;
+    const { name, folders, clock, machine, music, belongings, current, lans } = options;
     const session = this.session;
     const nameOf = this.nameOf;
     this.name = name;
@@ -92,7 +96,8 @@ export class Core {
     });
     this.eventLog = new EventLogApi({ session, nameOf });
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
-    this.network = new NetworkApi({ ...machine, current, belongings, nameOf });
+    this.lans = lans;
+    this.network = new NetworkApi({ ...machine, current, belongings, lans, nameOf });
     this.playlistFiles = new PlaylistFiles({
       folders,
       files: music.files,
@@ -139,8 +144,9 @@ export class Core {
     return () => this.#listeners.delete(listener);
   }
 
-  emit(kind: ApiEventKind): void {
-    for (const listener of this.#listeners) listener({ kind });
+  /** @param changes may name private data, so filter them before they leave this process */
+  emit(kind: ApiEventKind, changes?: ApiEvent['changes']): void {
+    for (const listener of this.#listeners) listener({ kind, changes });
   }
 
   // --- its network
@@ -155,10 +161,12 @@ export class Core {
    *  each of their apps has a password of its own. */
   async appPasswords(): Promise<readonly string[]> {
     if (!this.open && (await this.people(({ accounts }) => accounts.all().length > 0))) return [];
-    return appPasswordsOf(this.#options.current.key, (await this.session()).replica.networks);
+    const { network, replica } = await this.session();
+    const former = await replica.formerIds.all();
+    return [...appPasswordsOf(network, replica.networks), ...appPasswordsOf(network, former)];
   }
 
-  /** @param options.copies whether to count copies anew, which goes through all songs. Default: true. */
+  /** @param options.copies whether to wait briefly for a busy catalog before counting copies. Default: true. */
   async status({ copies } = { copies: true }): Promise<StatusJson> {
     const { clock, current, music } = this.#options;
     const session = await this.session();
@@ -168,6 +176,7 @@ export class Core {
       uptimeMs: clock.now() - this.#startedAt,
       key: current.key,
       appPassword,
+      exposure: exposureOf(session, this.lans),
       copies: await session.copies.counted({ counting: copies }),
       music,
       nameOf: this.nameOf,
@@ -183,8 +192,8 @@ export class Core {
   /** @throws PeerError BAD_USAGE, NOT_FOUND */
   async forget(peer: PeerId): Promise<void> {
     const session = await this.session();
-    if (peer === this.id) throw new PeerError('BAD_USAGE', 'a peer does not forget itself');
-    if (!session.knows(peer)) throw new PeerError('NOT_FOUND', 'no machine of that id was ever here');
+    if (peer === this.id) throw new PeerError('BAD_USAGE', 'a computer cannot forget itself');
+    if (!session.knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     await session.replica.write([{ key: forgetKey(peer), value: FORGET_VALUE }]);
   }
 
@@ -193,22 +202,23 @@ export class Core {
   /** @param words '' means everything, by artist and album */
   async search(words: string, page: { readonly limit: number; readonly offset: number }): Promise<SearchJson> {
     const { catalog, lives } = await this.session();
-    const { total, songs } = await catalog.search(words, page);
     const library = await catalog.library();
-    return { total, songs: songs.map((song) => toSongJson(song, { library, lives })) };
+    const { total, ids } = library.index.find(words, page);
+    return { total, songs: toSongsJson(ids, { library, lives }) };
   }
 
   /** Songs by their whole ids, in this order; null for a song that nobody has. */
   async songs(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]> {
     const { catalog, lives } = await this.session();
-    const [songs, library] = await Promise.all([catalog.songs(ids), catalog.library()]);
-    return songs.map((song) => (song ? toSongJson(song, { library, lives }) : null));
+    const library = await catalog.library();
+    return ids.map((id) => toSongJson(id, { library, lives }) ?? null);
   }
 
   async song(id: SongId): Promise<SongJson | null> {
     const { catalog, lives } = await this.session();
-    const song = await catalog.songStartingWith(id);
-    return song ? toSongJson(song, { library: await catalog.library(), lives }) : null;
+    const library = await catalog.library();
+    const whole = isId(id) ? id : library.idStartingWith(id);
+    return (whole && toSongJson(whole, { library, lives })) ?? null;
   }
 
   /** Audio of a song; null if there is no such song or file.

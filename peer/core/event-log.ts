@@ -59,13 +59,16 @@ export class EventLogApi {
     this.#options = options;
   }
 
-  async read(query: LogQuery): Promise<LogJson> {
+  /** @param shows whether the reader may see an event. Default: all events. */
+  async read(query: LogQuery, shows?: (event: EventFacts) => boolean): Promise<LogJson> {
     const { eventLog, settledTime: settled, people } = await this.#options.session();
     await people.settled();
     const told = (events: readonly Operation[]): EventJson[] =>
-      events.filter((event) => !people.plays.isCleared(event)).map((event) => this.#toJson(event, settled));
+      events
+        .filter((event) => !people.plays.isCleared(event) && (shows?.(factsOf(event)) ?? true))
+        .map((event) => this.#toJson(event, settled));
     if (query.kind === 'last') {
-      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}) });
+      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}, shows) });
       const next = events[0] ? stampToText(events[0]) : null;
       return { events: told(events).reverse(), next, settled, previous: end && stampToText(end) };
     }
@@ -116,8 +119,8 @@ function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
   return profile === undefined ? facts : { ...facts, profile };
 }
 
-function filterOf({ kinds, profile, peer }: LogChoice): EventFilter | undefined {
-  if (kinds === undefined && profile === undefined && peer === undefined) return undefined;
+function filterOf({ kinds, profile, peer }: LogChoice, shows?: (event: EventFacts) => boolean): EventFilter | undefined {
+  if (kinds === undefined && profile === undefined && peer === undefined && shows === undefined) return undefined;
   const isOf = (facts: EventFacts): boolean => profile === undefined || facts['profile'] === profile;
   return {
     mayHave({ origin, key }) {
@@ -130,6 +133,7 @@ function filterOf({ kinds, profile, peer }: LogChoice): EventFilter | undefined 
     },
     has(event) {
       const facts = factsOf(event);
+      if (shows?.(facts) === false) return false;
       return isOf(facts) && (peer === undefined || event.origin === peer || PEER_FIELDS.some((field) => facts[field] === peer));
     },
   };

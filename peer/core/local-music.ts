@@ -2,18 +2,17 @@
 // everything else of playing and sharing that outlives a change of networks.
 import { messageOf } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
-import type { FileDescription } from '../../lib/music/song.ts';
 import { eachStep } from '../../lib/steps.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
 import type { Database } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';
-import { fullestOf } from '../../storage/library/fullest.ts';
 import { type FileChange, LocalFiles } from '../../storage/local-files.ts';
 import { OpenFiles } from '../../storage/open-files.ts';
 import type { Problem } from '../../storage/scanner/folders/folder.ts';
 import { Scanner, type ScanProgress } from '../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
+import { FileAnnouncer, type ScanChange } from '../replication/file-announcer.ts';
 import { SentBytes } from '../sharing/sent-bytes.ts';
 import type { MachineMusic } from './music.ts';
 import { PlaybackGuard } from '../streaming/playback-guard.ts';
@@ -56,6 +55,7 @@ export class OwnMusic implements MachineMusic {
   readonly #options: OwnMusicOptions;
   readonly #openFiles = new OpenFiles();
   readonly #scanner: Scanner;
+  readonly #announcer: FileAnnouncer;
   #scan: Promise<void> | undefined;
   #scanned = false;
 
@@ -64,6 +64,7 @@ export class OwnMusic implements MachineMusic {
     const { folders, data, database, cacheBytes, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
     this.graceMs = options.graceMs;
     this.files = new FileStore(database);
+    this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
     this.caches = { data, bytesMax: cacheBytes, database, files: this.#openFiles, log };
     this.#scanner = new Scanner({
@@ -72,13 +73,11 @@ export class OwnMusic implements MachineMusic {
       clock,
       tagEncoding,
       cloudFiles,
-      onFound: ({ description }) => this.#share(description),
-      onChanged: async (before, after) => {
-        await this.#share(after.description);
-        if (before.description?.file !== after.description?.file) await this.#share(before.description);
-      },
-      onLost: ({ description }) => this.#share(description),
+      onFound: (file) => this.#share({ after: file }),
+      onChanged: (before, after) => this.#share({ before, after }),
+      onLost: (file) => this.#share({ before: file }),
       onProgress: (progress) => {
+        this.#announcer.setScanning(progress.scanning);
         log('scan', { ...progress });
         onChange('scan');
       },
@@ -145,14 +144,9 @@ export class OwnMusic implements MachineMusic {
     }
   }
 
-  /** Tells the network what this disk has of a file. Equal files under several names are one file, and the names that
-   *  say most describe it. */
-  async #share(described: FileDescription | null): Promise<void> {
-    if (!described) return;
+  async #share(change: ScanChange): Promise<void> {
     const { ownRegisters } = (await this.#options.session()).music;
-    const here = fullestOf(await this.files.descriptionsOf(described.file));
-    if (here) ownRegisters.found(here);
-    else await ownRegisters.lost(described);
+    await this.#announcer.announce(change, ownRegisters);
   }
 
   /** Looks again at a file that is not what the last scan saw. */

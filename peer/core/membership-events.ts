@@ -10,6 +10,7 @@ import type { Settled } from '../replication/settled.ts';
 import type { MemberChange, Said } from '../transport/presence.ts';
 import type { Heard, Neighbourhood } from '../transport/transport.ts';
 import type { Music } from './music.ts';
+import type { Household } from './networks/household.ts';
 
 export interface NeighbourTalkOptions {
   readonly session: {
@@ -19,6 +20,7 @@ export interface NeighbourTalkOptions {
     readonly duties: Duties;
     readonly otherNetworks: OtherNetworks;
     readonly suggestions: Suggestions;
+    readonly household: Household;
   };
   readonly bootId: BootId;
   /** Port of this machine for other peers. */
@@ -70,11 +72,12 @@ export class NeighbourTalk {
 
   #heard({ peer, bootId, message }: Heard): void {
     const { session, dutyTraffic } = this.#options;
-    const { replica, duties, neighbours } = session;
+    const { replica, duties } = session;
     switch (message.kind) {
       case 'beat':
         replica.feed({ kind: 'beat', from: peer, beat: message });
         this.#meet(peer, message);
+        dutyTraffic.reviewVoter(peer);
         dutyTraffic.pulsed(peer, bootId, message.pulse, message.offer);
         return;
       case 'operations':
@@ -84,18 +87,19 @@ export class NeighbourTalk {
         dutyTraffic.pulsed(peer, bootId, message.pulse);
         return;
       case 'pong':
-        if (neighbours.presence.lives(peer)) duties.feed({ kind: 'answered', peer });
+        if (dutyTraffic.voters.has(peer)) duties.feed({ kind: 'answered', peer });
         return;
       default:
-        if (neighbours.presence.lives(peer)) duties.feed({ kind: 'message', from: peer, message });
+        if (dutyTraffic.voters.has(peer)) duties.feed({ kind: 'message', from: peer, message });
     }
   }
 
   /** Finds out from a beat whether its sender is in our network. */
   #meet(peer: PeerId, beat: Beat): void {
-    const { settled, session } = this.#options;
-    const { otherNetworks, neighbours } = session;
+    const { settled, session, onMembers } = this.#options;
+    const { otherNetworks, neighbours, household } = session;
     const isOurs = otherNetworks.meet(peer, beat);
+    if (isOurs && neighbours.isLinked(peer) && household.add(peer)) onMembers();
     // New machines of one network know only after a while that it is one, and their pages are open already.
     if (otherNetworks.of(peer) === undefined) neighbours.webPages.lives(peer);
     else neighbours.webPages.isForeign(peer);

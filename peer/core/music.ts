@@ -10,6 +10,7 @@ import type { NetworkCache, NetworkCacheOptions } from '../../storage/cache/netw
 import { CompanionFiles } from '../../storage/companion-files.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Song } from '../../storage/library/song-view.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Duties } from '../coordination/duties.ts';
@@ -29,8 +30,10 @@ import { chunkHandlers } from '../sharing/server.ts';
 import { Sources } from '../sharing/sources.ts';
 import { TagReader } from '../sharing/tag-reader.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
-import { audioOf, type AudioRequest, fetchSong } from '../streaming/audio.ts';
+import { audioOf, type AudioRequest, fetchSong, probeSong } from '../streaming/audio.ts';
+import { ChosenEncodings, type StreamRequest } from '../streaming/chosen-encodings.ts';
 import { ChosenFiles } from '../streaming/chosen-files.ts';
+import { CueTracks, needsFfmpeg } from '../streaming/cue/cue-tracks.ts';
 import type { PlaybackGuard } from '../streaming/playback-guard.ts';
 import { Prefetch } from '../streaming/prefetch.ts';
 import { playbackShown } from '../streaming/status.ts';
@@ -90,6 +93,8 @@ export class Music {
   readonly #payloads: PayloadReader;
   readonly #files: FileReader;
   readonly #chosen: ChosenFiles;
+  readonly #encodings: ChosenEncodings;
+  readonly #cueTracks: CueTracks;
   readonly #prefetch: Prefetch;
   readonly #endings: (() => void)[] = [];
 
@@ -102,6 +107,7 @@ export class Music {
       replica,
       store,
       files: machine.files,
+      clock,
       copies: () => chunks.completed().map((payload) => [payload, chunks.filesOf(payload)] as const),
       onCopyGone: (payload) => this.copies.copyGone(payload),
       onError: trouble('cannot write the catalog'),
@@ -117,6 +123,16 @@ export class Music {
     const edges = new EdgeReader({ ...from, onLiar: (peer, file) => lied({ peer, file }) });
     this.#files = new FileReader({ payloads: this.#payloads, edges });
     this.#chosen = new ChosenFiles({ sources: this.#sources, files: this.#files });
+    this.#cueTracks = new CueTracks(this.#files);
+    this.#encodings = new ChosenEncodings({
+      encodingsOf: async (song) => {
+        const ids = catalog.recordings.encodingsOf(song.id);
+        if (ids.every((id) => id === song.id)) return [song];
+        return (await catalog.songs(ids)).filter((encoding) => encoding !== undefined);
+      },
+      isPlayable: async (song) => this.#chosen.canPlay(song) && this.#cueTracks.canDecode(song.shown.description),
+      probe: (song, signal) => probeSong(song, signal, this.#meansFor(song)),
+    });
     this.#companions = new CompanionReader({
       files: new CompanionFiles(machine.files),
       store: cache.companions,
@@ -160,7 +176,7 @@ export class Music {
       lookForFolders: machine.lookForFolders,
       admit: (token, peer) => {
         // a claim on a damaged disk may be above all others: whoever is not known to hold the role has no say, and its token does not count
-        if (duties.holder('music')?.peer !== peer) throw new PeerError('ROLE_UNAVAILABLE', 'that machine does not hold the music role now');
+        if (duties.holder('music')?.peer !== peer) throw new PeerError('ROLE_UNAVAILABLE', 'that computer does not currently hold the music role');
         duties.admit('music', token);
       },
       graceMs: machine.graceMs,
@@ -173,7 +189,7 @@ export class Music {
       },
       fetch: (song, signal) => this.#fetch(song, signal),
       alarms: systemAlarms,
-      onError: trouble('the next song could not be fetched in advance'),
+      onError: trouble('cannot prefetch the next song'),
     });
   }
 
@@ -212,7 +228,7 @@ export class Music {
   start(): void {
     const { machine: { guard }, catalog, trouble } = this.#options;
     this.#endings.push(
-      catalog.onChange(() => void this.#sources.refresh().catch(trouble('cannot read who has what is played'))),
+      catalog.onChange(() => void this.#sources.refresh().catch(trouble('cannot look up which computers have the song being played'))),
       guard.onChange((playing) => this.copies.playing(playing)),
     );
     this.copies.start();
@@ -222,6 +238,7 @@ export class Music {
   async stop(): Promise<void> {
     for (const end of this.#endings) end();
     await this.transcoder.close();
+    await this.#cueTracks.close();
     this.#prefetch.stop();
     this.#payloads.close();
     await this.copies.stop();
@@ -254,20 +271,53 @@ export class Music {
 
   /** @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */
   async audio(id: SongId, request: AudioRequest): Promise<AudioSource | null> {
-    const { catalog, clock, machine: { guard, stats } } = this.#options;
-    const song = await catalog.songStartingWith(id);
+    const song = await this.#options.catalog.songStartingWith(id);
     if (!song) return null;
-    // its payload may not tell which song it is, once it is cached
-    this.copies.keeping.note(song);
-    return audioOf(song, request, { files: this.#files, chosen: this.#chosen, sources: this.#sources, prefetch: this.#prefetch, guard, stats, now: () => clock.now() });
+    const { file, original, exact = original } = request;
+    if (file !== undefined) {
+      // The web app also passes an ETag here, which for MP3s and cue tracks names the audio rather than one file.
+      const named = await this.#encodings.named(song, file);
+      const isEtag = named !== undefined && !named.files.some(({ description }) => description.file === file);
+      const asked = { ...request, requested: song.id, file: isEtag && !original ? undefined : file };
+      return audioOf(named ?? song, asked, this.#meansFor(named ?? song));
+    }
+    if (exact) return audioOf(song, request, this.#meansFor(song));
+    const encoding = await this.#encodings.choose(song, request);
+    const source = await audioOf(encoding, { ...request, requested: song.id }, this.#meansFor(encoding));
+    return this.#encodings.watch(source, { song, encoding });
+  }
+
+  /** The encoding that `audio` would play for this request. @returns undefined when there is no such song */
+  async encoding(id: SongId, request: StreamRequest): Promise<Song | undefined> {
+    const song = await this.#options.catalog.songStartingWith(id);
+    return song && this.#encodings.choose(song, request);
+  }
+
+  /** External players hide the reason for a failure, so this is checked before one is started.
+   *  @throws PeerError NEEDS_FFMPEG */
+  async checkDecodable(id: SongId): Promise<void> {
+    const song = await this.#options.catalog.song(id);
+    if (!song || (await this.#cueTracks.canDecode(song.shown.description))) return;
+    if ((await this.#encodings.playable(song)).length === 0) throw needsFfmpeg(song.shown.description);
   }
 
   /** Brings it to this machine. */
   async #fetch(id: SongId, signal: AbortSignal): Promise<void> {
     const song = await this.#options.catalog.song(id);
     if (!song) return;
+    const [encoding = song] = await this.#encodings.playable(song);
+    const { description } = encoding.shown;
+    if (description.excerpt && encoding.owners.includes(this.#options.self)) return;
+    if (await this.#cueTracks.canDecode(description)) await fetchSong(encoding, signal, this.#meansFor(encoding));
+  }
+
+  /** Prepares to read a song, and returns what that takes. */
+  #meansFor(song: Song) {
+    const { clock, machine: { guard, stats } } = this.#options;
+    // its payload may not tell which song it is, once it is cached
     this.copies.keeping.note(song);
-    await fetchSong(song, signal, { files: this.#files, chosen: this.#chosen, sources: this.#sources });
+    const readers = { files: this.#files, chosen: this.#chosen, cueTracks: this.#cueTracks, sources: this.#sources };
+    return { ...readers, prefetch: this.#prefetch, guard, stats, now: () => clock.now() };
   }
 
   /** Its part of `status`. @param nameOf a peer; empty where it is not known */

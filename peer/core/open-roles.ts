@@ -1,8 +1,12 @@
 // Connects the duties of this machine with the rest of its session: neighbours, music, and what people are told.
+import type { PeerId } from '../../lib/ids.ts';
 import { Duties } from '../coordination/duties.ts';
 import { DutyTraffic } from '../coordination/duty-traffic.ts';
 import { CoordinationReports } from '../coordination/reports.ts';
+import type { Suggestions } from '../recommendations/suggestions.ts';
+import { mayOpenEpoch } from '../replication/epoch-budget.ts';
 import type { Replica } from '../replication/replica.ts';
+import type { Change } from '../replication/transaction.ts';
 import type { Neighbourhood } from '../transport/transport.ts';
 import type { Music } from './music.ts';
 import type { SessionOptions } from './options.ts';
@@ -14,7 +18,9 @@ export interface OpenDutiesOptions {
     readonly neighbours: Neighbourhood;
     readonly replica: Replica;
     readonly music: Music;
+    readonly suggestions: Suggestions;
     readonly behind: number;
+    mayBeApart(peer: PeerId): boolean;
   };
   readonly options: SessionOptions;
   readonly stores: NetworkStores;
@@ -28,8 +34,11 @@ export function openDuties({ session, options, stores, trouble }: OpenDutiesOpti
   const { identity, name, known, clock, log, roles, programs, httpPort, httpUrl, onChange } = options;
   const { bootId, random, claims, stored, written } = stores;
   const { neighbours, replica } = session;
-  const { presence, paths } = neighbours;
+  const { paths } = neighbours;
   const self = identity.peer;
+  const record = async (change: Change): Promise<void> => {
+    if (replica.head || (await mayOpenEpoch(stores.store, self, clock.wall()))) await replica.write([change]);
+  };
   const reports = new CoordinationReports({
     self,
     name,
@@ -39,10 +48,10 @@ export function openDuties({ session, options, stores, trouble }: OpenDutiesOpti
     written,
     // A lone machine elects itself, and nobody needs to read that.
     write: (change) => {
-      if (!presence.living().next().done) replica.write([change]).catch(trouble('cannot write the event log'));
+      if (dutyTraffic.voters.size > 0) record(change).catch(trouble('cannot write the event log'));
     },
   });
-  const duties = new Duties({
+  const duties: Duties = new Duties({
     self,
     bootId,
     random,
@@ -52,9 +61,10 @@ export function openDuties({ session, options, stores, trouble }: OpenDutiesOpti
     roles,
     programs,
     context: () => ({ httpPort, httpUrl }),
+    processService: (role) => (role === 'recommendations' ? session.suggestions.service : undefined),
     isSynced: () => session.behind === 0,
-    links: () => neighbours.linkCount,
-    lives: (peer) => presence.lives(peer),
+    links: () => [...dutyTraffic.voters].filter((peer) => neighbours.isLinked(peer)).length,
+    lives: (peer) => dutyTraffic.voters.has(peer),
     ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
     carryOut: (effect) => dutyTraffic.carryOut(effect),
     tell: (news) => reports.tell(news),
@@ -69,6 +79,7 @@ export function openDuties({ session, options, stores, trouble }: OpenDutiesOpti
     onService: (failure) => log('service', failure),
     trouble,
   });
-  const dutyTraffic = new DutyTraffic({ duties, neighbours, clock, log, trouble });
+  const mayVote = (peer: PeerId): boolean => !session.mayBeApart(peer);
+  const dutyTraffic: DutyTraffic = new DutyTraffic({ duties, neighbours, mayVote, clock, log, trouble });
   return { duties, dutyTraffic };
 }

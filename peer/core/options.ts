@@ -2,7 +2,8 @@
 import type { Address } from '../../discovery/address.ts';
 import type { InterfaceWatcher } from '../../discovery/interfaces.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
-import type { HttpAddress } from '../../lib/api/route.ts';
+import type { ApiEventKind, UserDataChange } from '../../lib/api/events.ts';
+import type { HttpAddress } from '../../lib/http-address.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
@@ -16,6 +17,7 @@ import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
 import type { Programs } from '../services/programs.ts';
 import type { Known } from '../transport/known-peers.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import type { TrustedLans } from '../transport/trusted-lans.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { MachineMusic } from './music.ts';
 import type { StartRequest } from './startup/start-plan.ts';
@@ -64,6 +66,9 @@ export interface SessionOptions {
   /** Whether somebody listens on this machine. */
   readonly isPlaying: (people: People) => boolean;
   readonly known: Known;
+  readonly lans: TrustedLans;
+  /** Whether this private network used to be the open network of the same name. */
+  readonly wasOpen: () => boolean;
   /** The name of a machine, or an empty string if it is unknown. */
   readonly nameOf: (peer: PeerId) => string;
   readonly clock: Clock;
@@ -77,7 +82,7 @@ export interface SessionOptions {
   readonly wereIn: (network: NetworkId, machines: Iterable<PeerId>) => Promise<boolean>;
   /** Another machine runs with the same identity, and this one has to take a new one. */
   readonly onClone: () => void;
-  readonly onChange: (what: 'catalog' | 'members' | 'network' | 'playing' | 'scan' | 'userData') => void;
+  readonly onChange: (what: ApiEventKind, changes?: readonly UserDataChange[]) => void;
   /** Receives registers that have changed. Events up to `settledTime` are settled. */
   readonly onApplied: (operations: readonly Operation[], settledTime: () => Lamport) => void;
   /** Called when the whole table and its event log were dropped, because another network has begun. */

@@ -24,13 +24,18 @@ import { Traffic } from '../replication/traffic.ts';
 import type { MachineAddress } from '../transport/http-addresses.ts';
 import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
 import { NeighbourTalk } from './membership-events.ts';
 import { Music } from './music.ts';
+import { Household } from './networks/household.ts';
+import { SharedTrust } from './networks/shared-trust.ts';
 import { openDuties } from './open-roles.ts';
 import type { SessionOptions } from './options.ts';
 import { type NetworkStores, openNetworkStores } from './stores.ts';
 import { TableViews } from './views.ts';
+import { recordDeletions } from './deletions-by-older-peers.ts';
+import { Successions } from './successions.ts';
 
 export interface MemberView extends Neighbour {
   readonly inSync: boolean;
@@ -53,13 +58,16 @@ export class Session {
   readonly copies: CopiesApi;
   readonly duties: Duties;
   readonly otherNetworks: OtherNetworks;
+  readonly household: Household;
   readonly selfCheck: SelfCheck;
   readonly #options: SessionOptions;
+  readonly #successions: Successions;
   readonly #views: TableViews;
   readonly #talk: NeighbourTalk;
   readonly #traffic: Traffic;
   readonly #dutyTraffic: DutyTraffic;
   readonly #settled: Settled;
+  readonly #sharedTrust: SharedTrust;
   #stopped = false;
 
   static async start(options: SessionOptions): Promise<Session> {
@@ -90,15 +98,17 @@ export class Session {
     this.eventLog = store.eventLog;
     this.#views = new TableViews({
       self,
+      dataFolder: options.music.caches.data,
       clock,
       store,
       replica,
       open: network.open,
       lives: this.lives,
       duties: () => this.duties,
-      onPeopleChange: () => {
-        this.suggestions.userDataChanged();
-        options.onChange('userData');
+      onPeopleChange: (changes) => options.onChange('userData', changes),
+      onIndexing: () => {
+        options.log('indexing', { percent: this.catalog.indexingPercent });
+        options.onChange('scan');
       },
       onPlaying: () => options.onChange('playing'),
       trouble,
@@ -108,8 +118,17 @@ export class Session {
     this.smartLists = this.#views.smartLists;
     this.songList = this.#views.songList;
     this.library = new LibraryApi(this);
+    const onError = trouble('cannot record replaced songs');
+    this.#successions = new Successions({ clock, catalog: this.catalog, replica, onError });
 
-    const neighbours = new Neighbourhood({
+    this.household = new Household({
+      ...options,
+      self,
+      origins: () => replica.origins,
+      isForgotten: (peer) => this.catalog.isForgotten(peer),
+      otherKeyOf: (peer) => this.neighbours.nearby.networkOf(peer),
+    });
+    const neighbours: Neighbourhood = new Neighbourhood({
       ...options,
       networkName: network.name,
       bootId,
@@ -117,9 +136,18 @@ export class Session {
       random,
       beat: (said) => this.#talk.beat(said),
       pulse: () => this.duties.pulse(),
+      isKnown: (peer) => this.household.has(peer),
+      apart: () => [...this.neighbours.presence.living()].filter(this.mayBeApart),
       trouble,
     });
     this.neighbours = neighbours;
+    neighbours.on('nearby', () => options.onChange('network'));
+    this.#sharedTrust = new SharedTrust({
+      lans: options.lans,
+      connections: () => neighbours.connections,
+      isHousehold: (peer) => this.household.has(peer) && this.otherNetworks.lives(peer),
+      onError: trouble('cannot trust this local network'),
+    });
     this.otherNetworks = new OtherNetworks({
       replica,
       presence: neighbours.presence,
@@ -130,8 +158,9 @@ export class Session {
 
     this.selfCheck = new SelfCheck({
       clock,
-      interfaces: () => options.interfaces.interfaces,
-      isApart: () => neighbours.isApart,
+      interfaces: () => neighbours.interfaces,
+      // Computers that have yet to join are not a network fault.
+      isApart: () => neighbours.isApart && !this.household.joining.some(({ state }) => state === 'open'),
       examine: (interfaces) => examine({ network, self, group: options.group, interfaces, known: neighbours.known, ports: [options.port] }),
       onFinding: (finding) => {
         log('alone', { finding: finding ?? null });
@@ -139,7 +168,7 @@ export class Session {
       },
       onOver: () => options.onChange('network'),
       onMachine: (peer, address) => neighbours.links.candidate(peer, address, 'exchanged'),
-      onError: trouble('cannot look for the cause'),
+      onError: trouble('cannot diagnose the connection problem'),
     });
 
     this.#settled = new Settled({
@@ -155,6 +184,7 @@ export class Session {
       reconcile: () => this.music.ownRegisters.reconcile(),
       onNetwork: () => options.onChange('network'),
       onClone: options.onClone,
+      onProgress: () => options.onChange('scan'),
       log,
       trouble,
     });
@@ -204,12 +234,13 @@ export class Session {
       lives: this.lives,
       write: (changes) => replica.write(changes),
       wall: () => clock.wall(),
-      holdsRole: () => duties.holds('recommendations'),
+      duties,
+      summaries: new Summaries({ store, vectors: () => replica.origins }),
       isPlaying: () => options.isPlaying(this.people),
       onProgress: () => options.onChange('scan'),
-      onError: trouble('cannot suggest songs'),
+      onError: trouble('cannot make recommendations'),
     });
-    for (const part of [this.#traffic, duties, this.music]) neighbours.serve(part.handlers());
+    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust]) neighbours.serve(part.handlers());
     neighbours.serve(options.handlers);
   }
 
@@ -220,10 +251,14 @@ export class Session {
     };
 
   async #start(): Promise<void> {
+    const { self } = this.replica;
     this.replica.listen({
       changed: (changes) => {
         const after = changes.map((change) => change.after);
         this.#views.refresh(after);
+        recordDeletions(changes, { ...this.#options, self, catalog: this.catalog, replica: this.replica }).catch(
+          this.#trouble('cannot record deleted songs'),
+        );
         this.music.copies.refresh(after);
         this.suggestions.refresh(after);
         this.#settled.moved();
@@ -237,14 +272,19 @@ export class Session {
         this.#options.onDropped();
       },
     });
-    this.catalog.onChange(() => this.#options.onChange('catalog'));
+    this.catalog.onChange(() => {
+      this.#successions.catalogChanged();
+      this.#options.onChange('catalog');
+    });
     this.#talk.follow();
 
     await this.music.open();
+    await this.household.load();
     await this.neighbours.listen();
     this.duties.start();
     this.neighbours.start();
     this.selfCheck.start();
+    this.#sharedTrust.start();
     const { salvaged } = this.replica;
     if (salvaged) {
       const { missing, kept, dropped } = salvaged;
@@ -264,15 +304,18 @@ export class Session {
   async stop(): Promise<void> {
     this.#stopped = true;
     this.selfCheck.stop();
+    this.#sharedTrust.stop();
+    this.household.addOrigins();
     this.neighbours.rest();
     await eachStep([
       () => this.duties.stop(),
       () => this.music.stop(),
       () => this.suggestions.stop(),
+      () => this.#successions.stop(),
       () => this.neighbours.leave(),
       () => this.music.ownRegisters.settled(),
       () => this.replica.close(),
-      () => this.catalog.settled(),
+      () => this.catalog.close(),
       () => this.people.close(),
       // A full disk refuses this, so it comes late.
       () => this.neighbours.remember(),
@@ -285,10 +328,19 @@ export class Session {
   /** Is this machine itself, or another of this network, here? */
   readonly lives = (peer: PeerId): boolean => this.music.copies.machines.lives(peer);
 
+  /** Whether a member is in a separate network, or could be until its first beat says otherwise. */
+  readonly mayBeApart = (peer: PeerId): boolean =>
+    this.otherNetworks.mayBeApart(peer, { isKnown: this.household.has(peer) });
+
   /** Whether this machine was ever part of the network. */
   knows(peer: PeerId): boolean {
     if (peer === this.#options.identity.peer || this.replica.origins.has(peer)) return true;
+    if (this.household.joining.some((computer) => computer.peer === peer)) return true;
     return this.neighbours.members.some((member) => member.peer === peer);
+  }
+
+  get syncFailures(): Traffic['failures'] {
+    return this.#traffic.failures;
   }
 
   members(): MemberView[] {
@@ -297,6 +349,11 @@ export class Session {
       inSync: this.replica.isInSync(member.peer),
       apart: this.otherNetworks.of(member.peer),
     }));
+  }
+
+  /** Computers whose version ignores privacy settings. */
+  withoutPrivacy(): Promise<readonly PeerId[]> {
+    return this.#views.privacySupport.lacking(this.living());
   }
 
   /** Other machines of this network that are here. */

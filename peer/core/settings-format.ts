@@ -3,6 +3,7 @@ import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import { parseNetworkName } from '../../lib/crypto/network-key.ts';
+import type { StoredLan } from '../transport/trusted-lans.ts';
 import type { NetworkMove } from './networks/pending-migrations.ts';
 
 export interface StoredNetwork {
@@ -43,6 +44,8 @@ export interface Stored {
   /** The code page of old tags, where their folder does not show it. */
   readonly tagEncoding?: string | undefined;
   readonly start?: StartSettings;
+  /** The LANs on which an open network is, or is not, open. Absent until the computer has been on one. */
+  readonly lans?: readonly StoredLan[];
 }
 
 type Test = (value: unknown) => boolean;
@@ -57,6 +60,8 @@ const listOf =
   (test: Test): Test =>
   (value) =>
     Array.isArray(value) && value.every(test);
+const isLan: Test = (value) =>
+  isObject(value) && isText(value['subnet']) && ['setup', 'confirmed', 'refused'].includes(value['trust'] as string);
 
 /** Each optional field, with its test and what it must be. A field comes after the object that holds it. */
 const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[] = [
@@ -67,6 +72,7 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['houses', listOf(listOf(isText)), 'a list of lists of strings'],
   ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
   ['tagEncoding', isText, 'a string such as "windows-1251"'],
+  ['lans', listOf(isLan), 'a list such as [{ "subnet": "192.168.1.0/24", "trust": "confirmed" }]'],
   ['start', isObject, 'an object'],
   ['start.folders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
   ['start.realPaths', (value) => isObject(value) && Object.values(value).every(isPath), 'an object of paths'],

@@ -13,6 +13,7 @@ import { type CodePage, codePageNamed } from '../../storage/scanner/tags/code-pa
 import type { Move } from '../../storage/cache/network-cache.ts';
 import { rename } from '../../storage/rename.ts';
 import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
+import type { StoredLan } from '../transport/trusted-lans.ts';
 import type { NetworkMove } from './networks/pending-migrations.ts';
 import { parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
 
@@ -55,7 +56,7 @@ export class Settings {
       return new Settings(folder, identityFromPem(pem), token.trim(), stored, retryMs);
     } catch (error) {
       if (error instanceof PeerError) throw error;
-      throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot keep data in ${folder} (${messageOf(error)}); choose another folder with --data`, { cause: error });
+      throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot store data in ${folder} (${messageOf(error)}); choose another folder with --data`, { cause: error });
     }
   }
 
@@ -95,6 +96,19 @@ export class Settings {
 
   saveStart(start: StartSettings): Promise<void> {
     return this.#save({ start });
+  }
+
+  get lans(): readonly StoredLan[] | undefined {
+    return this.#stored.lans;
+  }
+
+  saveLans(lans: readonly StoredLan[]): Promise<void> {
+    return this.#save({ lans });
+  }
+
+  /** Takes effect even if the disk is full. Never rejects. */
+  recordLans(lans: readonly StoredLan[]): Promise<void> {
+    return this.#record({ lans });
   }
 
   get tagEncoding(): CodePage | undefined {
@@ -184,7 +198,10 @@ export class Settings {
   #save(changed: Stored): Promise<void> {
     const save = async (): Promise<void> => {
       const stored = { ...this.#stored, ...changed };
-      await replace(this.#folder, SETTINGS, `${JSON.stringify(stored, null, 2)}\n`);
+      const text = `${JSON.stringify(stored, null, 2)}\n`;
+      // Most starts change nothing, and a synced write is slow on an SD card.
+      const onDisk = await readFile(join(this.#folder, SETTINGS), 'utf8').catch(() => undefined);
+      if (text !== onDisk) await replace(this.#folder, SETTINGS, text);
       // only now: the next save would write down what this one could not
       this.#stored = stored;
       this.#unwritten = false;

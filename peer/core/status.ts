@@ -1,4 +1,5 @@
 // The state of a peer at one moment, as `status` shows it.
+import type { ExposureJson } from '../../lib/api/network.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { PeerId } from '../../lib/ids.ts';
@@ -15,6 +16,7 @@ export interface StatusFacts {
   readonly uptimeMs: Millis;
   readonly key: Network;
   readonly appPassword: string | null;
+  readonly exposure: ExposureJson;
   readonly copies: StatusJson['copies'];
   readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
   /** Name of a machine; empty where it is not known. */
@@ -38,6 +40,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       otherVersions: [...neighbours.otherVersions],
       dropped: { ...neighbours.dropped },
       finding: session.selfCheck.finding ?? null,
+      ...facts.exposure,
     },
     members: session.members().map(({ peer, name, state, address, lastHeardMs, inSync, apart }) => ({
       id: peer,
@@ -53,6 +56,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     ...coordinationShown(duties, neighbours.names.gatewayNameHeard ?? null),
     catalog: {
       ...catalog.counts,
+      indexingPercent: catalog.indexingPercent,
       scanning: music.scanning(),
       scan: scanning ? { done: filesDone, total: filesTotal } : null,
       problems,
@@ -66,6 +70,8 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       lamport: replica.clock.time,
       behind: session.behind,
       localOnly: replica.localOnly,
+      transfer: replica.transfers.progress,
+      failures: session.syncFailures,
     },
     sample: music.sample.offered,
   };

@@ -1,23 +1,27 @@
 // Views of the replicated table, for one network: its songs, what people made, and lists of both. They follow every
 // change of the table.
+import { join } from 'node:path';
+import type { UserDataChange } from '../../lib/api/events.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Clock } from '../../lib/time.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Duties } from '../coordination/duties.ts';
 import { SongList } from '../library/song-list.ts';
-import { parseCorrectionKey } from '../user-data/correction.ts';
 import type { KindName } from '../user-data/kinds.ts';
 import { openPeople, type People } from '../user-data/user-data.ts';
 import { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import { Regrouping } from '../user-data/regrouping.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { Replica } from '../replication/replica.ts';
+import { PrivacySupport } from './privacy-support.ts';
 
 export interface TableViewsOptions {
   readonly self: PeerId;
   readonly clock: Clock;
+  readonly dataFolder: string;
   readonly store: OperationStore;
   readonly replica: Replica;
   /** Is the network an open one? */
@@ -25,8 +29,10 @@ export interface TableViewsOptions {
   readonly duties: () => Pick<Duties, 'call' | 'holder'>;
   /** Is this machine itself, or another of this network, here? */
   readonly lives: (peer: PeerId) => boolean;
-  /** Called after a change of what people made. */
-  readonly onPeopleChange: () => void;
+  /** Called as a rebuild of the catalog progresses. */
+  readonly onIndexing: () => void;
+  /** Called after user data changes. Without `changes`, anything may have changed. */
+  readonly onPeopleChange: (changes?: readonly UserDataChange[]) => void;
   /** Called after a change of what devices play. */
   readonly onPlaying: () => void;
   readonly trouble: (what: string) => (error: unknown) => void;
@@ -40,6 +46,7 @@ export class TableViews {
   readonly people: People;
   readonly smartLists: SmartLists;
   readonly songList: SongList;
+  readonly privacySupport: PrivacySupport;
   readonly #options: TableViewsOptions;
 
   constructor(options: TableViewsOptions) {
@@ -49,72 +56,74 @@ export class TableViews {
     this.catalog = new Catalog({
       store,
       self,
-      corrections: { of: (song) => this.people.corrections.of(song) },
-      onError: trouble('cannot read the catalog'),
+      corrections: { of: (scope) => this.people.corrections.of(scope), settled: () => this.people.settled() },
+      snapshot: {
+        path: join(options.dataFolder, 'catalog.snapshot'),
+        vectors: () => replica.origins,
+        isDatabaseRepaired: Boolean(replica.salvaged),
+      },
+      onProgress: options.onIndexing,
+      onError: trouble('cannot read or save the catalog'),
     });
+    this.privacySupport = new PrivacySupport({ store, replica, catalog: this.catalog });
     this.people = openPeople({
       store,
       summaries: new Summaries({ store, vectors: () => replica.origins }),
-      knowsSong: async (song) => (await this.catalog.song(song)) !== undefined,
+      knowsSong: (song) => this.catalog.recordings.playable(song) !== undefined,
       formerAlbums: (album) => this.catalog.formerAlbums(album),
+      recordings: () => this.catalog.recordings,
+      catalogSettled: () => this.catalog.settled(),
       write: (changes) => replica.writeForUser(changes),
       lamport: () => replica.clock.time,
       wall,
       open,
       takeName: (name, account) => this.#takeName(name, account),
-      onError: trouble('cannot read what people made'),
-      onChange: (kinds) => {
-        if ([...kinds].some(isOfDevices)) onPlaying();
+      onError: trouble('cannot read user data'),
+      onChange: (kinds, changes) => {
+        if (kinds.has('accounts') && this.people.accounts.all().length > 0)
+          this.privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
+        if ([...kinds].some(isOfDevices) || kinds.has('privacy')) onPlaying();
         if ([...kinds].every(isOfDevices)) return;
         this.smartLists.changed();
         this.songList.userDataChanged();
-        onPeopleChange();
+        if (kinds.has('stars') || kinds.has('hidden')) regrouping.userDataChanged();
+        onPeopleChange(changes);
       },
     });
+    const regrouping = new Regrouping(this.people, () => onPeopleChange([{ kind: 'stars' }, { kind: 'hidden' }]));
     this.smartLists = new SmartLists({ people: this.people, catalog: this.catalog, wall });
     this.songList = new SongList({ catalog: this.catalog, people: this.people, lives });
     this.catalog.onChange(() => {
       this.smartLists.changed();
-      this.songList.catalogChanged();
+      regrouping.catalogChanged();
     });
   }
 
   load(): void {
     this.catalog.load();
-    this.#loadPeople();
+    this.people.load();
   }
 
   /** Takes in registers that have changed. */
   refresh(changed: readonly Operation[]): void {
     this.catalog.refresh(changed);
     this.people.refresh(changed);
-    const corrected = changed.flatMap(({ key }) => parseCorrectionKey(key)?.song ?? []);
-    if (corrected.length > 0) this.#showCorrections(() => corrected);
   }
 
   /** Begins anew after the whole table was dropped. */
   dropped(): void {
     this.catalog.dropped();
-    this.#loadPeople();
-  }
-
-  #loadPeople(): void {
     this.people.load();
-    this.#showCorrections(() => this.people.corrections.all().keys());
   }
 
   /** Gives a name to an account. Two machines may be asked for one name in the same moment, so the holder of `users`
    *  decides. Without an answer the account gets the name all the same. @returns the account that has the name */
   async #takeName(name: string, account: string): Promise<string> {
-    if (this.#options.open) throw new PeerError('BAD_USAGE', 'an open network has no accounts; close it first');
+    if (this.#options.open)
+      throw new PeerError('BAD_USAGE', 'an open network has no accounts; make the network private first');
     const duties = this.#options.duties();
     if (duties.holder('users') === undefined) return account;
     const answer = await duties.call('users', 'take-name', [name, account]).catch(() => account);
     return typeof answer === 'string' ? answer : account;
-  }
-
-  /** Shows songs anew after people corrected their tags. */
-  #showCorrections(songs: () => Iterable<SongId>): void {
-    void this.people.settled().then(() => this.catalog.lookAgain(songs()));
   }
 }

@@ -1,6 +1,7 @@
 // Evidence that an examination has gathered, and the sentences that a rule makes of it.
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
+import type { LanJson } from '../../lib/api/network.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
@@ -13,6 +14,8 @@ export interface Evidence {
   readonly inside: 'docker' | 'wsl' | undefined;
   /** Without loopback. */
   readonly interfaces: readonly Interface[];
+  /** The LANs that this computer is on, if the network is open and it trusts none of them. */
+  readonly untrusted?: readonly LanJson[];
   readonly portsTaken: readonly PortTaken[];
   readonly wrongWays: readonly WrongWay[];
   /** Datagrams for the peer here that came while its buffer was full. */

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, isPrivate } from '../../discovery/address.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, numberOf, ownAddresses } from '../../discovery/interfaces.ts';
+import type { LanJson } from '../../lib/api/network.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -37,6 +38,8 @@ export interface ExamineOptions {
   readonly group: Address;
   /** Interfaces to use, without loopback. */
   readonly interfaces: readonly Interface[];
+  /** The LANs that this computer is on, if the network is open and it trusts none of them. */
+  readonly untrusted?: readonly LanJson[];
   readonly known: readonly KnownMachine[];
   /** Ports of the peer here, to look for datagrams that it lost. */
   readonly ports: readonly number[];
@@ -55,6 +58,8 @@ const CALL_EVERY_MS: Millis = 70;
 /** The last answers are on their way. */
 const SETTLE_MS: Millis = 250;
 const QUESTIONS = 20;
+/** Even at 50% loss, these and the first four are all lost only once in 65,000 times. */
+const LARGE_RETRIES = 12;
 const QUESTION_EVERY_MS: Millis = 45;
 /** Machines that are asked to answer aloud: all of a large house at once would fill its Wi-Fi. */
 const ALOUD_MAX = 12;
@@ -67,7 +72,7 @@ const CONNECT_MS: Millis = 500;
 const now = (): Millis => performance.now();
 
 export async function examine(options: ExamineOptions): Promise<Examination> {
-  const { network, self, group, interfaces, known, ports, long } = options;
+  const { network, self, group, interfaces, untrusted = [], known, ports, long } = options;
   const local = Promise.all([
     portsTaken(group),
     isInside(),
@@ -89,9 +94,12 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
     await callEverybody(wire);
     const arrived = arrivedBefore === undefined ? undefined : ((await multicastsArrived()) ?? 0) - arrivedBefore;
     const others = (): MachineSeen[] => [...wire.machines.values()].filter((machine) => !isHere(machine));
-    if (others().length === 0 || others().some((machine) => !machine.answers)) await search(wire, interfaces);
+    // Somebody else's LAN is not ours to scan.
+    const isAway = untrusted.length > 0;
+    if (!isAway && (others().length === 0 || others().some((machine) => !machine.answers)))
+      await search(wire, interfaces);
     const isAlone = !others().some((machine) => machine.answers || machine.isHeard);
-    const neighbours = isAlone && interfaces.length > 0 ? await lookForNeighbours(others()) : undefined;
+    const neighbours = isAlone && !isAway && interfaces.length > 0 ? await lookForNeighbours(others()) : undefined;
     await measure(wire, others());
     const machines = others();
     const hosts = [
@@ -103,6 +111,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       platform: process.platform,
       inside,
       interfaces,
+      untrusted,
       portsTaken: taken,
       wrongWays: await wrongWays(interfaces, hosts),
       dropped: await datagramsDropped([group.port, ...ports]),
@@ -214,4 +223,15 @@ async function measure(wire: Wire, machines: readonly MachineSeen[]): Promise<vo
     await sleep(QUESTION_EVERY_MS);
   }
   await sleep(SETTLE_MS);
+  await retryLargeProbes(wire, reached);
+}
+
+/** A weak connection can lose all of the first few large probes by chance, which would look like a small MTU. */
+async function retryLargeProbes(wire: Wire, machines: readonly MachineSeen[]): Promise<void> {
+  const unanswered = (): MachineSeen[] =>
+    machines.filter(({ questions, sizes }) => questions.arrived > 0 && sizes[1_232].arrived === 0);
+  for (let i = 0; i < LARGE_RETRIES && unanswered().length > 0; i += 1) {
+    for (const machine of unanswered()) wire.ask(machine, { size: 1_232 });
+    await sleep(QUESTION_EVERY_MS);
+  }
 }

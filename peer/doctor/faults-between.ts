@@ -3,6 +3,7 @@ import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
 import { type MachineSeen, percentLost } from './machine-seen.ts';
+import { COMMAND } from '../../lib/command.ts';
 
 const WEAK_PERCENT = 20;
 /** Peers join their groups anew every minute (discovery/multicast-socket.ts). */
@@ -15,12 +16,12 @@ const hearsCalls = ({ callsHeard }: MachineSeen): boolean => (callsHeard ?? 0) >
 const isSilent = (machine: MachineSeen): boolean => !machine.answers && !machine.isHeard;
 
 const joinLine = ({ address }: MachineSeen): string =>
-  commandLine(`npx spotify-peer start --join ${address?.host ?? 'ADDRESS'}`);
+  commandLine(`${COMMAND} start --join ${address?.host ?? 'ADDRESS'}`);
 
 /** A system inside another one may have a network that ends at its border. */
 const INSIDE = {
-  docker: ' This program runs in a container, which needs the network of its host (`docker run --network host`).',
-  wsl: ' This program runs in WSL, whose network is its own: set networkingMode=mirrored in .wslconfig, or run it on Windows.',
+  docker: ' spotify-peer is running in a container, which needs host networking (`docker run --network host`).',
+  wsl: ' spotify-peer is running in WSL, which has its own network: set networkingMode=mirrored in .wslconfig, or run it on Windows.',
 } as const;
 const insideAdvice = ({ inside }: Evidence): string => (inside ? INSIDE[inside] : '');
 
@@ -32,9 +33,9 @@ export const movedMachine: Rule = ({ machines }) => {
   if (!moved) return undefined;
   const before = [...moved.knownAt.values()].map(({ host }) => host).join(', ');
   return {
-    cause: `${moved.label} has a new address, of which multicast tells nobody here.`,
-    evidence: `It was at ${before}, and answers at ${moved.answersAt?.host} now.`,
-    advice: `A fixed address in the router's settings prevents it. Until then, use the new one:${joinLine(moved)}`,
+    cause: `${moved.label} has a new address, and multicast is not announcing it to this computer.`,
+    evidence: `It was at ${before} and now responds at ${moved.answersAt?.host}.`,
+    advice: `To prevent this, give it a fixed address in the router's settings. Until then, use the new address:${joinLine(moved)}`,
   };
 };
 
@@ -42,10 +43,10 @@ export const isolated: Rule = ({ machines, neighbours }) => {
   if (!neighbours || neighbours.isAnyReached || neighbours.addresses.length < SILENT_DEVICES_MIN) return undefined;
   if (machines.some((machine) => !isSilent(machine))) return undefined;
   return {
-    cause: 'This network seems to keep its devices apart.',
-    evidence: `${neighbours.addresses.length} devices are in this network, and none of them can be reached.`,
+    cause: 'This network seems to isolate devices from each other.',
+    evidence: `${neighbours.addresses.length} devices are on this network, but none of them can be reached.`,
     advice:
-      'Leave the guest Wi-Fi, or switch off "AP isolation" (also called "client isolation") in the settings of the access point.',
+      'Leave the guest Wi-Fi, or turn off "AP isolation" (also called "client isolation") in the access point\'s settings.',
   };
 };
 
@@ -55,16 +56,12 @@ export const forgetfulSwitch: Rule = ({ machines, forgottenAfterMs }) => {
   );
   if (forgotten.length === 0 && forgottenAfterMs === undefined) return undefined;
   return {
-    cause: 'A switch or access point forgets which machines want multicast.',
+    cause: 'A switch or access point stops forwarding multicast after a while.',
     evidence:
       forgottenAfterMs === undefined
-        ? `A group joined just now brings ${named(forgotten)}, and the one joined earlier is silent.`
-        : `A group that had been joined was silent after ${Math.round(forgottenAfterMs / 1_000)} s.`,
-    advice: `In the settings of the switch or router, switch "IGMP querier" on, or "IGMP snooping" off.${
-      (forgottenAfterMs ?? 0) > REMINDED_MS
-        ? ' Music goes on: spotify-peer joins anew every minute. Other programs do not.'
-        : ''
-    }`,
+        ? `A newly joined multicast group receives traffic from ${named(forgotten)}, but the group joined earlier does not.`
+        : `A multicast group stopped receiving traffic after ${Math.round(forgottenAfterMs / 1_000)} s.`,
+    advice: `In the switch or router settings, turn "IGMP querier" on or "IGMP snooping" off.${(forgottenAfterMs ?? 0) > REMINDED_MS ? ' Playback is not affected, because spotify-peer rejoins the group every minute. Other programs do not.' : ''}`,
   };
 };
 
@@ -75,17 +72,21 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const told = (those: readonly MachineSeen[], cause: string, evidence: string) => ({
     cause,
     evidence,
-    advice: `Run "spotify-peer doctor" on ${named(those)} too: most often a firewall there is the cause.`,
+    advice: `Run "${COMMAND} doctor" on ${named(those)} too: the usual cause is a firewall there.`,
   });
   const notHeardBy = (those: readonly MachineSeen[]): string =>
-    `This computer hears ${named(those)}, and is not heard there.`;
-  if (unanswered.length > 0) return told(unanswered, notHeardBy(unanswered), 'Nothing that it sends is answered.');
+    `This computer receives traffic from ${named(those)}, but its own traffic does not get through.`;
+  if (unanswered.length > 0) return told(unanswered, notHeardBy(unanswered), 'Nothing it sends gets a reply.');
   if (deaf.length > 0 && calls >= CALLS_MIN) {
-    return told(deaf, notHeardBy(deaf), `None of its ${calls} multicasts arrived there.`);
+    return told(deaf, notHeardBy(deaf), `None of its ${calls} multicast packets arrived.`);
   }
   if (unheard.length === 0) return undefined;
-  const cause = `This computer does not hear ${named(unheard)}, and is heard there.`;
-  return told(unheard, cause, `${unheard[0]?.callsHeard} of ${calls} multicasts arrived there, and none came back.`);
+  const cause = `This computer can reach ${named(unheard)}, but receives nothing back.`;
+  return told(
+    unheard,
+    cause,
+    `${unheard[0]?.callsHeard} of ${calls} multicast packets arrived there, but none came back.`,
+  );
 };
 
 export const multicastBlocked: Rule = (evidence) => {
@@ -101,10 +102,10 @@ export const multicastBlocked: Rule = (evidence) => {
   const isEverywhere = !machines.some((machine) => machine.isHeard);
   return {
     cause: isEverywhere
-      ? 'This network does not pass multicast, by which machines find each other.'
-      : `Multicast, by which machines find each other, does not pass between this computer and ${named(cut)}.`,
-    evidence: `Questions to single addresses were answered by ${named(cut)}. None of ${calls} multicasts passed, either way.`,
-    advice: `Allow multicast in the settings of the router or access point.${insideAdvice(evidence)} Until then machines find each other by address, some 15 seconds after they start, and at once with:${joinLine(first)}`,
+      ? 'This network blocks multicast, which computers use to find each other.'
+      : `Multicast, which computers use to find each other, is blocked between this computer and ${named(cut)}.`,
+    evidence: `${named(cut)} replied to direct requests, but none of ${calls} multicast packets got through in either direction.`,
+    advice: `Allow multicast in the router or access point settings.${insideAdvice(evidence)} Until then, computers find each other by address about 15 seconds after starting, or immediately with:${joinLine(first)}`,
   };
 };
 
@@ -114,10 +115,10 @@ export const smallFrames: Rule = ({ machines }) => {
   );
   if (cut.length === 0) return undefined;
   return {
-    cause: `Large datagrams get lost on the way to ${named(cut)}.`,
-    evidence: 'Small ones are answered, and none of 1,232 bytes.',
+    cause: `Large packets are being lost on the way to ${named(cut)}.`,
+    evidence: 'Small packets get a reply, but 1,232-byte packets do not.',
     advice:
-      'Set the MTU of the network interface to 1500 on both machines, and on what is between them (a VPN, a powerline adapter).',
+      "Set the network interface's MTU to 1500 on both computers and on anything between them, such as a VPN or powerline adapter.",
   };
 };
 
@@ -129,8 +130,8 @@ export const weakConnection: Rule = ({ machines }) => {
   if (!first) return undefined;
   return {
     cause: `The connection to ${named(weak)} is weak.`,
-    evidence: `${percentLost(first.questions)}% of all datagrams get lost.`,
-    advice: 'Move the machine closer to the access point, or use a cable.',
+    evidence: `${percentLost(first.questions)}% of packets are being lost.`,
+    advice: 'Move the computer closer to the access point, or use a cable.',
   };
 };
 
@@ -146,9 +147,9 @@ export const otherLan: Rule = ({ interfaces, machines }) => {
   if (!first || machines.some((machine) => !isSilent(machine))) return undefined;
   const own = interfaces.map(({ address }) => address).join(', ');
   return {
-    cause: `This computer is in another network than ${named(far)}.`,
-    evidence: `It is at ${own}, and ${first.label} at ${first.address?.host}.`,
-    advice: 'Connect both to the same router. A second router behind the first one makes a network of its own.',
+    cause: `This computer is on a different subnet from ${named(far)}.`,
+    evidence: `Its address is ${own}, and ${first.label} is at ${first.address?.host}.`,
+    advice: 'Connect both to the same router. A second router behind the first creates a separate network.',
   };
 };
 
@@ -157,9 +158,9 @@ export const otherVersion: Rule = ({ machines }) => {
   const [first] = others;
   if (!first) return undefined;
   return {
-    cause: `Another version of spotify-peer runs on ${named(others)}, and this one cannot talk to it.`,
-    evidence: `${first.label} speaks version ${first.version} of the protocol, this computer version ${PROTOCOL_VERSION}.`,
-    advice: 'Update spotify-peer on all machines.',
+    cause: `An incompatible version of spotify-peer is running on ${named(others)}.`,
+    evidence: `${first.label} uses protocol version ${first.version}, and this computer uses version ${PROTOCOL_VERSION}.`,
+    advice: 'Update spotify-peer on all computers.',
   };
 };
 
@@ -169,9 +170,9 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   const isOurs = moved.length > 0 || machines.length === 0;
   if (elsewhere.size === 0 || !isOurs || machines.some((machine) => !isSilent(machine))) return undefined;
   return {
-    cause: 'The machines here are in another spotify-peer network.',
-    evidence: `Machines with another name or key of their network: ${moved.length > 0 ? named(moved) : elsewhere.size}.`,
-    advice: `If they are yours, type the first line there, and the second one here with the code that it shows:${commandLine('npx spotify-peer network show')}${commandLine('npx spotify-peer network join')}`,
+    cause: 'The other computers are in a different spotify-peer network.',
+    evidence: `Computers with a different network name or key: ${moved.length > 0 ? named(moved) : elsewhere.size}.`,
+    advice: `If they are yours, run the first command on a computer whose network is private, then run the second on the others with the join code it shows:${commandLine(`${COMMAND} network show`)}${commandLine(`${COMMAND} network join`)}`,
   };
 };
 
@@ -183,8 +184,8 @@ export const nobodyAnswers: Rule = (evidence) => {
   );
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   return {
-    cause: 'No other machine answers.',
-    evidence: `Nobody answered ${calls} calls in ${where}.${present.length > 0 ? ` The network shows the address of ${named(present)}.` : ''}`,
-    advice: `Start spotify-peer on another computer of this home. If it runs there, see that its firewall lets it through, that both are in the same network, and neither in a guest Wi-Fi.${insideAdvice(evidence)}`,
+    cause: 'No other computer is responding.',
+    evidence: `No replies to ${calls} requests on ${where}.${present.length > 0 ? ` The address of ${named(present)} is visible on the network.` : ''}`,
+    advice: `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi.${insideAdvice(evidence)}`,
   };
 };

@@ -1,5 +1,6 @@
 // Faults of this computer.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
+import { COMMAND } from '../../lib/command.ts';
 import { quotePowerShell } from '../../lib/powershell.ts';
 import { CALLS_MIN, commandLine, lanOf, type Rule } from './evidence.ts';
 
@@ -10,9 +11,9 @@ export const noNetwork: Rule = ({ interfaces }) =>
   interfaces.length > 0
     ? undefined
     : {
-        cause: 'This computer is in no network.',
+        cause: 'This computer is not connected to a network.',
         evidence: 'No network interface has an IPv4 address.',
-        advice: 'Plug in the cable, or join the Wi-Fi of this home.',
+        advice: 'Plug in a network cable, or connect to your home Wi-Fi.',
       };
 
 const SHOW_PORT: Readonly<Partial<Record<NodeJS.Platform, (port: number) => string>>> = {
@@ -25,12 +26,14 @@ export const portTaken: Rule = ({ portsTaken: [taken], platform }) => {
   if (!taken) return undefined;
   const { port, use } = taken;
   const lost =
-    use === 'names' ? 'names such as spotify-peer.local do not work here' : 'other machines are not heard here';
+    use === 'names'
+      ? 'names such as spotify-peer.local do not work on this computer'
+      : 'this computer cannot hear from the others';
   const show = SHOW_PORT[platform]?.(port);
   return {
-    cause: `Another program keeps UDP port ${port} for itself, so ${lost}.`,
+    cause: `Another program has exclusive use of UDP port ${port}, so ${lost}.`,
     evidence: `The system refuses to share port ${port}.`,
-    advice: `End that program, or let it share the port.${show ? ` To find it:${commandLine(show)}` : ''}`,
+    advice: `Quit that program, or configure it to share the port.${show ? ` To find it:${commandLine(show)}` : ''}`,
   };
 };
 
@@ -44,7 +47,7 @@ export const windowsFirewall: Rule = (evidence) => {
   const makePrivate = `Set-NetConnectionProfile -InterfaceAlias ${quotePowerShell(name)} -NetworkCategory Private`;
   const allow = commandLine(firewall.line);
   return {
-    cause: 'Windows Firewall is blocking connections from other machines.',
+    cause: 'Windows Firewall is blocking connections from other computers.',
     evidence: hasBlockRule
       ? `A firewall rule blocks node.exe on ${name}${isPublic ? ', which is set up as a public network' : ''}.`
       : `${name} is set up as a public network, and no rule allows spotify-peer there.`,
@@ -62,22 +65,22 @@ export const hostFirewall: Rule = (evidence) => {
   const isDeaf = calls >= CALLS_MIN && lan.length > 0 && lan.every(({ address }) => !echoes.get(address));
   if (!isDeaf || (arrived !== undefined && arrived < calls / 2)) return undefined;
   return {
-    cause: 'A firewall on this computer drops what other machines send.',
+    cause: 'A firewall on this computer is blocking traffic from other computers.',
     evidence:
       arrived === undefined
-        ? `This computer does not even hear its own multicasts: ${calls} were sent.`
-        : `${calls} multicasts came as far as this computer, and none of them reached a program.`,
+        ? `This computer did not even receive its own multicast packets (${calls} sent).`
+        : `${calls} multicast packets reached this computer, but none was delivered to a program.`,
     advice: firewall
-      ? `Let spotify-peer through:${commandLine(firewall.line)}`
-      : 'Let UDP ports 17783, 17784 and 5353 and TCP ports 17784 and 7700 through the firewall.',
+      ? `Allow spotify-peer through the firewall:${commandLine(firewall.line)}`
+      : 'Allow UDP ports 17783, 17784 and 5353 and TCP ports 17784 and 7700 through the firewall.',
   };
 };
 
 export const wrongInterface: Rule = ({ wrongWays: [way] }) =>
   way && {
-    cause: `${way.by} takes the traffic of this home's network, which belongs to ${way.insteadOf}.`,
-    evidence: `The system sends to ${way.to} by ${way.by}.`,
-    advice: `If ${way.by} is a VPN, allow access to the local network in its settings, or switch it off while you listen.`,
+    cause: `Traffic for your home network is going through ${way.by} instead of ${way.insteadOf}.`,
+    evidence: `The system routes ${way.to} through ${way.by}.`,
+    advice: `If ${way.by} is a VPN, allow local network access in its settings, or turn it off while you listen.`,
   };
 
 /** The system returns an error for multicasts on every LAN interface, so no other machine is at fault. */
@@ -113,21 +116,27 @@ export const foreignAddress: Rule = (evidence) => {
   if (!stranger) return undefined;
   const own = lanOf(evidence).map(({ address }) => address);
   return {
-    cause: `This computer has an address of another network (${own.join(', ')}).`,
-    evidence: `${stranger.label} is on the same wire, and sends from ${stranger.heardAt?.host}.`,
-    advice:
-      'Disconnect this computer from the network and connect it again, so that the router gives it a new address.',
+    cause: `This computer has an address from a different subnet (${own.join(', ')}).`,
+    evidence: `${stranger.label} is on the same physical network, but sends from ${stranger.heardAt?.host}.`,
+    advice: 'Disconnect this computer from the network and reconnect it, so that the router assigns it a new address.',
   };
 };
+
+export const untrustedLan: Rule = ({ untrusted: [lan] = [] }) =>
+  lan && {
+    cause: "This computer is on a local network that it doesn't trust, so other devices here can't use your library.",
+    evidence: `${lan.subnet} on ${lan.interface}, with ${lan.router ? `router ${lan.router}` : 'no router'}, is not a trusted network.`,
+    advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run this on one of your computers:${commandLine(`${COMMAND} network trust`)}`,
+  };
 
 export const receiveBuffer: Rule = ({ dropped, platform }) =>
   dropped < DROPPED_MIN
     ? undefined
     : {
-        cause: 'This computer loses datagrams because its receive buffer is too small.',
-        evidence: `The system dropped ${dropped.toLocaleString('en')} datagrams for spotify-peer.`,
+        cause: 'This computer is dropping packets because its receive buffer is too small.',
+        evidence: `The system dropped ${dropped.toLocaleString('en')} packets for spotify-peer.`,
         advice:
           platform === 'linux'
-            ? `Allow a larger buffer, and start spotify-peer again:${commandLine('sudo sysctl -w net.core.rmem_max=4194304')}`
-            : 'End programs that keep this computer busy, and start spotify-peer again.',
+            ? `Allow a larger buffer, then restart spotify-peer:${commandLine('sudo sysctl -w net.core.rmem_max=4194304')}`
+            : 'Quit programs that are keeping this computer busy, then restart spotify-peer.',
       };

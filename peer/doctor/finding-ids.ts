@@ -9,6 +9,7 @@ export const EXIT_CODES = {
   'wrong-interface': 13,
   'send-blocked': 26,
   'stale-address': 14,
+  'untrusted-lan': 27,
   isolated: 15,
   'snooping-without-querier': 16,
   'one-way': 17,

@@ -1,4 +1,4 @@
-// Findings: causes that an examination names, with their evidence and what to do. docs/TROUBLESHOOTING.md has a section
+// Findings: causes that an examination names, with their evidence and what to do. docs/reference/doctor.md has a section
 // for each.
 import type { Evidence, Rule, Told } from './evidence.ts';
 import * as between from './faults-between.ts';
@@ -16,6 +16,7 @@ const RULES: { readonly [Id in FindingId]: Rule } = {
   'wrong-interface': here.wrongInterface,
   'send-blocked': here.sendBlocked,
   'stale-address': (evidence) => here.foreignAddress(evidence) ?? between.movedMachine(evidence),
+  'untrusted-lan': here.untrustedLan,
   isolated: between.isolated,
   'snooping-without-querier': between.forgetfulSwitch,
   'one-way': between.oneWay,

@@ -2,6 +2,7 @@
 // answer where multicast does not reach them, this machine calls them by their addresses.
 import { type Address, parseAddress } from '../../discovery/address.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
+import { everySecond } from '../../lib/every-second.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
@@ -10,7 +11,6 @@ import type { Finding } from './findings.ts';
 
 /** Longer than machines take to find each other on a bad Wi-Fi. */
 const APART_MS: Millis = 12_000;
-const LOOK_EVERY_MS: Millis = 1_000;
 
 export interface SelfCheckOptions {
   readonly clock: Clock;
@@ -34,7 +34,7 @@ export class SelfCheck {
   #place = '';
   #apartSince: Millis | undefined;
   #hasLooked = false;
-  #timer: NodeJS.Timeout | undefined;
+  #stopLooking: (() => void) | undefined;
 
   constructor(options: SelfCheckOptions) {
     this.#options = options;
@@ -46,11 +46,11 @@ export class SelfCheck {
   }
 
   start(): void {
-    this.#timer = setInterval(() => void this.look(), LOOK_EVERY_MS).unref();
+    this.#stopLooking = everySecond(() => void this.look());
   }
 
   stop(): void {
-    clearInterval(this.#timer);
+    this.#stopLooking?.();
   }
 
   /** Settles when nothing is under way; only tests wait for that. */

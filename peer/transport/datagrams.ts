@@ -29,7 +29,16 @@ export interface Met extends Boot {
   readonly address: Address;
 }
 
+/** Limits where datagrams are sent to and taken from. Data means operations; control is everything else. */
+export interface DatagramGate {
+  /** False while the interfaces may lead to a different LAN from the one that they were chosen for. */
+  readonly isCurrent: boolean;
+  allowsControl(host: string): boolean;
+  allowsData(host: string, direction: 'in' | 'out'): boolean;
+}
+
 export interface DatagramsOptions {
+  readonly gate?: DatagramGate;
   readonly identity: Identity;
   readonly bootId: BootId;
   readonly keys: Keyring;
@@ -99,10 +108,13 @@ export class Datagrams extends EventEmitter<DatagramsEvents> {
   }
 
   multicast(group: PeerGroup, message: Message): void {
+    if (this.#options.gate?.isCurrent === false) return;
     this.#groups[group].send(this.#sealer.seal(encodeMessage(message)));
   }
 
   unicast(message: Message, { host, port }: Address): void {
+    const { gate } = this.#options;
+    if (gate && !(message.kind === 'operations' ? gate.allowsData(host, 'out') : gate.allowsControl(host))) return;
     this.#options.unicast.send(this.#sealer.seal(encodeMessage(message)), host, port);
   }
 
@@ -138,7 +150,8 @@ export class Datagrams extends EventEmitter<DatagramsEvents> {
     this.#receive(bytes, 'unicast', { host: from.address, port: from.port });
 
   #receive(bytes: Uint8Array, via: Received['via'], from: Address): void {
-    if (this.isDeaf) return;
+    const { gate } = this.#options;
+    if (this.isDeaf || gate?.allowsControl(from.host) === false) return;
     if (this.#discarding) {
       this.#discarded += 1;
       return;
@@ -182,6 +195,7 @@ export class Datagrams extends EventEmitter<DatagramsEvents> {
       return;
     }
     if (message.kind === 'challenge') return;
+    if (message.kind === 'operations' && gate?.allowsData(from.host, 'in') === false) return;
     if (message.kind === 'goodbye') this.#boots.left(peer);
     this.emit('message', { ...boot, message, via, from });
   }

@@ -4,7 +4,7 @@ import { LRUCache } from 'lru-cache';
 import { type Address, formatAddress, isLoopback } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
 import { ownAddresses } from '../../discovery/interfaces.ts';
-import { HTTP_PORT_DEFAULT } from '../../lib/api/route.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { GONE_PAGE_LIFE_MS, PEERS_REMEMBERED_MAX, WEB_HOSTS_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';

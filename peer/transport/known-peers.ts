@@ -3,7 +3,7 @@
 import type { AddressTuple } from '../../discovery/address-book.ts';
 import type { Address } from '../../discovery/address.ts';
 import { decode, encode } from '../../lib/codec.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import { isId, type PeerId } from '../../lib/ids.ts';
 import { NAME_CHARACTERS_MAX, PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { type Database, section, type Section, written } from '../../storage/database.ts';
 import type { PageTuple } from './http-addresses.ts';
@@ -27,12 +27,14 @@ export class Known {
   readonly #database: Database;
   readonly #addresses: Section;
   readonly #pages: Section;
+  readonly #members: Section;
   readonly #stored: Section;
 
   private constructor(database: Database, addresses: Section, stored: Section, names: Map<PeerId, string>) {
     this.#database = database;
     this.#addresses = addresses;
     this.#pages = section(database, 'pages');
+    this.#members = section(database, 'members');
     this.#stored = stored;
     this.#names = names;
   }
@@ -68,6 +70,16 @@ export class Known {
 
   pages(network: string): Promise<unknown> {
     return read(this.#pages, network);
+  }
+
+  /** The peers that this one has been connected to as members of that network. */
+  async members(network: string): Promise<readonly PeerId[]> {
+    const row = await read(this.#members, network);
+    return Array.isArray(row) ? (row.filter(isId) as PeerId[]) : [];
+  }
+
+  async rememberMembers(network: string, members: readonly PeerId[]): Promise<void> {
+    await written(this.#database, () => this.#members.put(network, encode(members)));
   }
 
   async remember(network: string, addresses: readonly AddressTuple[]): Promise<void> {

@@ -25,7 +25,10 @@ const YIELD_MS: Millis = 400;
 /** How long a failed dial rests, doubled each time. */
 const REST_MS: Millis = 1_000;
 const REST_MS_MAX: Millis = 60_000;
+/** Between rounds of dialling while a member has no connection, and after anything that may call for a dial. */
 const TICK_MS: Millis = 500;
+/** Otherwise a round only finds addresses that were added to the book without a dial. */
+const IDLE_TICK_MS: Millis = 10_000;
 /** Dials after a connection closed. Several side by side: the kernel repeats a lost SYN only after a second. */
 const RECONNECT_AFTER_MS: readonly Millis[] = [0, 100, 200, 400];
 /** Who has dialled us is called back; see stream/refusals.ts. Of many that come at once each later one waits longer. */
@@ -69,6 +72,8 @@ export class Links extends EventEmitter<LinksEvents> {
   /** Processes whose connections have all closed, while it is found out whether they live: once, however many there were. */
   readonly #reconnecting = new Map<BootId, { readonly peer: PeerId; readonly over: AbortController; readonly ended: () => void }>();
   #tick: NodeJS.Timeout | undefined;
+  #tickDueAt: Millis = Number.POSITIVE_INFINITY;
+  #started = false;
   #stopped = false;
 
   constructor(options: LinksOptions) {
@@ -92,13 +97,13 @@ export class Links extends EventEmitter<LinksEvents> {
   }
 
   start(): void {
-    this.#tick = setInterval(() => this.#maintain(), TICK_MS);
+    this.#started = true;
     this.#maintain();
   }
 
   stop(): void {
     this.#stopped = true;
-    clearInterval(this.#tick);
+    clearTimeout(this.#tick);
     for (const { over } of this.#reconnecting.values()) over.abort();
     this.#options.streams.off('opened', this.#opened);
     this.#options.streams.off('closed', this.#closed);
@@ -116,6 +121,7 @@ export class Links extends EventEmitter<LinksEvents> {
   ensure(peer: PeerId): void {
     if (this.#options.streams.connectionTo(peer, 'control')) return;
     this.#rests.delete(nameOf(peer, 'control'));
+    this.#maintainWithin(TICK_MS);
     if (this.#options.self < peer) this.#attempt(peer);
     else setTimeout(() => this.#attempt(peer), YIELD_MS).unref();
   }
@@ -129,9 +135,23 @@ export class Links extends EventEmitter<LinksEvents> {
 
   /** Members without a connection, and targets of `--join` that were not met, are tried again. */
   #maintain(): void {
-    for (const peer of this.#options.living()) this.#attempt(peer);
-    for (const target of this.#options.book.unmetTargets()) this.#attemptTarget(target);
+    const { living, book, streams, clock } = this.#options;
+    const now = clock.now();
+    this.#tickDueAt = Number.POSITIVE_INFINITY;
+    const unlinked = [...living()].filter((peer) => !streams.connectionTo(peer, 'control'));
+    for (const peer of unlinked) this.#attempt(peer);
+    for (const target of book.unmetTargets()) this.#attemptTarget(target);
     this.#dialHeardOf();
+    const rests = [...this.#rests.values()].map(({ until }) => until - now).filter((ms) => ms > 0);
+    this.#maintainWithin(unlinked.length > 0 ? TICK_MS : Math.max(TICK_MS, Math.min(IDLE_TICK_MS, ...rests)));
+  }
+
+  #maintainWithin(ms: Millis): void {
+    const dueAt = this.#options.clock.now() + ms;
+    if (!this.#started || this.#stopped || dueAt >= this.#tickDueAt) return;
+    this.#tickDueAt = dueAt;
+    clearTimeout(this.#tick);
+    this.#tick = setTimeout(() => this.#maintain(), ms);
   }
 
   /** Peers of an earlier run, and those that others speak of, may be there although nothing is heard of them. A few at a
@@ -178,7 +198,10 @@ export class Links extends EventEmitter<LinksEvents> {
           this.#rests.set(name, { until: this.#options.clock.now() + ms, ms });
         },
       )
-      .finally(() => this.#dialling.delete(name));
+      .finally(() => {
+        this.#dialling.delete(name);
+        this.#maintainWithin(TICK_MS);
+      });
   }
 
   /** @throws PeerError of the last address that failed */
@@ -253,6 +276,7 @@ export class Links extends EventEmitter<LinksEvents> {
 
   readonly #closed = (connection: Connection): void => {
     const { peer, bootId } = connection.hello;
+    this.#maintainWithin(TICK_MS);
     if (this.#stopped || connection.purpose !== 'control' || this.#options.streams.connectionTo(peer, 'control')) return;
     const under = this.#reconnecting.get(bootId);
     if (under !== undefined) {

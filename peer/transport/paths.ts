@@ -21,8 +21,12 @@ const SILENT_MS: Millis = 2_000;
 const LOOKS = 4;
 /** A connection that is being made is looked for this often. */
 const AGAIN_MS: Millis = 20;
-/** In place of one that has ended there is another within this time, or the machine has gone. */
+/** How long to wait for a replacement connection to a peer that seems to be offline. A peer that is still heard gets
+ *  SILENT_MS: after an outage its multicasts arrive at once, but connecting can take a second longer, until ARP retries. */
 const ANEW_MS: Millis = 500;
+/** After an outage, each of two peers dials up to five times at once and abandons the spare connections. The other may
+ *  find out that those and the earlier ones are closed only by using them, one after another. */
+const ATTEMPTS_MAX = 16;
 
 /** The connection has ended, and says nothing of what was asked. */
 const ENDED: ReadonlySet<string | undefined> = new Set(['CLOSED', 'CONNECTION_LOST']);
@@ -31,6 +35,7 @@ export interface PathsOptions {
   /** The connection for music, if there is one. Asking for it has one made. */
   readonly bulkTo: (peer: PeerId) => Connection | undefined;
   readonly controlTo: (peer: PeerId) => Connection | undefined;
+  readonly isOnline: (peer: PeerId) => boolean;
 }
 
 export class Paths {
@@ -46,24 +51,25 @@ export class Paths {
     return connection && { peer, requestBytes: (method, params, options) => unlessSilent(connection, connection.requestBytes(method, params, options)) };
   }
 
-  /** Carries out `work` with the peer, a second time when its connection ends meanwhile: the work must bear that. Ends early when the
-   *  peer falls silent, because another may know the same.
+  /** Carries out `work` with the peer, and again on another connection if one ends meanwhile, so the work must be safe to
+   *  repeat. Ends early when the peer falls silent, because another may know the same.
    *  @throws PeerError CONNECTION_LOST, TIMED_OUT, or what the work failed with */
   async sync<T>(peer: PeerId, work: (link: SyncLink) => Promise<T>): Promise<T> {
-    const connection = await this.#connected(peer);
-    try {
-      return await unlessSilent(connection, work(connection));
-    } catch (error) {
-      // Two machines that dial each other close one of two connections.
-      if (!ENDED.has(codeOf(error))) throw error;
-      const next = await this.#connected(peer, { ended: connection, withinMs: ANEW_MS });
-      return unlessSilent(next, work(next));
+    let connection = await this.#connected(peer);
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await unlessSilent(connection, work(connection));
+      } catch (error) {
+        if (!ENDED.has(codeOf(error)) || attempt === ATTEMPTS_MAX) throw error;
+        connection = await this.#connected(peer, connection);
+      }
     }
   }
 
   /** Waits for a connection that is being made. @param ended one that does not count */
-  async #connected(peer: PeerId, { ended, withinMs = SILENT_MS }: { readonly ended?: Connection; readonly withinMs?: Millis } = {}): Promise<Connection> {
-    for (let waitedMs = 0; waitedMs < withinMs; waitedMs += AGAIN_MS) {
+  async #connected(peer: PeerId, ended?: Connection): Promise<Connection> {
+    const limitMs = (): Millis => (ended && !this.#options.isOnline(peer) ? ANEW_MS : SILENT_MS);
+    for (let waitedMs = 0; waitedMs < limitMs(); waitedMs += AGAIN_MS) {
       const connection = this.#options.controlTo(peer);
       if (connection && connection !== ended) return connection;
       await sleep(AGAIN_MS);
@@ -83,7 +89,7 @@ function unlessSilent<T>(connection: Connection, answer: Promise<T>): Promise<T>
       if (silentLooks === 1) connection.probe();
       if (silentLooks < LOOKS) return;
       clearInterval(watch);
-      const error = new PeerError('TIMED_OUT', 'the other peer says nothing');
+      const error = new PeerError('TIMED_OUT', 'the other peer is not responding');
       if (connection.purpose === 'bulk') connection.close(error);
       reject(error);
     }, SILENT_MS / LOOKS);

@@ -19,14 +19,14 @@ export async function openPort({ wanted, remembered }: { readonly wanted: number
       const unicast = await tryPort(wanted === 0 ? anyPort() : wanted);
       if (unicast) return unicast;
     }
-    throw new PeerError('PORT_TAKEN', `port ${wanted} is taken by another program; choose another with --port`);
+    throw new PeerError('PORT_TAKEN', `port ${wanted} is in use by another program; choose another with --port`);
   }
   const next = Array.from({ length: TRIES }, (_, i) => PEER_PORT_DEFAULT + i);
   for (const port of [...(remembered ? [remembered] : []), ...next, anyPort()]) {
     const unicast = await tryPort(port);
     if (unicast) return unicast;
   }
-  throw new PeerError('PORT_TAKEN', 'no port is free for peer traffic');
+  throw new PeerError('PORT_TAKEN', 'no free port for traffic between computers');
 }
 
 async function tryPort(port: number): Promise<Unicast | undefined> {

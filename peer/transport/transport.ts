@@ -5,7 +5,7 @@ import { EventEmitter } from 'node:events';
 import { AddressBook } from '../../discovery/address-book.ts';
 import type { Address } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
-import { type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
+import { differenceOf, type Interface, type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
@@ -19,16 +19,20 @@ import type { Beat } from '../../lib/protocol/messages.ts';
 import type { Random } from '../../lib/random.ts';
 import { eachStep } from '../../lib/steps.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { Beacon, isBeacon } from './beacon.ts';
 import { Datagrams, type Received } from './datagrams.ts';
 import { webHosts, WebPages } from './http-addresses.ts';
 import type { Known, KnownMachine } from './known-peers.ts';
 import { Links } from './links.ts';
+import { Nearby } from './nearby.ts';
 import { otherVersionFacts, type OtherVersionFacts, OtherVersions, type Sight } from './other-versions.ts';
 import { Paths } from './paths.ts';
+import { Perimeter } from './perimeter.ts';
 import { type MemberChange, Presence, type Said } from './presence.ts';
 import type { Connection, Handler } from './stream/connection.ts';
 import { PROTOCOL_VERSION } from './stream/hello.ts';
 import { Streams } from './stream/streams.ts';
+import type { TrustedLans } from './trusted-lans.ts';
 
 export interface NeighbourhoodOptions {
   readonly identity: Identity;
@@ -46,6 +50,11 @@ export interface NeighbourhoodOptions {
   readonly interfaces: InterfaceWatcher;
   readonly unicast: Unicast;
   readonly known: Known;
+  readonly lans: TrustedLans;
+  /** Whether a peer is already known as a computer of this network. */
+  readonly isKnown: (peer: PeerId) => boolean;
+  /** Members that are, or may be, in a separate network with the same key. */
+  readonly apart: () => Iterable<PeerId>;
   readonly beat: (said: Said) => Beat;
   readonly pulse: () => Pulse;
   readonly random: Random;
@@ -71,6 +80,8 @@ export interface NeighbourhoodEvents {
   reach: [];
   /** Another process lives with this machine's identity. */
   clone: [BootId];
+  /** A computer with a different key has appeared or gone. */
+  nearby: [];
 }
 
 export interface Neighbour {
@@ -91,6 +102,12 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   readonly names: Names;
   readonly paths: Paths;
   readonly webPages: WebPages;
+  readonly nearby: Nearby = new Nearby(() => this.emit('nearby'));
+  readonly #perimeter: Perimeter;
+  readonly #beacon: Beacon;
+  /** The interfaces on which this peer multicasts and announces its name. */
+  #interfaces: readonly Interface[];
+  #hasStarted = false;
   readonly #options: NeighbourhoodOptions;
   /** By method. */
   readonly #handlers = new Map<string, Handler>();
@@ -110,15 +127,20 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.#options = options;
     const { identity, bootId, keys, name, port, httpPort, group, unicast, beat, pulse, random, clock, trouble } = options;
     const self = identity.peer;
-    const { interfaces } = options.interfaces;
+    const gate = new Perimeter({ ...options, isOpen: keys.current.network.open, connections: () => this.connections });
+    const { interfaces } = gate;
+    this.#perimeter = gate;
+    this.#interfaces = interfaces;
+    this.#beacon = new Beacon({ peer: self, port }, (candidate) => this.#foundAway(candidate));
     this.#streams = new Streams({
+      gate,
       self: { identity, bootId, describe: () => ({ name, port, httpPort, ...(httpPort > 0 && { hosts: webHosts() }) }) },
       keys,
       handlers: this.#handlers,
-      report: trouble('a request failed here'),
+      report: trouble('cannot handle a request from another computer'),
     });
     this.#book = new AddressBook({ self, targets: options.join });
-    this.datagrams = new Datagrams({ identity, bootId, keys, group, interfaces, unicast, clock });
+    this.datagrams = new Datagrams({ gate, identity, bootId, keys, group, interfaces, unicast, clock });
     // at once, not when it listens: others would hear of it meanwhile
     this.datagrams.isDeaf = this.#lacksItsInterfaces;
     this.names = new Names({ interfaces });
@@ -132,7 +154,11 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     });
     this.presence = new Presence({ self, random, clock, datagrams: this.datagrams, book: this.#book, beat, pulse, onChange: (change) => this.#memberChanged(change) });
     this.links = new Links({ self, streams: this.#streams, book: this.#book, clock, advertised: options.advertise, living: () => this.presence.living() });
-    this.paths = new Paths({ bulkTo: (peer) => this.links.forChunks(peer), controlTo: (peer) => this.#streams.connectionTo(peer, 'control') });
+    this.paths = new Paths({
+      bulkTo: (peer) => this.links.forChunks(peer),
+      controlTo: (peer) => this.#streams.connectionTo(peer, 'control'),
+      isOnline: (peer) => this.presence.lives(peer),
+    });
     this.serve(this.links.handlers());
     this.#attach();
   }
@@ -143,7 +169,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   }
 
   #attach(): void {
-    const { interfaces, log } = this.#options;
+    const { interfaces, lans, log } = this.#options;
     this.datagrams.on('message', (received) => this.#receive(received));
     this.datagrams.on('met', ({ peer, bootId, address }) => {
       this.#book.learn(peer, address, 'beat');
@@ -163,6 +189,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.names.on('candidate', (candidate) => this.#found(candidate));
     this.names.on('gatewayName', (named) => log('gateway-name', { ...named }));
     interfaces.on('change', this.#interfacesChanged);
+    lans.on('change', this.#lansChanged);
   }
 
   // --- its life
@@ -192,15 +219,18 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   /** Makes this machine known, and looks for others. */
   #meetOthers(): void {
     const { identity: { peer }, name, networkName: network, port, httpPort } = this.#options;
+    this.#hasStarted = true;
     this.links.start();
-    this.names.watchGateway({ network, isMember: (host) => this.#book.isPeersHost(host, this.#moved) });
+    this.names.watchGateway({ network, isMember: (host) => this.#book.isPeersHost(host, new Set([...this.#moved, ...this.#options.apart()])) });
     this.names.publish({ peer, name, network, version: PROTOCOL_VERSION, port, httpPort });
     this.names.browse();
+    this.#moveBeacon();
   }
 
   /** Nobody comes or goes any more; who is here can still be asked. */
   rest(): void {
     this.#options.interfaces.off('change', this.#interfacesChanged);
+    this.#options.lans.off('change', this.#lansChanged);
     this.presence.stop();
     this.links.stop();
   }
@@ -213,8 +243,10 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
         this.presence.goodbye();
       }),
       () => this.names.stop(),
+      () => this.#beacon.setInterfaces([]),
       () => this.#streams.close(),
       () => this.datagrams.close(),
+      () => this.nearby.stop(),
     ]);
   }
 
@@ -248,9 +280,18 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     return this.presence.living().next().done === true || this.presence.mode !== 'multicast';
   }
 
-  /** Living members with a control stream. */
-  get linkCount(): number {
-    return [...this.#streams.connections].filter(({ hello, purpose }) => purpose === 'control' && this.presence.lives(hello.peer)).length;
+  get connections(): ReadonlySet<Connection> {
+    return this.#streams.connections;
+  }
+
+  /** Whether there is a control connection to a peer. */
+  isLinked(peer: PeerId): boolean {
+    return this.#streams.connectionTo(peer, 'control') !== undefined;
+  }
+
+  /** The interfaces on which this peer looks for others. */
+  get interfaces(): readonly Interface[] {
+    return this.#interfaces;
   }
 
   /** Peers of this network that are here and cannot be talked to. */
@@ -271,6 +312,8 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   // --- inputs
 
   #receive({ peer, bootId, message, via, from }: Received): void {
+    // Only a connection shows that a peer is allowed in. What is dropped here is fetched once there is one.
+    if (message.kind === 'operations' && this.#options.keys.current.network.open && !this.isLinked(peer)) return;
     const beat = message.kind === 'beat' ? message : undefined;
     // a beat says where its sender listens; any other unicast datagram comes from there
     const address = beat ? { host: from.host, port: beat.port } : via === 'unicast' ? from : undefined;
@@ -301,6 +344,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.webPages.linked(hello, remote.host);
     this.#options.known.met(peer, hello.name);
     this.#otherVersions.met(peer);
+    this.nearby.remove(peer);
     const reason = this.#unnamed.get(peer);
     if (reason) this.#tell(peer, 'alive', reason);
     const address = hello.port > 0 ? { host: remote.host, port: hello.port } : undefined;
@@ -308,11 +352,22 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.emit('linked', peer);
   }
 
-  #found({ peer, network, name, version, host, port, addresses }: Candidate): void {
-    if (this.#isWaiting || network !== this.#options.networkName) return;
+  #found(candidate: Candidate): void {
+    const { peer, network, name, version, host, port, addresses } = candidate;
+    if (this.#isWaiting || !this.#perimeter.mayDial(host, peer)) return;
+    if (isBeacon(candidate)) return this.#foundAway(candidate);
+    if (network !== this.#options.networkName) return;
+    this.nearby.named(peer, name);
     if (version > 0 && version !== PROTOCOL_VERSION) this.#seeOtherVersion({ peer, name, address: { host, port }, version });
     this.presence.feed({ kind: 'named' });
     for (const address of addresses) this.links.candidate(peer, { host: address, port }, 'names');
+  }
+
+  /** One of the two computers doesn't trust this LAN, so no heartbeat will follow to prompt a connection. */
+  #foundAway({ peer, host, port }: Candidate): void {
+    if (!this.#options.isKnown(peer)) return;
+    this.#book.learn(peer, { host, port }, 'names');
+    this.links.ensure(peer);
   }
 
   readonly #seeOtherVersion = (sight: Sight): void => {
@@ -323,6 +378,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
 
   /** A member that has gone to another network is told of once. Each of its datagrams says so. */
   #seeElsewhere({ peer, networkHash }: Elsewhere): void {
+    this.nearby.heard({ peer, networkHash });
     if (this.#moved.has(peer) || !this.presence.hasGone(peer)) return;
     this.#moved.add(peer);
     const opened = hex(hashOf(openNetwork(this.#options.networkName)));
@@ -330,15 +386,31 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   }
 
   readonly #interfacesChanged = (): void => {
-    const { interfaces } = this.#options.interfaces;
+    this.#options.lans.poll();
+    this.#lansChanged();
+  };
+
+  readonly #lansChanged = (): void => {
+    // Otherwise this is called again as soon as the LANs have been identified.
+    if (!this.#perimeter.isCurrent) return;
+    this.#perimeter.closeStaleConnections();
+    this.#moveBeacon();
+    const { interfaces, added, removed } = differenceOf(this.#interfaces, this.#perimeter.interfaces);
+    if (added.length === 0 && removed.length === 0) return;
+    this.#interfaces = interfaces;
     this.datagrams.setInterfaces(interfaces);
     this.names.setInterfaces(interfaces);
     this.presence.feed({ kind: 'interfaces' });
     if (!this.#isWaiting || interfaces.length === 0) return;
     this.#isWaiting = false;
     this.datagrams.isDeaf = false;
-    this.#accept().then(() => this.#meetOthers(), this.#options.trouble('others cannot reach this machine'));
+    this.#accept().then(() => this.#meetOthers(), this.#options.trouble('other computers cannot reach this one'));
   };
+
+  #moveBeacon(): void {
+    if (!this.#hasStarted) return;
+    this.#beacon.setInterfaces(this.#perimeter.untrustedInterfaces).catch(this.#options.trouble('cannot withdraw an announcement'));
+  }
 
   // --- effects
 

@@ -9,8 +9,10 @@ import { closeNetwork, codeOf, type Network, networkFromText, openNetwork } from
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../../../lib/limits.ts';
+import type { TrustedLans } from '../../transport/trusted-lans.ts';
 import type { Settings } from '../settings.ts';
 import type { CurrentNetwork } from './current.ts';
+import { exposureOf } from './exposure.ts';
 import type { FormerNetworks } from './former.ts';
 import { type Belongings, hashOf } from './migration.ts';
 
@@ -19,6 +21,7 @@ export interface NetworkApiOptions {
   readonly current: CurrentNetwork;
   readonly former: FormerNetworks;
   readonly belongings: Belongings;
+  readonly lans: TrustedLans;
   readonly nameOf: (peer: PeerId) => string;
 }
 
@@ -45,6 +48,7 @@ export class NetworkApi {
       apart: [...session.otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
       copies: session.music.copies.wanted,
       ...(belongings.came && { came: belongings.came }),
+      ...exposureOf(session, this.#options.lans),
     };
   }
 
@@ -84,7 +88,7 @@ export class NetworkApi {
   /** Returns to the network that this machine was in before. @throws PeerError NOT_FOUND */
   async back(): Promise<NetworkJson> {
     const before = this.#options.settings.networkBefore;
-    if (before === undefined) throw new PeerError('NOT_FOUND', 'this machine was in no other network before');
+    if (before === undefined) throw new PeerError('NOT_FOUND', 'this computer has no previous network');
     return this.#change(before, { along: false });
   }
 
@@ -113,10 +117,10 @@ export class NetworkApi {
     const start = code.trim().toLowerCase();
     if (!NETWORK_ID_START.test(start)) return undefined;
     const [id, another] = session.otherNetworks.met.filter((network) => network.startsWith(start));
-    if (id && another) throw new PeerError('BAD_USAGE', `the ids of several networks begin with ${start}; give more of one`);
+    if (id && another) throw new PeerError('BAD_USAGE', `several network IDs start with ${start}; type more of the ID`);
     // without a match, a text that is long enough may be a passphrase
     if (id || start.length >= PASSPHRASE_CHARACTERS_MIN) return id;
     const own = [...session.replica.networks].some((network) => network.startsWith(start));
-    throw own ? new PeerError('BAD_USAGE', 'this machine is in that network already') : new PeerError('NOT_FOUND', `no other network whose id begins with ${start} is here; network show lists them`);
+    throw own ? new PeerError('BAD_USAGE', 'this computer is already in that network') : new PeerError('NOT_FOUND', `no other network has an ID starting with ${start}; 'network show' lists them`);
   }
 }

@@ -52,7 +52,7 @@ export class CurrentNetwork {
    *  @throws PeerError CLOSED before the first start, and whatever kept the latest one from starting */
   async session(): Promise<Session> {
     const latest = this.#session;
-    if (!latest) throw new PeerError('CLOSED', 'this peer is starting or stopping');
+    if (!latest) throw new PeerError('CLOSED', 'spotify-peer is starting or stopping');
     return latest.catch(async (error: unknown) => {
       await this.#changing; // it may be on its way back
       if (this.#stopping) throw error;
@@ -113,12 +113,12 @@ export class CurrentNetwork {
 
   async #enter(network: Network, how: NetworkChange): Promise<void> {
     const { settings, log, onChange } = this.#options;
-    if (this.#stopping) throw new PeerError('CLOSED', 'this peer is stopping');
+    if (this.#stopping) throw new PeerError('CLOSED', 'spotify-peer is stopping');
     const before = this.#network;
     try {
       await settings.saveNetwork(network, how.along ? before : undefined);
     } catch (cause) {
-      throw new PeerError('DISK_FULL', `the network is not changed, because it cannot be written down (${messageOf(cause)})`, { cause });
+      throw new PeerError('DISK_FULL', `cannot switch networks because the change could not be saved (${messageOf(cause)})`, { cause });
     }
     try {
       const session = await this.#leaveFor(network);
@@ -139,7 +139,7 @@ export class CurrentNetwork {
     const last = this.#session?.catch(() => undefined); // one that did not start needs no stop
     const next = async (): Promise<Session> => {
       // all of it is closed that can be
-      await (await last)?.stop().catch(this.#trouble('the network was not left cleanly'));
+      await (await last)?.stop().catch(this.#trouble('cannot leave the network cleanly'));
       const from = this.#network;
       this.#network = network;
       this.#options.onLeft();
@@ -165,7 +165,7 @@ export class CurrentNetwork {
     if (this.#stopping) return;
     const { retryMs = RETRY_MS } = this.#options;
     clearTimeout(this.#retry);
-    this.#retry = setTimeout(() => this.session().catch(this.#trouble('no network can be opened')), Math.min(retryMs * 2 ** this.#failures, RETRY_MAX_MS)).unref();
+    this.#retry = setTimeout(() => this.session().catch(this.#trouble('cannot load any network')), Math.min(retryMs * 2 ** this.#failures, RETRY_MAX_MS)).unref();
     this.#failures += 1;
   }
 
@@ -174,8 +174,8 @@ export class CurrentNetwork {
     try {
       return await this.#leaveFor(network);
     } catch (error) {
-      this.#trouble('the network before could not be opened again')(error);
-      throw new PeerError('CLOSED', 'the network is not changed, and the one before could not be opened again; try once more', { cause });
+      this.#trouble('cannot return to the previous network')(error);
+      throw new PeerError('CLOSED', 'cannot switch networks or return to the previous one; try again', { cause });
     }
   }
 

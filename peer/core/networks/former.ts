@@ -245,9 +245,15 @@ async function retell(there: OperationStore, { store, replica }: OfflineState, e
   return heads.size > 0;
 }
 
+/** The registers that move to another network. */
+async function* portable(store: OperationStore): AsyncGenerator<readonly Operation[]> {
+  yield* store.userData();
+  yield* store.deletionRecords();
+}
+
 /** Operations of people that `here` lacks. A register that has something later here is left out. */
 async function* missing(there: OperationStore, here: Pick<OperationStore, 'held'>, { except }: Exceptions): AsyncGenerator<readonly Operation[]> {
-  for await (const operations of there.userData()) {
+  for await (const operations of portable(there)) {
     const held = await here.held(operations);
     const more = operations.filter(({ key, lamport }, i) => !except.has(kindOf(key)) && (held[i]?.lamport ?? 0) < lamport);
     if (more.length > 0) yield more;

@@ -53,7 +53,7 @@ export class Belongings {
         } catch (error) {
           if (move.from === before) throw error;
           log('trouble', {
-            what: 'what people made in another network did not come along: tried again at the next start',
+            what: 'cannot copy user data from another network; will retry at the next start',
             why: messageOf(error),
           });
           return false;
@@ -78,7 +78,7 @@ export class Belongings {
       if ((await this.ofOneNetwork(current.key)).length > 0) await current.takeAlong();
     };
     this.#looking = this.#looking.then(look).catch((error: unknown) => {
-      const what = 'what this machine has of its network under earlier keys did not come along';
+      const what = "cannot copy this computer's data from the network's earlier keys";
       this.#options.log('trouble', { what, why: messageOf(error) });
     });
   }

@@ -20,7 +20,7 @@ export async function madeIn(state: Pick<PeopleOptions, 'store' | 'summaries'>):
   let failure: unknown;
   const people = openPeople({
     ...state,
-    knowsSong: async () => false,
+    knowsSong: () => false,
     write: () => Promise.reject(new Error('only read')),
     lamport: () => 0,
     wall: () => 0,

@@ -72,7 +72,7 @@ async function keepingSongs(
   const previous = await inspect(request.last.folders ?? [], request);
   const kept = previous.filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
   kept.push(...(await inferOutside([...folders, ...kept], await foldersWithFiles(request), request)));
-  const warning = `can't find a folder at ${pathShown(unknown.path)}, so what was shared last time stays shared too`;
+  const warning = `can't find a folder at ${pathShown(unknown.path)}, so the folders shared last time are still shared`;
   return choiceOf(source, [...folders, ...kept], kept.length > 0 ? [warning] : []);
 }
 

@@ -20,6 +20,12 @@ export interface RemoteAddress {
   readonly port: number;
 }
 
+/** The IP addresses at both ends of a connection. */
+export interface Endpoints {
+  readonly local: string;
+  readonly remote: string;
+}
+
 /** Called once: when a frame is with the kernel, or with the reason why it will not be sent. */
 export type Sent = (failure?: Error | null) => void;
 
@@ -31,7 +37,7 @@ interface ContentOptions {
 }
 
 /** Made once, without a stack of its own for each. */
-const NOT_WANTED = new PeerError('CANCELLED', 'nobody waits for it any more');
+const NOT_WANTED = new PeerError('CANCELLED', 'the request is no longer needed');
 
 export class Channel {
   readonly remote: RemoteAddress;
@@ -60,7 +66,7 @@ export class Channel {
     this.keyed = new Promise((resolve, reject) => {
       this.#socket.once(event, () => {
         if (isKeyed(this.#socket)) resolve();
-        else this.close(new PeerError('HANDSHAKE_FAILED', `${remote.host}:${remote.port} does not hold the key of this network`));
+        else this.close(new PeerError('HANDSHAKE_FAILED', `${remote.host}:${remote.port} does not have this network's key`));
       });
       this.closed.then(reject);
     });
@@ -69,7 +75,7 @@ export class Channel {
     let secured = false;
     this.#socket.once(event, () => (secured = true));
     const lost = (cause?: unknown): void =>
-      this.close(secured ? new PeerError('CONNECTION_LOST', 'the connection to the other peer broke', { cause }) : dialError(cause, remote));
+      this.close(secured ? new PeerError('CONNECTION_LOST', 'the connection to the other peer was lost', { cause }) : dialError(cause, remote));
     this.#socket.on('error', lost);
     this.#socket.on('close', () => lost());
     this.#socket.on('end', () => lost());
@@ -86,6 +92,11 @@ export class Channel {
   /** A call that goes out. Its bytes are read to where they belong. */
   static connect(address: RemoteAddress, keys: NetworkKeys): Channel {
     return new Channel(address, (reader, filled) => clientSide(address, keys, { space: () => reader.space(), filled }), 'secureConnect');
+  }
+
+  /** Known once the channel is connected. Unlike `remote`, it never holds a host name. */
+  get endpoints(): Endpoints {
+    return { local: this.#socket.localAddress ?? '', remote: this.#socket.remoteAddress ?? '' };
   }
 
   /** What only the two ends of this session know. */

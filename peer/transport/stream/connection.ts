@@ -4,7 +4,7 @@ import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { FRAME_BYTES_MAX, KEEPALIVE_MS } from '../../../lib/limits.ts';
-import { type Channel, decodeFailure, type RemoteAddress } from './channel.ts';
+import { type Channel, decodeFailure, type Endpoints, type RemoteAddress } from './channel.ts';
 import { FRAME, type Frame } from './frame.ts';
 import type { Hello, Purpose } from './hello.ts';
 import { Requester, type RequestOptions } from './requester.ts';
@@ -36,6 +36,7 @@ export class Connection {
   readonly purpose: Purpose;
   readonly dialled: boolean;
   readonly remote: RemoteAddress;
+  readonly endpoints: Endpoints;
   /** Resolves with the reason, CLOSED if it was this side's wish, and never rejects. */
   readonly closed: Promise<PeerError>;
   readonly #channel: Channel;
@@ -52,11 +53,13 @@ export class Connection {
     this.purpose = purpose;
     this.dialled = dialled;
     this.remote = channel.remote;
+    this.endpoints = channel.endpoints;
     this.#channel = channel;
     this.#requester = new Requester(channel);
     const respond = (method: string, params: unknown, signal: AbortSignal): Reply | Promise<Reply> => {
       const handler = handlers.get(method);
-      if (!handler) throw new PeerError('UNSUPPORTED', `this peer has no ${method}; it may be of an older version`);
+      if (!handler)
+        throw new PeerError('UNSUPPORTED', `this peer does not support ${method}; it may be running an older version`);
       return handler(params, { peer: hello.peer, remote: channel.remote, signal });
     };
     this.#responder = new Responder(channel, respond, report);
@@ -149,6 +152,6 @@ export class Connection {
     this.#bytesInAtTick = this.#channel.bytesIn;
     if (!silent) return;
     if (!this.#pinging) this.probe();
-    else this.#channel.close(new PeerError('TIMED_OUT', 'the other peer has fallen silent'));
+    else this.#channel.close(new PeerError('TIMED_OUT', 'the other peer stopped responding'));
   }
 }

@@ -21,6 +21,8 @@ export interface HandshakeOptions {
   readonly timeoutMs: number;
   /** Only this peer will do. */
   readonly expect?: PeerId | undefined;
+  /** Asked before a server reveals who it is. Default: every peer that has the key. */
+  readonly admits?: (peer: PeerId) => boolean;
 }
 
 /** @param purpose the client's; undefined for a server, which hears it
@@ -28,7 +30,7 @@ export interface HandshakeOptions {
  *  @returns what `open` made; throws what broke the handshake, and then the channel is closed */
 export function shakeHands<Opened>(
   channel: Channel,
-  { self, timeoutMs, expect }: HandshakeOptions,
+  { self, timeoutMs, expect, admits = () => true }: HandshakeOptions,
   purpose: Purpose | undefined,
   open: (hello: Hello, purpose: Purpose) => Opened,
 ): Promise<Opened> {
@@ -48,6 +50,7 @@ export function shakeHands<Opened>(
       if (frame.type !== FRAME.hello) throw new PeerError('BAD_FRAME', 'no hello');
       const { hello, purpose: heard } = decodeHello(frame.body, { side: other as Side, binding: channel.binding });
       refuseWrongPeer(hello, self, expect);
+      if (!admits(hello.peer)) throw notAdmitted();
       if (!purpose) greet(heard);
       clearTimeout(timer);
       resolve(open(hello, purpose ?? heard));
@@ -60,10 +63,12 @@ export function shakeHands<Opened>(
   });
 }
 
+export const notAdmitted = (): PeerError => new PeerError('FORBIDDEN', 'new computers can only join an open network at its home');
+
 function refuseWrongPeer({ peer, bootId }: Hello, self: Self, expect: PeerId | undefined): void {
   if (peer === self.identity.peer) {
     if (bootId === self.bootId) throw new PeerError('SELF', 'this address is our own');
     throw new PeerError('CLONE', 'another process has the same identity: its data folder is a copy of this one');
   }
-  if (expect !== undefined && peer !== expect) throw new PeerError('WRONG_PEER', 'another peer than the expected one answers here');
+  if (expect !== undefined && peer !== expect) throw new PeerError('WRONG_PEER', 'a different peer answered at this address');
 }

@@ -40,7 +40,7 @@ export class OtherVersion extends PeerError {
 
   constructor(version: number, [, key, , , name, port]: readonly unknown[]) {
     // travels to the other side too, so it takes neither's view
-    super('UNSUPPORTED', `versions ${version} and ${PROTOCOL_VERSION} of the protocol do not go together; update the older of the two peers`);
+    super('UNSUPPORTED', `protocol versions ${version} and ${PROTOCOL_VERSION} are incompatible; update spotify-peer on the computer with the older one`);
     this.version = version;
     this.peer = key instanceof Uint8Array && key.byteLength === PUBLIC_KEY_BYTES ? peerOf(key) : undefined;
     this.sender = typeof name === 'string' && name.length <= NAME_CHARACTERS_MAX ? name : '';

@@ -5,12 +5,20 @@ import { codeOf, PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Keyring } from '../../../lib/crypto/keyring.ts';
 import { CONNECTIONS_MAX, HANDSHAKE_TIMEOUT_MS, HANDSHAKES_PER_HOST_MAX } from '../../../lib/limits.ts';
-import { Channel, type RemoteAddress } from './channel.ts';
+import { Channel, type Endpoints, type RemoteAddress } from './channel.ts';
 import { Connection, type Handler } from './connection.ts';
-import { type Self, shakeHands } from './handshake.ts';
+import { notAdmitted, type Self, shakeHands } from './handshake.ts';
 import type { Hello, Purpose } from './hello.ts';
 
+/** Limits which of the peers that have the key may be connected to. */
+export interface StreamGate {
+  /** @param peer undefined if it is not known who is at that address */
+  mayDial(host: string, peer: PeerId | undefined): boolean;
+  admits(peer: PeerId, endpoints: Endpoints, how: { readonly dialled: boolean }): boolean;
+}
+
 export interface StreamsOptions {
+  readonly gate?: StreamGate;
   readonly self: Self;
   readonly keys: Keyring;
   /** By method; asked at every request, so that services may come and go. */
@@ -60,8 +68,8 @@ export class Streams extends EventEmitter<StreamsEvents> {
         const taken = codeOf(cause) === 'EADDRINUSE' || codeOf(cause) === 'EACCES';
         reject(
           taken
-            ? new PeerError('PORT_TAKEN', `port ${port} is taken; choose another with --port`, { cause })
-            : new PeerError('ADDRESS_INVALID', `cannot listen at ${host}`, { cause }),
+            ? new PeerError('PORT_TAKEN', `port ${port} is in use; choose another with --port`, { cause })
+            : new PeerError('ADDRESS_INVALID', `cannot listen on ${host}`, { cause }),
         );
       });
       server.listen({ host, port, exclusive: true }, () => {
@@ -83,11 +91,12 @@ export class Streams extends EventEmitter<StreamsEvents> {
   }
 
   /** During a rotation of the key the other peer may still hold an older one: these are tried in their order.
-   *  @throws PeerError CONNECTION_REFUSED, NO_PEER, TIMED_OUT, HANDSHAKE_FAILED, BAD_PROOF, SELF, CLONE, WRONG_PEER, UNSUPPORTED, BUSY, CLOSED, CANCELLED */
+   *  @throws PeerError CONNECTION_REFUSED, NO_PEER, TIMED_OUT, HANDSHAKE_FAILED, BAD_PROOF, SELF, CLONE, WRONG_PEER, UNSUPPORTED, BUSY, CLOSED, CANCELLED, FORBIDDEN */
   async dial(address: RemoteAddress, { expect, purpose, timeoutMs = HANDSHAKE_TIMEOUT_MS, signal }: DialOptions): Promise<Connection> {
+    if (this.#options.gate?.mayDial(address.host, expect) === false) throw notAdmitted();
     let failed: unknown;
     for (const keys of this.#options.keys.accepted) {
-      if (this.#closed) throw new PeerError('CLOSED', 'this peer is stopping');
+      if (this.#closed) throw new PeerError('CLOSED', 'spotify-peer is stopping');
       if (this.#full) throw new PeerError('BUSY', `this peer has ${CONNECTIONS_MAX} connections`);
       if (signal?.aborted) throw notWanted();
       const channel = Channel.connect(address, keys);
@@ -139,9 +148,12 @@ export class Streams extends EventEmitter<StreamsEvents> {
   }
 
   async #shake(channel: Channel, { expect, purpose, timeoutMs }: { readonly expect: PeerId | undefined; readonly purpose: Purpose | undefined; readonly timeoutMs: number }): Promise<Connection> {
+    const { self, gate } = this.#options;
+    const dialled = purpose !== undefined;
+    const admits = (peer: PeerId): boolean => gate?.admits(peer, channel.endpoints, { dialled }) ?? true;
     this.#shaking.add(channel);
     try {
-      return await shakeHands(channel, { self: this.#options.self, timeoutMs, expect }, purpose, (hello, agreed) => this.#open(channel, hello, agreed, purpose !== undefined));
+      return await shakeHands(channel, { self, timeoutMs, expect, admits }, purpose, (hello, agreed) => this.#open(channel, hello, agreed, dialled));
     } finally {
       this.#shaking.delete(channel);
     }
@@ -165,7 +177,7 @@ export class Streams extends EventEmitter<StreamsEvents> {
   async close(): Promise<void> {
     this.#closed = true;
     const stopped = new Promise<void>((resolve) => (this.#server ? this.#server.close(() => resolve()) : resolve()));
-    for (const channel of this.#shaking) channel.close(new PeerError('CLOSED', 'this peer is stopping'));
+    for (const channel of this.#shaking) channel.close(new PeerError('CLOSED', 'spotify-peer is stopping'));
     for (const connection of this.#connections) connection.close();
     await stopped;
   }

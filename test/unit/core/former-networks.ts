@@ -192,6 +192,30 @@ t.test("what people made in another house's network is copied with its origins a
   t.same((await disk.look(CLOSED)).origins, origins);
 });
 
+t.test("every machine's records of deleted files follow the user data, and its other holdings do not", async (t) => {
+  const file = `holding/${SONG}/${SONG}`;
+  const holding = (key: string): Change => ({ key, value: Buffer.from('song') });
+  const account: Change = { key: 'account/1234567890abcdef', value: Buffer.from('Anna') };
+  const ways: Record<string, (disk: Disk) => Promise<unknown>> = {
+    copied: (disk) => disk.former.copy({ from: CLOSED, to: OPEN }),
+    'merged without accounts': (disk) => disk.former.merge({ from: CLOSED, to: OPEN }, KEYS),
+    'given another network id': async (disk) => {
+      const replica = await Replica.open(replicaOptions(ME, await disk.store(CLOSED)));
+      await replica.enter(OTHER);
+      await replica.close();
+    },
+  };
+  for (const [way, move] of Object.entries(ways)) {
+    const disk = await Disk.make(t);
+    const keepsKey = way === 'given another network id';
+    const ofAnn = [holding(`${file}/gone`), holding(`${file}/1`), ...(keepsKey ? [] : [account, star()])];
+    await disk.write(CLOSED, HOUSE, [ANN, ofAnn], [ME, [holding(`${file}/2/gone`), holding(file)]]);
+    await move(disk);
+    const held = (await disk.held(keepsKey ? CLOSED : OPEN)).filter(({ key }) => key.startsWith(file));
+    t.same(held.map(({ origin, key }) => [origin, key]), [[ME, `${file}/2/gone`], [ANN, `${file}/gone`]], way);
+  }
+});
+
 t.test('accounts cross no border of an open network, and what crosses claims nothing of them', async (t) => {
   const account: Change = { key: 'account/1234567890abcdef', value: Buffer.from('Anna') };
   const hash: Change = { key: 'password/1234567890abcdef', value: Buffer.from('a hash') };

@@ -71,6 +71,19 @@ t.test('what could not be written down is not written down by the next word', as
   t.same(JSON.parse(await readFile(join(folder, 'settings.json'), 'utf8')), { network: { name: 'a' }, moves: [], port: 7_000 });
 });
 
+t.test('settings that have not changed are not written again', async (t) => {
+  const folder = t.testdir({});
+  const first = await Settings.open(folder);
+  await first.saveNetwork(A);
+  await first.saveStart({ name: 'kitchen' });
+  // Makes every write fail.
+  await mkdir(join(folder, 'settings.json.new'));
+  const second = await Settings.open(folder);
+  await t.resolves(second.saveNetwork(A));
+  await t.resolves(second.saveStart({ name: 'kitchen' }));
+  await t.rejects(second.saveStart({ name: 'attic' }), { code: 'EISDIR' });
+});
+
 t.test('what has happened holds though it cannot be written down, and is written down as soon as anything is', async (t) => {
   const folder = t.testdir({});
   const settings = await Settings.open(folder);

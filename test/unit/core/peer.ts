@@ -171,8 +171,10 @@ t.test('a file altered without a trace is found out when somebody plays it, and 
   const id = (await songsOf(a))[0]?.id as string;
   await rot(join(one.music, 'altered.wav'), [file.length - 5_000]);
   t.ok((await original(a, id)).equals(file), 'the other one makes up for it');
-  await until('only the other one has it', SOON_MS, () => songsOf(a), (songs) => {
-    const [before, after] = [songs.find((song) => song.id === id), songs.find((song) => song.id !== id)];
+  // The altered file has the same tags, so it is listed as another encoding of the song.
+  const encodings = async () => a.core.songs((await songsOf(a)).flatMap((song) => [song.id, ...(song.versions ?? [])]) as SongId[]);
+  await until('only the other one has it', SOON_MS, encodings, (songs) => {
+    const [before, after] = [songs.find((song) => song?.id === id), songs.find((song) => song?.id !== id)];
     return before?.providers.join() === b.core.id && after?.providers.join() === a.core.id;
   });
 });
@@ -266,7 +268,7 @@ t.test('a machine without music shows what the others have, and never offers a s
   b.core.onEvent(() => void b.core.status().then(({ sample }) => samples.push(sample)));
   musicOfOthers(b.core, { folders: [empty.music], tell: (text) => told.push(text) });
   await until('it says so', SOON_MS, async () => told.length, (count) => count > 0);
-  t.same(told, ['no songs in these folders yet; here is what the others have: 1 song']);
+  t.same(told, ['no songs in these folders yet; 1 song available from other computers']);
   t.ok(samples.length > 0);
   t.same(samples.filter((sample) => sample !== null), []);
   await shows(b, ['Theirs']);
@@ -323,7 +325,7 @@ t.test('what is done on one machine stands in the event log of every one, in one
   t.same(lines.slice(0, 2).map(({ key }) => key), events.map(({ key }) => key), 'what there was');
   t.equal(lines[2]?.key, `forget/${b.core.id}`, 'and what came');
   t.equal(code, 3);
-  t.match(stderr, /^spotify-peer: the peer at .* has ended[^\n]*\n$/, 'the end of the peer is one line');
+  t.match(stderr, /^spotify-peer: spotify-peer at .* stopped or switched networks[^\n]*\n$/, 'the end of the peer is one line');
 });
 
 t.test('what people make on one machine is on the other, and stays when the first is gone', { buffered: true }, async (t) => {
@@ -383,7 +385,7 @@ t.test('two networks of one name that both hold something stay apart until a per
   t.equal(value.members[0]?.apart, other?.id, 'and who is in it');
   t.same(await titles(b), ['Of 1'], 'nothing passes');
   const start8 = (id: string | undefined): string => (id ?? '').slice(0, 8);
-  await t.rejects(b.core.network.join('00000000'), { code: 'NOT_FOUND', message: /no other network whose id begins with 00000000/ });
+  await t.rejects(b.core.network.join('00000000'), { code: 'NOT_FOUND', message: /no other network has an ID starting with 00000000/ });
   await t.rejects(b.core.network.join(start8((await b.core.network.show()).id)), { code: 'BAD_USAGE', message: /already/ });
   t.ok((await b.core.network.show()).open, 'a wrong id is no passphrase');
   await b.core.network.join(` ${start8(other?.id).toUpperCase()} `);
@@ -505,7 +507,7 @@ t.test('a start that fails at its very end says why, and leaves nothing open', a
   const timer = setTimeout(() => child.kill('SIGKILL'), SOON_MS);
   t.same(await once(child, 'close'), [1, null], 'it ends of itself');
   clearTimeout(timer);
-  t.match(said, /running\.json cannot be written .*; without it, commands do not find this peer/);
+  t.match(said, /cannot write .*running\.json .*; commands need this file to find spotify-peer/);
 });
 
 t.test('what could not be taken along is swept by nobody, and taken along at the next start', async (t) => {
@@ -520,7 +522,7 @@ t.test('what could not be taken along is swept by nobody, and taken along at the
   const troubles: unknown[] = [];
   const options = { cacheBytes: 1_000_000, log: (event: string, facts?: object) => event === 'trouble' && troubles.push(facts) } as const;
   await (await start(t, one, options)).stop();
-  t.match(troubles, [{ what: /taken along/ }]);
+  t.match(troubles, [{ what: /cannot move cached and pinned songs/ }]);
   t.equal((await readdir(join(folder, from))).length, 1);
   await rm(join(folder, to), { force: true });
   await (await start(t, one, { cacheBytes: 2_000_000 })).stop();

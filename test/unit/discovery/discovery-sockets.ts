@@ -19,7 +19,8 @@ import type { PeerId } from '../../../lib/ids.ts';
 const loopback: Interface = { name: 'lo', address: '127.0.0.1', netmask: '255.0.0.0', loopback: true };
 /** All of 127/8 is this machine on Linux; elsewhere it does not exist, as an address that has vanished. */
 const vanished: Interface = { ...loopback, name: 'usb0', address: '192.0.2.77' };
-const base = '239.255.83.90';
+/** Not the groups of whole-peer.ts, whose ports overlap with these when process ids are close. */
+const base = '239.255.83.100';
 let nextPort = 20_000 + (process.pid % 20_000);
 const freshPort = (): number => nextPort++;
 

@@ -212,9 +212,9 @@ t.test('commands stay whole on narrow screens, and names cannot steer a terminal
 t.test('machines that do not answer are named where nothing else is wrong', async (t) => {
   const rows = [machine(), silent('192.168.1.9')].map((one) => meshRow(one, CALLS));
   t.match(meshTable(rows, PLAIN).join('\n'), /kitchen.*0%[\s\S]*attic.*none/);
-  t.match(healthLine(rows), /attic does not answer/);
-  t.match(healthLine(rows.slice(0, 1)), /^Nothing is wrong/);
-  t.match(healthLine([]), /^Nothing is wrong/);
+  t.match(healthLine(rows), /attic is not responding/);
+  t.match(healthLine(rows.slice(0, 1)), /^No problems found/);
+  t.match(healthLine([]), /^No problems found/);
 });
 
 t.test('figures', async (t) => {

@@ -41,9 +41,9 @@ class FakeConnection {
   }
 }
 
-function over(connection: () => FakeConnection | undefined): Paths {
+function over(connection: () => FakeConnection | undefined, { isOnline = true } = {}): Paths {
   const find = connection as unknown as () => Connection | undefined;
-  return new Paths({ bulkTo: find, controlTo: find });
+  return new Paths({ bulkTo: find, controlTo: find, isOnline: () => isOnline });
 }
 
 const ask = async (connection: FakeConnection): Promise<Uint8Array | undefined> => over(() => connection).chunkLink(PEER)?.requestBytes('chunk', []);
@@ -62,6 +62,33 @@ t.test('what was asked over a connection that ends is asked again over the next'
   });
   t.equal(answer, 'answer');
   t.equal(asked.length, 2);
+});
+
+t.test('a request waits for a slow reconnection only if the peer is online', { buffered: true }, async (t) => {
+  const reconnectSlowly = (isOnline: boolean): Promise<string> => {
+    const first = new FakeConnection('control');
+    // Counted in polls, one every 20 ms, so that a busy computer changes nothing: the replacement takes a second.
+    let polls = 0;
+    return over(() => (++polls < 50 ? first : new FakeConnection('control')), { isOnline }).sync(PEER, async (link) => {
+      if (link === (first as unknown)) throw new PeerError('CONNECTION_LOST', 'reset');
+      return 'answer';
+    });
+  };
+  t.equal(await reconnectSlowly(true), 'answer');
+  await t.rejects(reconnectSlowly(false), { code: 'CONNECTION_LOST' });
+});
+
+t.test('a request gets past several half-open connections, but gives up in the end', { buffered: true }, async (t) => {
+  const askPast = (halfOpen: number): Promise<string> => {
+    const connections = Array.from({ length: halfOpen + 1 }, () => new FakeConnection('control'));
+    return over(() => connections[0]).sync(PEER, async () => {
+      connections.shift();
+      if (connections.length > 0) throw new PeerError('CONNECTION_LOST', 'reset');
+      return 'answer';
+    });
+  };
+  t.equal(await askPast(10), 'answer');
+  await t.rejects(askPast(50), { code: 'CONNECTION_LOST' });
 });
 
 t.test('a bulk connection that is silent while an answer is due is closed, so that a fresh one takes its place', { buffered: true }, async (t) => {

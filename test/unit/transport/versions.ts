@@ -124,7 +124,7 @@ t.test('a call of another version is refused in words that both sides understand
   for (const version of [OLD, NEW]) {
     const refused = once(streams, 'refused');
     const { peer, ended } = await call(port, version);
-    t.match(ended.message, new RegExp(`versions ${version} and ${PROTOCOL_VERSION} of the protocol.*update the older`));
+    t.match(ended.message, new RegExp(`protocol versions ${version} and ${PROTOCOL_VERSION} are incompatible; update .*the older`));
     const [error] = await refused;
     t.ok(error instanceof OtherVersion);
     t.match(error, { code: 'UNSUPPORTED', version, peer, sender: 'attic', port: 17_784 });
@@ -164,14 +164,20 @@ t.test('a whole peer says in one line and in its status who has to be updated', 
   // a datagram of one of our network, and one of another network that says the same
   const socket = createSocket('udp4');
   t.teardown(() => socket.close());
+  // A peer whose process has stalled discards the datagrams that were waiting, so each is sent until it is counted.
+  const counted = async (): Promise<number> => (await peer.core.status()).network.dropped?.['version'] ?? 0;
+  const deliver = async (bytes: Uint8Array): Promise<void> => {
+    const before = await counted();
+    const send = () => new Promise((sent) => socket.send(bytes, peer.port, '127.0.0.1', sent));
+    await until('the datagram is counted', SOON_MS, () => send().then(counted), (now) => now > before);
+  };
   const strangers = [NETWORK, openNetwork('elsewhere')].map((network) => ({ network, id: randomId<PeerId>() }));
   for (const { network, id } of strangers) {
     const sealed = new Sealer({ keys: new Keyring(network, { wall: Date.now }), peer: id, bootId: randomId<BootId>() }).seal(Buffer.from([0x81, 2]));
     sealed[2] = OLD;
-    for (const bytes of [sealed, sealed.subarray(0, 20)]) await new Promise((sent) => socket.send(bytes, peer.port, '127.0.0.1', sent));
+    for (const bytes of [sealed, sealed.subarray(0, 20)]) await deliver(bytes);
   }
   const { value } = await until('the datagram is seen', SOON_MS, () => peer.core.status(), ({ network }) => network.otherVersions?.length === 3);
-  t.equal(value.network.dropped?.['version'], 4);
   t.ok(value.network.otherVersions?.some((other) => other.peer === strangers[0]?.id && other.version === OLD), 'of our network');
   t.notOk(value.network.otherVersions?.some((other) => other.peer === strangers[1]?.id), 'not of another');
   t.equal(value.network.version, PROTOCOL_VERSION);

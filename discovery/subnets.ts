@@ -1,0 +1,62 @@
+// Lists the subnets that this computer is attached to, one for each network interface.
+import { BlockList, isIP } from 'node:net';
+import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import { isLinkLocal, numberOf, type ReadInterfaces } from './interfaces.ts';
+
+export interface Subnet {
+  readonly interface: string;
+  /** Such as 192.168.1.0/24. It is an IPv6 prefix only on an interface that has no IPv4 address. */
+  readonly cidr: string;
+  /** This computer's addresses on the interface, IPv4 and IPv6. */
+  readonly addresses: readonly string[];
+  /** Whether a host is reached through this interface without a router. */
+  contains(host: string): boolean;
+}
+
+/** DHCPv6 assigns single addresses (/128), but the LAN around them is still a /64. */
+const IPV6_LAN_BITS = 64;
+
+/** Every interface has an address in this range, so it doesn't tell them apart. */
+const isIPv6LinkLocal = (address: string): boolean => /^fe80:/i.test(address);
+
+function prefixBits({ family, cidr }: NetworkInterfaceInfo): number {
+  const bits = Number(cidr?.split('/')[1] ?? 32);
+  return family === 'IPv6' ? Math.min(bits, IPV6_LAN_BITS) : bits;
+}
+
+function cidrOf(entry: NetworkInterfaceInfo): string {
+  if (entry.family === 'IPv6') {
+    const [head = ''] = entry.address.split('::');
+    return `${head.split(':').slice(0, 4).join(':')}::/${prefixBits(entry)}`;
+  }
+  const network = numberOf(entry.address) & numberOf(entry.netmask);
+  return `${[24, 16, 8, 0].map((shift) => (network >>> shift) & 0xff).join('.')}/${prefixBits(entry)}`;
+}
+
+function prefixesOf(entries: readonly NetworkInterfaceInfo[]): BlockList {
+  const prefixes = new BlockList();
+  for (const entry of entries)
+    prefixes.addSubnet(entry.address, prefixBits(entry), entry.family === 'IPv4' ? 'ipv4' : 'ipv6');
+  return prefixes;
+}
+
+function subnetOf(name: string, entries: readonly NetworkInterfaceInfo[]): Subnet[] {
+  const usable = entries.filter(({ internal, address }) => !internal && !isIPv6LinkLocal(address));
+  const ipv4 = usable.filter(({ family }) => family === 'IPv4');
+  const primary = ipv4.find(({ address }) => !isLinkLocal(address)) ?? ipv4[0] ?? usable[0];
+  if (primary === undefined) return [];
+  // Subnets are listed every second, and most of these lists are only compared with the previous one.
+  let prefixes: BlockList | undefined;
+  const contains = (host: string): boolean =>
+    (prefixes ??= prefixesOf(usable)).check(host, isIP(host) === 6 ? 'ipv6' : 'ipv4');
+  return [{ interface: name, cidr: cidrOf(primary), addresses: entries.map(({ address }) => address), contains }];
+}
+
+export function listSubnets(read: ReadInterfaces = networkInterfaces): readonly Subnet[] {
+  try {
+    return Object.entries(read()).flatMap(([name, entries = []]) => subnetOf(name, entries));
+  } catch {
+    // Android 13 and later don't let programs list interfaces.
+    return [];
+  }
+}

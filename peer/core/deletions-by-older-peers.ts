@@ -1,0 +1,35 @@
+// Released versions leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
+// A computer that sees such a deletion writes the record on their behalf.
+import type { PeerId } from '../../lib/ids.ts';
+import { GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Clock } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import { recordOf } from '../replication/deletion-records.ts';
+import type { Replica } from '../replication/replica.ts';
+
+export interface DeletionWatcher {
+  readonly self: PeerId;
+  readonly clock: Pick<Clock, 'wall'>;
+  readonly catalog: Pick<Catalog, 'library'>;
+  readonly replica: Pick<Replica, 'write'>;
+}
+
+/** Call this after the catalog was told about the changes. */
+export async function recordDeletions(
+  changes: readonly { readonly before?: Operation | undefined; readonly after: Operation }[],
+  { self, clock, catalog, replica }: DeletionWatcher,
+): Promise<void> {
+  const deleted = changes.flatMap(({ before, after: { origin, key, value } }) => {
+    const song = value === null && origin !== self ? parseHoldingKey(key)?.song : undefined;
+    return song && before?.value ? [{ song, key, description: before.value }] : [];
+  });
+  if (deleted.length === 0) return;
+  const library = await catalog.library();
+  // The library still knows the audio if the file was only retagged, or if somebody has written a record.
+  const records = deleted.flatMap(({ song, key, description }) => {
+    const value = library.entry(song) ? undefined : recordOf(key, description, clock.wall());
+    return value ? [{ key: key + GONE_SUFFIX, value }] : [];
+  });
+  if (records.length > 0) await replica.write(records);
+}

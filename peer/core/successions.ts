@@ -1,0 +1,78 @@
+// Records which song replaced a deleted one. User data stays under the deleted file's id and finds the replacement by
+// its tags, so without this record, retagging the replacement later would cut it off from its likes and playlists.
+import { setImmediate } from 'node:timers/promises';
+import type { SongId } from '../../lib/ids.ts';
+import { descriptionKey, encodeHolding } from '../../lib/music/song.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Replica } from '../replication/replica.ts';
+import type { Change } from '../replication/transaction.ts';
+
+const DELAY_MS: Millis = 1_000;
+/** With very many deleted songs, looking takes no more than this share of the time. */
+const BUSY_SHARE = 1 / 20;
+const SONGS_PER_TURN = 256;
+
+export interface SuccessionsOptions {
+  readonly clock: Clock;
+  readonly catalog: Pick<Catalog, 'library' | 'deleted'>;
+  readonly replica: Pick<Replica, 'write'>;
+  readonly onError: (error: unknown) => void;
+}
+
+export class Successions {
+  readonly #options: SuccessionsOptions;
+  #timer: NodeJS.Timeout | undefined;
+  #work: Promise<void> = Promise.resolve();
+  #delayMs = DELAY_MS;
+  #isStopped = false;
+  #version = 0;
+  /** Replacements on other computers. Their owner gets one round to record them, but may run a released version. */
+  #waiting = new Set<SongId>();
+
+  constructor(options: SuccessionsOptions) {
+    this.#options = options;
+  }
+
+  catalogChanged(): void {
+    if (this.#isStopped) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      this.#work = this.#work.then(() => this.#record()).catch(this.#options.onError);
+    }, this.#delayMs).unref();
+  }
+
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+    return this.#work;
+  }
+
+  async #record(): Promise<void> {
+    const { clock, catalog, replica } = this.#options;
+    const library = await catalog.library();
+    if (library.version === this.#version && this.#waiting.size === 0) return;
+    this.#version = library.version;
+    const startedAt = clock.now();
+    const waited = this.#waiting;
+    this.#waiting = new Set();
+    const songs = [...library.unreplaced];
+    for (let i = 0; i < songs.length && !this.#isStopped; i += SONGS_PER_TURN) {
+      const changes: Change[] = [];
+      for (const song of songs.slice(i, i + SONGS_PER_TURN)) {
+        const { id, audio, storedId } = song;
+        const replacement = library.unreplaced.has(song) ? library.song(id) : undefined;
+        const successor = replacement?.storedId;
+        if (!successor || successor === storedId) continue;
+        const isDue = replacement.is('own') || waited.has(id);
+        const file = isDue ? await catalog.deleted({ id, audio }) : undefined;
+        const record = file && { ...file, goneAtMs: file.goneAtMs ?? Math.round(clock.wall()), successor };
+        if (record) changes.push({ key: descriptionKey(record), value: encodeHolding(record) });
+        if (!isDue) this.#waiting.add(id);
+      }
+      await (changes.length > 0 ? replica.write(changes) : setImmediate());
+    }
+    this.#delayMs = Math.max(DELAY_MS, (clock.now() - startedAt) / BUSY_SHARE);
+    if (this.#waiting.size > 0) this.catalogChanged();
+  }
+}

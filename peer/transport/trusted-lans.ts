@@ -1,0 +1,219 @@
+// Decides which LANs count as home. An open network is only open to those; docs/internals/SECURITY.md has the rules.
+import { EventEmitter } from 'node:events';
+import { isIP } from 'node:net';
+import { isLoopback, isPrivate, isPublicHost } from '../../discovery/address.ts';
+import { isContainerNetwork } from '../../discovery/container.ts';
+import { kindOfInterface } from '../../discovery/interface-kind.ts';
+import { isLinkLocal } from '../../discovery/interfaces.ts';
+import type { Lan, LanWatcher } from '../../discovery/lan-watcher.ts';
+import type { LanJson } from '../../lib/api/network.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { LANS_REMEMBERED_MAX } from '../../lib/limits.ts';
+
+export interface StoredLan {
+  readonly subnet: string;
+  readonly router?: string | undefined;
+  /** `setup`: the computer was on it when it was first started. The others record `network trust` and `untrust`. */
+  readonly trust: 'setup' | 'confirmed' | 'refused';
+}
+
+export interface LanStore {
+  /** Undefined until the computer has been on a LAN. */
+  readonly lans: readonly StoredLan[] | undefined;
+  saveLans(lans: readonly StoredLan[]): Promise<void>;
+  /** Like `saveLans`, but takes effect even if the disk is full, and never rejects. */
+  recordLans(lans: readonly StoredLan[]): Promise<void>;
+}
+
+export interface TrustedLansOptions {
+  readonly watcher: LanWatcher;
+  readonly store: LanStore;
+  /** The names given with `--interface`. */
+  readonly interfaces: readonly string[];
+  /** The hosts given with `--advertise`. */
+  readonly advertised: readonly string[];
+}
+
+/** Where the other end of a connection is: on this computer, at home, on some other LAN, or on the internet. */
+export type Location = 'here' | 'trusted' | 'untrusted' | 'internet';
+
+const kindOf = (lan: Lan): ReturnType<typeof kindOfInterface> => kindOfInterface({ name: lan.interface });
+const matches = (lan: Lan, stored: StoredLan): boolean =>
+  stored.subnet === lan.cidr && (stored.router ?? null) === lan.router;
+const toStored = ({ cidr, router }: Lan, trust: StoredLan['trust']): StoredLan => ({
+  subnet: cidr,
+  router: router ?? undefined,
+  trust,
+});
+const withoutZone = (host: string): string => host.replace(/^::ffff:(?=\d+\.)|%.*$/g, '');
+
+/** Emits `change` when the computer has moved, or a LAN has gained or lost trust. */
+export class TrustedLans extends EventEmitter<{ change: [] }> {
+  /** The public name or address that the owner advertised, which lets in clients from the internet. */
+  readonly publicHost: string | undefined;
+  readonly #options: TrustedLansOptions;
+  /** Interfaces whose networks exist only inside this computer. */
+  #inside = new Set<string>();
+  /** Stands in for the store while the first LANs are being saved. */
+  #firstLans: readonly StoredLan[] | undefined;
+  #saving: Promise<unknown> = Promise.resolve();
+
+  constructor(options: TrustedLansOptions) {
+    super();
+    this.#options = options;
+    this.publicHost = options.advertised.find(isPublicHost);
+    options.watcher.on('change', () => this.#moved());
+  }
+
+  async start(): Promise<void> {
+    await this.#options.watcher.start();
+    await this.#saving;
+  }
+
+  async stop(): Promise<void> {
+    this.#options.watcher.stop();
+    await this.#saving;
+  }
+
+  /** False for a moment after a move. Until then, nothing beyond this computer is trusted. */
+  get isCurrent(): boolean {
+    return this.#options.watcher.isCurrent;
+  }
+
+  /** Looks for a move now, rather than at the next poll. */
+  poll(): void {
+    this.#options.watcher.poll();
+  }
+
+  /** Waits until the LANs are known. @param local an address of this computer that a client has just connected to */
+  settled(local?: string): Promise<void> {
+    this.#noticeAddress(local);
+    return this.#options.watcher.settled();
+  }
+
+  get all(): readonly LanJson[] {
+    return this.#outside.map((lan) => ({
+      interface: lan.interface,
+      subnet: lan.cidr,
+      router: lan.router,
+      vpn: kindOf(lan) === 'vpn',
+      trusted: this.#trusts(lan),
+    }));
+  }
+
+  /** Whether the computer is on a LAN, but on none that it trusts. VPNs don't count either way. */
+  get isAway(): boolean {
+    const lans = this.#outside.filter((lan) => kindOf(lan) === 'lan');
+    return lans.length > 0 && !lans.some((lan) => this.#trusts(lan));
+  }
+
+  /** Untrusted LANs about which the owner has not decided yet. */
+  get undecided(): readonly Lan[] {
+    return this.#outside.filter((lan) => !this.#trusts(lan) && this.#storedFor(lan) === undefined);
+  }
+
+  /** Whether the computer is on this LAN, and a person has confirmed that it is home. */
+  isConfirmed(subnet: unknown, router: unknown): boolean {
+    const lan = this.#outside.find((one) => one.cidr === subnet && one.router === router);
+    return lan !== undefined && this.#storedFor(lan)?.trust === 'confirmed';
+  }
+
+  /** Whether the interface with this address of our own is trusted. */
+  trustsAddress(local: string): boolean {
+    const lan = this.#lanWith(local);
+    return lan !== undefined && this.#trusts(lan);
+  }
+
+  /** @param localAddress the address that the host connected to, if known */
+  locate(remoteAddress: string, localAddress?: string): Location {
+    const host = withoutZone(remoteAddress);
+    const local = localAddress && withoutZone(localAddress);
+    if (isIP(host) === 0) return 'internet';
+    if (isLoopback(host) || host === local) return 'here';
+    this.#noticeAddress(local);
+    if (!this.isCurrent) return 'untrusted';
+    if (this.#lanWith(host)) return 'here';
+    const onLink = this.#options.watcher.lans.filter((lan) => lan.contains(host));
+    if (onLink.length > 0) return onLink.every((lan) => this.#trusts(lan)) ? 'trusted' : 'untrusted';
+    if (!isPrivate(host)) return 'internet';
+    // The host is behind a router or in a VPN, so it gets the trust of the interface through which it came.
+    const via = local ? this.#lanWith(local) : undefined;
+    if (via && !this.#inside.has(via.interface)) return this.#trusts(via) ? 'trusted' : 'untrusted';
+    const isUnknownInterface = local !== undefined && via === undefined && this.#stored !== undefined;
+    return this.isAway || isUnknownInterface ? 'untrusted' : 'trusted';
+  }
+
+  /** Records the owner's decision about the current LANs. A VPN is only included when its interface is named.
+   *  @throws PeerError NOT_FOUND, DISK_FULL */
+  async decide(trust: 'confirmed' | 'refused', interfaceName?: string): Promise<void> {
+    this.poll();
+    await this.settled();
+    const lans = this.#outside.filter((lan) =>
+      interfaceName === undefined ? kindOf(lan) === 'lan' : lan.interface === interfaceName,
+    );
+    if (lans.length === 0) {
+      const where = interfaceName === undefined ? '' : ` through ${interfaceName}`;
+      throw new PeerError('NOT_FOUND', `this computer is not connected to a local network${where}`);
+    }
+    await this.save(lans, trust);
+  }
+
+  /** @throws PeerError DISK_FULL */
+  save(lans: readonly Lan[], trust: 'confirmed' | 'refused'): Promise<void> {
+    const saved = this.#saving.then(async () => {
+      const others = (this.#stored ?? []).filter((stored) => !lans.some((lan) => matches(lan, stored)));
+      const all = [...others, ...lans.map((lan) => toStored(lan, trust))].slice(-LANS_REMEMBERED_MAX);
+      await this.#options.store.saveLans(all).catch((cause: unknown) => {
+        throw new PeerError('DISK_FULL', 'the change could not be saved', { cause });
+      });
+      this.emit('change');
+    });
+    this.#saving = saved.catch(() => undefined);
+    return saved;
+  }
+
+  get #outside(): readonly Lan[] {
+    return this.#options.watcher.lans.filter((lan) => !this.#inside.has(lan.interface));
+  }
+
+  get #stored(): readonly StoredLan[] | undefined {
+    return this.#options.store.lans ?? this.#firstLans;
+  }
+
+  #storedFor(lan: Lan): StoredLan | undefined {
+    return this.#stored?.find((stored) => matches(lan, stored));
+  }
+
+  #trusts(lan: Lan): boolean {
+    if (this.#stored === undefined || this.#inside.has(lan.interface)) return true;
+    const stored = this.#storedFor(lan);
+    if (stored) return stored.trust !== 'refused';
+    const { interfaces, advertised } = this.#options;
+    const isNamed = interfaces.includes(lan.interface) || advertised.some((host) => lan.addresses.includes(host));
+    return kindOf(lan) === 'vpn' && isNamed;
+  }
+
+  #lanWith(local: string): Lan | undefined {
+    return this.#options.watcher.lans.find(({ addresses }) => addresses.includes(local));
+  }
+
+  /** A connection to an address that we don't know of means that the computer has moved since the last poll. */
+  #noticeAddress(localAddress: string | undefined): void {
+    const local = localAddress && withoutZone(localAddress);
+    if (local && !isLoopback(local) && !this.#lanWith(local)) this.poll();
+  }
+
+  #moved(): void {
+    const { watcher, store, interfaces } = this.#options;
+    const isInside = (lan: Lan): boolean =>
+      kindOf(lan) === 'inside' || isContainerNetwork(lan, { isChosen: interfaces.includes(lan.interface) });
+    this.#inside = new Set(watcher.lans.filter(isInside).map((lan) => lan.interface));
+    // A link-local or IPv6 address alone may only mean that DHCP hasn't answered yet.
+    const isRealLan = (lan: Lan): boolean => kindOf(lan) === 'lan' && !isLinkLocal(lan.cidr) && !lan.cidr.includes(':');
+    if (this.#stored === undefined && this.#outside.some(isRealLan)) {
+      this.#firstLans = this.#outside.map((lan) => toStored(lan, 'setup'));
+      this.#saving = store.recordLans(this.#firstLans);
+    }
+    this.emit('change');
+  }
+}

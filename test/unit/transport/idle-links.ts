@@ -1,0 +1,72 @@
+// Rounds of dialling, in virtual time: rare while there is nobody to dial, and as prompt as ever when there is.
+import { EventEmitter } from 'node:events';
+import { mock } from 'node:test';
+import t, { type Test } from 'tap';
+import { AddressBook } from '../../../discovery/address-book.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { type PeerId, randomId } from '../../../lib/ids.ts';
+import { Links } from '../../../peer/transport/links.ts';
+import type { Streams } from '../../../peer/transport/stream/streams.ts';
+
+const ADDRESS = { host: '192.0.2.1', port: 17_784 };
+
+/** Every dial fails at once. */
+function start(t: Test) {
+  mock.timers.enable({ apis: ['setTimeout'] });
+  const self = randomId<PeerId>();
+  const seen = { now: 0, rounds: 0, dials: [] as number[], living: [] as PeerId[] };
+  const streams = Object.assign(new EventEmitter(), {
+    connectionTo: () => undefined,
+    dial: async () => {
+      seen.dials.push(seen.now);
+      throw new PeerError('CONNECTION_REFUSED', 'nobody listens there');
+    },
+  }) as unknown as Streams;
+  const living = (): PeerId[] => {
+    seen.rounds += 1;
+    return seen.living;
+  };
+  const book = new AddressBook({ self });
+  const clock = { now: () => seen.now, wall: () => 0 };
+  const links = new Links({ self, streams, book, clock, advertised: [], living });
+  links.start();
+  t.teardown(() => {
+    links.stop();
+    mock.timers.reset();
+  });
+  const pass = async (ms: number): Promise<void> => {
+    for (let i = 0; i < ms; i += 100) {
+      await new Promise(setImmediate);
+      seen.now += 100;
+      mock.timers.tick(100);
+    }
+  };
+  return { links, book, seen, pass };
+}
+
+t.test('with nobody to dial there are six rounds a minute, and none after a stop', async (t) => {
+  const { links, seen, pass } = start(t);
+  await pass(60_000);
+  t.equal(seen.rounds, 1 + 6);
+  links.stop();
+  await pass(60_000);
+  t.equal(seen.rounds, 1 + 6);
+});
+
+t.test('a peer that refuses is dialled again exactly when each pause ends', async (t) => {
+  const { links, seen, pass } = start(t);
+  links.candidate(randomId<PeerId>(), ADDRESS, 'names');
+  await pass(16_000);
+  t.same(seen.dials, [0, 1_000, 3_000, 7_000, 15_000]);
+});
+
+t.test('a member is dialled within half a second of its address becoming known', async (t) => {
+  const { links, book, seen, pass } = start(t);
+  const peer = randomId<PeerId>();
+  seen.living.push(peer);
+  links.ensure(peer);
+  await pass(2_100);
+  book.learn(peer, ADDRESS, 'beat');
+  await pass(500);
+  t.same(seen.dials, [2_500]);
+});

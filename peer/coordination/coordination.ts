@@ -2,7 +2,7 @@
 // other. A step is whole: what one of them says to another of the same peer needs no network.
 //
 // Nothing here is consensus. Leases make it rare that a role is held twice; where it may not be harmful, what the holder writes
-// carries its fencing token (docs/ROLES.md).
+// carries its fencing token (docs/internals/ROLES.md).
 //
 // A pure machine, without clock, timers, disk, sockets and chance of its own. `now` is of a clock that counts while the machine
 // sleeps.
@@ -13,10 +13,11 @@ import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Claims, type HeardClaim } from './claims.ts';
+import { Deafness } from './deafness.ts';
 import { Election, type ElectionEffect, type ElectionInput, type ElectionReason, type ElectionTimer } from './election.ts';
 import { type Offerer, rolesWithout, type Succession } from './assignment.ts';
 import { FAILED_MS, type GrantEffect, Grants, type GrantTimer, type HandOverReason, type HeardPulse } from './grants.ts';
-import { type Lease, type LeaseEffect, Leases, type LeaseTimer } from './leases.ts';
+import { ALONE_LEASE_MS, type Lease, LEASE_MS, type LeaseEffect, Leases, type LeaseTimer } from './leases.ts';
 
 export type CoordinationTimer = ElectionTimer | GrantTimer | LeaseTimer;
 
@@ -92,6 +93,7 @@ export class Coordination {
   readonly #election: Election;
   readonly #leases: Leases;
   readonly #claims = new Claims();
+  readonly #deafness = new Deafness();
   readonly #offers = new Map<PeerId, Offerer>();
   readonly #pulses = new Map<PeerId, HeardPulse>();
   readonly #failedAt = new Map<Role, Millis>();
@@ -128,9 +130,19 @@ export class Coordination {
     return this.#election.isLone;
   }
 
-  /** It hears nobody, and is not alone: others have a coordinator by now, and other holders. */
-  get isDeaf(): boolean {
+  /** This peer hears nobody but has streams, so it grants no roles: the others may have their own coordinator. */
+  get #mayBeDeaf(): boolean {
     return this.isLone && this.#links > 0;
+  }
+
+  /** That has lasted too long to be a peer falling asleep or waking up, so this peer also releases its roles. */
+  get #isDeaf(): boolean {
+    return this.#mayBeDeaf && this.#deafness.isConfirmed;
+  }
+
+  /** Nobody could take over from this peer, so nobody needs its pulses. */
+  #isAlone(now: Millis): boolean {
+    return this.#links === 0 && this.#election.isAlone(now);
   }
 
   get phase(): Election['phase'] {
@@ -193,9 +205,10 @@ export class Coordination {
       lone: isLone,
       asks,
       claims: this.#leases.claims(coordinator, term, now),
-      renewals: this.#grants?.renewals('others', now) ?? [],
+      renewals: this.#grants?.renewals(now) ?? [],
     };
     this.#leases.sent(this.#number, now);
+    if (this.#grants && !this.#isDeaf) this.#leases.renewOwn(term, this.#isAlone(now) ? ALONE_LEASE_MS : LEASE_MS, now);
     this.#pulses.set(this.self, { bootId: this.#bootId, pulse, heardAt: now });
     this.#claims.hear(this.self, pulse, now);
     return pulse;
@@ -208,7 +221,9 @@ export class Coordination {
     const slept = input.kind !== 'slept' && input.kind !== 'started' && this.#election.overslept(now);
     // a lease that ran out while its timer was late is not held for the moment that the timer takes
     const ended = slept ? this.#slept(now) : this.#lease(this.#leases.check(this.coordinator, now), now);
-    return [...ended, ...sendsFirst([...this.#take(input), ...this.#repace()])];
+    const effects = this.#take(input);
+    if (this.#grants) effects.push(...this.#grant(this.#grants.hurry(now), now));
+    return [...ended, ...sendsFirst([...effects, ...this.#repace(now)])];
   }
 
   #take(input: CoordinationInput): CoordinationEffect[] {
@@ -229,6 +244,7 @@ export class Coordination {
         return this.#able(input);
       case 'linked':
         this.#links = input.links;
+        this.#deafness.observe({ isLone: this.isLone, isLinked: input.links > 0 }, now);
         return [];
       case 'failed':
         this.#failedAt.set(input.role, now);
@@ -343,18 +359,17 @@ export class Coordination {
   #expired(timer: CoordinationTimer, now: Millis): CoordinationEffect[] {
     if (timer === 'grants') {
       if (!this.#grants) return [];
-      return [...this.#selfRenewal(now), ...this.#grant(this.#grants.expired(now), now)];
+      return [...this.#confirmOwn(now), ...this.#grant(this.#grants.expired(now), now)];
     }
     if (LEASE_TIMERS.has(timer)) return this.#lease(this.#leases.expired(timer as LeaseTimer, this.coordinator, now), now);
     return this.#elect({ kind: 'expired', timer: timer as ElectionTimer, now }, now);
   }
 
-  /** What the coordinator holds itself it renews as it does for others: by what its latest pulse was answered with. */
-  #selfRenewal(now: Millis): CoordinationEffect[] {
+  /** The coordinator doesn't receive its own pulses, so this confirms the roles that its latest one claimed. */
+  #confirmOwn(now: Millis): CoordinationEffect[] {
     if (!this.#grants || this.#leases.held.size === 0) return [];
-    if (this.isDeaf) return this.#lease(this.#leases.dropAll('expired', this.self, now), now);
-    const effects = this.#grant(this.#grants.heard(this.self, now), now);
-    return [...effects, ...this.#lease(this.#leases.renewed(this.self, this.term, this.#grants.renewals('own', now), now), now)];
+    if (this.#isDeaf) return this.#lease(this.#leases.dropAll('expired', this.self, now), now);
+    return this.#grant(this.#grants.heard(this.self, now), now);
   }
 
   // --- effects of the parts
@@ -373,7 +388,7 @@ export class Coordination {
           // a new coordinator adopts those whom it hears
           return this.#leases.held.size > 0 ? [...told, { kind: 'speak' }] : told;
         }
-        this.#grants = new Grants({ self: this.self, term, claims: this.#claims, offers: this.#offers, pulses: this.#pulses, isDeaf: () => this.isDeaf, now });
+        this.#grants = new Grants({ self: this.self, term, claims: this.#claims, offers: this.#offers, pulses: this.#pulses, isDeaf: () => this.#mayBeDeaf, now });
         // its own claims count, and it can grant to itself
         this.pulse(now);
         return [...told, ...this.#grant(this.#grants.start(now), now)];
@@ -423,8 +438,8 @@ export class Coordination {
     return to === this.self ? this.#message(this.self, message, now) : [{ kind: 'send', to, message }];
   }
 
-  #repace(): CoordinationEffect[] {
-    const quick = this.isCoordinator || this.#leases.held.size > 0;
+  #repace(now: Millis): CoordinationEffect[] {
+    const quick = (this.isCoordinator || this.#leases.held.size > 0) && !this.#isAlone(now);
     if (quick === this.#quick) return [];
     this.#quick = quick;
     return [{ kind: 'pace', quick }];

@@ -1,6 +1,7 @@
 // What coordination is on a real machine: the driver of the pure machine, with the clock that counts sleep, the term on the disk, the
 // services of the roles that are held, and calls to those that others hold.
 import { awakeClock } from '../../lib/awake.ts';
+import { everySecond } from '../../lib/every-second.ts';
 import type { Pulse, ReleaseReason } from '../../lib/protocol/coordination-messages.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
@@ -11,6 +12,7 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import type { ClaimStore } from '../../storage/claim-store.ts';
 import { Driver, type Untimed } from '../../lib/driver.ts';
 import { ServiceHost } from '../services/host.ts';
+import type { ProcessService } from '../services/process-holding.ts';
 import type { Programs } from '../services/programs.ts';
 import type { ServiceContext } from '../services/service.ts';
 import type { Handler } from '../transport/stream/connection.ts';
@@ -37,6 +39,7 @@ export interface DutiesOptions {
   /** What this machine may hold, whatever its services do. */
   readonly roles: readonly Role[];
   readonly context: () => ServiceContext;
+  readonly processService?: (role: Role) => ProcessService | undefined;
   /** Tests have services of their own. */
   readonly programs?: Programs | undefined;
   /** Does this peer have what the others have? */
@@ -55,7 +58,6 @@ export interface DutiesOptions {
   readonly trouble: (what: string) => (error: unknown) => void;
 }
 
-const LOOK_EVERY_MS: Millis = 1_000;
 /** A machine that has just been switched on may be switched off again. */
 const READY_MS: Millis = 60_000;
 /** Of a role whose holder leaves politely, until another has it. */
@@ -72,7 +74,7 @@ export class Duties {
   /** Begin of each grant to another machine, by that machine's own word; undefined while it is asked, and where it does not know. */
   readonly #begins = new Map<Role, { readonly token: string; readonly at: Millis | undefined }>();
   #saving: Promise<unknown> = Promise.resolve();
-  #look: NodeJS.Timeout | undefined;
+  #stopLooking: (() => void) | undefined;
   #leaving = false;
   #stopped = false;
   #waiting: (() => void) | undefined;
@@ -90,6 +92,7 @@ export class Duties {
     this.#services = new ServiceHost({
       clock,
       context,
+      processService: options.processService,
       ...(programs && { programs }),
       onFailed: (role, reason) => onService({ role, reason, gaveUp: false }),
       onGaveUp: (role, reason) => {
@@ -114,10 +117,10 @@ export class Duties {
   start(): void {
     this.#offer();
     this.feed({ kind: 'started' });
-    this.#look = setInterval(() => {
+    this.#stopLooking = everySecond(() => {
       this.#offer();
       this.#askForBegins();
-    }, LOOK_EVERY_MS);
+    });
   }
 
   /** Roles pass to others while this peer still serves them; resolves when they have, or when nobody takes them. */
@@ -145,7 +148,7 @@ export class Duties {
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    clearInterval(this.#look);
+    this.#stopLooking?.();
     this.#driver.stop();
     await this.#services.close();
     await this.#saving;
@@ -257,8 +260,12 @@ export class Duties {
         this.#services.start(effect.role, effect.token);
         return this.#options.onRole({ role: effect.role, state: 'held', token: effect.token });
       case 'drop':
-        this.#services.stop(effect.role).catch(this.#options.trouble(`the service of ${effect.role} could not be stopped`));
+        this.#services.stop(effect.role).catch(this.#options.trouble(`cannot stop the ${effect.role} service`));
         return this.#options.onRole({ role: effect.role, state: 'dropped', why: effect.why });
+      case 'pace':
+        // The only holder of roles that slows down is one that is alone.
+        this.#services.setAlone(!effect.quick);
+        return this.#options.carryOut(effect);
       case 'changed':
         this.#calls.changed();
         this.#waiting?.();
@@ -279,7 +286,7 @@ export class Duties {
       .then(
         () => this.feed({ kind: 'persisted', claim, ok: true }),
         (error: unknown) => {
-          this.#options.trouble(claim.coordinator === this.#options.self ? 'this machine cannot coordinate' : 'who coordinates cannot be kept')(messageOf(error));
+          this.#options.trouble(claim.coordinator === this.#options.self ? 'this computer cannot act as coordinator' : 'cannot save the coordinator state')(messageOf(error));
           this.feed({ kind: 'persisted', claim, ok: false });
         },
       );

@@ -12,6 +12,8 @@ import type { Duties, DutyEffect } from './duties.ts';
 export interface DutyTrafficOptions {
   readonly duties: Duties;
   readonly neighbours: Pick<Neighbourhood, 'presence' | 'datagrams' | 'links' | 'names'>;
+  /** Separate networks hold separate elections, even when they share a key. */
+  readonly mayVote: (peer: PeerId) => boolean;
   readonly clock: Clock;
   readonly log: Log;
   readonly trouble: (what: string) => (error: unknown) => void;
@@ -22,9 +24,15 @@ const LED_HERE_MS: Millis = 1_200;
 
 export class DutyTraffic {
   readonly #options: DutyTrafficOptions;
+  readonly #voters = new Set<PeerId>();
 
   constructor(options: DutyTrafficOptions) {
     this.#options = options;
+  }
+
+  /** The online members that take part in our elections. Coordination hears of no others. */
+  get voters(): ReadonlySet<PeerId> {
+    return this.#voters;
   }
 
   carryOut(effect: DutyEffect): void {
@@ -61,15 +69,30 @@ export class DutyTraffic {
   pulsed(peer: PeerId, bootId: BootId, pulse: Pulse, offer?: Offer): void {
     const { duties, neighbours: { presence } } = this.#options;
     // of a process that is gone nothing counts any more
-    if (presence.lives(peer, bootId)) duties.feed({ kind: 'pulse', from: peer, bootId, pulse, ...(offer && { offer }) });
+    if (this.#voters.has(peer) && presence.lives(peer, bootId)) duties.feed({ kind: 'pulse', from: peer, bootId, pulse, ...(offer && { offer }) });
   }
 
   memberChanged({ peer, to, reason }: MemberChange): void {
-    const { duties } = this.#options;
     if (to === 'suspect') return;
-    if (to !== 'alive') return duties.feed({ kind: 'gone', peer, why: reason === 'refused' ? 'died' : reason === 'goodbye' ? 'left' : 'silent' });
-    if (reason === 'restarted') duties.feed({ kind: 'gone', peer, why: 'died' });
-    duties.feed({ kind: 'alive', peer });
+    if (to !== 'alive') return this.#remove(peer, reason === 'refused' ? 'died' : reason === 'goodbye' ? 'left' : 'silent');
+    if (reason === 'restarted') this.#remove(peer, 'died');
+    if (this.#options.mayVote(peer)) this.#add(peer);
+  }
+
+  /** Call this after a beat, which says what network its sender is in. */
+  reviewVoter(peer: PeerId): void {
+    const { mayVote, neighbours } = this.#options;
+    if (!mayVote(peer)) this.#remove(peer, 'left');
+    else if (!this.#voters.has(peer) && neighbours.presence.lives(peer)) this.#add(peer);
+  }
+
+  #add(peer: PeerId): void {
+    this.#voters.add(peer);
+    this.#options.duties.feed({ kind: 'alive', peer });
+  }
+
+  #remove(peer: PeerId, why: 'died' | 'left' | 'silent'): void {
+    if (this.#voters.delete(peer)) this.#options.duties.feed({ kind: 'gone', peer, why });
   }
 
   /** Roles that are held for others are names that lead here. */
@@ -78,7 +101,7 @@ export class DutyTraffic {
     const { held } = duties;
     names.setRoles(held);
     if (held.includes('gateway')) names.holdGateway();
-    else names.dropGateway().catch(trouble('cannot withdraw the name of the gateway'));
+    else names.dropGateway().catch(trouble("cannot withdraw the gateway's host name"));
   }
 
   /** What this machine does for others passes to them while it still answers. */

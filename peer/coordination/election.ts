@@ -16,7 +16,7 @@ import type { BootId, PeerId } from '../../lib/ids.ts';
 import { TERM_LEAP_MAX, TERM_MAX } from '../../lib/limits.ts';
 import { type Random, integerBetween } from '../../lib/random.ts';
 import { compareClaims, type Coordinatorship, type Term } from '../../lib/protocol/roles.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, untilNextMultiple } from '../../lib/time.ts';
 
 /** After its start a peer listens so long for a coordinator: as long as its beats at 0, 250, 600 and 1,100 ms need to be answered. */
 export const LISTEN_MS: Millis = 1_500;
@@ -45,6 +45,10 @@ const ASKED_MS: Millis = 500;
 /** Up to so many others, every change of coordinator is said at once. */
 const SPEAKERS_MAX = 10;
 const TICK_MS: Millis = 300;
+/** While the coordinator is alone, its tick only serves to detect sleep. */
+const ALONE_TICK_MS: Millis = 1_000;
+/** Until then it keeps its quick pace, so that a short outage or a simultaneous start is resolved at full speed. */
+export const ALONE_AFTER_MS: Millis = 10_000;
 /** A tick later than this says that the process or the machine slept. */
 export const JUMP_MS: Millis = 1_000;
 /** Between two to one peer. */
@@ -221,6 +225,11 @@ export class Election {
 
   get isLone(): boolean {
     return this.#lone;
+  }
+
+  /** Whether this peer is the coordinator of a network in which it hasn't heard anyone else for a while. */
+  isAlone(now: Millis): boolean {
+    return this.isCoordinator && this.#rivals.size === 0 && now - this.#earAt >= ALONE_AFTER_MS;
   }
 
   get phase(): Phase {
@@ -675,8 +684,9 @@ export class Election {
   }
 
   #tick(now: Millis): ElectionEffect {
-    this.#tickDueAt = now + TICK_MS;
-    return { kind: 'arm', timer: 'tick', ms: TICK_MS };
+    const ms = this.isAlone(now) ? untilNextMultiple(now, ALONE_TICK_MS) : TICK_MS;
+    this.#tickDueAt = now + ms;
+    return { kind: 'arm', timer: 'tick', ms };
   }
 
   /** Did more time pass than a timer needs? */

@@ -8,7 +8,7 @@
 import type { GrantMessage, LeaseTalk, Pulse, ReleaseMessage, ReleaseReason, Renewal, RevokeMessage } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { ROLES, type Role, type Term } from '../../lib/protocol/roles.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Millis, untilNextMultiple } from '../../lib/time.ts';
 import { type Candidate, candidatesOf, chooseHandOver, chooseHolder, type Offerer } from './assignment.ts';
 import type { Claims } from './claims.ts';
 import { LEASE_MS } from './leases.ts';
@@ -29,6 +29,8 @@ const SETTLED_MS: Millis = 60_000;
  *  time. */
 const FOR_APPS_EVERY_MS: Millis = 60_000;
 const TICK_MS: Millis = 100;
+/** While nothing is pending. It is short enough to notice a silent holder well before UNCONFIRMED_MS has passed. */
+const SETTLED_TICK_MS: Millis = 1_000;
 
 export type HandOverReason = 'first' | 'died' | 'left' | 'silent' | 'unheard' | 'balance' | 'apps' | ReleaseReason;
 
@@ -91,6 +93,7 @@ export class Grants {
   #handedOverAt: Millis;
   #movedForAppsAt: Millis = Number.NEGATIVE_INFINITY;
   #number = 0;
+  #tickDueAt: Millis = Number.POSITIVE_INFINITY;
 
   constructor(options: {
     readonly self: PeerId;
@@ -132,14 +135,19 @@ export class Grants {
   }
 
   start(now: Millis): GrantEffect[] {
-    return [...this.#adoptOwn(now), ...this.#plan(now), this.#tick()];
+    return [...this.#adoptOwn(now), ...this.#plan(now), this.#tick(now)];
   }
 
-  /** Of what the coordinator granted to itself, or for its pulse: of what others hold. */
-  renewals(whose: 'own' | 'others', now: Millis): Renewal[] {
+  /** To be called after every input: brings the next tick forward if the input has left something to wait for. */
+  hurry(now: Millis): GrantEffect[] {
+    return this.#tickDueAt > now + TICK_MS && !this.#isSettled(now) ? [this.#tick(now)] : [];
+  }
+
+  /** The leases of other peers that the coordinator's next pulse renews. */
+  renewals(now: Millis): Renewal[] {
     const renewals: Renewal[] = [];
     for (const { holder, number, bootId, claimed, confirmedAt } of this.#slots.values()) {
-      if ((holder === this.self) !== (whose === 'own')) continue;
+      if (holder === this.self) continue;
       const heard = this.#pulses.get(holder);
       if (claimed && heard?.bootId === bootId && this.#follows(heard.pulse) && now - confirmedAt < LEASE_MS) renewals.push({ number, echo: heard.pulse.number });
     }
@@ -253,7 +261,7 @@ export class Grants {
         effects.push(this.#revoke(role, slot.holder));
       } else if (!slot.claimed && now - slot.saidAt >= GRANT_EVERY_MS) effects.push(...this.#say(role, slot, now));
     }
-    return [...effects, ...this.#moveForApps(now), ...this.#balance(now), ...this.#plan(now), this.#tick()];
+    return [...effects, ...this.#moveForApps(now), ...this.#balance(now), ...this.#plan(now), this.#tick(now)];
   }
 
   /** Somebody has much and somebody little: one role passes. */
@@ -377,7 +385,19 @@ export class Grants {
     return [{ kind: 'send', to: slot.holder, message: { kind: 'grant', role, term: this.term, number: slot.number, boot: heard.bootId, echo: heard.pulse.number } satisfies GrantMessage }];
   }
 
-  #tick(): GrantEffect {
-    return { kind: 'arm', timer: 'grants', ms: TICK_MS };
+  /** Every role either has a holder that confirms it, or has nobody who could hold it. */
+  #isSettled(now: Millis): boolean {
+    if (this.#isDeaf()) return false;
+    for (const [role, { holder, claimed, confirmedAt }] of this.#slots) {
+      const offer = this.#offers.get(holder);
+      if (!claimed || now - confirmedAt >= LEASE_MS || offer?.roles.includes(role) === false) return false;
+    }
+    return [...this.#vacancies.keys()].every((role) => this.#able(role, now).length === 0);
+  }
+
+  #tick(now: Millis): GrantEffect {
+    const ms = this.#isSettled(now) ? untilNextMultiple(now, SETTLED_TICK_MS) : TICK_MS;
+    this.#tickDueAt = now + ms;
+    return { kind: 'arm', timer: 'grants', ms };
   }
 }

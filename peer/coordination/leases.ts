@@ -15,6 +15,9 @@ import type { Millis } from '../../lib/time.ts';
  *  coordinator's silent death is found after 1.6 s at the earliest, so all roles lapse with it. The next coordinator
  *  gives them back to their holders. */
 export const LEASE_MS: Millis = 1_500;
+/** A coordinator that is alone sends a heartbeat every second and no pulses. Its own leases are longer, so that they
+ *  still survive a stall of the process, and never come close enough to their end for the lease timer to expire. */
+export const ALONE_LEASE_MS: Millis = 3_000;
 /** With less left than this, every ASK_EVERY_MS it is asked for a renewal. */
 const ASK_BELOW_MS: Millis = 900;
 const ASK_EVERY_MS: Millis = 100;
@@ -81,7 +84,15 @@ export class Leases {
       .map(([role, { token }]) => ({ role, number: token.coordinator === coordinator && token.term === term ? token.number : 0 }));
   }
 
-  /** A pulse goes out. The leases that a coordinator gives itself go on with it. */
+  /** Renews the leases that this peer has granted to itself in this term. One that has run out stays that way. */
+  renewOwn(term: Term, lengthMs: Millis, now: Millis): void {
+    for (const [role, lease] of this.#held) {
+      const isOwn = lease.token.coordinator === this.self && lease.token.term === term;
+      if (isOwn && lease.until > now) this.#held.set(role, { ...lease, until: now + lengthMs });
+    }
+  }
+
+  /** A pulse goes out. */
   sent(number: number, now: Millis): void {
     this.#sent.set(number, now);
     for (const [old, at] of this.#sent) {

@@ -79,7 +79,7 @@ export class RoleCalls {
   /** Takes note of what was done by a token. @throws PeerError ROLE_UNAVAILABLE when a greater one was seen */
   admit(role: Role, token: FencingToken): void {
     const seen = this.#seen.get(role);
-    if (seen && compareTokens(token, seen) < 0) throw new PeerError('ROLE_UNAVAILABLE', `${role} has passed to another machine`);
+    if (seen && compareTokens(token, seen) < 0) throw new PeerError('ROLE_UNAVAILABLE', `the ${role} role has moved to another computer`);
     this.#seen.set(role, token);
   }
 
@@ -87,7 +87,7 @@ export class RoleCalls {
   async health(role: Role): Promise<HolderHealth> {
     const { self, holder: holderOf, health, ask } = this.#options;
     const holder = holderOf(role);
-    if (holder === undefined) return { healthy: false, why: 'nobody holds it' };
+    if (holder === undefined) return { healthy: false, why: 'no computer holds it' };
     if (holder === self) return health(role);
     const [why, held] = check.list(await ask(holder, ROLE_METHOD, [role, null, null]), 1);
     const heldMs = held === undefined ? undefined : check.count(held);
@@ -100,7 +100,7 @@ export class RoleCalls {
     for (;;) {
       try {
         const peer = holder(role);
-        if (peer === undefined) throw new PeerError('ROLE_UNAVAILABLE', `no machine holds ${role} now`);
+        if (peer === undefined) throw new PeerError('ROLE_UNAVAILABLE', `no computer currently holds the ${role} role`);
         return await attempt(peer);
       } catch (error) {
         if (!PASSING.has(codeOf(error)) || clock.now() >= deadline) throw error;
@@ -122,18 +122,18 @@ export class RoleCalls {
   }
 
   async #serve(role: Role, method: string, params: unknown): Promise<RoleAnswer> {
-    if (!this.#options.holds(role)) throw new PeerError('ROLE_UNAVAILABLE', `this machine does not hold ${role}`);
+    if (!this.#options.holds(role)) throw new PeerError('ROLE_UNAVAILABLE', `this computer does not hold the ${role} role`);
     const answer = await this.#options.serve(role, method, params);
     // it may have slept while it worked
-    if (!this.#options.holds(role)) throw new PeerError('ROLE_UNAVAILABLE', `this machine held ${role} until a moment ago`);
+    if (!this.#options.holds(role)) throw new PeerError('ROLE_UNAVAILABLE', `this computer no longer holds the ${role} role`);
     return answer;
   }
 
   async #answer(params: unknown): Promise<unknown> {
     const [role, method, given] = check.list(params, 3);
-    if (!isRole(role)) throw new PeerError('UNSUPPORTED', 'this version knows no such role');
+    if (!isRole(role)) throw new PeerError('UNSUPPORTED', 'this version does not support that role');
     if (method === null) {
-      const health: HolderHealth = this.#options.holds(role) ? await this.#options.health(role) : { healthy: false, why: 'it is not held there any more' };
+      const health: HolderHealth = this.#options.holds(role) ? await this.#options.health(role) : { healthy: false, why: 'that computer no longer holds it' };
       return [health.healthy ? null : health.why, ...(health.heldMs === undefined ? [] : [Math.round(health.heldMs)])];
     }
     const { value, token } = await this.#serve(role, check.text(method, METHOD_CHARACTERS_MAX), given);

@@ -168,6 +168,11 @@ export class Ledger {
     return this.#network === null ? this.#united : new Set([...this.#united, this.#network]);
   }
 
+  /** The large delta that is partly merged. */
+  get merging(): Merging | null {
+    return this.#merging;
+  }
+
   /** The disk cannot be written any more. */
   get hasFailed(): boolean {
     return this.#failure !== undefined;
@@ -323,10 +328,10 @@ export class Ledger {
   #checkOwn(changes: readonly Change[]): void {
     for (const { key, value } of changes) {
       if (Buffer.byteLength(key) > KEY_BYTES_MAX || (value?.byteLength ?? 0) > VALUE_BYTES_MAX) {
-        throw new PeerError('TOO_LARGE', 'this is more than one entry can hold; nothing was written');
+        throw new PeerError('TOO_LARGE', 'the change is too large for one entry; nothing was saved');
       }
     }
-    if (this.clock.time + changes.length >= LAMPORT_MAX) throw new PeerError('BUSY', 'the logical clock of this network has run out; nothing can be written any more');
+    if (this.clock.time + changes.length >= LAMPORT_MAX) throw new PeerError('BUSY', "this network's logical clock is exhausted; no more changes can be saved");
   }
 
   /** What was asked for in one network is not merged into another. */
@@ -374,7 +379,7 @@ export class Ledger {
 
   #enter(task: Extract<Task, { kind: 'enter' }>): LedgerEffect[] {
     // somebody here may have written in the moment between
-    if (this.#network !== null && this.#user) return [{ kind: 'refused', task: task.id, error: new PeerError('CANCELLED', 'this network has user data by now') }, ...this.#begin()];
+    if (this.#network !== null && this.#user) return [{ kind: 'refused', task: task.id, error: new PeerError('CANCELLED', 'this network already has user data') }, ...this.#begin()];
     const outcomes = new Map<Task, Outcome>([[task, { kind: 'entered' }]]);
     // Others' operations belong to the network before, and so does what a person said of it: kept, it would bridge the
     // next one to others. Operations that this peer wrote alone go along, since nobody else has seen them. Otherwise a
@@ -415,7 +420,7 @@ export class Ledger {
     // what others said in the network before has no place in this one
     const foreign = this.#queue.filter(({ kind }) => kind === 'append' || kind === 'apply' || kind === 'merge');
     this.#queue = this.#queue.filter((queued) => !foreign.includes(queued));
-    const error = new PeerError('STALE_DELTA', 'this peer has changed networks');
+    const error = new PeerError('STALE_DELTA', 'this computer has switched networks');
     const refused = [...foreign.map(({ id }) => id), this.#mergingTask].map((id) => ({ kind: 'refused' as const, task: id, error }));
     this.#mergingTask = 0;
     return kept ? [{ kind: 'dropped' }, ...refused] : refused;

@@ -26,6 +26,8 @@ export class OtherNetworks {
   readonly #presence: Pick<Presence, 'living' | 'lives'>;
   /** Networks of members whose latest beat came from another network. */
   readonly #of = new Map<PeerId, NetworkId>();
+  /** Members whose network is known from a beat. */
+  readonly #heard = new Set<PeerId>();
   /** Networks that were here since the start. A person may unite one whose peers are away for a moment. */
   readonly #met = new Set<NetworkId>();
 
@@ -38,6 +40,7 @@ export class OtherNetworks {
   /** Notes the network of a beat. @returns whether that is certainly ours. New peers are in none for a while. */
   meet(peer: PeerId, beat: Beat): boolean {
     const meeting = this.#replica.meeting(beat);
+    this.#heard.add(peer);
     if (meeting === 'apart') this.#of.set(peer, beat.network as NetworkId);
     else this.#of.delete(peer);
     return meeting === 'one';
@@ -54,7 +57,14 @@ export class OtherNetworks {
   }
 
   gone(peer: PeerId): void {
+    this.#heard.delete(peer);
     this.#of.delete(peer);
+  }
+
+  /** Whether a member is in a separate network, or could be until its first beat says otherwise. */
+  mayBeApart(peer: PeerId, { isKnown }: { readonly isKnown: boolean }): boolean {
+    if (!this.#options.open) return false;
+    return this.#heard.has(peer) ? this.of(peer) !== undefined : this.#replica.user && !isKnown;
   }
 
   /** Network of a member, if that is another than ours. */
@@ -93,10 +103,10 @@ export class OtherNetworks {
   async unite(other: NetworkId): Promise<void> {
     const { network, networks } = this.#replica;
     if (network === null) {
-      throw new PeerError('BUSY', 'this peer is still looking for its network; try again in a moment');
+      throw new PeerError('BUSY', 'this computer is still looking for its network; try again in a moment');
     }
     if (networks.size >= NETWORKS_MAX) {
-      throw new PeerError('TOO_LARGE', `no more than ${NETWORKS_MAX} networks can be made one`);
+      throw new PeerError('TOO_LARGE', `no more than ${NETWORKS_MAX} networks can be merged`);
     }
     await this.#replica.write([network, other].map((id) => ({ key: uniteKey(id), value: TRUE })));
   }

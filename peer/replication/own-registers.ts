@@ -9,34 +9,61 @@ import { LEAVING_KEY, LEAVING_VALUE } from '../../lib/protocol/leaving.ts';
 import {
   copyKey,
   decodeHolding,
+  descriptionKey,
   encodeCopy,
   encodeHolding,
   type FileDescription,
+  GONE_SUFFIX,
   holdingKey,
+  isGoneKey,
   parseCopyKey,
-  parseHoldingKey,
+  parseDescriptionKey,
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
+import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { compareFullness } from '../../storage/library/fullest.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import { DELETED, recordOf, type Update, withDeletionRecords } from './deletion-records.ts';
+import { FORMER_ID_PREFIX } from './former-ids.ts';
 import type { Replica } from './replica.ts';
-import type { Change } from './transaction.ts';
+import { TRUE } from './replication.ts';
 
 /** Registers in one write, so that songs show while a long scan still runs. */
 const CHANGES_MAX = 256;
 
-/** Sounds and mixes lie below `holding/` too, and are no files. */
-const isOfSuggestions = (key: string): boolean => key.startsWith('holding/') && parseHoldingKey(key) === undefined;
+/** Sounds, mixes and supported features are stored below `holding/` too. */
+const isOtherHolding = (key: string): boolean =>
+  key.startsWith('holding/') && !key.startsWith(FORMER_ID_PREFIX) && parseDescriptionKey(key) === undefined;
+
+/** The same audio and cue track have the same position, whichever file they are in. */
+function positionOf(key: string): string {
+  const [, song, , track = ''] = key.split('/');
+  return `${song}/${track}`;
+}
+
+/** Of two copies of a file, the one with the better cue sheet supplies the tracks. */
+export function fullerTracks(a: readonly FileDescription[], b: readonly FileDescription[]): readonly FileDescription[] {
+  if (!a[0] || !b[0]) return a[0] ? a : b;
+  return (compareFullness(a[0], b[0]) || b.length - a.length) <= 0 ? a : b;
+}
+
+/** A file as it was announced. */
+export interface Announced {
+  readonly song: SongId;
+  readonly file: FileId;
+  readonly cueTracks: number;
+}
 
 export class OwnRegisters {
   readonly #replica: Replica;
   readonly #store: OperationStore;
   readonly #files: FileStore;
+  readonly #clock: Pick<Clock, 'wall'>;
   readonly #copies: () => Iterable<readonly [PayloadId, readonly FileId[]]>;
   readonly #onCopyGone: (payload: PayloadId) => void;
   #leaving = false;
-  readonly #pending = new Map<string, Value | null>();
+  readonly #pending = new Map<string, Update>();
   /** Registers that were reported while a reconciliation reads: what it read of them may be older. */
   #reported: Set<string> | undefined;
   #reconciling: Promise<void> = Promise.resolve();
@@ -50,6 +77,7 @@ export class OwnRegisters {
     readonly replica: Replica;
     readonly store: OperationStore;
     readonly files: FileStore;
+    readonly clock: Pick<Clock, 'wall'>;
     /** Payloads that the cache holds whole, each with the files that can be given whole. */
     readonly copies: () => Iterable<readonly [PayloadId, readonly FileId[]]>;
     /** A copy that this machine had said to have is not whole any more. */
@@ -59,18 +87,35 @@ export class OwnRegisters {
     this.#replica = options.replica;
     this.#store = options.store;
     this.#files = options.files;
+    this.#clock = options.clock;
     this.#copies = options.copies;
     this.#onCopyGone = options.onCopyGone;
     this.#onError = options.onError;
   }
 
+  /** Announces a file or one of its cue tracks, and removes any record of its deletion. */
   found(description: FileDescription): void {
-    this.#report(holdingKey(description.song, description.file), encodeHolding(description));
+    this.#report(descriptionKey(description), encodeHolding(description));
   }
 
-  /** A path is gone; its file may have another one. */
-  async lost({ song, file }: { readonly song: SongId; readonly file: FileId }): Promise<void> {
-    if ((await this.#files.pathsOfFile(file)).length === 0) this.#report(holdingKey(song, file), null);
+  /** A path is gone; its file may have another one. If not, the file and its cue tracks are recorded as deleted. */
+  async lost({ song, file }: { readonly song: SongId; readonly file: FileId }, cueTracks = 0): Promise<void> {
+    if ((await this.#files.pathsOfFile(file)).length > 0) return;
+    this.#report(holdingKey(song, file), DELETED);
+    this.lostTracks({ song, file, cueTracks }, 0);
+  }
+
+  /** Records the cue tracks after the first `remaining` as deleted. */
+  lostTracks({ song, file, cueTracks }: Announced, remaining: number): void {
+    for (let i = remaining + 1; i <= cueTracks; i++) this.#report(`${holdingKey(song, file)}/${i}`, DELETED);
+  }
+
+  /** Withdraws a file that lives on with other tags. Only cue tracks that its successor lacks leave a record. */
+  replaced(before: Announced, successorTracks: number): void {
+    const key = holdingKey(before.song, before.file);
+    this.#report(key, null);
+    for (let i = 1; i <= Math.min(before.cueTracks, successorTracks); i++) this.#report(`${key}/${i}`, null);
+    this.lostTracks(before, successorTracks);
   }
 
   /** @param files those that can be given whole */
@@ -107,7 +152,7 @@ export class OwnRegisters {
     return this.#enqueue({ files: true });
   }
 
-  /** Likewise of `copy` and `leaving` alone, whose truth is known without a scan. */
+  /** Likewise of `copy`, `leaving` and former network ids alone, whose truth is known without a scan. */
   reconcileCopies(): Promise<void> {
     return this.#enqueue({ files: false });
   }
@@ -121,39 +166,70 @@ export class OwnRegisters {
     const reported = new Set<string>();
     this.#reported = reported;
     const failed = this.#failed;
-    const correct = (key: string, value: Value | null): void => {
-      if (!reported.has(key)) this.#set(key, value);
-    };
-    const truth = new Map<string, Value>();
-    if (withFiles) {
-      for await (const { description } of this.#files.all()) {
-        if (!description) continue;
-        const key = holdingKey(description.song, description.file);
-        const other = truth.get(key);
-        if (!other || compareFullness(description, decodeHolding(description, other)) < 0)
-          truth.set(key, encodeHolding(description));
-      }
-    }
+    const truth = withFiles ? await this.#descriptions() : new Map<string, Value>();
+    const corrections = new Map<string, Update>();
     for (const [payload, files] of this.#copies()) truth.set(copyKey(payload), encodeCopy(files));
+    for (const id of this.#replica.formerIds.own) truth.set(FORMER_ID_PREFIX + id, TRUE);
     if (this.#leaving) truth.set(LEAVING_KEY, LEAVING_VALUE);
-    for (const prefix of [...(withFiles ? ['holding/'] : []), 'copy/', `${LEAVING_KEY}\0`]) {
+    /** Keys that are true and already have a value, though perhaps an outdated one. */
+    const announced = new Set<string>();
+    const withdrawn: string[] = [];
+    for (const prefix of [withFiles ? 'holding/' : FORMER_ID_PREFIX, 'copy/', `${LEAVING_KEY}\0`]) {
       for await (const operations of this.#store.registers(prefix)) {
         for (const { origin, key, value } of operations) {
-          if (origin !== this.#replica.self || isOfSuggestions(key)) continue;
+          if (origin !== this.#replica.self || value === null || isOtherHolding(key)) continue;
+          if (isGoneKey(key)) {
+            // Announcing the file again removes its record. Records of files that are not here always stay.
+            const liveKey = key.slice(0, -GONE_SUFFIX.length);
+            const live = truth.get(liveKey);
+            if (live) corrections.set(liveKey, live);
+            continue;
+          }
           const real = truth.get(key) ?? null;
-          truth.delete(key);
-          const same = real === value || (real !== null && value !== null && Buffer.compare(real, value) === 0);
-          if (!same) correct(key, real);
+          if (real) announced.add(key);
+          else if (parseDescriptionKey(key)) withdrawn.push(key);
+          if (!real || Buffer.compare(real, value) !== 0) corrections.set(key, real);
           const payload = parseCopyKey(key);
-          if (payload && value && !real) this.#onCopyGone(payload);
+          if (payload && !real) this.#onCopyGone(payload);
         }
       }
     }
-    for (const [key, value] of truth) correct(key, value);
+    const arrivals = new Map<string, number>();
+    for (const [key, value] of truth) {
+      if (announced.has(key)) continue;
+      corrections.set(key, value);
+      if (withdrawn.length > 0) arrivals.set(positionOf(key), (arrivals.get(positionOf(key)) ?? 0) + 1);
+    }
+    // A description was edited, not deleted, if a file with the same audio has arrived in its place.
+    for (const key of withdrawn) {
+      const successors = arrivals.get(positionOf(key)) ?? 0;
+      if (successors > 0) arrivals.set(positionOf(key), successors - 1);
+      else corrections.set(key, DELETED);
+    }
+    // Sorting keeps the registers of one song together, and so in one batch.
+    for (const [key, update] of [...corrections].sort(([a], [b]) => (a < b ? -1 : 1))) {
+      if (!reported.has(key)) this.#set(key, update);
+    }
     if (withFiles) await this.#answerForgets();
     this.#reported = undefined;
     await this.settled();
     if (withFiles) this.#madeGood = failed;
+  }
+
+  /** The registers that describe the files on this disk and their cue tracks. */
+  async #descriptions(): Promise<Map<string, Value>> {
+    const values = new Map<string, Value>();
+    const tracks = new Map<string, readonly FileDescription[]>();
+    for await (const { description, cue } of this.#files.all()) {
+      if (!description) continue;
+      const key = holdingKey(description.song, description.file);
+      const other = values.get(key);
+      if (!other || compareFullness(description, decodeHolding(description, other)) < 0)
+        values.set(key, encodeHolding(description));
+      if (cue) tracks.set(key, fullerTracks(tracks.get(key) ?? [], cue.tracks));
+    }
+    for (const track of [...tracks.values()].flat()) values.set(descriptionKey(track), encodeHolding(track));
+    return values;
   }
 
   /** Somebody told the network that this machine would not return, and it is here. */
@@ -176,26 +252,45 @@ export class OwnRegisters {
     while (this.#writing) await this.#writing;
   }
 
-  #report(key: string, value: Value | null): void {
+  #report(key: string, value: Update): void {
     this.#reported?.add(key);
     this.#set(key, value);
   }
 
-  #set(key: string, value: Value | null): void {
+  #set(key: string, value: Update): void {
+    const unwritten = this.#pending.get(key);
+    // The record of a deletion holds the last description, which may still be waiting here.
+    const record = value === DELETED && unwritten instanceof Uint8Array && recordOf(key, unwritten, this.#clock.wall());
+    if (record) this.#pending.set(key + GONE_SUFFIX, record);
+    else if (value !== DELETED) this.#pending.delete(key + GONE_SUFFIX);
     this.#pending.set(key, value);
     this.#writing ??= this.#write();
   }
 
+  /** Takes the next updates from the queue. A batch never ends between two registers of the same song. */
+  #takeBatch(): Map<string, Update> {
+    const batch = new Map<string, Update>();
+    let lastSong: SongId | undefined;
+    for (const [key, update] of this.#pending) {
+      const song = parseDescriptionKey(key)?.song;
+      if (batch.size >= CHANGES_MAX && (song === undefined || song !== lastSong)) break;
+      batch.set(key, update);
+      this.#pending.delete(key);
+      lastSong = song;
+    }
+    return batch;
+  }
+
   async #write(): Promise<void> {
+    // Let the caller finish reporting, so that a file and its cue tracks are written together.
+    await Promise.resolve();
     while (this.#pending.size > 0) {
-      const changes: Change[] = [];
-      for (const [key, value] of this.#pending) {
-        changes.push({ key, value });
-        if (changes.length === CHANGES_MAX) break;
-      }
-      for (const { key } of changes) this.#pending.delete(key);
       try {
-        await this.#replica.write(changes);
+        const context = { store: this.#store, self: this.#replica.self, wallMs: this.#clock.wall() };
+        const changes = await withDeletionRecords(this.#takeBatch(), context);
+        // `setLeaving` may have been called while the records were read.
+        const leaving = { key: LEAVING_KEY, value: this.#leaving ? LEAVING_VALUE : null };
+        await this.#replica.write(changes.map((change) => (change.key === LEAVING_KEY ? leaving : change)));
       } catch (error) {
         // the next reconciliation finds what is missing; among clones it waits until only one is left
         this.#failed += 1;

@@ -5,7 +5,7 @@
 //
 // Pure: whoever runs it carries the questions over a stream, or through a simulated network.
 import type { PeerId } from '../../lib/ids.ts';
-import { covers, headOf, type Vector } from '../../lib/protocol/vector.ts';
+import { covers, distance, type Vector } from '../../lib/protocol/vector.ts';
 
 /** Origins in one question for vectors, and pairs of (origin, hash) in one frame of some 36 KB. */
 export const ORIGINS_PER_QUESTION = 1_000;
@@ -70,12 +70,6 @@ function differingOrigins(ours: ReadonlyMap<PeerId, Uint8Array>, theirs: Readonl
   for (const origin of ours.keys()) if (!theirs.has(origin)) differing.push(origin);
   return differing;
 }
-
-const distance = (ours: Vector, theirs: Vector): number => {
-  let operations = 0;
-  for (const [epoch, head] of theirs) operations += Math.max(0, head - headOf(ours, epoch));
-  return operations;
-};
 
 const mismatch = (): never => {
   throw new Error('an answer to another question');

@@ -9,6 +9,7 @@ import type { Random } from '../../lib/random.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { Vector } from '../../lib/protocol/vector.ts';
 import type { Aside } from '../../storage/aside.ts';
+import { isDownload } from '../../storage/downloads.ts';
 import type { Merging } from '../../storage/operation-batch.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Salvaged } from '../../storage/salvage.ts';
@@ -16,23 +17,18 @@ import { Driver } from '../../lib/driver.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
 import type { Outcome, PieceRead } from './ledger.ts';
 import type { Meeting } from './networks.ts';
-import { operationsOf } from './delta-frames.ts';
+import { type OpenDelta, operationsOf } from './delta-frames.ts';
+import { FormerIds } from './former-ids.ts';
 import { Replication, type ReplicationEffect, type ReplicationInput, type ReplicationTimer } from './replication.ts';
 import type { Change, Delta, RegisterChange } from './transaction.ts';
+import { Transfers } from './transfers.ts';
 
 /** What the replica does not carry out itself. */
-export type NetworkEffect = Exclude<ReplicationEffect, { readonly kind: 'arm' | 'read' | 'gather' | 'commit' | 'done' | 'refused' | 'acknowledged' | 'changed' | 'dropped' }>;
+export type NetworkEffect = { readonly kind: 'progress' } | Exclude<ReplicationEffect, { readonly kind: 'arm' | 'read' | 'gather' | 'commit' | 'done' | 'refused' | 'acknowledged' | 'changed' | 'dropped' }>;
 
 /** What of the machine's input comes from the network; the time is added here. */
 export type NetworkInput = Untimed<Extract<ReplicationInput, { readonly kind: 'started' | 'beat' | 'operations' | 'asked' | 'answered' | 'linked' | 'gone' | 'behind' | 'pulled' | 'cloned' }>>;
 type Untimed<T> = T extends { readonly now: number } ? Omit<T, 'now'> : never;
-
-/** A delta that is being read. */
-export interface OpenDelta {
-  readonly vector: Vector;
-  readonly operations: AsyncGenerator<Operation[]>;
-  close(): Promise<void>;
-}
 
 export interface ReplicaListener {
   /** Registers got other winners, on disk. */
@@ -49,7 +45,7 @@ export interface ReplicaOptions {
   readonly carryOut: (effect: NetworkEffect) => void;
 }
 
-const CLOSED_LINE = 'nothing was written, because this peer is stopping or changes its network; try again in a moment';
+const CLOSED_LINE = 'nothing was saved because spotify-peer is stopping or switching networks; try again in a moment';
 
 interface Waiter {
   readonly resolve: (outcome: Outcome) => void;
@@ -60,6 +56,8 @@ export class Replica {
   readonly self: PeerId;
   /** What the disk had lost at this start, and what was done about it. */
   readonly salvaged: Salvaged | null;
+  readonly formerIds: FormerIds;
+  readonly transfers: Transfers;
   readonly #store: OperationStore;
   readonly #machine: Replication;
   readonly #driver: Driver<Replication, ReplicationTimer, ReplicationInput, ReplicationEffect>;
@@ -68,8 +66,6 @@ export class Replica {
   readonly #waiters = new Map<number, Waiter>();
   readonly #users = new Map<number, { readonly resolve: (how: Acknowledgement) => void; readonly reject: (error: unknown) => void }>();
   #lastTask = 0;
-  /** What lies aside of the delta that is being merged. */
-  #merging: string | undefined;
   /** The read or commit under way. */
   #disk: Promise<void> = Promise.resolve();
   #closed = false;
@@ -77,6 +73,9 @@ export class Replica {
   private constructor({ self, store, clock, carryOut, salvaged }: ReplicaOptions & { readonly salvaged: Salvaged | null }, machine: Replication) {
     this.self = self;
     this.salvaged = salvaged;
+    this.formerIds = new FormerIds(store);
+    this.#listeners.add(this.formerIds);
+    this.transfers = new Transfers(this, store.downloads, () => carryOut({ kind: 'progress' }));
     this.#store = store;
     this.#machine = machine;
     this.#carryOut = carryOut;
@@ -152,6 +151,11 @@ export class Replica {
     return this.#store.aside;
   }
 
+  /** The large delta that is partly merged. */
+  get merging(): Merging | null {
+    return this.#machine.ledger.merging;
+  }
+
   /** Writes of users that no other peer confirmed in time, since the start. */
   get localOnly(): number {
     return this.#machine.localOnly;
@@ -216,14 +220,16 @@ export class Replica {
   /** What `base` does not cover of `origin`. The vector is known at once, the operations are read as they are taken, all
    *  from one snapshot, so that no operation beyond the vector slips in. Close it: an open snapshot keeps LevelDB from
    *  forgetting anything.
+   *  @param until limits the operations to a part of the vector
    *  @throws PeerError BUSY while that origin is half merged */
-  async delta(origin: PeerId, base: Vector): Promise<OpenDelta> {
+  async delta(origin: PeerId, base: Vector, until = (vector: Vector) => vector): Promise<OpenDelta> {
     let snapshot: ReturnType<OperationStore['snapshot']> | undefined;
     // in the moment in which the vector is told no batch is under way, so snapshot and vector belong together
     const outcome = await this.#task((id) => ({ kind: 'task', task: { kind: 'view', id, origin } }), () => (snapshot = this.#store.snapshot()));
     if (outcome.kind !== 'viewed' || !snapshot) throw new Error('a view shows a vector');
     const taken = snapshot;
-    return { vector: outcome.vector, operations: this.#store.beyond(origin, base, outcome.vector, taken), close: () => taken.close() };
+    const operations = this.#store.beyond(origin, base, until(outcome.vector), taken);
+    return { vector: outcome.vector, operations, close: () => taken.close() };
   }
 
   /** Gives a state without a network the id of one. */
@@ -247,6 +253,7 @@ export class Replica {
     this.#closed = true;
     this.#driver.stop();
     await this.#store.aside.close();
+    await this.#store.downloads.close();
     const closed = new PeerError('CLOSED', CLOSED_LINE);
     for (const { reject } of this.#waiters.values()) reject(closed);
     // nobody else's word comes any more for what is on this disk
@@ -287,9 +294,11 @@ export class Replica {
       case 'commit':
         this.#onDisk(async () => {
           const { batch } = effect;
+          const { merging } = this;
           await this.#store.commit(batch);
-          if (batch.merging) this.#merging = batch.merging.aside;
-          else if (this.#merging && (batch.merging === null || batch.drop)) await this.#store.aside.remove(this.#merging);
+          const isOver = batch.merging?.aside !== merging?.aside && (batch.merging !== undefined || batch.drop);
+          if (merging && isOver) await this.#removeMerged(merging);
+          if (batch.merging) this.#carryOut({ kind: 'progress' });
           return { kind: 'committed' };
         });
         return;
@@ -329,7 +338,17 @@ export class Replica {
     );
   }
 
+  async #removeMerged({ aside, origin }: Merging): Promise<void> {
+    // A file that can't be removed is no reason to stop writing: it is discarded when it is next looked at.
+    if (isDownload(aside)) await this.#store.downloads.remove(origin).catch(() => undefined);
+    else await this.#store.aside.remove(aside);
+  }
+
   async #piece({ aside, origin, done }: Merging): Promise<PieceRead> {
+    if (isDownload(aside)) {
+      const sorted = await this.#store.downloads.piece(origin, done);
+      return { operations: sorted, held: await this.#store.heldNearby(sorted) };
+    }
     const frames = await this.#store.aside.piece(aside, done);
     const operations = frames.flatMap((frame) => operationsOf(origin, frame));
     return { operations, held: await this.#store.held(operations) };

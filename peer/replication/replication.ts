@@ -337,7 +337,7 @@ export class Replication {
 
   #writeOwn(task: Task, now: Millis): ReplicationEffect[] {
     if (this.#isSettled) return this.#task(task, now);
-    return [{ kind: 'refused', task: task.id, error: new PeerError('CLONE', 'another process lives with this identity') }];
+    return [{ kind: 'refused', task: task.id, error: new PeerError('CLONE', 'another running process has the same identity') }];
   }
 
   // --- wiring

@@ -3,21 +3,21 @@
 import { checker } from '../../lib/check.ts';
 import { encode } from '../../lib/codec.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
-import { type EpochId, idToBytes, type NetworkId, type PeerId, randomId } from '../../lib/ids.ts';
-import { DELTA_BYTES_MAX, NETWORKS_MAX, OPERATIONS_PER_FRAME, ORIGINS_MAX } from '../../lib/limits.ts';
+import { type EpochId, idToBytes, type NetworkId, type PeerId } from '../../lib/ids.ts';
+import { NETWORKS_MAX, OPERATIONS_PER_FRAME, ORIGINS_MAX } from '../../lib/limits.ts';
 import { fromTuple, type Operation, toTuple } from '../../lib/protocol/operation.ts';
-import { covers, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/protocol/vector.ts';
+import { covers, distance, EMPTY_VECTOR, type Vector, vectorFromTuples, vectorToTuples } from '../../lib/protocol/vector.ts';
 import type { SyncLink } from '../transport/paths.ts';
 import type { Handler, RequestContext } from '../transport/stream/connection.ts';
-import { deltaFrames, operationsOf, unframe } from './delta-frames.ts';
+import { fitsFrame, operationFrames, unframe, vectorFrame, vectorIn } from './delta-frames.ts';
+import { IncomingDelta } from './incoming-delta.ts';
+import { type AskForPart, fetchPart, partFrames } from './parts.ts';
 import { type Answer, ORIGINS_PER_QUESTION, pull, type Question } from './pull.ts';
 import type { Replica } from './replica.ts';
-import type { Delta } from './transaction.ts';
+import { IN_MEMORY_OPERATIONS } from './transfers.ts';
 
 const check = checker('BAD_MESSAGE');
 
-/** A delta of more frames than this is put aside on the disk before it is merged. */
-const IN_MEMORY_FRAMES = 8;
 /** Of one user's write, sent along with the question to keep it. More come by a pull. */
 const KEEP_OPERATIONS_MAX = OPERATIONS_PER_FRAME;
 const KEEP_BYTES_MAX = 64 * 1024;
@@ -33,6 +33,7 @@ export interface SyncEvents {
  *  - `sync.hashes` [networks, root]: frames of [[origin, hash], …], every origin that is known; none where roots are equal
  *  - `sync.vectors` [networks, origin, …]: a frame [[epoch, head], …] for each, in that order
  *  - `sync.delta` [networks, origin, base]: first frame the vector, then frames of operation tuples
+ *  - `sync.part` [networks, origin, bucket hashes, [[epoch, after], …], positions]: see parts.ts
  *  - `sync.behind` [networks]: a notice that the sender holds more than we do
  *  - `sync.keep` [networks, epoch, seq, [operation, …]]: true once the sender's own log is on this disk up to there */
 export function syncHandlers(replica: Replica, events: SyncEvents): ReadonlyMap<string, Handler> {
@@ -50,6 +51,7 @@ export function syncHandlers(replica: Replica, events: SyncEvents): ReadonlyMap<
     return { kind: 'stream', frames: vectorFrames(replica, origins.map((origin) => check.id<PeerId>(origin))) };
   });
   handle('sync.delta', ([origin, base]) => ({ kind: 'stream', frames: framesOf(replica, check.id<PeerId>(origin), vectorFromTuples(base)) }));
+  handle('sync.part', (params) => ({ kind: 'stream', frames: partFrames(replica, params) }));
   handle('sync.behind', (_params, { peer }) => {
     events.behind(peer);
     return { kind: 'value', value: null };
@@ -68,7 +70,7 @@ function checkNetworks(replica: Replica, raw: unknown): void {
   const networks = check.list(raw);
   if (networks.length > NETWORKS_MAX) check.fail('too many networks');
   const ours = replica.networks;
-  if (!networks.some((network) => ours.has(check.id<NetworkId>(network)))) throw new PeerError('OTHER_NETWORK', 'this peer belongs to another network of the same name');
+  if (!networks.some((network) => ours.has(check.id<NetworkId>(network)))) throw new PeerError('OTHER_NETWORK', 'this peer belongs to another network with the same name');
 }
 
 /** The smallest first: it is the one that everybody goes by. */
@@ -84,13 +86,14 @@ async function* hashFrames(replica: Replica, root: Uint8Array): AsyncGenerator<U
 }
 
 async function* vectorFrames(replica: Replica, origins: readonly PeerId[]): AsyncGenerator<Uint8Array> {
-  for (const origin of origins) yield encode(vectorToTuples(replica.vector(origin)));
+  for (const origin of origins) yield vectorFrame(replica.vector(origin));
 }
 
 async function* framesOf(replica: Replica, origin: PeerId, base: Vector): AsyncGenerator<Uint8Array> {
   const { vector, operations, close } = await replica.delta(origin, base);
   try {
-    yield* deltaFrames(vector, operations);
+    yield vectorFrame(vector);
+    if (fitsFrame(vector)) yield* operationFrames(operations);
   } finally {
     await operations.return(undefined);
     await close();
@@ -101,15 +104,23 @@ export interface Pulled {
   readonly operations: number;
   /** Was everything had that the other side held more? */
   readonly whole: boolean;
+  /** Why an origin was left out, unless that was only a matter of timing. */
+  readonly failure?: unknown;
 }
 
 /** Pulls everything that the peer behind `link` holds more, or of `origin` alone. */
 export async function pullFrom(replica: Replica, link: SyncLink, origin: PeerId | null): Promise<Pulled> {
   const pulling = pull(replica, origin);
   let whole = true;
+  let failure: unknown;
+  const skip = (error: unknown): void => {
+    if (!OF_ONE_ORIGIN.has(codeOf(error))) throw error;
+    whole = false;
+    if (!TEMPORARY.has(codeOf(error))) failure ??= error;
+  };
   for (let next = pulling.next(); ; ) {
-    if (next.done) return { operations: next.value, whole };
-    next = pulling.next(await ask(replica, link, next.value, () => (whole = false)));
+    if (next.done) return { operations: next.value, whole, ...(failure !== undefined && { failure }) };
+    next = pulling.next(await ask(replica, link, next.value, skip));
   }
 }
 
@@ -117,8 +128,9 @@ export async function pullFrom(replica: Replica, link: SyncLink, origin: PeerId 
  *  @throws PeerError BUSY for an origin that is half merged there */
 export async function pullBeside(replica: Replica, other: Replica): Promise<void> {
   for (const [origin, there] of other.origins) {
-    const base = replica.vector(origin);
-    if (!covers(base, there)) await new IncomingDelta(replica, { origin, base }).take(framesOf(other, origin, base));
+    if (covers(replica.vector(origin), there)) continue;
+    const { transfers } = replica;
+    await transfers.exclusively(origin, () => transfers.fetch(origin, (params) => partFrames(other, params)));
   }
 }
 
@@ -130,28 +142,38 @@ export async function askToKeep(replica: Replica, link: SyncLink, operations: re
   return (await link.request('sync.keep', [networksOf(replica), idToBytes(last.epoch), last.seq, sent.map(toTuple)])) === true;
 }
 
-/** @param skip says that an origin cannot be had now */
-async function ask(replica: Replica, link: SyncLink, question: Question, skip: () => void): Promise<Answer> {
+/** @param skip takes the error of an origin that cannot be had now, and rethrows any other */
+async function ask(replica: Replica, link: SyncLink, question: Question, skip: Skip): Promise<Answer> {
   const networks = networksOf(replica);
   switch (question.kind) {
     case 'hashes':
       return { kind: 'hashes', hashes: await hashes(link, [networks, replica.root]) };
     case 'vectors': {
-      const vectors: Vector[] = [];
+      const vectors: (Vector | null)[] = [];
       for await (const frame of link.requestStream('sync.vectors', [networks, ...question.origins.map(idToBytes)])) {
         vectors.push(readableVector(frame, skip));
         if (vectors.length > question.origins.length) check.fail('more vectors than were asked for');
       }
       if (vectors.length < question.origins.length) check.fail('a vector is missing');
-      return { kind: 'vectors', vectors };
+      const complete: Vector[] = [];
+      for (const [i, origin] of question.origins.entries()) {
+        const there = vectors[i];
+        const fits = there && (fitsFrame(replica.vector(origin)) || covers(there, replica.vector(origin)));
+        // With a vector that only we hold in full, this also finds out whether the other peer could ever fetch it.
+        complete.push(fits ? there : await largeVector(replica, link, origin).catch((error: unknown) => {
+          skip(error);
+          return there ?? EMPTY_VECTOR;
+        }));
+      }
+      return { kind: 'vectors', vectors: complete };
     }
     case 'delta':
       try {
-        const frames = link.requestStream('sync.delta', [networks, idToBytes(question.origin), vectorToTuples(question.base)]);
-        return { kind: 'delta', operations: await new IncomingDelta(replica, question).take(frames) };
+        const { origin } = question;
+        const operations = await replica.transfers.exclusively(origin, () => fetchDelta(replica, link, origin));
+        return { kind: 'delta', operations };
       } catch (error) {
-        if (!OF_ONE_ORIGIN.has(codeOf(error) ?? '')) throw error;
-        skip();
+        skip(error);
         return { kind: 'delta', operations: 0 };
       }
     case 'behind':
@@ -160,16 +182,68 @@ async function ask(replica: Replica, link: SyncLink, question: Question, skip: (
   }
 }
 
-/** One origin that cannot be had now, that has moved on here meanwhile, or that nobody can read holds up no other: the next beats
- *  tell what is missing. */
-const OF_ONE_ORIGIN = new Set(['BAD_MESSAGE', 'BAD_OPERATION', 'BUSY', 'STALE_DELTA']);
+type Skip = (error: unknown) => void;
 
-function readableVector(frame: Uint8Array, skip: () => void): Vector {
+/** The origin cannot be had now, or has moved on here meanwhile: the next beats tell what is missing. */
+const TEMPORARY: ReadonlySet<string | undefined> = new Set(['BUSY', 'STALE_DELTA']);
+/** Errors that concern one origin, and so hold up no other. */
+const OF_ONE_ORIGIN = new Set([...TEMPORARY, 'BAD_MESSAGE', 'BAD_OPERATION', 'TOO_LARGE']);
+
+function readableVector(frame: Uint8Array, skip: Skip): Vector | null {
   try {
-    return vectorFromTuples(unframe(frame));
-  } catch {
-    skip();
+    return vectorIn(frame);
+  } catch (error) {
+    skip(error);
     return EMPTY_VECTOR;
+  }
+}
+
+const partsOver = (replica: Replica, link: SyncLink): AskForPart => (params) =>
+  link.requestStream('sync.part', [networksOf(replica), ...params]);
+
+const needsUpdate = (): PeerError =>
+  new PeerError('TOO_LARGE', "that computer's version can't sync a history this long; update spotify-peer there");
+
+async function largeVector(replica: Replica, link: SyncLink, origin: PeerId): Promise<Vector> {
+  const request = { origin, known: replica.vector(origin), after: EMPTY_VECTOR, positions: 0 };
+  try {
+    return (await fetchPart(partsOver(replica, link), request)).vector;
+  } catch (error) {
+    throw codeOf(error) === 'UNSUPPORTED' ? needsUpdate() : error;
+  }
+}
+
+/** A small delta takes one request. A large one comes in parts, unless the other peer runs a released version.
+ *  @returns how many operations came */
+async function fetchDelta(replica: Replica, link: SyncLink, origin: PeerId): Promise<number> {
+  const { transfers } = replica;
+  if (fitsFrame(replica.vector(origin)) && !(await transfers.resumable(origin))) {
+    const operations = await fetchWhole(replica, link, origin, IN_MEMORY_OPERATIONS);
+    if (operations !== null) return operations;
+  }
+  try {
+    return await transfers.fetch(origin, partsOver(replica, link));
+  } catch (error) {
+    if (codeOf(error) !== 'UNSUPPORTED') throw error;
+  }
+  const operations = fitsFrame(replica.vector(origin)) ? await fetchWhole(replica, link, origin, Infinity) : null;
+  if (operations === null) throw needsUpdate();
+  await transfers.resumable(origin); // deletes parts that are no longer needed
+  return operations;
+}
+
+/** @returns how many operations came, or null if the delta spans more than `limit` log positions */
+async function fetchWhole(replica: Replica, link: SyncLink, origin: PeerId, limit: number): Promise<number | null> {
+  const base = replica.vector(origin);
+  const incoming = new IncomingDelta(replica, { origin, base });
+  const frames = link.requestStream('sync.delta', [networksOf(replica), idToBytes(origin), vectorToTuples(base)]);
+  try {
+    const first = await frames.next();
+    if (first.done) return 0;
+    const vector = vectorIn(first.value);
+    return vector && distance(base, vector) <= limit ? await incoming.take(vector, frames) : null;
+  } finally {
+    await frames.return();
   }
 }
 
@@ -185,64 +259,4 @@ async function hashes(link: SyncLink, params: readonly unknown[]): Promise<Reado
     if (theirs.size > ORIGINS_MAX) check.fail('too many origins');
   }
   return theirs;
-}
-
-/** A delta on its way in: in memory while it is small, aside on the disk when it grows. Only a whole one is applied: a stream
- *  that ends early throws. */
-class IncomingDelta {
-  readonly #replica: Replica;
-  readonly #origin: PeerId;
-  readonly #base: Vector;
-
-  constructor(replica: Replica, { origin, base }: Pick<Delta, 'origin' | 'base'>) {
-    this.#replica = replica;
-    this.#origin = origin;
-    this.#base = base;
-  }
-
-  /** @returns how many operations came */
-  async take(frames: AsyncGenerator<Uint8Array>): Promise<number> {
-    const { network } = this.#replica;
-    const first = await frames.next();
-    if (first.done) return 0;
-    const vector = vectorFromTuples(unframe(first.value));
-    const small: Uint8Array[] = [];
-    for (let next = await frames.next(); !next.done; next = await frames.next()) {
-      small.push(next.value);
-      if (small.length > IN_MEMORY_FRAMES) return this.#large(vector, small, frames, network);
-    }
-    const operations = small.flatMap((frame) => operationsOf(this.#origin, frame));
-    await this.#replica.apply({ origin: this.#origin, base: this.#base, vector, operations }, network);
-    return operations.length;
-  }
-
-  async #large(vector: Vector, begun: readonly Uint8Array[], rest: AsyncGenerator<Uint8Array>, network: NetworkId | null): Promise<number> {
-    const name = randomId();
-    const writer = await this.#replica.aside.create(name);
-    let bytes = 0;
-    let operations = 0;
-    let pieces = 0;
-    const add = async (frame: Uint8Array): Promise<void> => {
-      bytes += frame.byteLength;
-      if (bytes > DELTA_BYTES_MAX) check.fail('an endless delta');
-      // a malformed operation has to be met before anything is merged
-      operations += operationsOf(this.#origin, frame).length;
-      await writer.add(frame);
-    };
-    try {
-      for (const frame of begun) await add(frame);
-      for await (const frame of rest) await add(frame);
-      pieces = await writer.finish();
-    } finally {
-      await writer.close();
-    }
-    try {
-      await this.#replica.merge({ origin: this.#origin, base: this.#base, vector }, { aside: name, pieces, network });
-    } catch (error) {
-      // refused before it began; one that a disk stopped in the middle goes on at the next start
-      if (codeOf(error) === 'STALE_DELTA') await this.#replica.aside.remove(name);
-      throw error;
-    }
-    return operations;
-  }
 }

@@ -10,6 +10,7 @@ import type { Handler } from '../transport/stream/connection.ts';
 import type { NetworkEffect, Replica } from './replica.ts';
 import type { News } from './replication.ts';
 import type { Settled } from './settled.ts';
+import { type SyncFailure, SyncFailures } from './sync-failures.ts';
 import { askToKeep, pullFrom, syncHandlers } from './sync.ts';
 
 export interface TrafficOptions {
@@ -23,6 +24,8 @@ export interface TrafficOptions {
   readonly onNetwork: () => void;
   /** Called if this machine runs with the identity of another, and has to take a new one. */
   readonly onClone: () => void;
+  /** Called every few seconds during a large transfer. */
+  readonly onProgress: () => void;
   readonly log: Log;
   readonly trouble: (what: string) => (error: unknown) => void;
 }
@@ -30,14 +33,29 @@ export interface TrafficOptions {
 /** Codes of errors that end a sync and that nobody needs to know of. */
 const EXPECTED: ReadonlySet<string | undefined> = new Set(['OTHER_NETWORK', 'WRONG_PEER']);
 
+const PROGRESS_EVERY_MS = 5_000;
+
 export class Traffic {
   readonly #options: TrafficOptions;
   /** Peers that wait for the word that their writes are on this disk, by the number of the question. */
   readonly #asked = new Map<number, (held: boolean) => void>();
+  readonly #failures = new SyncFailures();
   #lastAsked = 0;
+  #progressLoggedAt = performance.now();
 
   constructor(options: TrafficOptions) {
     this.#options = options;
+  }
+
+  /** The online peers from which pulls are failing. */
+  get failures(): SyncFailure[] {
+    this.#forgetResolved();
+    return this.#failures.list(performance.now());
+  }
+
+  #forgetResolved(): void {
+    const { replica, neighbours } = this.#options;
+    this.#failures.forget((peer) => !neighbours.presence.lives(peer) || replica.isInSync(peer));
   }
 
   handlers(): ReadonlyMap<string, Handler> {
@@ -53,7 +71,7 @@ export class Traffic {
   }
 
   carryOut(effect: NetworkEffect): void {
-    const { neighbours, reconcile, onNetwork, onClone, trouble } = this.#options;
+    const { replica, neighbours, reconcile, onNetwork, onClone, trouble } = this.#options;
     switch (effect.kind) {
       case 'multicast':
         neighbours.presence.toAll('catalog', {
@@ -83,19 +101,34 @@ export class Traffic {
         return;
       case 'network':
         onNetwork();
+        if (replica.formerIds.own.length > 0) reconcile().catch(trouble('cannot publish the former network id'));
+        return;
+      case 'progress':
+        this.#logProgress();
         return;
       case 'tell':
         this.#tell(effect.news);
     }
   }
 
+  #logProgress(): void {
+    const { replica, log, onProgress } = this.#options;
+    const now = performance.now();
+    if (now - this.#progressLoggedAt < PROGRESS_EVERY_MS) return;
+    const { progress } = replica.transfers;
+    if (!progress) return;
+    this.#progressLoggedAt = now;
+    log('syncing', { ...progress });
+    onProgress();
+  }
+
   #tell(news: News): void {
     const { otherNetworks, log, trouble } = this.#options;
     if (news.kind === 'apart') {
-      const failed = trouble('another network with the same key could not be made one with this one');
+      const failed = trouble('cannot merge with another network that has the same key');
       otherNetworks.found(news.network, news.peer).catch(failed);
     } else if (news.kind === 'disk') {
-      log('trouble', { what: 'nothing is saved any more', why: news.why });
+      log('trouble', { what: 'changes are no longer being saved', why: news.why });
     } else {
       const { kind, ...facts } = news;
       log(kind, facts);
@@ -105,15 +138,25 @@ export class Traffic {
   async #pull(peer: PeerId, origin: PeerId | null): Promise<void> {
     const { replica, neighbours, settled, log, trouble } = this.#options;
     const startedAt = performance.now();
+    const pull = { peer, origin };
+    this.#forgetResolved();
+    if (this.#failures.isWaiting(pull, startedAt)) return replica.feed({ kind: 'pulled', peer });
+    const failed = (error: unknown): void => {
+      if (this.#failures.failed(pull, error, performance.now())) trouble('a sync ended early')(error);
+    };
     const pulled = settled.pulling(peer);
     try {
-      const { operations, whole } = await neighbours.paths.sync(peer, (link) => pullFrom(replica, link, origin));
+      const { operations, whole, failure } = await neighbours.paths.sync(peer, (link) =>
+        pullFrom(replica, link, origin),
+      );
       if (origin === null && whole) pulled();
+      if (failure === undefined) this.#failures.succeeded(pull);
+      else failed(failure);
       if (operations > 0) log('synced', { peer, operations, ms: Math.round(performance.now() - startedAt) });
     } catch (error) {
       // The next beat that differs starts another pull. A peer that changes networks has said so already. Where another
       // machine answers, it has taken over an old address.
-      if (neighbours.presence.lives(peer) && !EXPECTED.has(codeOf(error))) trouble('a sync ended early')(error);
+      if (neighbours.presence.lives(peer) && !EXPECTED.has(codeOf(error))) failed(error);
     } finally {
       replica.feed({ kind: 'pulled', peer });
     }

@@ -1,7 +1,7 @@
 // The merge, pure: what a set of operations does to what is held. A transaction starts from committed state, is changed in
 // memory, and ends as one batch. Nothing in it waits, draws chance or reads a clock, so the simulator runs the same code.
 //
-// The rule behind it (docs/PROTOCOL.md): per register (origin, key) the greatest stamp wins, and a head of an origin's
+// The rule behind it (docs/internals/PROTOCOL.md): per register (origin, key) the greatest stamp wins, and a head of an origin's
 // epoch claims that of every operation up to it we hold that one or a greater one of its register.
 import { foldWinner } from '../../lib/protocol/digest.ts';
 import type { EpochId, PeerId } from '../../lib/ids.ts';

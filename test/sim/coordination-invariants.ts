@@ -1,4 +1,4 @@
-// What has to hold of peers that coordinate (../../docs/ROLES.md says it for people). Each invariant lives for one run.
+// What has to hold of peers that coordinate (../../docs/internals/ROLES.md says it for people). Each invariant lives for one run.
 import type { PeerId } from '../../lib/ids.ts';
 import { ROLES, type Role, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -86,7 +86,7 @@ function isTooLossy({ scenario: { network, peers } }: Place): boolean {
 /** Who hears one datagram in hundreds does not take itself for deaf, and finds everybody silent. */
 const hearsLittle = (machine: Machine<CoordinatingPeer>, world: Place): boolean => world.network.datagrams.isStormy(machine.host);
 
-/** A machine that begins to refuse calls is taken for dead by those whose streams to it break too: docs/ROLES.md. */
+/** A machine that begins to refuse calls is taken for dead by those whose streams to it break too: docs/internals/ROLES.md. */
 const refusesCalls = ({ scenario: { faults } }: Place): boolean =>
   faults.some(({ kind }) => kind === 'refuseStreams') && faults.some((fault) => fault.kind !== 'refuseStreams' && (fault.kind !== 'pause' || fault.forMs > NAP_MS[1]));
 

@@ -63,11 +63,15 @@ interface Process {
   readonly coordination: Coordination;
   /** When each is due. A timer of one name replaces the one before it. */
   readonly timers: Map<string, Millis>;
+  /** For membership: the one that is being carried out, and those that it has led to. */
+  readonly inputs: Untimed<MembershipInput>[];
   asleepUntil: Millis;
 }
 
 export class Room {
   now: Millis = 0;
+  /** The moments at which timers have expired, by machine. */
+  readonly wakeUps = new Map<string, Set<Millis>>();
   readonly machines = new Map<string, Machine>();
   readonly #seed: number;
   readonly #readyMs: Millis;
@@ -133,6 +137,7 @@ export class Room {
         membership: createMembership({ self, random }),
         coordination: new Coordination({ self, bootId, random, stored: machine.stored }),
         timers: new Map(),
+        inputs: [],
         asleepUntil: Number.NEGATIVE_INFINITY,
       };
       this.#look(machine.process);
@@ -295,6 +300,8 @@ export class Room {
     this.#at(at, () => {
       if (!this.#isRunning(process) || process.timers.get(timer) !== at) return;
       process.timers.delete(timer);
+      const { name } = process.machine;
+      this.wakeUps.set(name, (this.wakeUps.get(name) ?? new Set<Millis>()).add(at));
       this.#expired(process, timer);
     });
   }
@@ -326,8 +333,14 @@ export class Room {
     return { roles, load, stability: 0, apps };
   }
 
+  /** As in lib/driver.ts, an input that an effect leads to waits until the step has been carried out. */
   #member(process: Process, input: Untimed<MembershipInput>): void {
-    for (const effect of stepMembership(process.membership, { ...input, now: this.now } as MembershipInput)) this.#carryOutMembership(process, effect);
+    const { membership, inputs } = process;
+    if (inputs.push(input) > 1) return;
+    for (; inputs.length > 0; inputs.shift()) {
+      const effects = stepMembership(membership, { ...inputs[0], now: this.now } as MembershipInput);
+      for (const effect of effects) this.#carryOutMembership(process, effect);
+    }
   }
 
   #carryOutMembership(process: Process, effect: MembershipEffect): void {

@@ -1,4 +1,4 @@
-// What has to hold of simulated peers (docs/CONSISTENCY.md says it for people). Each invariant lives for one run.
+// What has to hold of simulated peers (docs/internals/CONSISTENCY.md says it for people). Each invariant lives for one run.
 import { digestOf } from '../../lib/protocol/digest.ts';
 import { answeredUntil, forgetKey, forgottenAt, HERE_KEY } from '../../lib/protocol/forget.ts';
 import { isDecided, isUserData } from '../../lib/protocol/kinds.ts';

@@ -1,5 +1,5 @@
 // What has to hold in every state of a small world, and of what becomes of it once all that are left pull from each other: the
-// invariants of DESIGN and of docs/CONSISTENCY.md, in the words of small peers.
+// invariants of DESIGN and of docs/internals/CONSISTENCY.md, in the words of small peers.
 import { digestOf } from '../../lib/protocol/digest.ts';
 import { hex } from '../../lib/ids.ts';
 import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';

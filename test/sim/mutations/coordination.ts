@@ -104,7 +104,7 @@ const MUTATIONS: readonly Hunt[] = [
         replace: "member.state = 'suspect';\n    return [{ kind: 'changed', peer: member.peer, from: 'alive', to: 'suspect', reason: 'silent' }];",
       },
     ],
-    trace: { file: 'membership', claim: 'is never suspect, whomever it names' },
+    trace: { file: 'discovery/membership', claim: 'is never suspect, whomever it names' },
   },
   {
     name: 'greater-yields',

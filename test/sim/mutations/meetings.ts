@@ -54,7 +54,7 @@ export const MEETING_MUTATIONS: readonly Mutation[] = [
     name: 'beat-ahead-of-the-disk',
     why: 'A beat names the time of the clock, which is ahead of its head by what is on its way to the disk.',
     patches: [{ file: LEDGER, find: 'return this.#turn?.since ?? this.clock.time;', replace: 'return this.clock.time;' }],
-    trace: { file: 'event-log', claim: 'while own writes are on their way to the disk, the committed time stays before them' },
+    trace: { file: 'core/event-log', claim: 'while own writes are on their way to the disk, the committed time stays before them' },
     seeds: 60,
   },
   {

@@ -16,6 +16,7 @@ type Untimed<T> = T extends { readonly now: number } ? Omit<T, 'now'> : never;
 t.test('a coordinator that is deaf lets go once, and holds again once it is alone', async (t) => {
   const peer = new Coordination({ self: SELF, bootId: '1'.repeat(32) as BootId, random: seededRandom(1), stored: { term: 0, coordinator: null } });
   let now = 0;
+  let links = 0;
   const seen: { readonly at: number; readonly effect: CoordinationEffect }[] = [];
   const feed = (input: Untimed<CoordinationInput>): void => {
     for (const effect of peer.step({ ...input, now } as CoordinationInput)) {
@@ -23,11 +24,12 @@ t.test('a coordinator that is deaf lets go once, and holds again once it is alon
       if (effect.kind === 'persist') feed({ kind: 'persisted', claim: effect.claim, ok: true });
     }
   };
-  /** With every timer, and a pulse as often as who coordinates sends one. */
+  /** Fires every timer, and sends pulses and counts streams as often as a real coordinator does. */
   const run = (until: number): void => {
     for (; now < until; now += STEP_MS) {
       for (const timer of ['election', 'grants', 'lease', 'tick'] as const) feed({ kind: 'expired', timer });
       if (now % 300 === 0) peer.pulse(now);
+      if (now % 1_000 === 0) feed({ kind: 'linked', links });
     }
   };
   const count = (kind: 'hold' | 'drop', since: number): number => seen.filter(({ at, effect }) => effect.kind === kind && at >= since).length;
@@ -37,18 +39,18 @@ t.test('a coordinator that is deaf lets go once, and holds again once it is alon
   run(2_000);
   t.same([...peer.held.keys()], ROLES);
   feed({ kind: 'alive', peer: OTHER });
-  feed({ kind: 'linked', links: 1 });
+  links = 1;
   const silentAt = now;
   run(2_900);
   t.equal(count('drop', silentAt), 0, 'it may hear them again');
-  run(9_000);
+  run(10_000);
   t.ok(peer.isLone);
   t.equal(count('drop', silentAt), ROLES.length, 'each role goes once');
   t.equal(count('hold', silentAt), 0, 'and is not taken up again');
   feed({ kind: 'gone', peer: OTHER, why: 'silent' });
-  feed({ kind: 'linked', links: 0 });
+  links = 0;
   feed({ kind: 'able', offer: OFFER, ready: false });
-  run(9_300);
+  run(10_300);
   t.same([...peer.held.keys()], ROLES, 'the streams are gone too: it is alone');
   t.equal(count('hold', silentAt), ROLES.length);
 });

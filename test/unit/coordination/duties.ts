@@ -39,13 +39,13 @@ function started(t: Test, options: Partial<DutiesOptions> = {}): Duties {
   return duties;
 }
 
-t.test('a role that no machine may hold is shown with what to look at', async (t) => {
+t.test('a role that no computer is allowed to hold is shown with what to look at', async (t) => {
   const shown = await rolesShown(started(t), { nameOf: () => '', gatewayName: undefined });
   t.same(Object.fromEntries(shown.map(({ role, why }) => [role, why])), {
-    gateway: 'no machine may hold it (--http, --roles)',
-    users: 'no machine may hold it (--roles)',
-    music: 'no machine may hold it (--roles)',
-    recommendations: 'no machine may hold it (--roles)',
+    gateway: 'no computer is allowed to hold it (--http, --roles)',
+    users: 'no computer is allowed to hold it (--roles)',
+    music: 'no computer is allowed to hold it (--roles)',
+    recommendations: 'no computer is allowed to hold it (--roles)',
   });
 });
 

@@ -98,11 +98,11 @@ t.test('nothing is renewed for a holder that follows somebody else, nor for one 
   hear(HOLDER, 0);
   const claims = [{ role: 'music', number: 1 }] as const;
   hear(HOLDER, 100, { claims });
-  t.same(grants.renewals('others', 110), [{ number: 1, echo: 101 }]);
+  t.same(grants.renewals(110), [{ number: 1, echo: 101 }]);
   hear(HOLDER, 200, { claims, coordinator: OTHER });
-  t.same(grants.renewals('others', 210), []);
+  t.same(grants.renewals(210), []);
   hear(HOLDER, 300, { claims });
-  t.same(grants.renewals('others', 300 + LEASE_MS), []);
+  t.same(grants.renewals(300 + LEASE_MS), []);
 });
 
 for (const [how, lets] of [['says so by a release', 'lets go too'], ['pulses without it', 'lets go too'], ['says so by a release', 'is silent'], ['pulses without it', 'is silent'], ['left', 'is silent'], ['died', 'is silent']] as const) {

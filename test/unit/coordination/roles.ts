@@ -108,7 +108,7 @@ t.test('an endless loop in a service delays no beat; the service is restarted, t
   looping = false;
   await t.resolves(others, 'another role of this machine goes on being served');
 
-  const reason = 'users: did not answer for 2 s';
+  const reason = 'users: did not respond for 2 s';
   t.match(failures().map(({ facts }) => [facts['reason'], facts['gaveUp']]), [[reason, false], [reason, false], [reason, false], [`${reason}, three times`, true]]);
   t.match(told.filter(({ event, facts }) => event === 'handover' && facts['from'] === a.core.id), [{ facts: { role: 'users', from: a.core.id, to: b.core.id, why: 'failed', names: { from: 'a', to: 'b' } } }], 'the coordinator says why it moved');
   t.match(await call(b, 'users', 'work'), { value: 'done', coordinator: a.core.id }, 'and there it works');

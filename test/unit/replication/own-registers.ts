@@ -4,8 +4,9 @@ import { PeerError } from '../../../lib/errors.ts';
 import { type PayloadId, type PeerId, randomEpochId, randomId, type SongId } from '../../../lib/ids.ts';
 import { LEAVING_KEY, LEAVING_VALUE } from '../../../lib/protocol/leaving.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import { copyKey, decodeHolding, encodeHolding, type FileDescription, holdingKey, parseHoldingKey } from '../../../lib/music/song.ts';
+import { copyKey, decodeHolding, descriptionKey, encodeHolding, type FileDescription, holdingKey, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { soundKey } from '../../../lib/music/audio-features.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
@@ -22,7 +23,7 @@ interface Machine extends OpenReplica<OperationStore> {
   /** How many operations this machine ever wrote. */
   writes(): number;
   /** A path gets this file. */
-  put(path: string, description: FileDescription): Promise<void>;
+  put(path: string, description: FileDescription, tracks?: readonly FileDescription[]): Promise<void>;
   /** What the machine says, by key: a song's title, 'cached', or 'deleted'. */
   says(): Promise<Record<string, string>>;
 }
@@ -43,10 +44,10 @@ async function machine(t: Test): Promise<Machine> {
   const files = new InterruptedFiles(database);
   const cache = new Set<PayloadId>();
   const start: Machine['start'] = ({ onCopyGone = () => undefined, onError = (error: unknown) => t.fail(String(error)) } = {}) =>
-    new OwnRegisters({ replica, store, files, copies: () => [...cache].map((payload) => [payload, []] as const), onCopyGone, onError });
+    new OwnRegisters({ replica, store, files, clock: systemClock, copies: () => [...cache].map((payload) => [payload, []] as const), onCopyGone, onError });
   const ownRegisters = start();
   const shown = ({ key, value }: Operation): string => {
-    const ids = parseHoldingKey(key);
+    const ids = parseDescriptionKey(key);
     if (!value) return 'deleted';
     return ids ? decodeHolding(ids, value).tags.title : 'cached';
   };
@@ -57,7 +58,7 @@ async function machine(t: Test): Promise<Machine> {
     start,
     cache,
     writes: () => replica.head?.seq ?? 0,
-    put: (path, description) => files.put({ path, sizeBytes: 100, mtimeMs: 1, ctimeMs: 1, readAs: '', disk: '', inode: 1, problem: null, description }, Buffer.alloc(32)),
+    put: (path, description, tracks) => files.put({ path, sizeBytes: 100, mtimeMs: 1, ctimeMs: 1, readAs: '', disk: '', inode: 1, problem: null, description, ...(tracks && { cue: { tracks, problems: [] } }) }, Buffer.alloc(32)),
     async says() {
       const said: Record<string, string> = {};
       for (const prefix of ['holding/', 'copy/']) {
@@ -69,6 +70,14 @@ async function machine(t: Test): Promise<Machine> {
 }
 
 const keyOf = ({ song, file }: FileDescription): string => holdingKey(song, file);
+const goneKeyOf = (description: FileDescription): string => descriptionKey({ ...description, goneAtMs: 0 });
+
+const tracksOf = (whole: FileDescription, count: number): FileDescription[] =>
+  Array.from({ length: count }, (_, i) => ({
+    ...whole,
+    tags: { ...whole.tags, title: `track ${i + 1}` },
+    excerpt: { index: i + 1, startFrames: i, endFrames: i + 1 < count ? i + 1 : null },
+  }));
 
 t.test('reconciling writes what is missing, corrects what is wrong, removes what is gone, and nothing else', async (t) => {
   const { replica, ownRegisters, cache, put, writes, says } = await machine(t);
@@ -89,16 +98,17 @@ t.test('reconciling writes what is missing, corrects what is wrong, removes what
     [keyOf(equal)]: 'equal',
     [keyOf(missing)]: 'missing',
     [keyOf(gone)]: 'deleted',
+    [goneKeyOf(gone)]: 'gone',
     [keyOf(right)]: 'new tags',
     [copyKey(kept)]: 'cached',
     [copyKey(dropped)]: 'deleted',
     [copyKey(fresh)]: 'cached',
   });
-  t.equal(writes(), 5 + 5, 'one operation for each difference');
+  t.equal(writes(), 5 + 6, 'one operation for each difference, and one record');
 
   const { digest } = replica;
   await ownRegisters.reconcile();
-  t.equal(writes(), 10, 'when all is equal, deletions too, nothing is written');
+  t.equal(writes(), 11, 'when all is equal, deletions too, nothing is written');
   t.equal(replica.digest, digest);
 });
 
@@ -134,10 +144,10 @@ t.test('a file that came back is shared again', async (t) => {
   ownRegisters.found(file);
   await ownRegisters.settled();
   await ownRegisters.reconcile();
-  t.same(await says(), { [keyOf(file)]: 'deleted' });
+  t.same(await says(), { [keyOf(file)]: 'deleted', [goneKeyOf(file)]: 'back' });
   await put('/music/back', file);
   await ownRegisters.reconcile();
-  t.same(await says(), { [keyOf(file)]: 'back' });
+  t.same(await says(), { [keyOf(file)]: 'back', [goneKeyOf(file)]: 'deleted' });
 });
 
 t.test('what is found or lost while a reconciliation reads is not undone by it', async (t) => {
@@ -153,7 +163,7 @@ t.test('what is found or lost while a reconciliation reads is not undone by it',
     await ownRegisters.settled();
   };
   await ownRegisters.reconcile();
-  t.same(await says(), { [keyOf(found)]: 'found', [keyOf(lost)]: 'deleted' });
+  t.same(await says(), { [keyOf(found)]: 'found', [keyOf(lost)]: 'deleted', [goneKeyOf(lost)]: 'lost' });
 });
 
 t.test("what other machines hold is theirs to say, and a file that is no song is nobody's", async (t) => {
@@ -183,7 +193,7 @@ t.test('a file that is lost at one path is shared while another path has it, and
   await files.delete('/music/b');
   await ownRegisters.lost(file);
   await ownRegisters.settled();
-  t.same(await says(), { [keyOf(file)]: 'deleted' });
+  t.same(await says(), { [keyOf(file)]: 'deleted', [goneKeyOf(file)]: 'twice' });
 });
 
 t.test('another file of the same song is no reason to share one that is lost', async (t) => {
@@ -196,7 +206,65 @@ t.test('another file of the same song is no reason to share one that is lost', a
   await files.delete('/music/one');
   await ownRegisters.lost(one);
   await ownRegisters.settled();
-  t.same(await says(), { [keyOf(one)]: 'deleted', [keyOf(other)]: 'other' });
+  t.same(await says(), { [keyOf(one)]: 'deleted', [goneKeyOf(one)]: 'one', [keyOf(other)]: 'other' });
+});
+
+t.test('reconciling covers cue tracks, and tells a retagged file from a deleted one', async (t) => {
+  const { files, ownRegisters, put, says } = await machine(t);
+  const song = randomId<SongId>();
+  const image = describeFile({ song, title: 'image' });
+  const retagged = describeFile({ song, title: 'retagged' });
+  const other = describeFile({ song, title: 'other album' });
+  const live = async (): Promise<unknown> =>
+    Object.fromEntries(Object.entries(await says()).filter(([, title]) => title !== 'deleted'));
+  await put('/music/image', image, tracksOf(image, 2));
+  await put('/music/other', other);
+  await ownRegisters.reconcile();
+  const tracks = { [`${keyOf(image)}/1`]: 'track 1', [`${keyOf(image)}/2`]: 'track 2' };
+  t.same(await live(), { [keyOf(image)]: 'image', ...tracks, [keyOf(other)]: 'other album' });
+  await put('/music/image', retagged, tracksOf(retagged, 1));
+  await ownRegisters.reconcile();
+  const remaining = {
+    [keyOf(retagged)]: 'retagged',
+    [`${keyOf(retagged)}/1`]: 'track 1',
+    [`${keyOf(image)}/2/gone`]: 'track 2',
+  };
+  t.same(await live(), { ...remaining, [keyOf(other)]: 'other album' });
+  await files.delete('/music/other');
+  await ownRegisters.reconcile();
+  t.same(await live(), { ...remaining, [goneKeyOf(other)]: 'other album' });
+});
+
+t.test('reconciling keeps a record unless its file is here', async (t) => {
+  const { replica, ownRegisters, put, says } = await machine(t);
+  const [absent, here] = [describeFile({ title: 'absent' }), describeFile({ title: 'here' })];
+  await put('/music/here', here);
+  await ownRegisters.reconcile();
+  const records = [absent, here].map((file) => ({ ...file, goneAtMs: 1 }));
+  await replica.write(records.map((record) => ({ key: descriptionKey(record), value: encodeHolding(record) })));
+  await ownRegisters.reconcile();
+  t.same(await says(), { [goneKeyOf(absent)]: 'absent', [keyOf(here)]: 'here', [goneKeyOf(here)]: 'deleted' });
+});
+
+t.test('a file, its cue tracks and their records are written in one batch', async (t) => {
+  const { replica, ownRegisters } = await machine(t);
+  const image = describeFile();
+  const write = t.capture(replica, 'write', replica.write.bind(replica));
+  for (const description of [image, ...tracksOf(image, 300)]) ownRegisters.found(description);
+  await ownRegisters.settled();
+  await ownRegisters.lost(image, 300);
+  await ownRegisters.settled();
+  t.same(write().map(({ args: [changes] }) => changes.length), [301, 602]);
+});
+
+t.test('a file that is deleted before its description was written still leaves a record', async (t) => {
+  const { ownRegisters, says } = await machine(t);
+  const whole = describeFile();
+  const [track] = tracksOf(whole, 1) as [FileDescription];
+  ownRegisters.found(track);
+  ownRegisters.lostTracks({ ...whole, cueTracks: 1 }, 0);
+  await ownRegisters.settled();
+  t.same(await says(), { [descriptionKey(track)]: 'deleted', [goneKeyOf(track)]: 'track 1' });
 });
 
 t.test('a payload that is evicted from the cache is no longer said to be there', async (t) => {

@@ -1,0 +1,45 @@
+// Records of deleted files. When a description is withdrawn because its file or cue track is gone, the description is
+// kept under `.../gone`, so that user data can pass to a replacement and playlists can still name the song.
+import { PeerError } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import { decodeHolding, encodeHolding, GONE_SUFFIX, isGoneKey, parseDescriptionKey } from '../../lib/music/song.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
+import type { Change } from './transaction.ts';
+
+/** Withdraws a description and keeps a record of it. Withdrawing it with `null` leaves no record. */
+export const DELETED = Symbol('deleted');
+
+export type Update = Value | null | typeof DELETED;
+
+/** The record for a description that is deleted at `wallMs`. */
+export function recordOf(key: string, value: Value, wallMs: number): Value | undefined {
+  const ids = parseDescriptionKey(key);
+  try {
+    return ids && encodeHolding({ ...decodeHolding(ids, value), goneAtMs: Math.round(wallMs) });
+  } catch (error) {
+    // A description that cannot be decoded must still be withdrawn.
+    if (error instanceof PeerError) return undefined;
+    throw error;
+  }
+}
+
+/** Turns updates into one batch of changes that also writes and removes the records they affect. */
+export async function withDeletionRecords(
+  updates: ReadonlyMap<string, Update>,
+  { store, self, wallMs }: { readonly store: OperationStore; readonly self: PeerId; readonly wallMs: number },
+): Promise<Change[]> {
+  const changes: Change[] = [...updates].map(([key, update]) => ({ key, value: update === DELETED ? null : update }));
+  const described = [...updates].filter(([key]) => parseDescriptionKey(key) !== undefined && !isGoneKey(key));
+  // A deletion needs the last description. Any other update needs to know whether there is a record to remove.
+  const held = await store.held(
+    described.map(([key, update]) => ({ origin: self, key: update === DELETED ? key : key + GONE_SUFFIX })),
+  );
+  for (const [i, [key, update]] of described.entries()) {
+    const before = held[i]?.value;
+    if (!before || updates.has(key + GONE_SUFFIX)) continue;
+    const value = update === DELETED ? recordOf(key, before, wallMs) : null;
+    if (value !== undefined) changes.push({ key: key + GONE_SUFFIX, value });
+  }
+  return changes;
+}

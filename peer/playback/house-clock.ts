@@ -4,7 +4,7 @@
 import { checker } from '../../lib/check.ts';
 import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Millis, WallClock } from '../../lib/time.ts';
+import { type Millis, untilNextMultiple, type WallClock } from '../../lib/time.ts';
 import type { Alarms } from '../../lib/timers.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import { Resting } from './resting.ts';
@@ -14,6 +14,8 @@ const TIME_METHOD = 'time';
 const COMPARED = 3;
 /** A machine that met nobody for so long is a house by itself. */
 const ALONE_MS: Millis = 30_000;
+/** Between looks for other machines while there are none. They share the process's one wake-up per second. */
+const ALONE_PAUSE_MS: Millis = 1_000;
 const PATIENCE_MS: Millis = 2_000;
 /** On a quiet network one question is this exact. */
 const EXACT_MS: Millis = 0.5;
@@ -48,6 +50,7 @@ export class HouseClock {
   #isSettled = false;
   readonly #resting = new Resting();
   #turn = 0;
+  #isAlone = false;
   #stop: (() => void) | undefined;
 
   constructor(options: HouseClockOptions) {
@@ -80,13 +83,16 @@ export class HouseClock {
     // A session that ends has no answer. The next one is asked in a moment.
     await this.#agree().catch(() => undefined);
     if (this.#stop === undefined) return;
-    this.#stop = this.#options.alarms.after(this.#clock.pauseMs, () => void this.#keep());
+    const { alarms } = this.#options;
+    const pauseMs = this.#isAlone ? Math.ceil(untilNextMultiple(alarms.now(), ALONE_PAUSE_MS)) : this.#clock.pauseMs;
+    this.#stop = alarms.after(pauseMs, () => void this.#keep());
   }
 
   /** Compares this clock with some others. Machines that only started count for each other, and not for a house. */
   async #agree(): Promise<void> {
     const session = await this.#options.session();
     const all = await Promise.all(this.#chosen(session).map((peer) => this.#compare(session, peer)));
+    this.#isAlone = all.length === 0;
     const others = all.filter((one) => one !== undefined);
     const settled = others.filter(({ isSettled }) => isSettled);
     const isNewcomer = !this.#isSettled && settled.length > 0;

@@ -1,9 +1,12 @@
 // Devices that are connected to this machine at this moment: open web pages, and the machine's own loudspeaker.
 import type { DEVICE_TYPES } from '../../lib/api/playback.ts';
-import type { DeviceId } from '../../lib/ids.ts';
+import { contentId, type DeviceId, type PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 
 export type DeviceType = (typeof DEVICE_TYPES)[number];
+
+/** The device id of a computer's speaker. */
+export const speakerIdOf = (peer: PeerId): DeviceId => contentId<DeviceId>('device', 'loudspeaker', peer);
 
 export interface OpenDevice {
   readonly id: DeviceId;

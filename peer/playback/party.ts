@@ -7,6 +7,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { hiddenRecordings } from '../user-data/hidden.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
 import type { Wish } from '../user-data/queue.ts';
@@ -85,14 +86,15 @@ export class Party {
   /** Begins a party. One that is on gets the songs, and goes on. */
   async begin(who: NamedProfile, { songs, positionMs, devices }: Beginning): Promise<Acknowledgement> {
     const [first, ...others] = songs;
-    if (first === undefined) throw new PeerError('BAD_USAGE', 'a party begins with a song');
+    if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
     const { people } = this.#options;
     const { queue } = await this.now();
     if (queue !== undefined) return this.add(who, songs);
     await this.#clear();
     await this.#change({ songs: [], playing: false });
     await this.#change({ songs: [first], index: 0, positionMs, playing: true, devices });
-    return people(({ party }) => party.add(who.name, others));
+    const [, ...later] = await this.#idsAtParty([first, ...others], []);
+    return people(({ party }) => party.add(who.name, later));
   }
 
   /** Adds songs. One that waits already gets a vote instead.
@@ -104,13 +106,14 @@ export class Party {
     if (guest && own + songs.length > guest.songsMax)
       throw new PeerError(
         'FORBIDDEN',
-        `${guest.songsMax} of your songs may wait at once; others want to hear theirs too`,
+        `you can have ${guest.songsMax} songs in the queue at a time; give the others a turn`,
       );
     const playing = queue.queue.songs[queue.place.index];
-    const wanted = songs.filter((song) => song !== playing);
-    if (wanted.length === 0) throw new PeerError('EXISTS', 'this song plays right now');
+    const present = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
+    const wanted = (await this.#idsAtParty(songs, present)).filter((song) => song !== playing);
+    if (wanted.length === 0) throw new PeerError('EXISTS', 'this song is already playing');
     const welcome = await this.#welcome(wanted, [...there, who.profile]);
-    if (welcome.length === 0) throw new PeerError('FORBIDDEN', 'somebody here never wants to hear this');
+    if (welcome.length === 0) throw new PeerError('FORBIDDEN', 'someone at the party has hidden this song');
     const known = welcome.filter((song) => waiting.some((one) => one.song === song));
     const acknowledgement = await this.#options.people(async ({ party }) => {
       for (const song of known) await party.vote(who, song, true);
@@ -119,6 +122,20 @@ export class Party {
     const hasEnded = waiting.length === 0 && !queue.place.playing && (await this.#isAtEnd(queue));
     if (hasEnded) await this.#change({ index: queue.queue.songs.length, playing: true });
     return acknowledgement;
+  }
+
+  /** One id for each recording among `songs`: the one it already has at the party, or else one that every version
+   *  knows. So the same recording from another album or in another format doesn't wait twice. */
+  async #idsAtParty(songs: readonly SongId[], present: readonly SongId[]): Promise<readonly SongId[]> {
+    const { recordings } = await this.#options.library();
+    const ids = new Map<SongId, SongId>();
+    for (const song of songs) {
+      const recording = recordings.idOf(song);
+      if (ids.has(recording)) continue;
+      const known = present.includes(song) ? song : present.find((one) => recordings.idOf(one) === recording);
+      ids.set(recording, known ?? recordings.idToStore(song));
+    }
+    return [...ids.values()];
   }
 
   /** True if the last song was heard to its end, and not paused before. */
@@ -141,14 +158,17 @@ export class Party {
 
   /** @throws PeerError NOT_FOUND for a song that does not wait, or not any more */
   async vote(who: NamedProfile, song: SongId, isFor: boolean): Promise<Acknowledgement> {
-    const { waiting } = await this.#here();
-    if (!waiting.some((one) => one.song === song)) throw new PeerError('NOT_FOUND', 'this song waits no more');
-    return this.#options.people(({ party }) => party.vote(who, song, isFor));
+    const waiting = (await this.#here()).waiting.map((one) => one.song);
+    const [id] = await this.#idsAtParty([song], waiting);
+    if (id === undefined || !waiting.includes(id))
+      throw new PeerError('NOT_FOUND', 'this song is no longer in the queue');
+    return this.#options.people(({ party }) => party.vote(who, id, isFor));
   }
 
   async takeOut(songs: readonly SongId[]): Promise<Acknowledgement> {
-    await this.#here();
-    return this.#options.people(({ party }) => party.take(songs));
+    const waiting = (await this.#here()).waiting.map(({ song }) => song);
+    const ids = await this.#idsAtParty(songs, waiting);
+    return this.#options.people(({ party }) => party.take(ids));
   }
 
   /** Lets somebody in who has the link, and no account.
@@ -157,14 +177,15 @@ export class Party {
     const { people } = this.#options;
     const { queue, link } = await this.now();
     if (queue === undefined || link?.key !== key)
-      throw new PeerError('FORBIDDEN', 'this link is over; ask somebody at the party for a new one');
+      throw new PeerError('FORBIDDEN', 'this link is no longer valid; ask someone at the party for a new one');
     const who = profileNamed(typed);
     return people(async ({ party, accounts, profiles }) => {
       const guests = party.guests();
       const isTaken = guests.some(({ name }) => profileNamed(name).profile === who.profile);
       const isKnown = accounts.hadAccount(who) || profiles.all().some(({ profile }) => profile === who.profile);
-      if (isTaken || isKnown) throw new PeerError('EXISTS', `there is a ${who.name} already; choose another name`);
-      if (guests.length >= GUESTS_MAX) throw new PeerError('TOO_LARGE', `a party has at most ${GUESTS_MAX} guests`);
+      if (isTaken || isKnown) throw new PeerError('EXISTS', `the name ${who.name} is already taken; choose another`);
+      if (guests.length >= GUESTS_MAX)
+        throw new PeerError('TOO_LARGE', `a party can have at most ${GUESTS_MAX} guests`);
       await party.putGuest({ name: who.name, party: link.party, songsMax: GUEST_SONGS_MAX, isOut: false });
       return { party: link.party, name: who.name };
     });
@@ -180,7 +201,7 @@ export class Party {
    *  @throws PeerError NOT_FOUND */
   async changeGuest(name: string, change: Partial<Pick<PartyGuest, 'isOut' | 'songsMax'>>): Promise<Acknowledgement> {
     const guest = (await this.now()).guests.find((one) => one.name === name);
-    if (guest === undefined) throw new PeerError('NOT_FOUND', `there is no guest ${name}`);
+    if (guest === undefined) throw new PeerError('NOT_FOUND', `there is no guest named ${name}`);
     return this.#options.people(async ({ party }) => {
       if (change.isOut) await party.newLink({ isNew: false });
       return party.putGuest({ ...guest, ...change });
@@ -206,17 +227,18 @@ export class Party {
       far: FAR,
       limit: 2 * ADDED_AT_ONCE,
     });
-    const songs = await this.#welcome(
+    const ids = await this.#idsAtParty(
       found.map(({ song }) => song.id as SongId),
-      there,
+      waiting.map(({ song }) => song),
     );
+    const songs = await this.#welcome(ids, there);
     await this.#options.people(({ party }) => party.add('', songs.slice(0, ADDED_AT_ONCE)));
   }
 
   /** @throws PeerError BAD_USAGE while there is no party */
   async #here(): Promise<PartyNow & { readonly queue: HouseQueue }> {
     const now = await this.now();
-    if (now.queue === undefined) throw new PeerError('BAD_USAGE', 'there is no party; somebody has to begin one');
+    if (now.queue === undefined) throw new PeerError('BAD_USAGE', 'there is no party; start one first');
     return { ...now, queue: now.queue };
   }
 
@@ -224,13 +246,11 @@ export class Party {
   async #welcome(songs: readonly SongId[], there: readonly Profile[]): Promise<readonly SongId[]> {
     const library = await this.#options.library();
     return this.#options.people(({ hidden }) => {
-      const unwanted = there.flatMap((profile) => hidden.of(profile));
-      const hiddenSongs = new Set(
-        unwanted.flatMap(({ what, id }) =>
-          what === 'song' ? [id] : Array.from(library.artist(id)?.songs ?? [], (song): string => song.id),
-        ),
+      const unwanted = hiddenRecordings(
+        there.flatMap((profile) => hidden.of(profile)),
+        library,
       );
-      return songs.filter((song) => !hiddenSongs.has(song));
+      return songs.filter((song) => !unwanted.has(library.recordings.idOf(song)));
     });
   }
 }

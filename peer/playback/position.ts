@@ -32,7 +32,8 @@ const LOST_MS: Millis = 30_000;
 export function placeNow(queue: Queue, now: Millis, lengthOf: LengthOf): Place {
   const { songs, index, positionMs, playing, at, sounding } = queue;
   const passed = positionMs + now - (sounding?.placeAt ?? at);
-  const length = lengthOf(songs[index] as SongId) || Infinity;
+  const song = songs[index];
+  const length = (song && lengthOf(song)) || Infinity;
   if (!playing || passed > length + LOST_MS) return { index, positionMs, playing: false };
   return { index, positionMs: Math.min(passed, length), playing };
 }

@@ -110,11 +110,15 @@ export class Remote {
 
   /** The song that the party plays waits no more. */
   async #takeTurn(): Promise<void> {
+    const { recordings } = await this.#options.library();
     await this.#options.people(async ({ queues, party }) => {
       const { songs = [], index = 0 } = queues.of(PARTY.profile).get(PARTY_QUEUE.device) ?? {};
-      const playing = party.waiting().find(({ song }) => song === songs[index]);
-      if (playing === undefined) return;
-      await party.take([playing.song]);
+      const current = songs[index];
+      const playing = current && recordings.idOf(current);
+      // Two computers may have added different encodings at the same time.
+      const played = party.waiting().filter(({ song }) => recordings.idOf(song) === playing);
+      if (played.length === 0) return;
+      await party.take(played.map(({ song }) => song));
       this.#options.onPartySong();
     });
   }

@@ -17,7 +17,7 @@ const pieceKey = (cover: string, piece: number): string => `picture/${cover}/${S
 /** @throws PeerError TOO_LARGE */
 export function piecesOf(picture: Uint8Array): { readonly cover: string; readonly changes: readonly Change[] } {
   if (picture.byteLength > CHOSEN_COVER_BYTES_MAX) {
-    throw new PeerError('TOO_LARGE', `this picture is larger than ${CHOSEN_COVER_BYTES_MAX / 1024} KiB; save it smaller, or as JPEG`);
+    throw new PeerError('TOO_LARGE', `this image is larger than ${CHOSEN_COVER_BYTES_MAX / 1024} KiB; make it smaller, or save it as a JPEG`);
   }
   const cover = coverId(picture);
   const changes: Change[] = [];

@@ -1,17 +1,18 @@
 // Corrections: better tags for a song, shown in the whole house without touching a file. Each field has its own
 // register, so two people can correct different fields at once. The newest correction counts. A tombstone brings back
-// the file's tag.
+// the file's tag. A correction is stored under the id of one encoding, and applies to the whole album track.
 //
-// `correction/<song>/<field>` -> [text or number, profile, corrected-at wall ms, …]
+// `correction/<song>/<field>` -> [text or number, profile, corrected-at wall ms, id of the album track, …]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { isId, type SongId } from '../../lib/ids.ts';
+import { idToBytes, isId, type SongId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
 import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
-import type { Correction } from '../../storage/library/correction.ts';
+import type { Correction, CorrectionScope } from '../../storage/library/correction.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { piecesOf, readChosenCover } from './chosen-cover.ts';
 import { defineKind, defineRegister } from './kind.ts';
@@ -29,6 +30,8 @@ export interface CorrectionRecord {
   readonly by: Profile;
   /** Wall time for people to read. Merging ignores it. */
   readonly at: WallClock;
+  /** The stable id of the album track that was corrected; the same audio may be on other albums too. */
+  readonly madeFor?: SongId | undefined;
   /** Further elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }
@@ -38,7 +41,13 @@ interface Corrected {
   readonly field: Field;
 }
 
-type Shown = Map<SongId, Map<Field, CorrectionRecord>>;
+type Stamped = CorrectionRecord & { readonly lamport: Lamport };
+type Shown = Map<SongId, Map<Field, Stamped>>;
+
+const newestByField = (records: readonly (Corrected & Stamped)[]): ReadonlyMap<Field, CorrectionRecord> =>
+  new Map(
+    records.toSorted((a, b) => a.lamport - b.lamport || (a.song < b.song ? -1 : 1)).map((record) => [record.field, record]),
+  );
 
 const check = checker('BAD_OPERATION');
 
@@ -50,14 +59,16 @@ export function parseCorrectionKey(key: string): Corrected | undefined {
   return isOurs ? ({ song, field } as Corrected) : undefined;
 }
 
-export const encodeCorrection = ({ value, by, at, rest }: CorrectionRecord): Value => encode([value, by, at, ...rest]);
+export const encodeCorrection = ({ value, by, at, madeFor, rest }: CorrectionRecord): Value =>
+  encode([value, by, at, ...(madeFor ? [idToBytes(madeFor)] : []), ...rest]);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
   const [value, by, at, ...rest] = check.list(decode(bytes, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
   const isGood = NUMBERS.includes(field) ? check.count(value) <= NUMBER_MAX : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';
   if (!isGood || (field === 'cover' && !isId(value))) check.fail(`a ${field}`);
-  return { value: value as string | number, by: checkProfile(by), at: check.count(at), rest };
+  const record = { value: value as string | number, by: checkProfile(by), at: check.count(at), rest };
+  return rest[0] instanceof Uint8Array ? { ...record, madeFor: check.id<SongId>(rest[0]), rest: rest.slice(1) } : record;
 }
 
 /** The form in which a typed text is stored. An empty text clears the field, which a title does not allow.
@@ -74,12 +85,32 @@ class CorrectionsOfPeople {
     this.#shown = shown;
   }
 
-  of(song: SongId): Correction | undefined {
-    const fields = this.#shown().get(song);
-    return fields && Object.fromEntries([...fields].map(([field, { value }]) => [field, value]));
+  /** The newest correction of each field. */
+  of(scope: CorrectionScope): Correction | undefined {
+    const records = this.#within(scope);
+    if (records.length === 0) return undefined;
+    return Object.fromEntries([...newestByField(records)].map(([field, { value }]) => [field, value]));
   }
 
-  /** All corrected songs, with their corrected fields. */
+  #within({ ids, includes }: CorrectionScope): (Corrected & Stamped)[] {
+    return ids.flatMap((song) => this.#under(song)).filter((record) => includes(record.song, record));
+  }
+
+  #under(song: SongId): (Corrected & Stamped)[] {
+    return Array.from(this.#shown().get(song) ?? [], ([field, record]) => ({ song, field, ...record }));
+  }
+
+  /** All corrected tracks, under the ids that the library lists them by, with the corrections that count. */
+  byTrack(): ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>> {
+    const tracks = new Map<SongId, (Corrected & Stamped)[]>();
+    for (const record of [...this.#shown().keys()].flatMap((song) => this.#under(song))) {
+      const track = this.#writer.recordings.correctedTrack(record.song, record);
+      tracks.set(track, [...(tracks.get(track) ?? []), record]);
+    }
+    return new Map(Array.from(tracks, ([track, records]) => [track, newestByField(records)]));
+  }
+
+  /** All corrections, by the ids that they are stored under. */
   all(): ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>> {
     return this.#shown();
   }
@@ -90,14 +121,15 @@ class CorrectionsOfPeople {
     const words = Object.entries(fields).map(([field, value]) => ({ field: field as Field, value: typeof value === 'string' ? tidy(field as Field, value) : (value as number) }));
     const cover = picture && piecesOf(picture);
     if (cover) words.push({ field: 'cover', value: cover.cover });
-    if (words.length === 0) throw new PeerError('BAD_USAGE', 'say what to correct');
+    if (words.length === 0) throw new PeerError('BAD_USAGE', 'specify what to edit');
     return this.#writer.inTurn('corrections', async () => {
       await this.#writer.checkSongs(songs);
       const at = this.#writer.wall();
-      const changes = songs.flatMap((song) =>
+      const recordings = await this.#writer.settledRecordings();
+      const changes = songs.map((song) => recordings.correctionTarget(song)).flatMap(({ id: song, madeFor }) =>
         words.map(({ field, value }) => {
           const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
-          return { key: correctionKey({ song, field }), value: encodeCorrection({ value, by: who.profile, at, rest }) };
+          return { key: correctionKey({ song, field }), value: encodeCorrection({ value, by: who.profile, at, madeFor, rest }) };
         }),
       );
       // the picture goes first, so that other machines have it before a song names it
@@ -105,17 +137,18 @@ class CorrectionsOfPeople {
     });
   }
 
-  /** Takes back this person's corrections of some songs. Other people's corrections stay.
+  /** Takes back this person's corrections of some tracks, in all their encodings. Other people's corrections stay.
    *  @returns how many there were
    *  @throws PeerError NOT_FOUND when there was none */
   undo({ profile }: NamedProfile, songs: readonly SongId[]): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
     return this.#writer.inTurn('corrections', async () => {
-      const shown = this.#shown();
-      const all = songs.flatMap((song) => [...(shown.get(song) ?? [])].map(([field, { by }]) => ({ song, field, by })));
+      const recordings = await this.#writer.settledRecordings();
+      const records = songs.flatMap((song) => this.#within(recordings.correctionScope(song)));
+      const all = [...new Map(records.map((record) => [correctionKey(record), record])).values()];
       const changes = all.filter(({ by }) => by === profile).map((corrected) => ({ key: correctionKey(corrected), value: null }));
       if (changes.length === 0) {
         const others = [...new Set(all.map(({ by }) => by))].join(', ');
-        throw new PeerError('NOT_FOUND', others === '' ? 'nothing was corrected there' : `${profile} corrected nothing there, but ${others} did`);
+        throw new PeerError('NOT_FOUND', others === '' ? 'there are no edits to undo' : `${profile} has no edits to undo here; the edits are by ${others}`);
       }
       return { undone: changes.length, acknowledged: await this.#writer.write(changes) };
     });
@@ -131,7 +164,10 @@ export const corrections = defineKind({
   registers: {
     correction: defineRegister<Shown, Corrected>({
       parts: parseCorrectionKey,
-      put: (songs, { song, field }, winners) => setWithin(songs, song, field, newest(winners, (value) => decodeCorrection(field, value))?.record),
+      put: (songs, { song, field }, winners) => {
+        const latest = newest(winners, (value) => decodeCorrection(field, value));
+        setWithin(songs, song, field, latest && { ...latest.record, lamport: latest.lamport });
+      },
       facts: (value, { field }) => {
         const { value: now, by, at } = decodeCorrection(field, value);
         return { at, profile: by, value: now };
@@ -140,8 +176,8 @@ export const corrections = defineKind({
         needs: ['song', 'field'],
         words: async ({ song = '', field = '', profile = '' }, { event: { value }, deleted, names }) => {
           const title = await names.song(song);
-          if (deleted) return `took back the corrected ${field} of ${title}`;
-          return `${profile} corrected the ${field} of ${title}${field === 'cover' ? '' : `: ${String(value)}`}`;
+          if (deleted) return `undid the edit to the ${field} of ${title}`;
+          return `${profile} edited the ${field} of ${title}${field === 'cover' ? '' : `: ${String(value)}`}`;
         },
       },
     }),

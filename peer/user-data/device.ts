@@ -70,7 +70,7 @@ export const devices = defineKind({
       writer.inTurn(`device ${device}`, () => {
         const now = { ...(data().get(device) ?? UNKNOWN), ...change };
         const name =
-          now.name && typedName(now.name, { what: "a device's name", charactersMax: DEVICE_NAME_CHARACTERS_MAX });
+          now.name && typedName(now.name, { what: 'a device name', charactersMax: DEVICE_NAME_CHARACTERS_MAX });
         return writer.write([{ key: deviceKey(device), value: encodeDevice({ ...now, name: name || undefined }) }]);
       }),
   }),

@@ -2,7 +2,9 @@
 //
 // `hidden/<profile>/song/<song>`     -> [hidden-at wall ms, '', …]
 // `hidden/<profile>/artist/<artist>` -> [hidden-at wall ms, name of the artist, …]
+import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
+import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineMarks, type Thing } from './marks.ts';
 import type { NamedProfile, Profile } from './profile.ts';
@@ -11,18 +13,28 @@ export interface HideableThing extends Thing {
   readonly what: 'song' | 'artist';
 }
 
+/** The recordings that some hidden songs and artists exclude. */
+export function hiddenRecordings(things: readonly HideableThing[], library: Library): Set<SongId> {
+  const songs = things.flatMap(({ what, id }) =>
+    what === 'song' ? [id as SongId] : Array.from(library.artist(id)?.songs ?? [], (song) => song.id),
+  );
+  return new Set(songs.map((song) => library.recordings.idOf(song)));
+}
+
 export const hidden = defineMarks({
   kind: 'hidden',
   restOfSongs: [''],
   facts: (at) => ({ at }),
-  words: (profile, thing, { deleted }) =>
-    `${profile} ${deleted ? `wants to hear ${thing} again` : `never wants to hear ${thing}`}`,
+  words: (profile, thing, { deleted }) => `${profile} ${deleted ? `unhid ${thing}` : `hid ${thing}`}`,
   actions: (marks) => ({
     /** Hidden songs and artists of a person, the latest first. */
     of: (profile: Profile): readonly (Required<HideableThing> & { readonly at: WallClock })[] =>
       marks
         .of(profile)
         .flatMap(({ what, id, name, number }) => (what === 'album' ? [] : [{ what, id, name, at: number }])),
+
+    /** The recordings that a person has hidden one by one, without those of hidden artists. */
+    songsOf: (profile: Profile): readonly SongId[] => marks.of(profile, 'song').map(({ id }) => id as SongId),
 
     /** @throws PeerError NOT_FOUND for songs that nobody has */
     hide: (who: NamedProfile, things: readonly HideableThing[]): Promise<Acknowledgement> =>

@@ -23,7 +23,8 @@ export const defineKind = <Data, Actions>(kind: Kind<Data, Actions>): Kind<Data,
 export interface Register<Data, Parts extends object = object> {
   /** Splits a key into named parts. Undefined for keys of another form: these are kept and passed on, but not shown. */
   parts(key: string): Parts | undefined;
-  /** The key prefix that all registers of one unit share. A unit is merged as a whole. Default: each key is a unit. */
+  /** The key prefix that all registers of one unit share. A unit is merged as a whole. Default: each key is a unit.
+   *  Only kinds with a summary may have larger units. */
   unit?(parts: Parts): string;
   /** Updates one unit in `data`. `winners` has all values of the unit, in no order. */
   put(data: Data, parts: Parts, winners: Winners): void;

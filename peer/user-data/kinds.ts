@@ -7,12 +7,13 @@ import type { Kind, Register } from './kind.ts';
 import { party } from './party.ts';
 import { plays } from './play.ts';
 import { playlists } from './playlists/playlist.ts';
+import { privacy } from './privacy.ts';
 import { profiles } from './profiles.ts';
 import { queues } from './queue.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
 
-export const KINDS = { profiles, playlists, stars, ratings, hidden, corrections, plays, queues, party, devices, accounts };
+export const KINDS = { profiles, privacy, playlists, stars, ratings, hidden, corrections, plays, queues, party, devices, accounts };
 
 export type KindName = keyof typeof KINDS;
 /** Commands and queries of every kind. */

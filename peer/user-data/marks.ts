@@ -1,7 +1,11 @@
 // Marks: what a person says of a song, an album or an artist. Stars, ratings and hidden things are marks. The newest
 // word counts, whichever machine wrote it. A tombstone takes the mark back.
 //
+// A recording may have marks under several of its ids, and the newest one counts. A tombstone ends only the mark under
+// its own id: in older versions, unliking the MP3 of a song after liking its FLAC meant tidying up a duplicate.
+//
 // `<kind>/<profile>/<song, album or artist>/<id>` -> [number, …]
+import { setImmediate } from 'node:timers/promises';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -14,6 +18,7 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister, type Facts, type Kind, type Said } from './kind.ts';
 import { newest, setWithin } from './merge.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
+import { allIdsOf } from './song-relations.ts';
 import type { Writer } from './writer.ts';
 
 export interface Thing {
@@ -50,6 +55,8 @@ export interface MarkKind<Actions> {
 }
 
 const check = checker('BAD_OPERATION');
+/** Things marked before the event loop gets its turn. */
+const THINGS_PER_TURN = 1_000;
 const PREFIXES = { song: '', album: 'al-', artist: 'ar-' } as const;
 
 const isThing = ({ what, id }: Thing): boolean =>
@@ -57,8 +64,7 @@ const isThing = ({ what, id }: Thing): boolean =>
 
 /** @throws PeerError BAD_ID for an id of another kind of thing */
 export function markKey(kind: string, { profile, what, id }: Marked): string {
-  if (!isThing({ what, id }))
-    throw new PeerError('BAD_ID', `this is not the id of ${what === 'song' ? 'a' : 'an'} ${what}`);
+  if (!isThing({ what, id })) throw new PeerError('BAD_ID', `invalid ${what} ID`);
   return `${kind}/${profilePart(profile)}/${what}/${id}`;
 }
 
@@ -82,6 +88,8 @@ export function decodeMark(value: Value, checked: (number: unknown) => number = 
 const nameIn = ({ what }: Thing, [name]: readonly unknown[]): string =>
   what !== 'song' && typeof name === 'string' ? name : '';
 
+const latestFirst = (a: MarkedThing, b: MarkedThing): number => b.lamport - a.lamport || (a.id < b.id ? -1 : 1);
+
 /** The marks of one kind, for its commands and queries. */
 export class Marks {
   readonly #kind: MarkKind<unknown>;
@@ -94,15 +102,30 @@ export class Marks {
     this.#marks = marks;
   }
 
-  /** The mark of a thing. An album has its mark also after its tags were put right, which changes its id. */
+  /** The mark of a thing. A song has that of its recording, and an album keeps its mark when edits change its id. */
   get(profile: Profile, id: string): MarkedThing | undefined {
-    return this.#marks().get(profile)?.get(id) ?? this.#formerMarks(profile, id)[0];
+    return this.#stored(profile, id)[0];
   }
 
-  /** Marked things of a person, the latest first. */
+  /** Marked things of a person, the latest first. Each recording is listed once, under the id that stands for it. */
   of(profile: Profile, only?: Thing['what']): readonly MarkedThing[] {
     const things = [...(this.#marks().get(profile)?.values() ?? [])].filter(({ what }) => what === (only ?? what));
-    return things.sort((a, b) => b.lamport - a.lamport || (a.id < b.id ? -1 : 1));
+    const { recordings } = this.#writer;
+    const listed = new Map<string, MarkedThing>();
+    for (const thing of things.sort(latestFirst)) {
+      const id = thing.what === 'song' ? recordings.idOf(thing.id as SongId) : thing.id;
+      if (!listed.has(id)) listed.set(id, id === thing.id ? thing : { ...thing, id });
+    }
+    return [...listed.values()];
+  }
+
+  /** All ids of the recordings that a person has marked, in no particular order. */
+  songIdsOf(profile: Profile): readonly SongId[] {
+    const ids = new Set<SongId>();
+    const { recordings } = this.#writer;
+    for (const { what, id } of this.#marks().get(profile)?.values() ?? [])
+      if (what === 'song') for (const each of allIdsOf(id as SongId, recordings)) ids.add(each);
+    return [...ids];
   }
 
   /** Marks some things.
@@ -113,9 +136,8 @@ export class Marks {
     things: readonly Thing[],
     numberOf: (now: WallClock, before: number | undefined) => number,
   ): Promise<Acknowledgement> {
-    return this.#write(who, things, async ({ what, id, name }) => {
-      if (what === 'song') await this.#writer.checkSongs([id as SongId]);
-      const before = this.get(who.profile, id);
+    return this.#write(who, things, ({ what, id, name }, before) => {
+      if (what === 'song') this.#writer.checkSongs([id as SongId]);
       const rest = before?.rest ?? this.#kind.restOfSongs ?? [];
       return encodeMark({
         number: numberOf(this.#writer.wall(), before?.number),
@@ -126,29 +148,45 @@ export class Marks {
 
   /** Takes marks back. A tombstone of this machine also ends a mark that another machine wrote, because it is newer. */
   takeBack(who: NamedProfile, things: readonly Thing[]): Promise<Acknowledgement> {
-    return this.#write(who, things, async () => null);
+    return this.#write(who, things, () => null);
   }
 
-  #formerMarks(profile: Profile, album: string): readonly MarkedThing[] {
+  /** The marks under all ids of a thing, starting with the one that counts. */
+  #stored(profile: Profile, id: string): readonly MarkedThing[] {
     const marks = this.#marks().get(profile);
-    return marks === undefined ? [] : this.#writer.formerAlbums(album).flatMap((id) => marks.get(id) ?? []);
+    if (marks === undefined) return [];
+    const isSong = isId(id);
+    const ids = isSong ? this.#writer.recordings.storedIds(id as SongId) : [id, ...this.#writer.formerAlbums(id)];
+    // Every entry of a list is looked up here, and few have a mark.
+    if (!ids.some((each) => marks.has(each))) return [];
+    const found = ids.flatMap((each) => marks.get(each) ?? []);
+    return isSong ? found.sort(latestFirst) : found;
   }
 
   #write(
     who: NamedProfile,
     things: readonly Thing[],
-    valueOf: (thing: Thing) => Promise<Value | null>,
+    valueOf: (thing: Thing, before: MarkedThing | undefined) => Value | null,
   ): Promise<Acknowledgement> {
     return this.#writer.inTurn(`${this.#kind.kind} ${who.profile}`, async () => {
-      const values = new Map<string, Value | null>();
-      for (const thing of things) {
-        values.set(markKey(this.#kind.kind, { ...who, ...thing }), await valueOf(thing));
-        for (const former of this.#formerMarks(who.profile, thing.id))
-          values.set(markKey(this.#kind.kind, { ...who, ...former }), null);
+      const recordings = await this.#writer.settledRecordings();
+      const keyOf = (thing: Thing): string => markKey(this.#kind.kind, { ...who, ...thing });
+      const values = new Map<string, Value>();
+      // A thing keeps a single mark, so that an older computer, which knows no recordings, can remove it.
+      const removed = new Set<string>();
+      for (const [i, thing] of things.entries()) {
+        if (i % THINGS_PER_TURN === THINGS_PER_TURN - 1) await setImmediate();
+        const key = keyOf(thing.what === 'song' ? { ...thing, id: recordings.idToStore(thing.id as SongId) } : thing);
+        const stored = this.#stored(who.profile, thing.id);
+        const value = valueOf(thing, stored[0]);
+        for (const mark of stored) removed.add(keyOf(mark));
+        if (value !== null) values.set(key, value);
+        else if (stored.length === 0) removed.add(key);
       }
-      const isGiven = [...values.values()].some((value) => value !== null);
+      // Tombstones go first. Otherwise two computers that each move a mark to another id could erase both.
       return this.#writer.write([
-        ...(isGiven ? this.#writer.introduce(who) : []),
+        ...(values.size > 0 ? this.#writer.introduce(who) : []),
+        ...[...removed].filter((key) => !values.has(key)).map((key) => ({ key, value: null })),
         ...[...values].map(([key, value]) => ({ key, value })),
       ]);
     });

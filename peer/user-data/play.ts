@@ -2,6 +2,8 @@
 // has a key of its own, so no two machines write the same one. Plays and skips stay for ever, since statistics count
 // them. They are not shown once their person has cleared the history (history.ts).
 //
+// Queries add up what is stored under all ids of a recording, and list it under the id that stands for the recording.
+//
 // `play/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, …]
 // `skip/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, …]
 import { checker } from '../../lib/check.ts';
@@ -24,6 +26,7 @@ import {
 } from './history.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './merge.ts';
 import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
+import type { SongRelations } from './song-relations.ts';
 import type { Writer } from './writer.ts';
 
 export interface PlayRecord {
@@ -50,6 +53,63 @@ export type Times = readonly WallClock[];
 export type TimesOfSongs = ReadonlyMap<SongId, Times>;
 type AllTimes = Map<Profile, Map<SongId, Times>>;
 type Heard = Readonly<Record<PlayOrSkip, AllTimes>> & { readonly histories: Map<Profile, History> };
+
+interface Grouped {
+  readonly recordings: SongRelations;
+  readonly version: number;
+  /** Replaced rather than changed, because callers may keep it. */
+  times: TimesOfSongs;
+  /** The stored ids of each recording, other than the one that stands for it. */
+  readonly otherIds: Map<SongId, Set<SongId>>;
+  /** Stored ids whose times have changed since `times` was made. */
+  readonly changed: Set<SongId>;
+}
+
+/** One person's plays or skips by recording, cached until the recordings change. */
+const grouped = new WeakMap<TimesOfSongs, Grouped>();
+
+function setTimes(all: AllTimes, { profile, song }: Listening, times: Times | undefined): void {
+  const stored = all.get(profile);
+  if (stored) grouped.get(stored)?.changed.add(song);
+  setWithin(all, profile, song, times);
+}
+
+/** An app may repeat a report to a computer that stores it under another id, so equal times are the same play. */
+function mergeTimes(some: Times | undefined, others: Times): Times {
+  if (some === undefined) return others;
+  const known = new Set(some);
+  return [...some, ...others.filter((at) => !known.has(at))].sort((a, b) => a - b);
+}
+
+function byRecording(stored: TimesOfSongs | undefined, recordings: SongRelations): TimesOfSongs {
+  if (stored === undefined) return new Map();
+  let group = grouped.get(stored);
+  if (group?.recordings !== recordings || group.version !== recordings.version) {
+    const { version } = recordings;
+    group = { recordings, version, times: new Map(), otherIds: new Map(), changed: new Set(stored.keys()) };
+    grouped.set(stored, group);
+  }
+  if (group.changed.size > 0) regroup(group, stored);
+  return group.times;
+}
+
+/** Adds up again only the recordings whose plays have changed. */
+function regroup(group: Grouped, stored: TimesOfSongs): void {
+  const { recordings, otherIds, changed } = group;
+  const times = new Map(group.times);
+  for (const song of changed) {
+    const id = recordings.idOf(song);
+    if (id !== song) otherIds.set(id, (otherIds.get(id) ?? new Set<SongId>()).add(song));
+    let merged = stored.get(id);
+    for (const other of otherIds.get(id) ?? []) {
+      const some = stored.get(other);
+      if (some) merged = mergeTimes(merged, some);
+    }
+    setOrDelete(times, id, merged);
+  }
+  changed.clear();
+  group.times = times;
+}
 
 const check = checker('BAD_OPERATION');
 
@@ -91,7 +151,7 @@ export function timesHeard(winners: Winners, clearedAt: WallClock = 0): Times | 
 function clear(all: AllTimes, profile: Profile, clearedAt: WallClock): void {
   for (const [song, times] of [...(all.get(profile) ?? [])]) {
     const later = times.filter((at) => at > clearedAt);
-    if (later.length < times.length) setWithin(all, profile, song, later.length === 0 ? undefined : later);
+    if (later.length < times.length) setTimes(all, { profile, song }, later.length === 0 ? undefined : later);
   }
 }
 
@@ -137,6 +197,12 @@ function unpack(bytes: Uint8Array): Heard {
   return { play: play as AllTimes, skip: skip as AllTimes, histories: new Map(histories) };
 }
 
+function totalsOf(histories: Iterable<TimesOfSongs>): ReadonlyMap<SongId, number> {
+  const all = new Map<SongId, number>();
+  for (const songs of histories) for (const [song, times] of songs) all.set(song, (all.get(song) ?? 0) + times.length);
+  return all;
+}
+
 class Plays {
   readonly #writer: Writer;
   readonly #heard: () => Heard;
@@ -146,26 +212,50 @@ class Plays {
     this.#heard = heard;
   }
 
+  #timesBy(profile: Profile, what: PlayOrSkip = 'play'): TimesOfSongs {
+    return byRecording(this.#heard()[what].get(profile), this.#writer.recordings);
+  }
+
   /** Songs that a person played, the most played first. */
   of(profile: Profile): readonly (Count & { readonly song: SongId })[] {
-    const counts = [...(this.#heard().play.get(profile) ?? [])].map(([song, times]) => ({ song, ...countOf(times) }));
+    const counts = [...this.#timesBy(profile)].map(([song, times]) => ({ song, ...countOf(times) }));
     return counts.sort((a, b) => b.times - a.times || (a.song < b.song ? -1 : 1));
   }
 
   /** How often a person played a song. Undefined for never. */
   countOf(profile: Profile, song: SongId): Count | undefined {
-    const times = this.#heard().play.get(profile)?.get(song);
+    const stored = this.#heard().play.get(profile);
+    if (stored === undefined) return undefined;
+    let times: Times | undefined;
+    for (const id of this.#writer.recordings.storedIds(song)) {
+      const some = stored.get(id);
+      if (some) times = mergeTimes(times, some);
+    }
     return times && countOf(times);
   }
 
-  skipsOf(profile: Profile): ReadonlyMap<SongId, Count> {
-    return new Map(Array.from(this.#heard().skip.get(profile) ?? [], ([song, times]) => [song, countOf(times)]));
+  /** The tracks that a person played, the latest first. Other albums with the same recordings are left out. */
+  recentTracks(profile: Profile): readonly SongId[] {
+    const played = Array.from(this.#heard().play.get(profile) ?? [], ([song, times]) => ({ song, ...countOf(times) }));
+    played.sort((a, b) => b.lastAt - a.lastAt || b.times - a.times || (a.song < b.song ? -1 : 1));
+    return [...new Set(played.map(({ song }) => this.#writer.recordings.trackOf(song)))];
   }
 
-  /** Times at which each person played each song, without those who keep their history to themselves. */
-  shared(): ReadonlyMap<Profile, TimesOfSongs> {
-    const { play, histories } = this.#heard();
-    return new Map([...play].filter(([profile]) => histories.get(profile)?.counts !== false));
+  skipsOf(profile: Profile): ReadonlyMap<SongId, Count> {
+    return new Map(Array.from(this.#timesBy(profile, 'skip'), ([song, times]) => [song, countOf(times)]));
+  }
+
+  /** When each person played each song, leaving out private listeners and those who opted out of recommendations.
+   *  @param own a person to include even if their listening is private, because the result is only for them */
+  shared(own?: Profile): ReadonlyMap<Profile, TimesOfSongs> {
+    const sharing = this.#public(own).filter((profile) => this.historyOf(profile).counts);
+    return new Map(sharing.map((profile) => [profile, this.#timesBy(profile)]));
+  }
+
+  #public(own?: Profile): readonly Profile[] {
+    return [...this.#heard().play.keys()].filter(
+      (profile) => profile === own || !this.#writer.isListeningPrivate(profile),
+    );
   }
 
   historyOf(profile: Profile): History {
@@ -207,26 +297,22 @@ class Plays {
     );
   }
 
-  /** How often a person played a song; without a profile, how often all people did. */
+  /** How often a person played a song; without a profile, how often everyone except private listeners did. */
   timesOf(song: SongId, profile?: Profile): number {
     if (profile !== undefined) return this.countOf(profile, song)?.times ?? 0;
     let all = 0;
-    for (const songs of this.#heard().play.values()) all += songs.get(song)?.length ?? 0;
+    for (const person of this.#public()) all += this.timesOf(song, person);
     return all;
   }
 
-  /** How often a person played each song; without a profile, how often all people did. */
+  /** How often a person played each song; without a profile, how often everyone except private listeners did. */
   times(profile?: Profile): ReadonlyMap<SongId, number> {
-    if (profile === undefined) return this.ofAll();
-    return new Map(Array.from(this.#heard().play.get(profile) ?? [], ([song, times]) => [song, times.length]));
+    return totalsOf((profile === undefined ? this.#public() : [profile]).map((person) => this.#timesBy(person)));
   }
 
-  /** How often each song was played, by all people together. */
+  /** How often each song was played, including private listening. Don't show these counts to people. */
   ofAll(): ReadonlyMap<SongId, number> {
-    const all = new Map<SongId, number>();
-    for (const songs of this.#heard().play.values())
-      for (const [song, times] of songs) all.set(song, (all.get(song) ?? 0) + times.length);
-    return all;
+    return totalsOf(Array.from(this.#heard().play.keys(), (profile) => this.#timesBy(profile)));
   }
 
   /** Records a play. The song is not checked, since its last file may have gone while it was heard. */
@@ -239,14 +325,14 @@ class Plays {
     return this.#record('skip', who, song, heard);
   }
 
-  #record(
+  async #record(
     what: PlayOrSkip,
     who: NamedProfile,
     song: SongId,
     { at, listenedMs, once }: Report,
   ): Promise<Acknowledgement> {
     const began = Math.min(at ?? Infinity, this.#writer.wall());
-    const listening = { profile: who.profile, song };
+    const listening = { profile: who.profile, song: (await this.#writer.settledRecordings()).idToStore(song) };
     const play = once && at !== undefined ? playIdOf(listening, at) : randomHalfId<PlayId>();
     const key = playKey(listening, play, what);
     return this.#writer.write([...this.#writer.introduce(who), { key, value: encodePlay({ at: began, listenedMs }) }]);
@@ -271,14 +357,14 @@ const registerOf = (what: PlayOrSkip, did: string) =>
     parts: (key) => parsePlayKey(key, what),
     unit: (once) => prefixOf(what, once),
     put: (heard, { profile, song }, winners) =>
-      setWithin(heard[what], profile, song, timesHeard(winners, heard.histories.get(profile)?.clearedAt)),
+      setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile)?.clearedAt)),
     facts: (value) => ({ ...decodePlay(value) }),
     sentence: {
       needs: ['profile', 'song'],
       words: async ({ profile, song = '' }, { event: { listenedMs }, deleted, names }) => {
         // a play is written down before the song is over, so its length would mislead
         const howLong = what === 'skip' && typeof listenedMs === 'number' ? ` after ${formatDuration(listenedMs)}` : '';
-        return `${profile} ${deleted ? `took back having ${did}` : did} ${await names.song(song)}${howLong}`;
+        return `${profile} ${deleted ? `removed a ${what} of` : did} ${await names.song(song)}${howLong}`;
       },
     },
   });

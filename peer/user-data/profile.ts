@@ -16,7 +16,7 @@ export interface NamedProfile {
 }
 
 const check = checker('BAD_OPERATION');
-const LENGTH = { what: "a profile's name", charactersMax: PROFILE_CHARACTERS_MAX } as const;
+const LENGTH = { what: 'a profile name', charactersMax: PROFILE_CHARACTERS_MAX } as const;
 
 /** @throws PeerError BAD_USAGE */
 export function profileNamed(text: string): NamedProfile {
@@ -49,12 +49,18 @@ const ESCAPED = /[%/\u{10000}-\u{10ffff}]/gu;
 /** A profile as one part of a key. */
 export const profilePart = (profile: Profile): string => profile.replace(ESCAPED, encodeURIComponent);
 
+/** Keys are read in order, so thousands in a row have the same profile, and checking one takes microseconds. */
+let lastParsed: { readonly part: string; readonly profile: Profile } | undefined;
+
 /** @returns undefined when `part` is no profile, or not escaped exactly as `profilePart` does it */
 export function parseProfilePart(part: string | undefined): Profile | undefined {
   if (part === undefined) return undefined;
+  if (part === lastParsed?.part) return lastParsed.profile;
   try {
     const text = decodeURIComponent(part);
-    return isProfile(text) && profilePart(text) === part ? text : undefined;
+    if (!isProfile(text) || profilePart(text) !== part) return undefined;
+    lastParsed = { part, profile: text };
+    return text;
   } catch {
     return undefined; // a broken escape
   }

@@ -18,7 +18,7 @@ export const profiles = defineKind({
       sentence: {
         needs: ['profile'],
         words: ({ profile, profileName = profile }, { deleted }) =>
-          `${deleted ? 'deleted' : 'made'} profile ${profileName}`,
+          `${deleted ? 'deleted' : 'created'} profile ${profileName}`,
       },
     }),
   },

@@ -4,7 +4,7 @@
 //
 // `session/<profile>/<device that began it>` -> [[song 16, …], index, position ms, playing, wall ms, name of the app or
 // null, [wall ms again, [device 16, …], Lamport time of their choice, house ms of the position, repeat, Lamport time of
-// the last press] or null, …]
+// the last press] or null, hints at the picked tracks (queue-tracks.ts) or null, …]
 import { REPEATS } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
@@ -17,6 +17,7 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './kind.ts';
 import { newest, readable, setWithin, type Winners } from './merge.ts';
 import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
+import { toPickedSongs, toStoredSongs } from './queue-tracks.ts';
 import type { Writer } from './writer.ts';
 
 /** All that is undefined stays as it is at this moment. */
@@ -63,7 +64,7 @@ export interface Queue {
   readonly app?: string | undefined;
   /** Undefined where a machine of an earlier version wrote last: then the queue sounds on its own device. */
   readonly sounding?: Sounding | undefined;
-  /** Further elements that a newer version wrote. An edit keeps them. */
+  /** The track hints, then elements that a newer version wrote. An edit keeps the latter. */
   readonly rest: readonly unknown[];
 }
 
@@ -168,22 +169,37 @@ class QueuesOfPeople {
 
   /** Queues of a person, by device. */
   of(profile: Profile): ReadonlyMap<DeviceId, Queue> {
-    return this.#queues().get(profile) ?? new Map();
+    return new Map(Array.from(this.#queues().get(profile) ?? [], ([device, queue]) => [device, this.#picked(queue)]));
+  }
+
+  /** A queue with the ids that its listener picked. Players compare them with their own, so they must come back. */
+  #picked(queue: Queue): Queue {
+    return { ...queue, songs: toPickedSongs(queue.songs, queue.rest[0], this.#writer.recordings) };
+  }
+
+  #encode(queue: Queue): Value {
+    const { songs, hints } = toStoredSongs(queue.songs, this.#writer.recordings);
+    const later = queue.rest.slice(1);
+    const value = encodeQueue({ ...queue, songs, rest: [hints, ...later] });
+    // A full queue with a very long app name has no room for hints.
+    return value.byteLength <= VALUE_BYTES_MAX ? value : encodeQueue({ ...queue, songs, rest: [null, ...later] });
   }
 
   all(): readonly OwnedQueue[] {
     return [...this.#queues()].flatMap(([profile, devices]) =>
-      [...devices].map(([device, queue]) => ({ profile, device, queue })),
+      [...devices].map(([device, queue]) => ({ profile, device, queue: this.#picked(queue) })),
     );
   }
 
   /** The songs that follow this one, in every queue that plays it now. */
   nextAfter(song: SongId): readonly SongId[] {
     const next = new Set<SongId>();
+    const { recordings } = this.#writer;
     for (const devices of this.#queues().values()) {
-      for (const { songs, index, playing } of devices.values()) {
-        const following = songs[index + 1];
-        if (playing && songs[index] === song && following !== undefined) next.add(following);
+      for (const queue of devices.values()) {
+        if (!queue.playing) continue;
+        const [current, following] = this.#picked(queue).songs.slice(queue.index, queue.index + 2);
+        if (current && following && recordings.idOf(current) === recordings.idOf(song)) next.add(following);
       }
     }
     return [...next];
@@ -196,11 +212,12 @@ class QueuesOfPeople {
   /** Changes queues in one step. @param decide sees the queues as they are then
    */
   change(decide: (now: Lamport) => readonly QueueChange[]): Promise<Acknowledgement> {
-    return this.#writer.inTurn('queues', () => {
+    return this.#writer.inTurn('queues', async () => {
+      await this.#writer.settledRecordings();
       const at = this.#writer.wall();
       const changes = decide(this.#writer.lamport()).flatMap(({ who, device, queue }) => {
-        const rest = this.of(who.profile).get(device)?.rest ?? [];
-        const value = encodeQueue({ ...queue, at, rest });
+        const rest = this.#queues().get(who.profile)?.get(device)?.rest ?? [];
+        const value = this.#encode({ ...queue, at, rest });
         return [...this.#writer.introduce(who), { key: queueKey({ profile: who.profile, device }), value }];
       });
       return this.#writer.write(changes);
@@ -224,8 +241,8 @@ export const queues = defineKind({
           const where = `on device ${shortId(device)}`;
           if (deleted) return `${profile} ended the queue ${where}`;
           if (typeof song === 'string')
-            return `${profile} ${event['playing'] === true ? 'plays' : 'paused'} ${await names.song(song)} ${where}`;
-          return `${profile} ${event['songs'] === 0 ? 'emptied' : 'changed'} the queue ${where}`;
+            return `${profile} ${event['playing'] === true ? 'was playing' : 'paused'} ${await names.song(song)} ${where}`;
+          return `${profile} ${event['songs'] === 0 ? 'cleared' : 'changed'} the queue ${where}`;
         },
       },
     }),

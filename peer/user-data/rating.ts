@@ -23,8 +23,8 @@ export const ratings = defineMarks({
   facts: (rating) => ({ rating }),
   words: (profile, thing, { event: { rating }, deleted }) =>
     deleted
-      ? `${profile} took back the rating of ${thing}`
-      : `${profile} rated ${thing}${typeof rating === 'number' ? ` ${rating} of 5` : ''}`,
+      ? `${profile} removed the rating from ${thing}`
+      : `${profile} rated ${thing}${typeof rating === 'number' ? ` ${rating} out of 5` : ''}`,
   actions: (marks) => ({
     ratingOf: (profile: Profile, id: string): Rating | undefined =>
       marks.get(profile, id)?.number as Rating | undefined,

@@ -21,7 +21,7 @@ const namedStars = (marks: Marks, profile: Profile, what: Thing['what']): readon
 export const stars = defineMarks({
   kind: 'star',
   facts: (at) => ({ at }),
-  words: (profile, thing, { deleted }) => `${profile} ${deleted ? 'unstarred' : 'starred'} ${thing}`,
+  words: (profile, thing, { deleted }) => `${profile} ${deleted ? 'unliked' : 'liked'} ${thing}`,
   actions: (marks) => ({
     /** When a person starred a song, an album or an artist. Undefined without a star. */
     at: (profile: Profile, id: string): WallClock | undefined => marks.get(profile, id)?.number,
@@ -29,6 +29,9 @@ export const stars = defineMarks({
     /** Starred songs of a person, the latest first. */
     of: (profile: Profile): readonly { readonly song: SongId; readonly at: WallClock }[] =>
       marks.of(profile, 'song').map(({ id, number }) => ({ song: id as SongId, at: number })),
+
+    /** Every id under which a client may know a person's starred songs. */
+    songIdsOf: (profile: Profile): readonly SongId[] => marks.songIdsOf(profile),
 
     /** Starred albums of a person, the latest first. */
     albumsOf: (profile: Profile) => namedStars(marks, profile, 'album'),

@@ -2,45 +2,69 @@
 // the index from the registers. Later changes read only the changed units again (a unit is what is merged together, see
 // kind.ts). Playlists of a forgotten machine stay: `forget` hides music only.
 import { setImmediate } from 'node:timers/promises';
+import type { UserDataChange } from '../../lib/api/events.ts';
 import { PeerError } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import { Changes } from './changes.ts';
 import { type Actions, type KindName, KINDS, REGISTERS } from './kinds.ts';
 import type { Kind } from './kind.ts';
 import type { Winners } from './merge.ts';
+import { type SongRelations, UNRELATED } from './song-relations.ts';
 import type { Summaries } from './summaries.ts';
 import { Writer, type WriterOptions } from './writer.ts';
 
-export interface PeopleOptions extends Pick<WriterOptions, 'write' | 'knowsSong' | 'formerAlbums' | 'lamport' | 'wall' | 'takeName'> {
-  readonly store: Pick<OperationStore, 'registers'>;
+export interface PeopleOptions extends Pick<
+  WriterOptions,
+  'write' | 'knowsSong' | 'formerAlbums' | 'catalogSettled' | 'lamport' | 'wall' | 'takeName'
+> {
+  /** Default: every song id is a recording of its own. */
+  readonly recordings?: () => SongRelations;
+  readonly store: Pick<OperationStore, 'held' | 'registers'>;
   /** Everybody on the LAN writes in an open network. So it shows no accounts, whatever lies there. Default: closed. */
   readonly open?: boolean;
   /** Counts that earlier starts saved. Without them each start counts everything. */
   readonly summaries?: Summaries;
   readonly onError: (error: unknown) => void;
-  /** Called after the shown data changed, with the kinds that did. */
-  readonly onChange: (kinds: ReadonlySet<KindName>) => void;
+  /** Called after the shown data changed, with the kinds that did.
+   *  @param changes whose data it was; undefined after everything was loaded */
+  readonly onChange: (kinds: ReadonlySet<KindName>, changes?: readonly UserDataChange[]) => void;
 }
 
-/** The index, with the commands and queries of every kind. Wait for `settled` before a query. */
+/** The index, with the commands and queries of every kind. Wait for `settled` before a query, and also for the
+ *  catalog before a query about songs. */
 export type People = PeopleIndex & Actions;
 
 type Shown = { [Name in KindName]: ReturnType<(typeof KINDS)[Name]['empty']> };
 
-/** With more changed units than this, the whole kind is read again. One long read is quicker than many short ones. */
+/** With more changed units than this, a kind with a summary is read again as a whole. Its units are key ranges, and one
+ *  long read is quicker than many short ones. */
 const MANY_STALE = 2_000;
 /** Changed units after which a summary is saved again. After a kill, the next start has about this many to count. */
 const SAVE_AFTER_UNITS = 1_000;
 /** Rows merged before the event loop gets its turn. */
 const ROWS_PER_TURN = 512;
+/** Changed keys that are read and merged together: a few milliseconds of work. */
+const KEYS_PER_READ = 1_024;
+
+/** Changed units, each with the latest operation that changed it, if that is known. */
+type Stale = Map<string, Operation | undefined>;
 
 const kinds = Object.entries(KINDS) as [KindName, Kind<unknown, unknown>][];
 const emptyData = (): Shown => Object.fromEntries(kinds.map(([name, kind]) => [name, kind.empty()])) as Shown;
 
 export function openPeople(options: PeopleOptions): People {
   const index = new PeopleIndex(options);
-  const writer = new Writer({ ...options, registers: (prefix) => options.store.registers(prefix), settled: () => index.settled(), names: () => index.shown.profiles });
+  const writer = new Writer({
+    ...options,
+    registers: (prefix) => options.store.registers(prefix),
+    settled: () => index.settled(),
+    recordings: () => index.recordings(),
+    names: () => index.shown.profiles,
+    isListeningPrivate: (profile) => index.shown.privacy.get(profile)?.isListeningPrivate ?? false,
+  });
   const actions = Object.fromEntries(kinds.map(([name, kind]) => [name, kind.actions(writer, () => index.shown[name])]));
   return Object.assign(index, actions as Actions);
 }
@@ -52,7 +76,9 @@ class PeopleIndex {
   /** Merged data by kind. A full read replaces a kind in one step, so that nobody sees half of it. */
   shown: Shown = emptyData();
   /** Changed units that have to be read again, by kind. */
-  readonly #stale: ReadonlyMap<KindName, Set<string>>;
+  readonly #stale: ReadonlyMap<KindName, Stale>;
+  /** The machines that have written registers of each kind. Complete for kinds without a summary. */
+  readonly #writers: ReadonlyMap<KindName, Set<PeerId>>;
   /** How many units changed since the summary of their kind was saved. */
   readonly #unsaved = new Map<KindName, number>();
   #work: Promise<void> = Promise.resolve();
@@ -61,7 +87,8 @@ class PeopleIndex {
     this.#options = options;
     this.#summaries = options.summaries;
     this.#kinds = kinds.filter(([name]) => name !== 'accounts' || !options.open);
-    this.#stale = new Map(this.#kinds.map(([name]) => [name, new Set()]));
+    this.#stale = new Map(this.#kinds.map(([name]) => [name, new Map()]));
+    this.#writers = new Map(this.#kinds.map(([name]) => [name, new Set()]));
   }
 
   /** Builds the index from the registers, or from the summaries of an earlier start. */
@@ -75,11 +102,12 @@ class PeopleIndex {
   /** Schedules the units of changed registers to be read again. */
   refresh(changed: readonly Operation[]): void {
     let isStale = false;
-    for (const { key } of changed) {
-      const place = REGISTERS.get(kindOf(key));
-      const unit = place && unitOf(key);
-      if (unit === undefined) continue;
-      this.#stale.get(place?.kind as KindName)?.add(unit);
+    for (const operation of changed) {
+      const place = REGISTERS.get(kindOf(operation.key));
+      const unit = place && unitOf(operation.key);
+      if (place === undefined || unit === undefined) continue;
+      this.#stale.get(place.kind)?.set(unit, operation);
+      this.#writers.get(place.kind)?.add(operation.origin);
       isStale = true;
     }
     if (isStale) void this.#enqueue(() => this.#reindex());
@@ -88,6 +116,10 @@ class PeopleIndex {
   /** Resolves when everything that was applied so far is shown. */
   async settled(): Promise<void> {
     await this.#work;
+  }
+
+  recordings(): SongRelations {
+    return this.#options.recordings?.() ?? UNRELATED;
   }
 
   /** Saves the summaries, so that the next start need not count again. */
@@ -99,14 +131,16 @@ class PeopleIndex {
 
   async #reindex(): Promise<void> {
     const changed = new Set<KindName>();
+    const changes = new Changes();
     for (const [name, kind] of this.#kinds) {
       const stale = this.#staleOf(name);
       if (stale.size === 0) continue; // an earlier task has read them
       changed.add(name);
-      if (stale.size > MANY_STALE) await this.#readAll(name, kind);
+      for (const operation of stale.values()) if (operation) changes.addKey(operation.key);
+      if (kind.summary && stale.size > MANY_STALE) await this.#readAll(name, kind);
       else await this.#readStale(name, kind, this.shown[name]);
     }
-    if (changed.size > 0) this.#options.onChange(changed);
+    if (changed.size > 0) this.#options.onChange(changed, changes.all());
   }
 
   /** Reads the changed units of a kind. Units that change meanwhile are read by the next task. */
@@ -114,11 +148,30 @@ class PeopleIndex {
     const stale = this.#staleOf(name);
     const units = [...stale];
     stale.clear();
-    for (const unit of units) for await (const winners of this.#units(unit)) put(data, winners);
-    if (!kind.summary) return;
+    if (!kind.summary) {
+      const operations = units.flatMap(([, operation]) => operation ?? []);
+      return this.#mergeKeys(name, operations, data);
+    }
+    for (const [unit] of units) for await (const winners of this.#units(name, unit)) put(data, winners);
     const unsaved = (this.#unsaved.get(name) ?? 0) + units.length;
     this.#unsaved.set(name, unsaved);
     if (unsaved >= SAVE_AFTER_UNITS) await this.#saveSummary(name, kind);
+  }
+
+  /** Merges changed registers with what the other machines hold under the same keys. That takes one read for hundreds
+   *  of keys, and none if only one machine has ever written this kind. */
+  async #mergeKeys(name: KindName, changed: readonly Operation[], data: unknown): Promise<void> {
+    const writers = [...(this.#writers.get(name) ?? [])];
+    const others = writers.length - 1;
+    for (let start = 0; start < changed.length; start += KEYS_PER_READ) {
+      if (start > 0) await setImmediate();
+      const some = changed.slice(start, start + KEYS_PER_READ);
+      const held = await this.#options.store.held(
+        some.flatMap(({ key, origin }) => writers.flatMap((writer) => (writer === origin ? [] : { key, origin: writer }))),
+      );
+      for (const [i, operation] of some.entries())
+        put(data, [operation, ...held.slice(i * others, (i + 1) * others).filter((other) => other !== undefined)]);
+    }
   }
 
   /** Reads all registers of a kind. */
@@ -126,7 +179,7 @@ class PeopleIndex {
     // units that change from here on are read again afterwards
     this.#staleOf(name).clear();
     const data = kind.empty();
-    for (const first of Object.keys(kind.registers)) for await (const winners of this.#units(`${first}/`)) put(data, winners);
+    for (const first of Object.keys(kind.registers)) for await (const winners of this.#units(name, `${first}/`)) put(data, winners);
     this.shown = { ...this.shown, [name]: data };
     if (kind.summary) await this.#saveSummary(name, kind);
   }
@@ -141,7 +194,7 @@ class PeopleIndex {
       if (!summary) return false;
       const data = kind.summary.unpack(summary.bytes);
       for await (const keys of summary.since) {
-        for (const key of keys) if (REGISTERS.get(kindOf(key))?.kind === name) stale.add(unitOf(key) ?? '');
+        for (const key of keys) if (REGISTERS.get(kindOf(key))?.kind === name) stale.set(unitOf(key) ?? '', undefined);
         if (stale.size > MANY_STALE) return false;
       }
       stale.delete('');
@@ -163,12 +216,13 @@ class PeopleIndex {
     await this.#summaries.save(name, () => summary.pack(this.shown[name]));
   }
 
-  #staleOf(name: KindName): Set<string> {
-    return this.#stale.get(name) as Set<string>;
+  #staleOf(name: KindName): Stale {
+    return this.#stale.get(name) as Stale;
   }
 
   /** Reads the registers of a key range, unit by unit. Rows of one unit lie side by side. */
-  async *#units(prefix: string): AsyncGenerator<Winners> {
+  async *#units(name: KindName, prefix: string): AsyncGenerator<Winners> {
+    const writers = this.#writers.get(name);
     let unit: string | undefined;
     let winners: Operation[] = [];
     let rows = 0;
@@ -182,6 +236,7 @@ class PeopleIndex {
           winners = [];
         }
         winners.push(operation);
+        writers?.add(operation.origin);
         if (++rows % ROWS_PER_TURN === 0) await setImmediate();
       }
     }

@@ -8,15 +8,20 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import { encodeProfile, type NamedProfile, PARTY, type Profile, profileKey } from './profile.ts';
+import type { SongRelations } from './song-relations.ts';
 
 export interface WriterOptions {
   /** Writes all changes as one batch. The batch is on this machine's disk when this resolves. */
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** Registers whose keys begin with `prefix`. */
   readonly registers: (prefix: string) => AsyncIterable<readonly Operation[]>;
-  readonly knowsSong: (song: SongId) => Promise<boolean>;
+  /** Only called once the catalog has settled. */
+  readonly knowsSong: (song: SongId) => boolean;
   /** Ids that an album had before its tags were put right. Marks may lie under these. Default: none. */
   readonly formerAlbums?: (album: string) => readonly string[];
+  readonly recordings: () => SongRelations;
+  /** Resolves when `recordings` includes every file that is known so far. Default: at once. */
+  readonly catalogSettled?: () => Promise<void>;
   /** Logical time of the latest event. */
   readonly lamport: () => Lamport;
   /** Wall time, for display only. */
@@ -25,6 +30,7 @@ export interface WriterOptions {
   readonly settled: () => Promise<void>;
   /** Names of the profiles, as their owners typed them. */
   readonly names: () => ReadonlyMap<Profile, string>;
+  readonly isListeningPrivate: (profile: Profile) => boolean;
   /** Asks for the name of a new account. Throws where there are none.
    *  @returns the account that has the name since lately, which may be unknown here. Default: the new one */
   readonly takeName?: (name: string, account: string) => Promise<string>;
@@ -49,6 +55,17 @@ export class Writer {
 
   formerAlbums(album: string): readonly string[] {
     return this.#options.formerAlbums?.(album) ?? [];
+  }
+
+  /** For queries, whose callers wait for the catalog. */
+  get recordings(): SongRelations {
+    return this.#options.recordings();
+  }
+
+  /** For commands, which must not choose ids from a catalog that is still loading. */
+  async settledRecordings(): Promise<SongRelations> {
+    await this.#options.catalogSettled?.();
+    return this.recordings;
   }
 
   lamport(): Lamport {
@@ -83,16 +100,21 @@ export class Writer {
     return this.#options.names().get(profile) ?? profile;
   }
 
+  isListeningPrivate(profile: Profile): boolean {
+    return this.#options.isListeningPrivate(profile);
+  }
+
   /** The change that creates a profile, if nobody has used it yet. The party is nobody. */
   introduce({ profile, name }: NamedProfile): readonly Change[] {
     return profile === PARTY.profile || this.#options.names().has(profile) ? [] : [{ key: profileKey(profile), value: encodeProfile(name) }];
   }
 
   /** Refuses unknown song ids, so that a typing error does not reach everybody's playlists.
+   *  Call it after `settledRecordings`.
    *  @throws PeerError NOT_FOUND */
-  async checkSongs(songs: readonly SongId[]): Promise<void> {
+  checkSongs(songs: readonly SongId[]): void {
     for (const song of songs) {
-      if (!(await this.#options.knowsSong(song))) throw new PeerError('NOT_FOUND', `no machine here has a song ${song}`);
+      if (!this.#options.knowsSong(song)) throw new PeerError('NOT_FOUND', `there is no song ${song} in the library`);
     }
   }
 }

@@ -186,7 +186,10 @@ class Accounts {
     await this.#writer.inTurn('accounts', async () => {
       const isTaken = this.named(name) || !this.#knows(await this.#writer.takeName(name, id), { new: id });
       if (isTaken)
-        throw new PeerError('EXISTS', `there is an account ${name} already; choose another name, or remove it first`);
+        throw new PeerError(
+          'EXISTS',
+          `an account named ${name} already exists; choose another name, or remove it first`,
+        );
       const record = { name, rank, born: this.#writer.lamport(), createdAt: this.#writer.wall(), endsAt };
       return this.#writer.write([
         ...this.#writer.introduce(profileNamed(name)),
@@ -244,8 +247,9 @@ class Accounts {
   /** @param seal encrypts the password for this account and app
    *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
   async addApp(id: AccountId, typed: string, seal: (app: AppId) => Uint8Array): Promise<AppId> {
-    const label = typedName(typed, { what: 'the name of an app', charactersMax: LABEL_CHARACTERS_MAX });
-    if (this.apps(id).length >= APPS_MAX) throw new PeerError('TOO_LARGE', `a person has at most ${APPS_MAX} apps`);
+    const label = typedName(typed, { what: 'an app name', charactersMax: LABEL_CHARACTERS_MAX });
+    if (this.apps(id).length >= APPS_MAX)
+      throw new PeerError('TOO_LARGE', `an account can have at most ${APPS_MAX} apps`);
     const app = randomHalfId<AppId>();
     const record = { label, sealed: seal(app), createdAt: this.#writer.wall() };
     await this.#change(id, () => [{ key: appKey(id, app), value: encodeApp(record) }]);
@@ -271,7 +275,7 @@ class Accounts {
   #change(id: AccountId, changes: (account: Account) => readonly Change[]): Promise<Acknowledgement> {
     return this.#writer.inTurn('accounts', async () => {
       const account = this.account(id);
-      if (account === undefined) throw new PeerError('NOT_FOUND', 'there is no such account, or not any more');
+      if (account === undefined) throw new PeerError('NOT_FOUND', 'there is no such account; it may have been removed');
       return this.#writer.write(changes(account));
     });
   }
@@ -315,7 +319,10 @@ export const accounts = defineKind({
       put: ({ passwords }, { account }, winners) =>
         setOrDelete(passwords, account, newest(winners, decodePassword)?.record.hash),
       facts: (value) => ({ accountName: decodePassword(value).name }),
-      sentence: { needs: ['account'], words: ({ accountName = 'an account' }) => `set the password of ${accountName}` },
+      sentence: {
+        needs: ['account'],
+        words: ({ accountName = 'an account' }) => `set the password for ${accountName}`,
+      },
     }),
     app: register({
       parts: parserOf('app', 2),
@@ -325,7 +332,7 @@ export const accounts = defineKind({
       sentence: {
         needs: ['account'],
         words: ({ label = 'a music app' }, { deleted }) =>
-          deleted ? `took the password from ${label}` : `gave ${label} a password`,
+          deleted ? `revoked the app password for ${label}` : `created an app password for ${label}`,
       },
     }),
     'app-day': register({

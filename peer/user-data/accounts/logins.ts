@@ -31,6 +31,8 @@ const placeOf = (account: AccountId, app: AppId): string => `${account}/${app}`;
 
 export class Logins {
   readonly #options: LoginsOptions;
+  /** Decrypted passwords by their sealed form, since every request of an app needs them. */
+  readonly #opened = new WeakMap<Uint8Array, { network: Network; place: string; password: string | undefined }>();
 
   constructor(options: LoginsOptions) {
     this.#options = options;
@@ -91,9 +93,17 @@ export class Logins {
     const people = name === undefined ? accounts.all() : accounts.called(name);
     return people.flatMap((account) =>
       accounts.apps(account.id).flatMap(({ id: app, sealed }) => {
-        const password = openText(network, placeOf(account.id, app), sealed);
+        const password = this.#open(network, placeOf(account.id, app), sealed);
         return password === undefined ? [] : [{ account, app, password }];
       }),
     );
+  }
+
+  #open(network: Network, place: string, sealed: Uint8Array): string | undefined {
+    const known = this.#opened.get(sealed);
+    if (known?.network === network && known.place === place) return known.password;
+    const password = openText(network, place, sealed);
+    this.#opened.set(sealed, { network, place, password });
+    return password;
   }
 }

@@ -3,13 +3,17 @@
 // the fields of a newer version survive the edit of an older one.
 //
 // `playlist/<playlist>`    -> [profile, name, born, created-at wall ms, rules of a smart playlist or null, …]
-// `item/<playlist>/<item>` -> [song 16, position, added-at wall ms, what it is called or null, profile that added it, …]
+// `item/<playlist>/<item>` -> [song 16, position, added-at wall ms, what it is called or null, profile that added it
+//                             or null, track 16, …]
 // `gone/<playlist>`        -> true: it was deleted
 // `gone/<playlist>/<item>` -> true: it was taken out
 //
 // A deletion has a register that no edit writes. A tombstone alone would lie in the register in which the deleting
 // machine also writes its edits. If that machine came back with an old disk, its next edit would overwrite the
 // deletion.
+//
+// An item's song is an id that released versions know. If it was picked from another album with the same audio, such
+// as a deluxe edition, the id of that track follows at the end.
 //
 // An imported playlist may list songs that nobody has. The item then holds the song's artist, title, album and length.
 // The song's id is a hash of these.
@@ -47,7 +51,7 @@ const check = checker('BAD_OPERATION');
 const tuple = (value: Value, least: number): unknown[] => check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), least);
 
 /** @throws PeerError BAD_USAGE */
-export const playlistName = (text: string): string => typedName(text, { what: "a playlist's name", charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
+export const playlistName = (text: string): string => typedName(text, { what: 'a playlist name', charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
 
 export const playlistKey = (id: PlaylistId): string => `playlist/${id}`;
 export const itemKey = (playlist: PlaylistId, item: ItemId): string => `item/${playlist}/${item}`;
@@ -110,6 +114,15 @@ export const rulesIn = ({ rest: [rules] }: Pick<PlaylistRecord, 'rest'>): object
 export function adderOf({ rest: [, adder] }: Pick<ItemRecord, 'rest'>): Profile | undefined {
   try {
     return adder === undefined ? undefined : checkProfile(adder);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The track that an item was picked from, if that differs from its song. */
+export function pickedTrackOf({ rest: [, , track] }: Pick<ItemRecord, 'rest'>): SongId | undefined {
+  try {
+    return track === undefined ? undefined : check.id<SongId>(track);
   } catch {
     return undefined;
   }

@@ -1,9 +1,18 @@
-// Playlists: their commands, and how the edits of several machines become one list. Anybody on the network may edit any
-// playlist. Commands name an item by its id, because its number may have changed since somebody saw it.
+// Playlists: their commands, and how the edits of several machines become one list. Who may see and edit a
+// playlist is decided in ../viewer.ts. Commands name an item by its id, because its number may have changed since somebody saw it.
 //
 // A deletion wins for ever. Otherwise the newest edit counts. playlist-records.ts describes the registers.
 import { PeerError } from '../../../lib/errors.ts';
-import { type ItemId, type PlaylistId, randomHalfId, randomId, shortId, type SongId } from '../../../lib/ids.ts';
+import {
+  idToBytes,
+  type ItemId,
+  type PlaylistId,
+  randomHalfId,
+  randomHalfIds,
+  randomId,
+  shortId,
+  type SongId,
+} from '../../../lib/ids.ts';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
@@ -13,6 +22,7 @@ import { defineKind, defineRegister, type Event, type Said } from '../kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../merge.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
+import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf } from './playlist-details.ts';
 import { byBirth, shownNames } from './playlist-names.ts';
 import {
   adderOf,
@@ -29,6 +39,7 @@ import {
   parseGoneKey,
   parseItemKey,
   parsePlaylistKey,
+  pickedTrackOf,
   playlistKey,
   playlistName,
   type PlaylistRecord,
@@ -37,7 +48,7 @@ import {
 import { type NamedProfile, type Profile, profilePart } from '../profile.ts';
 import type { Writer } from '../writer.ts';
 
-export interface Playlist extends PlaylistRecord {
+export interface Playlist extends PlaylistRecord, Details {
   readonly id: PlaylistId;
   /** The name that people see, unique within the profile. Two playlists may have the same `name`. */
   readonly shownName: string;
@@ -53,11 +64,13 @@ export interface Item extends ItemRecord {
 }
 
 export interface ShownItem extends Item {
+  /** The id under which the library lists the song now. `song` is the stored id, which edits write back. */
+  readonly track: SongId;
   /** Name of the profile that added it; null if unknown. */
   readonly addedBy: string | null;
 }
 
-export interface NewPlaylist {
+export interface NewPlaylist extends Partial<Details> {
   readonly name: string;
   /** Ids of songs. A song that nobody has yet is given by artist and title. */
   readonly songs?: readonly (SongId | CalledSong)[];
@@ -72,7 +85,7 @@ export interface Created {
 }
 
 /** Merged data of all playlists. Items may arrive before their playlist. */
-interface Shown {
+interface Shown extends AllDetails {
   readonly playlists: Map<PlaylistId, PlaylistRecord>;
   readonly items: Map<PlaylistId, Map<ItemId, ItemRecord>>;
   /** Deleted playlists by id, and deleted items as `playlist/item`. */
@@ -119,6 +132,7 @@ class Playlists {
         const names = shownNames(siblings);
         return siblings.map((playlist) => ({
           ...playlist,
+          ...detailsOf(this.#shown(), playlist.id),
           shownName: names.get(playlist.id) as string,
           owner: this.#writer.nameOf(playlist.profile),
           rules: rulesIn(playlist),
@@ -138,32 +152,62 @@ class Playlists {
   playlist(id: PlaylistId): Playlist {
     const record = this.#shown().playlists.get(id);
     const playlist = record && this.all(record.profile).find((other) => other.id === id);
-    if (!playlist) throw new PeerError('NOT_FOUND', 'there is no such playlist, or not any more');
+    if (!playlist) throw new PeerError('NOT_FOUND', 'there is no such playlist; it may have been deleted');
     return playlist;
+  }
+
+  /** Whether a playlist has been deleted, and was not private at the time. */
+  wasShared(id: PlaylistId): boolean {
+    return this.#shown().gone.has(id) && detailsOf(this.#shown(), id).visibility !== 'private';
   }
 
   /** Items in the order of the list. */
   items(playlist: PlaylistId): readonly ShownItem[] {
+    // Checking a profile is slow, and a long playlist has only a few.
+    const adders = new Map<unknown, string | null>();
+    return this.#storedItems(playlist).map((item) => {
+      const { id, song, position, addedAt, rest } = item;
+      const [, stored] = rest;
+      if (!adders.has(stored)) {
+        const adder = adderOf(item);
+        adders.set(stored, adder === undefined ? null : this.#writer.nameOf(adder));
+      }
+      return { id, song, position, addedAt, rest, track: this.#trackOf(item), addedBy: adders.get(stored) ?? null };
+    });
+  }
+
+  /** Items in the order of the list, without looking up their songs. */
+  #storedItems(playlist: PlaylistId): readonly Item[] {
     const { playlists, items } = this.#shown();
     if (!playlists.has(playlist)) return [];
-    return [...(items.get(playlist) ?? [])]
-      .map(([id, record]) => {
-        const adder = adderOf(record);
-        return { ...record, id, addedBy: adder === undefined ? null : this.#writer.nameOf(adder) };
-      })
+    return Array.from(items.get(playlist) ?? [], ([id, { song, position, addedAt, rest }]) => ({ id, song, position, addedAt, rest }))
       .sort((a, b) => alphabetically(a.position, b.position) || alphabetically(a.id, b.id));
   }
 
+  /** An item stays on the album that it was picked from, for as long as that album has the recording. */
+  #trackOf(item: ItemRecord): SongId {
+    const { recordings } = this.#writer;
+    const picked = pickedTrackOf(item);
+    const isSame = picked !== undefined && recordings.idOf(picked) === recordings.idOf(item.song);
+    return recordings.trackOf(isSame ? picked : item.song);
+  }
+
   /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
-  async create(owner: NamedProfile, { name: typed, songs = [], rules = null }: NewPlaylist): Promise<Created> {
+  async create(owner: NamedProfile, { name: typed, songs = [], rules = null, ...details }: NewPlaylist): Promise<Created> {
     const name = playlistName(typed);
     return this.#writer.inTurn(`playlists of ${profilePart(owner.profile)}`, async () => {
+      await this.#writer.settledRecordings();
       this.#refuseTaken(owner.profile, name);
-      await this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
+      this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
       const id = randomId<PlaylistId>();
       const { changes, added } = this.#insert(id, [], { songs, at: 0, by: owner });
-      const record = { profile: owner.profile, name, born: this.#writer.lamport(), createdAt: this.#writer.wall(), rest: rules === null ? [] : [rules] };
-      const acknowledged = await this.#writer.write([...this.#writer.introduce(owner), { key: playlistKey(id), value: encodePlaylist(record) }, ...changes]);
+      const detailed = detailChanges(this.#shown(), id, details);
+      // `isMaking` relies on the playlist's own register being written right after `born`.
+      const born = this.#writer.lamport() + detailed.length;
+      const record = { profile: owner.profile, name, born, createdAt: this.#writer.wall(), rest: rules === null ? [] : [rules] };
+      // The visibility is written first, so that no computer learns of a private playlist before it knows that it is private.
+      const first = [...detailed, ...this.#writer.introduce(owner)];
+      const acknowledged = await this.#writer.write([...first, { key: playlistKey(id), value: encodePlaylist(record) }, ...changes]);
       return { id, items: added, acknowledged };
     });
   }
@@ -176,8 +220,8 @@ class Playlists {
     { songs, at, by }: { readonly songs: readonly (SongId | CalledSong)[]; readonly at?: number | undefined; readonly by?: NamedProfile | undefined },
   ): Promise<Omit<Created, 'id'>> {
     return this.#itemsInTurn(id, async () => {
-      await this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
-      const items = this.items(id);
+      this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
+      const items = this.#storedItems(id);
       const { changes, added } = this.#insert(id, items, { songs, at: at ?? items.length, by });
       const introduced = by === undefined ? [] : this.#writer.introduce(by);
       return { items: added, acknowledged: await this.#writer.write([...introduced, ...changes]) };
@@ -188,9 +232,9 @@ class Playlists {
    *  @throws PeerError NOT_FOUND when none was */
   remove(id: PlaylistId, items: readonly ItemId[]): Promise<{ readonly removed: number; readonly acknowledged: Acknowledgement }> {
     return this.#itemsInTurn(id, async () => {
-      const there = new Set(this.items(id).map((item) => item.id));
+      const there = new Set(this.#storedItems(id).map((item) => item.id));
       const removed = [...new Set(items)].filter((item) => there.has(item));
-      if (removed.length === 0) throw new PeerError('NOT_FOUND', 'this is not in the playlist any more');
+      if (removed.length === 0) throw new PeerError('NOT_FOUND', 'this item is no longer in the playlist');
       const acknowledged = await this.#writer.write(removed.flatMap((item) => removal(id, item)));
       return { removed: removed.length, acknowledged };
     });
@@ -200,9 +244,9 @@ class Playlists {
    *  @throws PeerError NOT_FOUND */
   move(id: PlaylistId, { item, to }: { readonly item: ItemId; readonly to: number }): Promise<Acknowledgement> {
     return this.#itemsInTurn(id, async () => {
-      const items = this.items(id);
+      const items = this.#storedItems(id);
       const moving = items.find((other) => other.id === item);
-      if (!moving) throw new PeerError('NOT_FOUND', 'this is not in the playlist any more');
+      if (!moving) throw new PeerError('NOT_FOUND', 'this item is no longer in the playlist');
       const others = items.filter((other) => other.id !== item);
       const { positions: [position = moving.position], moved } = place(others, to, { count: 1 });
       return this.#writer.write([changeOf(id, { ...moving, position }), ...displaced(id, others, moved)]);
@@ -216,13 +260,19 @@ class Playlists {
     return this.#itemsInTurn(id, async () => {
       if (songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
       const items = this.items(id).filter((item) => shown.has(item.id));
-      const { moved, added, removed } = arrange(items, songs);
-      await this.#writer.checkSongs(added.map(({ song }) => song));
+      // An app may send the ids of files that have been replaced since it loaded the list.
+      const { moved, added, removed } = arrange(
+        items.map((item) => ({ ...item, song: item.track })),
+        songs.map((song) => this.#writer.recordings.trackOf(song)),
+      );
+      this.#writer.checkSongs(added.map(({ song }) => song));
       const addedAt = this.#writer.wall();
       const changes = [
         ...removed.flatMap((item) => removal(id, item)),
         ...displaced(id, items, moved),
-        ...added.map((item) => changeOf(id, { ...item, id: randomHalfId<ItemId>(), addedAt, rest: [] })),
+        ...added.map(({ song, position }) =>
+          changeOf(id, { ...this.#newItem(song, undefined), id: randomHalfId<ItemId>(), position, addedAt }),
+        ),
       ];
       return this.#writer.write(changes);
     });
@@ -237,11 +287,16 @@ class Playlists {
     });
   }
 
+  /** Changes the visibility, the comment, or both. @throws PeerError BAD_USAGE, NOT_FOUND */
+  changeDetails(id: PlaylistId, details: Partial<Details>): Promise<Acknowledgement> {
+    return this.#inTurn(id, () => this.#writer.write(detailChanges(this.#shown(), id, details)));
+  }
+
   /** Gives a smart playlist other rules. Machines that know no rules pass them on unread.
    *  @throws PeerError BAD_USAGE, NOT_FOUND */
   changeRules(id: PlaylistId, rules: object): Promise<Acknowledgement> {
     return this.#inTurn(id, (playlist) => {
-      if (playlist.rules === null) throw new PeerError('BAD_USAGE', `${playlist.shownName} has no rules; people choose its songs`);
+      if (playlist.rules === null) throw new PeerError('BAD_USAGE', `${playlist.shownName} is not a smart playlist, so it has no rules`);
       const [, ...more] = playlist.rest;
       return this.#writer.write([{ key: playlistKey(id), value: encodePlaylist({ ...playlist, rest: [rules, ...more] }) }]);
     });
@@ -260,7 +315,8 @@ class Playlists {
   /** Runs a command that changes items. Smart playlists refuse it, because rules choose their songs. */
   #itemsInTurn<T>(id: PlaylistId, command: (playlist: Playlist) => Promise<T>): Promise<T> {
     return this.#inTurn(id, async (playlist) => {
-      if (playlist.rules !== null) throw new PeerError('BAD_USAGE', `${playlist.shownName} follows its rules; no song can be put in, moved or taken out`);
+      await this.#writer.settledRecordings();
+      if (playlist.rules !== null) throw new PeerError('BAD_USAGE', `${playlist.shownName} is a smart playlist, so songs cannot be added, moved or removed`);
       return command(playlist);
     });
   }
@@ -273,22 +329,27 @@ class Playlists {
     if (items.length + songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
     const { positions, moved } = place(items, at, { count: songs.length });
     const addedAt = this.#writer.wall();
-    const added = songs.map((song, i) => {
-      const { song: added, rest } = typeof song === 'string' ? { song, rest: [] } : calledItem(song);
-      return {
-        id: randomHalfId<ItemId>(),
-        song: added,
-        rest: by === undefined ? rest : [rest[0] ?? null, by.profile],
-        position: positions[i] as Item['position'],
-        addedAt,
-      };
-    });
+    const ids = randomHalfIds<ItemId>(songs.length);
+    const added = songs.map((song, i) => ({
+      id: ids[i] as ItemId,
+      ...this.#newItem(song, by),
+      position: positions[i] as Item['position'],
+      addedAt,
+    }));
     return { changes: [...added.map((item) => changeOf(id, item)), ...displaced(id, items, moved)], added: added.map((item) => item.id) };
+  }
+
+  #newItem(picked: SongId | CalledSong, by: NamedProfile | undefined): Pick<ItemRecord, 'song' | 'rest'> {
+    const isKnown = typeof picked === 'string';
+    const { song, rest } = isKnown ? { song: this.#writer.recordings.idToStore(picked), rest: [] } : calledItem(picked);
+    const further = [rest[0] ?? null, by?.profile ?? null, isKnown && picked !== song ? idToBytes(picked) : null];
+    while (further.at(-1) === null) further.pop();
+    return { song, rest: further };
   }
 
   #refuseTaken(profile: Profile, name: string, except?: PlaylistId): void {
     const taken = this.all(profile).find((other) => other.id !== except && comparable(other.shownName) === comparable(name));
-    if (taken) throw new PeerError('EXISTS', `${taken.owner} has a playlist ${taken.shownName} already; choose another name`);
+    if (taken) throw new PeerError('EXISTS', `${taken.owner} already has a playlist named ${taken.shownName}; choose another name`);
   }
 }
 
@@ -298,7 +359,7 @@ const removal = (playlist: PlaylistId, item: ItemId): Change[] => [
 ];
 
 function refuseSize(): never {
-  throw new PeerError('TOO_LARGE', `a playlist has at most ${PLAYLIST_ITEMS_MAX.toLocaleString('en')} songs`);
+  throw new PeerError('TOO_LARGE', `a playlist can have at most ${PLAYLIST_ITEMS_MAX.toLocaleString('en')} songs`);
 }
 
 const changeOf = (playlist: PlaylistId, item: Item): Change => ({ key: itemKey(playlist, item.id), value: encodeItem(item) });
@@ -320,6 +381,8 @@ export const playlists = defineKind({
         items.delete(playlist);
       },
     }),
+    visibility: detailRegister<Shown>('visibility'),
+    comment: detailRegister<Shown>('comment'),
     playlist: defineRegister<Shown, { readonly playlist: PlaylistId }>({
       parts: (key) => {
         const playlist = parsePlaylistKey(key);
@@ -345,7 +408,7 @@ export const playlists = defineKind({
       sentence: { needs: ['playlist'], words: itemWords },
     }),
   },
-  empty: (): Shown => ({ playlists: new Map(), items: new Map(), gone: new Set() }),
+  empty: (): Shown => ({ playlists: new Map(), items: new Map(), gone: new Set(), visibility: new Map(), comment: new Map() }),
   actions: (writer, shown) => new Playlists(writer, shown),
 });
 
@@ -357,15 +420,15 @@ export const isMaking = ({ born, lamport }: Event): boolean => typeof born === '
 function playlistWords({ playlist = '', profile, playlistName: name }: Readonly<Record<string, string>>, { event, before, deleted }: Said): string {
   const formerly = typeof before?.['playlistName'] === 'string' ? before['playlistName'] : undefined;
   if (deleted) return `deleted playlist ${formerly ?? shortId(playlist)}`;
-  if (name === undefined) return `wrote playlist ${shortId(playlist)}`;
+  if (name === undefined) return `updated playlist ${shortId(playlist)}`;
   if (formerly !== undefined && formerly !== name) return `renamed playlist ${formerly} to ${name}`;
   if (formerly !== undefined) return `changed the rules of playlist ${name}`;
-  return isMaking(event) ? `${profile} made playlist ${name}` : `named playlist ${name}`;
+  return isMaking(event) ? `${profile} created playlist ${name}` : `named playlist ${name}`;
 }
 
 async function itemWords({ playlist = '', song }: Readonly<Record<string, string>>, { before, deleted, names }: Said): Promise<string> {
   const which = song ?? before?.['song'];
   const [title, list] = await Promise.all([typeof which === 'string' ? names.song(which) : 'a song', names.playlist(playlist)]);
-  if (deleted) return `took ${title} out of ${list}`;
-  return before ? `moved ${title} in ${list}` : `put ${title} into ${list}`;
+  if (deleted) return `removed ${title} from ${list}`;
+  return before ? `moved ${title} in ${list}` : `added ${title} to ${list}`;
 }

@@ -1,13 +1,13 @@
 // The songs of smart playlists. One pass through the library finds the songs of all of them. The pass runs when
-// somebody opens a smart playlist after a change. In a large library it takes seconds. The playlist then shows its
+// somebody opens a smart playlist after a change. If that takes long, the playlist shows its
 // former songs, and the new ones the next time.
-import { setTimeout as pause } from 'node:timers/promises';
+import { setImmediate, setTimeout as pause } from 'node:timers/promises';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
+import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import type { Song } from '../../../storage/library/song-view.ts';
 import type { People } from '../user-data.ts';
 import type { Profile } from '../profile.ts';
 import { Selection } from './smart/evaluate.ts';
@@ -18,12 +18,13 @@ import { decodeRules, type Rules } from './smart/rules.ts';
 
 export interface SmartListsOptions {
   readonly people: People;
-  readonly catalog: Pick<Catalog, 'library' | 'walk'>;
+  readonly catalog: Pick<Catalog, 'library'>;
   readonly wall: () => WallClock;
 }
 
 /** How long a listener waits for the new songs when the former ones can be shown. */
 const PATIENCE_MS: Millis = 250;
+const SONGS_PER_TURN = 1_024;
 const DAY_MS: Millis = 86_400_000;
 
 type Songs = readonly SongId[] | PeerError;
@@ -40,7 +41,7 @@ interface Looker {
   look(facts: Facts): void;
 }
 /** Looks up a song, with what one person did with it. */
-type FactsOf = (song: Song) => Facts;
+type FactsOf = (song: LibrarySong) => Facts;
 
 export class SmartLists {
   readonly #options: SmartListsOptions;
@@ -131,15 +132,14 @@ export class SmartLists {
   async #lookThrough(lookers: ReadonlyMap<Profile, readonly Looker[]>): Promise<void> {
     const { people, catalog } = this.#options;
     const library = await catalog.library();
-    const lists = namesOfLists(people);
-    const everybody = [...lookers].map(([profile, theirs]) => ({ factsOf: factsFor(profile, { people, library, lists }), theirs }));
-    for await (const some of catalog.walk()) {
-      for (const song of some) {
-        for (const { factsOf, theirs } of everybody) {
-          const facts = factsOf(song);
-          for (const looker of theirs) looker.look(facts);
-        }
+    const everybody = [...lookers].map(([profile, theirs]) => ({ factsOf: factsFor(profile, { people, library, lists: namesOfLists(people, profile) }), theirs }));
+    let looked = 0;
+    for (const song of library.songs) {
+      for (const { factsOf, theirs } of everybody) {
+        const facts = factsOf(song);
+        for (const looker of theirs) looker.look(facts);
       }
+      if (++looked % SONGS_PER_TURN === 0) await setImmediate();
     }
   }
 }
@@ -149,40 +149,51 @@ const NEVER: Facts['album'] = { plays: 0, heardAt: 0 };
 function factsFor(profile: Profile, { people, library, lists }: { readonly people: People; readonly library: Library; readonly lists: ReadonlyMap<SongId, string[]> }): FactsOf {
   const plays = new Map(people.plays.of(profile).map((count) => [count.song, count]));
   const skips = people.plays.skipsOf(profile);
+  const stars = new Map(people.stars.of(profile).map(({ song, at }) => [song, at]));
+  const ratings = new Map(people.ratings.of(profile).map(({ song, rating }) => [song, rating]));
+  const { recordings } = library;
   /** Plays of whole albums and artists. */
   const heard = new Map<object, Facts['album']>();
   for (const [song, { times, lastAt }] of plays) {
-    const { album, artists = [] } = library.song(song) ?? {};
-    for (const thing of [album?.of, ...artists.map(({ of }) => of)]) {
+    const tracks = recordings.tracksOf(song).flatMap((track) => library.song(track) ?? []);
+    for (const thing of new Set(tracks.flatMap(({ album, artists }) => [album?.of, ...artists.map(({ of }) => of)]))) {
       const before = thing && (heard.get(thing) ?? NEVER);
       if (before) heard.set(thing, { plays: before.plays + times, heardAt: Math.max(before.heardAt, lastAt) });
     }
   }
-  return ({ id: song, shown: { description: file }, files }) => {
-    const { album, artists: [artist] = [] } = library.song(song) ?? {};
-    const played = plays.get(song);
+  return (song) => {
+    const { id, album, artists: [artist] } = song;
+    const isAlone = recordings.standsAlone(song);
+    const recording = isAlone ? id : recordings.idOf(id);
+    const played = plays.get(recording);
     return {
-      id: song,
-      file,
-      addedAt: files.reduce((first, { description: { details } }) => Math.min(first, details.addedMs || first), file.details.addedMs),
+      id,
+      sharedRecording: !isAlone && recordings.tracksOf(id).length > 1 ? recording : undefined,
+      file: song,
+      addedAt: 1_000 * song.firstAddedSeconds,
       plays: played?.times ?? 0,
       heardAt: played?.lastAt ?? 0,
-      skips: skips.get(song)?.times ?? 0,
-      starredAt: people.stars.at(profile, song) ?? 0,
-      rating: people.ratings.ratingOf(profile, song) ?? 0,
-      playlists: lists.get(song) ?? [],
+      skips: skips.get(recording)?.times ?? 0,
+      starredAt: stars.get(recording) ?? 0,
+      rating: ratings.get(recording) ?? 0,
+      playlists: lists.get(recording) ?? [],
       album: (album && heard.get(album.of)) ?? NEVER,
       artist: (artist && heard.get(artist.of)) ?? NEVER,
     };
   };
 }
 
-/** Names of the playlists that hold each song. Smart playlists are left out, since two might refer to each other. */
-function namesOfLists({ playlists }: People): ReadonlyMap<SongId, string[]> {
+/** Names of the playlists that hold each recording, except other people's private ones. Smart playlists are left out,
+ *  since two might refer to each other. */
+function namesOfLists(people: People, owner: Profile): ReadonlyMap<SongId, string[]> {
+  const { playlists } = people;
   const names = new Map<SongId, string[]>();
-  for (const { id, shownName, rules } of playlists.all()) {
-    if (rules !== null) continue;
-    for (const { song } of playlists.items(id)) names.set(song, [...(names.get(song) ?? []), shownName]);
+  for (const { id, shownName, rules, profile, visibility } of playlists.all()) {
+    if (rules !== null || (visibility === 'private' && profile !== owner)) continue;
+    for (const { song } of playlists.items(id)) {
+      const recording = people.recordings().idOf(song);
+      names.set(recording, [...(names.get(recording) ?? []), shownName]);
+    }
   }
   return names;
 }

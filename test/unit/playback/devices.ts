@@ -42,13 +42,16 @@ t.test('commands play, control and name devices', async (t) => {
     t.equal(code, 0, `${args.join(' ')} ${stderr}`);
     return stdout;
   };
-  t.match(await does('devices'), /no device is on/);
+  t.match(await does('devices'), /No devices are online/);
   peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
   peer.core.house.devices.open({ id: PHONE, type: 'phone', person: 'Nora', isHere: false });
-  t.match(await does('play', 'beta', '--profile', 'Nora', '--on', "nora's", 'phone'), /^Nora's phone plays .*Beta$/m);
-  t.match(await does('devices', 'name', "Nora's phone", 'Pocket'), /is called Pocket now/);
+  t.match(
+    await does('play', 'beta', '--profile', 'Nora', '--on', "nora's", 'phone'),
+    /^Playing .*Beta on Nora's phone$/m,
+  );
+  t.match(await does('devices', 'name', "Nora's phone", 'Pocket'), /Renamed .* to Pocket/);
   t.match(await does('devices'), /^Pocket +Somebody - Beta +Nora +100 /m);
-  t.match(await does('play', '--on', KITCHEN.slice(0, 8), '--profile', 'nora'), /plays .*Beta/, 'the music moves');
+  t.match(await does('play', '--on', KITCHEN.slice(0, 8), '--profile', 'nora'), /Playing .*Beta/, 'the music moves');
   const now = async (): Promise<any> => {
     const [queue] = await peer.core.remote.queues();
     return { devices: queue?.devices, ...queue?.place };
@@ -68,12 +71,12 @@ t.test('commands play, control and name devices', async (t) => {
   await does('control', 'next', '--on', 'pocket');
   t.match(await now(), { index: 1, playing: true });
   const cases: readonly [what: string, code: number, says: RegExp, ...args: string[]][] = [
-    ['a device that is not on', 4, /no device called 'attic' is on/, 'control', 'pause', '--on', 'attic'],
-    ['two devices that play', 2, /several devices have music; name one with --on/, 'control', 'pause'],
+    ['a device that is not on', 4, /no online device is named 'attic'/, 'control', 'pause', '--on', 'attic'],
+    ['two devices that play', 2, /more than one device is in use; choose one with --on/, 'control', 'pause'],
     ['a volume that is none', 2, /between 0 and 100/, 'control', 'volume', '300', '--on', 'pocket'],
-    ['a time that is none', 2, /seconds, or as in 1:30/, 'control', 'seek', 'soon', '--on', 'pocket'],
-    ['somebody without music', 4, /Ida has not played anything yet/, 'play', '--on', 'pocket', '--profile', 'Ida'],
-    ['a file elsewhere', 2, /--on plays on another device/, 'play', 'beta', '--on', 'pocket', '--player', 'mpv'],
+    ['a time that is none', 2, /minutes and seconds \(1:30\)/, 'control', 'seek', 'soon', '--on', 'pocket'],
+    ['somebody without music', 4, /Ida hasn't played anything yet/, 'play', '--on', 'pocket', '--profile', 'Ida'],
+    ['a file elsewhere', 2, /--on can't be combined/, 'play', 'beta', '--on', 'pocket', '--player', 'mpv'],
   ];
   for (const [what, code, says, ...args] of cases) {
     const result = await quickly(...args, '--data', data);

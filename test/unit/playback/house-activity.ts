@@ -10,7 +10,7 @@ import { House, type HouseSession } from '../../../peer/playback/house.ts';
 import { Players, type Playing } from '../../../peer/playback/players.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
-import { Library } from '../../../storage/library/library.ts';
+import { emptyLibrary } from '../../fixtures/library.ts';
 
 const peer = (name: string): PeerId => contentId<PeerId>(`peer/${name}`);
 const SONG = contentId<SongId>('song');
@@ -64,7 +64,7 @@ t.test('the others are asked once a second at most, and an old machine once a mi
   let now = 0;
   const asked: PeerId[] = [];
   const session: HouseSession = {
-    catalog: { library: async () => new Library() },
+    catalog: { library: async () => emptyLibrary() },
     duties: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
     living: () => [ATTIC, OLD],

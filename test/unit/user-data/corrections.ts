@@ -42,7 +42,7 @@ t.test('a corrected song is shown and found by its new tags, is still found by i
   t.same(await (await peer.core.session()).music.pictures.cover(cover as string, AbortSignal.timeout(SOON_MS)), picture, 'in several pieces, and whole');
 
   const bob = profileNamed('Bob');
-  await t.rejects(peer.core.people(({ corrections }) => corrections.undo(bob, ids)), { code: 'NOT_FOUND', message: 'bob corrected nothing there, but anna did' });
+  await t.rejects(peer.core.people(({ corrections }) => corrections.undo(bob, ids)), { code: 'NOT_FOUND', message: 'bob has no edits to undo here; the edits are by anna' });
   t.same(await peer.core.people(({ corrections }) => corrections.undo(anna, ids)), { undone: 6, acknowledged: 'local only' });
   await until('the tags of the files are back', SOON_MS, albums, (names) => names.join() === 'Kitchen Widnow 2');
   t.same(await found('frist'), ['Frist Bus']);

@@ -42,7 +42,7 @@ const songThing = (id: SongId): Thing => ({ what: 'song', id });
 const ONE_SONG = songThing(ONE);
 
 const READ_ONLY: Omit<PeopleOptions, 'store' | 'onError'> = {
-  knowsSong: async () => true,
+  knowsSong: () => true,
   write: () => Promise.reject(new Error('nobody writes here')),
   lamport: () => 0,
   wall: () => 0,
@@ -56,7 +56,7 @@ async function openReplicated(t: Test) {
   const { store, replica } = await openReplica(t, OperationStore);
   const people = openPeople({
     store,
-    knowsSong: async () => true,
+    knowsSong: () => true,
     write: async (changes) => {
       await replica.write(changes);
       return 'local only';
@@ -96,6 +96,7 @@ t.test('plays are counted from where the last start ended, whoever wrote them si
   const { store, replica } = await openReplica(t, OperationStore);
   let read = 0;
   const counting: PeopleOptions['store'] = {
+    held: (registers: Parameters<typeof store.held>[0]) => store.held(registers),
     async *registers(prefix) {
       for await (const some of store.registers(prefix)) {
         if (prefix.startsWith('play/')) read += some.length;
@@ -505,7 +506,8 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   says(BEN, itemKey(id, itemId('2')), encodeItem({ song: TWO, position: position('a0'), addedAt: 5, rest }));
   says(BEN, markKey('star', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 5, rest }));
   says(BEN, markKey('rating', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 1, rest }));
-  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeQueue({ songs: [], index: 0, positionMs: 0, playing: false, at: 5, rest }));
+  const queue = { songs: [], index: 0, positionMs: 0, playing: false, at: 5, rest: [null, ...rest] };
+  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeQueue(queue));
   await people.playlists.rename(id, 'Other');
   await people.playlists.move(id, { item: itemId('1'), to: 1 });
   await people.playlists.add(id, { songs: [THREE], at: 1 });
@@ -517,7 +519,8 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   t.match(decodeItem(mine(itemKey(id, itemId('1')))), { song: ONE, addedAt: 5, rest });
   t.same(decodeMark(mine(markKey('star', { profile: NORA, ...ONE_SONG }))), { number: 5, rest }, 'a star keeps its date too');
   t.same(decodeMark(mine(markKey('rating', { profile: NORA, ...ONE_SONG }))), { number: 5, rest });
-  t.match(decodeQueue(mine(queueKey({ profile: NORA, device: DEVICE }))), { songs: [TWO], playing: true, rest });
+  const saved = decodeQueue(mine(queueKey({ profile: NORA, device: DEVICE })));
+  t.match(saved, { songs: [TWO], playing: true, rest: queue.rest });
   await people.settled();
   t.same(people.playlists.items(id).map(({ song }) => song), [TWO, THREE, ONE]);
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import t from 'tap';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
-import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_FILE_ENTRIES_MAX } from '../../../lib/limits.ts';
+import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import type { PlaylistEntry } from '../../../peer/user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../../../peer/user-data/playlists/files/read.ts';
 import { writeM3u8 } from '../../../peer/user-data/playlists/files/write.ts';
@@ -241,7 +241,7 @@ t.test('an encoding that the file names counts, unless the bytes show another', 
   t.strictSame(entriesOf('#EXTM3U\n#EXTENC: windows-1253\nΩ.mp3'), [{ path: 'Ω.mp3' }], 'in UTF-8 all the same');
 });
 
-t.test('what is no playlist is refused with one line that says why', async (t) => {
+t.test('what is not a playlist is refused with one line that says why', async (t) => {
   const refused = (bytes: Uint8Array, code: string, line: RegExp, name = 'C:\\Lists\\a\nb.m3u'): void => {
     try {
       readPlaylistFile(bytes, name);
@@ -253,15 +253,30 @@ t.test('what is no playlist is refused with one line that says why', async (t) =
   };
   refused(new Uint8Array(), 'BAD_USAGE', /^a b\.m3u is empty$/);
   refused(Buffer.from('\ufeff\r\n \r\n'), 'BAD_USAGE', /^a b\.m3u is empty$/);
-  refused(Buffer.from('<!DOCTYPE html><html>not found</html>'), 'UNSUPPORTED', /^a b\.m3u is no playlist/);
-  refused(Buffer.from('Dear Nora,\nbuy milk, e.g. two bottles.\n'), 'UNSUPPORTED', /^letter\.txt is no playlist/, 'letter.txt');
+  refused(Buffer.from('<!DOCTYPE html><html>not found</html>'), 'UNSUPPORTED', /^a b\.m3u is not a playlist/);
+  refused(Buffer.from('Dear Nora,\nbuy milk, e.g. two bottles.\n'), 'UNSUPPORTED', /^letter\.txt is not a playlist/, 'letter.txt');
   refused(
     Uint8Array.from({ length: 4_096 }, (_, i) => (i * i) >> 3),
     'UNSUPPORTED',
-    /^a b\.m3u is no playlist/,
+    /^a b\.m3u is not a playlist/,
   );
   refused(Buffer.alloc(PLAYLIST_FILE_BYTES_MAX + 1, 'a'), 'TOO_LARGE', /^a b\.m3u is too large/);
-  refused(Buffer.from('a\n'.repeat(PLAYLIST_FILE_ENTRIES_MAX + 1)), 'TOO_LARGE', /more than 50,000 songs/);
+});
+
+t.test('a file with too many songs or entries is refused while it is read, in every format', async (t) => {
+  const repeat = (count: number, line: (i: number) => string): string =>
+    Array.from({ length: count }, (_, i) => line(i)).join('\n');
+  const formats: Record<string, (count: number, place: string) => string> = {
+    M3U: (count, place) => repeat(count, () => place),
+    PLS: (count, place) => `[playlist]\n${repeat(count, (i) => `File${i}=${place}`)}`,
+    XSPF: (count, place) => xspf(repeat(count, () => `<track><location>${place}</location></track>`)),
+  };
+  for (const [format, file] of Object.entries(formats)) {
+    t.equal(entriesOf(file(PLAYLIST_ITEMS_MAX, 'a.mp3')).length, PLAYLIST_ITEMS_MAX, format);
+    t.throws(() => read(file(PLAYLIST_ITEMS_MAX + 1, 'a.mp3')), { code: 'TOO_LARGE', message: /10,000 songs/ }, format);
+    const stations = file(PLAYLIST_FILE_ENTRIES_MAX + 1, 'http://radio.example');
+    t.throws(() => read(stations), { code: 'TOO_LARGE', message: /50,000 entries/ }, format);
+  }
 });
 
 t.test('ten times the songs cost ten times the work, and no hundred times', async (t) => {
@@ -278,13 +293,23 @@ t.test('ten times the songs cost ten times the work, and no hundred times', asyn
       t.equal(entriesOf(bytes).length, songs);
       return process.cpuUsage(before).user / 1_000;
     };
-    cpuMs(4_000);
-    const [few, many] = [cpuMs(4_000), cpuMs(40_000)];
+    cpuMs(PLAYLIST_ITEMS_MAX);
+    const [few, many] = [cpuMs(PLAYLIST_ITEMS_MAX / 10), cpuMs(PLAYLIST_ITEMS_MAX)];
     t.ok(many < 40 * few, `${format}: ${few} and ${many} ms`);
   }
 });
 
 // --- writing
+
+t.test('a path with control characters is written as a URL, and reads back the same', async (t) => {
+  for (const control of ['\x1b[2J', '\x07', '\b', '\t', '\x7f', '\x9b', '\u2028']) {
+    for (const path of [`/music/a${control}b.mp3`, `a${control}b.mp3`, `C:\\Music\\a${control}b.mp3`]) {
+      const text = writeM3u8({ name: control, entries: [{ path, title: `a${control}b` }] });
+      t.notMatch(text.replaceAll('\n', ''), /[\p{Cc}\u2028]/u);
+      t.same(pathsOf(text), [path]);
+    }
+  }
+});
 
 t.test('a playlist that was written reads the same', async (t) => {
   const entries = [

@@ -23,6 +23,8 @@ import { type Condition, decodeRules, type Order, type Rule, type Rules } from '
 import { conditionWords, orderWords, parseCondition, parseOrder } from '../../../peer/user-data/playlists/smart/words.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
+import { libraryWith } from '../../fixtures/library.ts';
 
 const NOW = Date.parse('2024-06-15T20:00:00Z');
 const DAY_MS = 86_400_000;
@@ -31,7 +33,7 @@ const ago = (days: number): number => NOW - days * DAY_MS;
 // --- songs
 
 type Told = Partial<Omit<Facts, 'id' | 'file'>> & {
-  readonly file?: Partial<Facts['file']>;
+  readonly file?: Partial<FileDescription>;
   readonly tags?: Partial<Facts['file']['tags']>;
 };
 
@@ -40,7 +42,7 @@ function song(title: string, { file, tags, ...told }: Told = {}): Facts {
   const id = contentId<SongId>(title);
   return {
     id,
-    file: { ...describeFile({ song: id, title, ...tags }), ...file },
+    file: libraryWith([{ ...describeFile({ song: id, title, ...tags }), ...file }]).song(id)!,
     addedAt: ago(400),
     plays: 0,
     heardAt: 0,
@@ -316,12 +318,12 @@ t.test('what is no rule is refused in one line that names it', async (t) => {
     [[jazz], /jazz/],
     [{}, /all or any/],
     [{ all: [] }, /at least one/],
-    [{ all: [jazz], any: [jazz] }, /together/],
+    [{ all: [jazz], any: [jazz] }, /cannot be in the same group/],
     [deep(SMART_DEPTH_MAX + 1), /deep/],
     [{ all: Array(400).fill(jazz) }, /bytes/],
     [{ all: [{ ...jazz, field: 'constructor' }] }, /'constructor'.*title/],
     [{ all: [{ ...jazz, op: 'moreThan' }] }, /'moreThan'.*contains/],
-    [{ all: [{ ...jazz, value: ' ' }] }, /genre is needs a text/],
+    [{ all: [{ ...jazz, value: ' ' }] }, /genre is needs text/],
     [{ all: [{ ...jazz, value: 7n }] }, /7n/],
     [{ all: [{ field: 'codec', op: 'exists', value: true }] }, /'exists'/],
     [{ all: [{ field: 'year', op: 'is', value: Number.NaN }] }, /NaN/],
@@ -356,8 +358,8 @@ t.test('rules of a newer version are refused by name, and survive a new name for
     order: [{ by: 'title', descending: false }],
     minutes: 30,
   };
-  t.throws(() => decodeRules(newer), { message: /this version knows no 'minutes'/ });
-  t.throws(() => decodeRules({ all: newer.all }), { message: /this version knows no field 'mood'/ });
+  t.throws(() => decodeRules(newer), { message: /this version does not support 'minutes'/ });
+  t.throws(() => decodeRules({ all: newer.all }), { message: /this version does not support the field 'mood'/ });
 
   const { store, people, says } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.fail(String(error)) });
   const id = contentId<PlaylistId>('calm');
@@ -465,7 +467,7 @@ t.test('case, white space, units and other names for a field do not matter', asy
 
 t.test('an unknown rule is answered with what is possible', async (t) => {
   const answers: readonly (readonly [typed: string, answer: RegExp])[] = [
-    ['', /begins with title, artist/],
+    ['', /starts with one of: title, artist/],
     ['gnre is jazz', /'gnre is jazz'.*genre/],
     ['year near 1990', /year from … to …/],
     ['heard for 60 days', /not heard for …/],
@@ -622,7 +624,7 @@ t.test('fields that songs here do not have are all named in one answer', async (
   const all = [...STRANGE, 'mood'].map((field) => ({ is: { [field]: 1 } }));
   t.throws(() => nsp({ all, sort: 'bpm,-label' }), {
     code: 'BAD_USAGE',
-    message: `this playlist asks for what songs here do not have: ${[...STRANGE, 'mood', 'label'].join(', ')}`,
+    message: `this playlist uses unsupported fields: ${[...STRANGE, 'mood', 'label'].join(', ')}`,
   });
 });
 
@@ -633,17 +635,31 @@ t.test('a mistake in a file is named with its place', async (t) => {
   });
   const mistakes: readonly (readonly [file: object, named: RegExp])[] = [
     [{}, /all or any/],
-    [{ all, any: all }, /together/],
+    [{ all, any: all }, /cannot both be at the top level/],
     [{ all, order: 'up' }, /asc or desc.*'up'/],
     [{ all, limit: 'many' }, /limit/],
-    [{ all: [{ near: { year: 1990 } }] }, /near does not go with year/],
-    [{ all: [{ contains: { loved: true } }] }, /contains does not go with loved/],
-    [{ all: [{ is: { title: 'a', album: 'b' } }] }, /one field/],
+    [{ all: [{ near: { year: 1990 } }] }, /near cannot be used with year/],
+    [{ all: [{ contains: { loved: true } }] }, /contains cannot be used with loved/],
+    [{ all: [{ is: { title: 'a', album: 'b' } }] }, /takes one field/],
     [{ all: [{ before: { dateadded: '01/02/2024' } }] }, /dateadded.*'01\/02\/2024'/],
     [{ all: [{ inPlaylist: { id: 'dVX0hgcj4JJFjTs66xpEqI' } }] }, /dVX0hgcj4JJFjTs66xpEqI.*path/],
   ];
   for (const [file, named] of mistakes) t.throws(() => nsp(file), { code: 'BAD_USAGE', message: named }, String(named));
   t.throws(() => readNsp(Buffer.alloc(NSP_BYTES_MAX + 1, ' ')), { code: 'BAD_USAGE', message: /KiB/ });
+});
+
+t.test('a Navidrome file with deep nesting or objects in odd places is refused as bad input', async (t) => {
+  const rule = '{"is":{"title":"a"}}';
+  const groups = (depth: number): string => `${'{"all":['.repeat(depth)}${rule}${']}'.repeat(depth)}`;
+  t.ok(readNsp(Buffer.from(groups(SMART_DEPTH_MAX))));
+  t.ok(readNsp(Buffer.from(`{"name":"${'['.repeat(100)}","all":[${rule}]}`)), 'brackets in a string do not count');
+  const odd = [`${'['.repeat(20_000)}${']'.repeat(20_000)}`, '{"toString":1}', '[{"toString":1}]'];
+  const files = odd.flatMap((value) => [
+    ...['sort', 'order', 'offset', 'limit', 'limitPercent'].map((key) => `{"all":[${rule}],"${key}":${value}}`),
+    ...['loved', 'title', 'year', 'dateadded'].map((field) => `{"all":[{"is":{"${field}":${value}}}]}`),
+  ]);
+  for (const file of [groups(5_000), ...files])
+    t.throws(() => readNsp(Buffer.from(file)), { code: 'BAD_USAGE' }, file.slice(0, 60));
 });
 
 t.test('what is written for Navidrome gives the same rules when it is read', async (t) => {

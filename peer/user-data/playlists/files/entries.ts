@@ -1,6 +1,6 @@
 // The list of songs in a playlist file. The reader of each format adds them one by one.
 import { PeerError } from '../../../../lib/errors.ts';
-import { PLAYLIST_FILE_ENTRIES_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
+import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { pathIn } from './location.ts';
 
 /** The result of a reader of one format. */
@@ -37,13 +37,23 @@ export const tidy = (text: string): string =>
     .trim()
     .slice(0, TAG_CHARACTERS_MAX);
 
+/** @throws PeerError TOO_LARGE */
+export function refuseMoreThan(most: number, what: 'entries' | 'songs'): never {
+  const count = `${most.toLocaleString('en')} ${what}`;
+  throw new PeerError('TOO_LARGE', `this file lists more than ${count}; split it into smaller playlists`);
+}
+
+/** Counts entries as they are read, so that an oversized file is refused before any song is looked up. */
 export class Entries {
   readonly all: PlaylistEntry[] = [];
   /** Number of web addresses, such as radio stations, that were left out. */
   streams = 0;
+  #read = 0;
 
   /** @throws PeerError TOO_LARGE */
   add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0 }: RawEntry): void {
+    this.#read += 1;
+    if (this.#read > PLAYLIST_FILE_ENTRIES_MAX) refuseMoreThan(PLAYLIST_FILE_ENTRIES_MAX, 'entries');
     const path = locations.map(pathIn).find((found) => found !== undefined);
     const [tidyTitle, tidyArtist, tidyAlbum] = [title, artist, album].map(tidy);
     if (path === undefined && locations.length > 0) {
@@ -51,10 +61,7 @@ export class Entries {
       return;
     }
     if (!path && !tidyTitle && !tidyArtist) return;
-    if (this.all.length === PLAYLIST_FILE_ENTRIES_MAX) {
-      const most = PLAYLIST_FILE_ENTRIES_MAX.toLocaleString('en');
-      throw new PeerError('TOO_LARGE', `this file lists more than ${most} songs; divide it into several`);
-    }
+    if (this.all.length === PLAYLIST_ITEMS_MAX) refuseMoreThan(PLAYLIST_ITEMS_MAX, 'songs');
     this.all.push({
       ...(path && { path }),
       ...(tidyTitle && { title: tidyTitle }),

@@ -3,9 +3,8 @@
 import type { SongId } from '../../../../lib/ids.ts';
 import type { FileDescription } from '../../../../lib/music/song.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
-import { hashOf } from '../../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../../storage/library/catalog.ts';
-import { artistIdOf, plainName } from '../../../../storage/library/names.ts';
+import { artistIdOf, hashOf, plainName, splitDisc } from '../../../../storage/library/names.ts';
 
 export interface KnownSong {
   readonly song: SongId;
@@ -47,7 +46,12 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
     paths: () => files.paths(),
     async at(path) {
       const description = (await files.get(path))?.description;
-      return description ? knownSong(description) : undefined;
+      if (!description) return undefined;
+      // The same audio may be on several albums, and the path means the one in this file's tags.
+      const album = plainName(splitDisc(description.tags.album).album);
+      const isOnAlbum = (id: SongId): boolean => plainName(library.song(id)?.album?.text ?? '') === album;
+      const song = [description.song, ...library.recordings.tracksOf(description.song)].find(isOnAlbum);
+      return { ...knownSong(description), ...(song && { song }) };
     },
     titled({ artist, title }) {
       const songs: KnownSong[] = [];
@@ -61,7 +65,12 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
     async search(words) {
       const { songs } = await catalog.search(words, { limit: SEARCHED_SONGS, offset: 0 });
       // One song may have other tags on another machine.
-      return songs.flatMap((song) => song.files.map(({ description }) => knownSong(description)));
+      return songs.flatMap(({ id, shown, files }) =>
+        (shown.description.excerpt ? [shown] : files).map(({ description }) => ({
+          ...knownSong(description),
+          song: id,
+        })),
+      );
     },
   };
 }

@@ -1,7 +1,8 @@
 // Reads PLS, an INI file in which File1, Title1 and Length1 describe the first song. The keys may come in any order,
 // and some numbers may be missing.
+import { PLAYLIST_FILE_ENTRIES_MAX } from '../../../../lib/limits.ts';
 import { creditIn } from './credit.ts';
-import { Entries, type Listing, tidy } from './entries.ts';
+import { Entries, type Listing, refuseMoreThan, tidy } from './entries.ts';
 import { pathIn, unquoted } from './location.ts';
 
 const KEY = /^\s*(File|Title|Length)\s*(\d{1,9})\s*=(.*)$/i;
@@ -32,6 +33,7 @@ export function readPls(text: string): Listing {
     else if (key !== '')
       songs.set(Number(number), { ...songs.get(Number(number)), [key.toLowerCase()]: unquoted(value) });
     else name = NAME.exec(line)?.[1] ?? name;
+    if (songs.size > PLAYLIST_FILE_ENTRIES_MAX) refuseMoreThan(PLAYLIST_FILE_ENTRIES_MAX, 'entries');
   }
   addAll();
   return { name, entries };

@@ -47,7 +47,7 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string): PlaylistF
   const [, ownName = file, ending = ''] = /^(.+)\.([^.]*)$/.exec(file) ?? [];
   const listing = isText(text) ? listingIn(text, ending.toLowerCase()) : undefined;
   if (listing === undefined)
-    throw new PeerError('UNSUPPORTED', `${file} is no playlist; m3u, m3u8, pls and xspf can be read`);
+    throw new PeerError('UNSUPPORTED', `${file} is not a playlist; supported formats are m3u, m3u8, pls and xspf`);
   const name = tidy(listing.name) || ownName;
   return {
     name: tidy(name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX)),

@@ -3,10 +3,13 @@ import { creditIn } from './credit.ts';
 import { type PlaylistEntry, tidy } from './entries.ts';
 import { pathIn } from './location.ts';
 
-/** The line with a song's path. A path that readers would misunderstand is written as a URL. */
+/** Characters that would break the line, or that a terminal would act on. */
+const CONTROL = /[\p{Cc}\u2028\u2029]/u;
+
+/** The line with a song's path. A path that readers or terminals would misinterpret is written as a URL. */
 function pathLine(path: string): string {
   const line = path.startsWith('#') ? `./${path}` : path;
-  if (pathIn(line) === path && !/[\r\n]/.test(path)) return line;
+  if (pathIn(line) === path && !CONTROL.test(path)) return line;
   const escaped = encodeURIComponent(path.toWellFormed()).replaceAll('%2F', '/');
   const drive = /^[a-z]%3A/i;
   return path.startsWith('/')

@@ -30,6 +30,8 @@ export class Selection {
   readonly #columns: readonly Column[];
   readonly #limit: Rules['limit'];
   readonly #found: SongId[] = [];
+  /** The recordings of found tracks that are on several albums, by index in `#found`. */
+  readonly #shared = new Map<number, SongId>();
 
   constructor(rules: Rules, moment: Moment) {
     this.#test = testOf(rules, dayOf(moment.now));
@@ -44,11 +46,12 @@ export class Selection {
 
   look(facts: Facts): void {
     if (!this.#test(facts)) return;
+    if (facts.sharedRecording) this.#shared.set(this.#found.length, facts.sharedRecording);
     this.#found.push(facts.id);
     for (const { keys, keyOf } of this.#columns) keys.push(keyOf(facts));
   }
 
-  /** Songs that fit, sorted and limited. */
+  /** Songs that fit, sorted and limited. Of the tracks of one recording, the first in that order is kept. */
   songs(): SongId[] {
     const found = this.#found;
     const ranks = this.#columns.map(ranksOf);
@@ -58,9 +61,24 @@ export class Selection {
         const difference = (column[a] as number) - (column[b] as number);
         if (difference !== 0) return difference;
       }
-      return (found[a] as SongId) < (found[b] as SongId) ? -1 : 1;
+      return this.#tieBreaker(a) < this.#tieBreaker(b) ? -1 : 1;
     });
-    return Array.from(order.subarray(0, this.#most(found.length)), (i) => found[i] as SongId);
+    const seen = new Set<SongId>();
+    const distinct = order.filter((i) => {
+      const recording = this.#shared.get(i);
+      if (recording === undefined) return true;
+      const isFirst = !seen.has(recording);
+      seen.add(recording);
+      return isFirst;
+    });
+    return Array.from(distinct.subarray(0, this.#most(distinct.length)), (i) => found[i] as SongId);
+  }
+
+  /** Sorts the track that stands for a recording just before the recording's other tracks. */
+  #tieBreaker(index: number): string {
+    const id = this.#found[index] as SongId;
+    const recording = this.#shared.get(index) ?? id;
+    return recording === id ? id : recording + id;
   }
 
   #most(found: number): number {
@@ -106,5 +124,5 @@ function sortKeyOf(field: Field): (facts: Facts) => SortKey {
 
 function chanceOf({ now, seed }: Moment): (facts: Facts) => number {
   const chance = Number.parseInt(contentId('random order', seed, String(dayOf(now))).slice(0, 8), 16);
-  return ({ id }) => mix(Number.parseInt(id.slice(-8), 16) ^ chance);
+  return ({ id, sharedRecording = id }) => mix(Number.parseInt(sharedRecording.slice(-8), 16) ^ chance);
 }

@@ -4,9 +4,10 @@
 import type { FieldKind, FieldName } from '../../../../lib/api/smart-fields.ts';
 import type { FileDetails, Loudness } from '../../../../lib/music/file-details.ts';
 import type { SongId } from '../../../../lib/ids.ts';
-import { type FileDescription, sizeOf, type Tags } from '../../../../lib/music/song.ts';
+import type { Tags } from '../../../../lib/music/song.ts';
 import type { WallClock } from '../../../../lib/time.ts';
 import { splitDisc, VARIOUS_ARTISTS, withoutGuests } from '../../../../storage/library/names.ts';
+import type { Row } from '../../../../storage/library/table/row.ts';
 
 /** How often something was played, and when last. Time 0 means never. */
 export interface Heard {
@@ -17,8 +18,12 @@ export interface Heard {
 /** A song, with what one person did with it. */
 export interface Facts extends Heard {
   readonly id: SongId;
-  /** The file whose tags are shown. */
-  readonly file: FileDescription;
+  /** The id of the recording, if other albums have it too. Rules test each track, but count the recording once. */
+  readonly sharedRecording?: SongId | undefined;
+  readonly file: Pick<
+    Row,
+    'tags' | 'furtherDetails' | 'format' | 'durationMs' | 'sizeBytes' | 'bitrate' | 'changedSeconds' | 'cover'
+  >;
   /** Time at which the first file of the song came to the network. */
   readonly addedAt: WallClock;
   readonly skips: number;
@@ -78,7 +83,7 @@ interface PlaylistField extends Common {
 export type Field = TextField | NumberField | DateField | FlagField | PlaylistField;
 
 const tags = ({ file }: Facts): Tags => file.tags;
-const details = ({ file }: Facts): FileDetails => file.details;
+const details = ({ file }: Facts): FileDetails => file.furtherDetails;
 const ids = (song: Facts): FileDetails['musicBrainz'] => details(song).musicBrainz;
 const sort = (song: Facts): FileDetails['sort'] => details(song).sort;
 
@@ -109,8 +114,8 @@ export const FIELDS = {
   },
   genre: { kind: 'text', words: 'genre', optional: true, of: (song) => tags(song).genre },
   composer: { kind: 'text', words: 'composer', optional: true, of: (song) => details(song).composers },
-  codec: { kind: 'text', words: 'codec', of: ({ file }) => [file.codec] },
-  fileType: { kind: 'text', words: 'file type', of: ({ file }) => [file.suffix] },
+  codec: { kind: 'text', words: 'codec', of: ({ file }) => [file.format.codec] },
+  fileType: { kind: 'text', words: 'file type', of: ({ file }) => [file.format.suffix] },
   sortTitle: { kind: 'text', words: 'sort title', optional: true, of: (song) => [sort(song).title] },
   sortArtist: { kind: 'text', words: 'sort artist', optional: true, of: (song) => [sort(song).artist] },
   sortAlbum: { kind: 'text', words: 'sort album', optional: true, of: (song) => [sort(song).album] },
@@ -135,7 +140,7 @@ export const FIELDS = {
     of: ({ file }) => Math.round(file.durationMs / 1_000),
   },
   /** Bytes. */
-  size: { kind: 'number', words: 'size', of: ({ file }) => sizeOf(file) },
+  size: { kind: 'number', words: 'size', of: ({ file }) => file.sizeBytes },
   /** Thousands of bits per second. */
   bitrate: {
     kind: 'number',
@@ -147,10 +152,10 @@ export const FIELDS = {
     kind: 'number',
     words: 'sample rate',
     zeroIsUnknown: true,
-    of: (song) => details(song).samplesPerSecond,
+    of: ({ file }) => file.format.samplesPerSecond,
   },
-  bitDepth: { kind: 'number', words: 'bit depth', optional: true, of: (song) => details(song).bitsPerSample || NaN },
-  channels: { kind: 'number', words: 'channels', zeroIsUnknown: true, of: (song) => details(song).channels },
+  bitDepth: { kind: 'number', words: 'bit depth', optional: true, of: ({ file }) => file.format.bitsPerSample || NaN },
+  channels: { kind: 'number', words: 'channels', zeroIsUnknown: true, of: ({ file }) => file.format.channels },
   /** Gains are in dB. */
   trackGain: { kind: 'number', words: 'track gain', optional: true, of: (song) => gainOf(details(song).trackLoudness) },
   trackPeak: { kind: 'number', words: 'track peak', optional: true, of: (song) => peakOf(details(song).trackLoudness) },
@@ -163,7 +168,7 @@ export const FIELDS = {
   rating: { kind: 'number', words: 'rating', of: ({ rating }) => rating },
 
   added: { kind: 'date', words: 'added', always: true, of: ({ addedAt }) => addedAt },
-  changed: { kind: 'date', words: 'changed', always: true, of: (song) => details(song).changedMs },
+  changed: { kind: 'date', words: 'changed', always: true, of: ({ file }) => 1_000 * file.changedSeconds },
   heard: { kind: 'date', words: 'heard', also: 'played', of: ({ heardAt }) => heardAt },
   albumHeard: { kind: 'date', words: 'album heard', also: 'album played', of: ({ album }) => album.heardAt },
   artistHeard: { kind: 'date', words: 'artist heard', also: 'artist played', of: ({ artist }) => artist.heardAt },
@@ -176,7 +181,7 @@ export const FIELDS = {
     not: 'not on a compilation',
     of: (song) => details(song).compilation,
   },
-  cover: { kind: 'flag', words: 'with a cover', not: 'without a cover', of: (song) => details(song).cover !== null },
+  cover: { kind: 'flag', words: 'with a cover', not: 'without a cover', of: ({ file }) => file.cover !== '' },
   lyrics: { kind: 'flag', words: 'with lyrics', not: 'without lyrics', of: (song) => details(song).hasLyrics },
 
   playlist: { kind: 'playlist', words: 'in playlist', of: ({ playlists }) => playlists },

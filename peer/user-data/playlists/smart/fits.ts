@@ -96,7 +96,7 @@ function numberTest({ op, value }: NumberCondition): (number: number) => boolean
 }
 
 /** Tests one text. For `isNot` and `notContains` the test finds the texts that must not be there. */
-function textTest(op: TextCondition['op'], value: string): (text: string) => boolean {
+export function textTest(op: TextCondition['op'], value: string): (text: string) => boolean {
   const typed = asTyped(value);
   switch (op) {
     case 'is':

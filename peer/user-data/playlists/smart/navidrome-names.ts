@@ -94,5 +94,5 @@ export const OURS = new Map<string, FieldName>(
 /** @throws PeerError BAD_USAGE */
 export function theirNameOf(field: FieldName): string {
   const names: Partial<Record<FieldName, string>> = NAMES;
-  return names[field] ?? refuse(`Navidrome cannot ask for ${fieldOf(field).words}, so this playlist stays here`);
+  return names[field] ?? refuse(`cannot export this playlist: Navidrome has no rule for ${fieldOf(field).words}`);
 }

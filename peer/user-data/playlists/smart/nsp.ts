@@ -6,7 +6,7 @@
 // - A song of unknown year is not older than any year.
 // - Playlists are named by their names or files, since Navidrome's ids mean nothing here.
 import { messageOf } from '../../../../lib/errors.ts';
-import { NSP_BYTES_MAX } from '../../../../lib/limits.ts';
+import { NSP_BYTES_MAX, NSP_DEPTH_MAX } from '../../../../lib/limits.ts';
 import { readPlainText } from '../../../../storage/scanner/tags/plain-text.ts';
 import { type FieldName, fieldOf } from './fields.ts';
 import { OPEN_END, OPERATORS, OURS, theirNameOf } from './navidrome-names.ts';
@@ -34,16 +34,16 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Reads a smart playlist of Navidrome.
  *  @throws PeerError BAD_USAGE that lists all unknown fields, or says what else is wrong */
 export function readNsp(bytes: Uint8Array): SmartFile {
-  if (bytes.byteLength > NSP_BYTES_MAX) refuse(`a smart playlist has at most ${NSP_BYTES_MAX / 1024} KiB`);
+  if (bytes.byteLength > NSP_BYTES_MAX) refuse(`a smart playlist file can be at most ${NSP_BYTES_MAX / 1024} KiB`);
   const file = fieldsOf(parseJson(readPlainText(bytes)), 'a smart playlist');
   const { all, any, name, comment, offset } = file;
   if (all !== undefined && any !== undefined)
-    refuse('all and any do not go together at the top; put one into the other');
+    refuse('all and any cannot both be at the top level; nest one inside the other');
   const unknown = new Set<string>();
-  if (Number(offset ?? 0) !== 0) unknown.add('offset');
+  if (Number(plain(offset, 'offset') ?? 0) !== 0) unknown.add('offset');
   const group = all === undefined ? { any: readList(any, unknown) } : { all: readList(all, unknown) };
   const order = readOrder(file, unknown);
-  if (unknown.size > 0) refuse(`this playlist asks for what songs here do not have: ${[...unknown].join(', ')}`);
+  if (unknown.size > 0) refuse(`this playlist uses unsupported fields: ${[...unknown].join(', ')}`);
   const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
   return {
     name: textOf(name),
@@ -52,34 +52,52 @@ export function readNsp(bytes: Uint8Array): SmartFile {
   };
 }
 
-const TEXT_OR_COMMENT = /"(?:[^"\\]|\\.)*"|\/\/[^\n\r]*|\/\*[^]*?(?:\*\/|$)/g;
-const TEXT_OR_LAST_COMMA = /"(?:[^"\\]|\\.)*"|,(?=\s*[\]}])/g;
+// The closing quote is optional, so that an unterminated string is scanned only once.
+const TEXT_OR_COMMENT = /"(?:[^"\\]|\\.)*"?|\/\/[^\n\r]*|\/\*[^]*?(?:\*\/|$)/g;
+const TEXT_OR_LAST_COMMA = /"(?:[^"\\]|\\.)*"?|,(?=\s*[\]}])/g;
+const TEXT_OR_BRACKET = /"(?:[^"\\]|\\.)*"?|[[\]{}]/g;
+
+/** Checks the nesting before anything walks the parsed value recursively. */
+function checkDepth(json: string): void {
+  let depth = 0;
+  for (const [token] of json.matchAll(TEXT_OR_BRACKET)) {
+    if (token === '[' || token === '{') depth += 1;
+    else if (token === ']' || token === '}') depth -= 1;
+    if (depth > NSP_DEPTH_MAX) refuse(`a smart playlist file can be nested at most ${NSP_DEPTH_MAX} levels deep`);
+  }
+}
+
+/** Refuses objects where a string or number is expected, because converting one can throw a TypeError. */
+function plain(value: unknown, what: string): unknown {
+  const hasObject = [value].flat(NSP_DEPTH_MAX).some((part) => typeof part === 'object' && part !== null);
+  return hasObject ? refuse(`${what} cannot be ${quoted(value)}`) : value;
+}
 
 /** Reads JSON with comments and trailing commas. Spaces replace them, so that errors name the right line. */
 function parseJson(text: string): unknown {
   const blank = (found: string): string => (found.startsWith('"') ? found : found.replace(/[^\n\r]/g, ' '));
   const json = text.replace(TEXT_OR_COMMENT, blank).replace(TEXT_OR_LAST_COMMA, blank);
+  checkDepth(json);
   try {
     return JSON.parse(json);
   } catch (cause) {
     const message = (cause as Error).message.replace(/\s+/g, ' ');
     const position = / at position (\d+).*/.exec(message);
-    const where = position === null ? '' : ` in line ${json.slice(0, Number(position[1])).split(/\r\n?|\n/).length}`;
-    return refuse(`this is no smart playlist of Navidrome: ${message.replace(position?.[0] ?? '', '')}${where}`);
+    const where = position === null ? '' : ` on line ${json.slice(0, Number(position[1])).split(/\r\n?|\n/).length}`;
+    return refuse(`not a Navidrome smart playlist: ${message.replace(position?.[0] ?? '', '')}${where}`);
   }
 }
 
 /** The fields of an object, with names in lower case, since Navidrome ignores case. */
 function fieldsOf(value: unknown, what: string): Fields {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return refuse(`${what} is a JSON object, and not ${quoted(value)}`);
+    return refuse(`${what} must be a JSON object, not ${quoted(value)}`);
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key.toLowerCase(), inner]));
 }
 
 /** Reads a list of rules. @returns the form that `decodeRules` reads; fields that are not known here go to `unknown` */
 function readList(value: unknown, unknown: Set<string>): unknown[] {
-  if (!Array.isArray(value) || value.length === 0)
-    return refuse('a list of rules, called all or any, is missing or empty');
+  if (!Array.isArray(value) || value.length === 0) return refuse('the list of rules (all or any) is missing or empty');
   return value.flatMap((rule) =>
     Object.entries(fieldsOf(rule, 'a rule')).map(([operator, operand]) => readRule(operator, operand, unknown)),
   );
@@ -88,7 +106,7 @@ function readList(value: unknown, unknown: Set<string>): unknown[] {
 function readRule(operator: string, operand: unknown, unknown: Set<string>): unknown {
   if (operator === 'all' || operator === 'any') return { [operator]: readList(operand, unknown) };
   const [[name, value] = ['', undefined], another] = Object.entries(fieldsOf(operand, operator));
-  if (name === '' || another !== undefined) return refuse(`${operator} takes one field, and not ${quoted(operand)}`);
+  if (name === '' || another !== undefined) return refuse(`${operator} takes one field, not ${quoted(operand)}`);
   if (operator.endsWith('inplaylist'))
     return { field: 'playlist', op: operator === 'inplaylist' ? 'is' : 'isNot', value: playlistNamed(value) };
   // songs without files are never shown here: 'missing' fits none of them, and 'not missing' fits all
@@ -120,7 +138,7 @@ function readCondition(
   if (kind === 'date' && operator === 'is') return { field, op: 'between', value: [value, value] };
   const op = Object.entries(OPERATORS[kind]).find(([theirs]) => theirs.toLowerCase() === operator)?.[1];
   if (op === undefined)
-    return refuse(`${operator} does not go with ${name}; ${Object.keys(OPERATORS[kind]).join(', ')} do`);
+    return refuse(`${operator} cannot be used with ${name}; use one of ${Object.keys(OPERATORS[kind]).join(', ')}`);
   if (kind === 'text') return { field, op, value: typeof value === 'number' ? String(value) : value };
   const wanted = Array.isArray(value) ? value.map(readNumber) : readNumber(value);
   if (op === 'between' && Array.isArray(wanted)) {
@@ -135,46 +153,49 @@ const readNumber = (value: unknown): unknown =>
   typeof value === 'string' && value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : value;
 
 function readTruth(name: string, operator: string, value: unknown): boolean {
-  const truth = TRUTHS.get(operator) ?? refuse(`${operator} does not go with ${name}`);
-  const text = String(value).toLowerCase();
+  const truth = TRUTHS.get(operator) ?? refuse(`${operator} cannot be used with ${name}`);
+  const text = String(plain(value, name)).toLowerCase();
   if (['true', 't', '1'].includes(text)) return truth;
   if (['false', 'f', '0'].includes(text)) return !truth;
-  return refuse(`${name} is true or false, and not ${quoted(value)}`);
+  return refuse(`${name} must be true or false, not ${quoted(value)}`);
 }
 
-const PLAYLIST_FILE = /([^/\\]+)\.(?:m3u8?|nsp)$/i;
+const PLAYLIST_FILE = /(?:^|[/\\])([^/\\]+)\.(?:m3u8?|nsp)$/i;
 
 function playlistNamed(value: unknown): string {
   const found = typeof value === 'string' ? PLAYLIST_FILE.exec(value)?.[1] : undefined;
   if (found === undefined)
     return refuse(
-      `${quoted(value)} is an id that only Navidrome knows; write { "path": "NAME.m3u" } with the name of the playlist`,
+      `${quoted(value)} is an internal Navidrome ID; use { "path": "NAME.m3u" } with the playlist's name instead`,
     );
   return found.replace(/%(?:2F|5C|25)/g, decodeURIComponent);
 }
 
 function readOrder({ sort, order }: Fields, unknown: Set<string>): unknown {
-  const direction = String(order || 'asc')
+  const direction = String(plain(order, 'order') || 'asc')
     .trim()
     .toLowerCase();
-  if (direction !== 'asc' && direction !== 'desc') refuse(`order is asc or desc, and not ${quoted(order)}`);
-  const names = String(sort || 'title')
+  if (direction !== 'asc' && direction !== 'desc') refuse(`order must be asc or desc, not ${quoted(order)}`);
+  const names = String(plain(sort, 'sort') || 'title')
     .toLowerCase()
     .split(',')
     .map((name) => name.trim());
   return names
     .filter((name) => name !== '')
     .map((name) => {
-      const plain = name.replace(/^[+-]\s*/, '');
-      const by = plain === 'random' ? plain : OURS.get(plain);
-      if (by === undefined) unknown.add(plain);
+      const field = name.replace(/^[+-]\s*/, '');
+      const by = field === 'random' ? field : OURS.get(field);
+      if (by === undefined) unknown.add(field);
       return { by, descending: name.startsWith('-') !== (direction === 'desc') };
     });
 }
 
 /** Reads the limit. Zero and negative numbers mean no limit. */
 function readLimit({ limit, limitpercent }: Fields): unknown {
-  const [songs, percent] = [limit, limitpercent].map((value) => readNumber(value ?? 0) as number) as [number, number];
+  const [songs, percent] = [limit, limitpercent].map((value) => readNumber(plain(value, 'limit') ?? 0) as number) as [
+    number,
+    number,
+  ];
   if (!(songs <= 0)) return { songs };
   return percent <= 0 ? null : { percent: Math.min(100, percent) };
 }

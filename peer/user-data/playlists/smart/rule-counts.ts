@@ -15,6 +15,8 @@ export class RuleCounts {
   /** Songs that were looked at. */
   songs = 0;
   readonly #step: Step;
+  /** Which counters have counted each recording that is on several albums. */
+  readonly #counted = new Set<string>();
 
   constructor(rules: Rule, today: number) {
     this.#step = this.#stepOf(rules, today);
@@ -23,9 +25,17 @@ export class RuleCounts {
   /** @returns whether the song fits */
   look(facts: Facts): boolean {
     const fits = this.#step(facts, true);
-    this.songs += 1;
-    if (fits) this.fitting += 1;
+    if (this.#isNew(facts, 'songs')) this.songs += 1;
+    if (fits && this.#isNew(facts, 'fitting')) this.fitting += 1;
     return fits;
+  }
+
+  #isNew({ sharedRecording }: Facts, counter: string | number): boolean {
+    if (sharedRecording === undefined) return true;
+    const key = `${counter} ${sharedRecording}`;
+    if (this.#counted.has(key)) return false;
+    this.#counted.add(key);
+    return true;
   }
 
   #stepOf(rule: Rule, today: number): Step {
@@ -41,7 +51,7 @@ export class RuleCounts {
     const test = testOf(rule, today);
     return (facts, isIn) => {
       const fits = isIn && test(facts);
-      if (fits) this.left[at] = (this.left[at] as number) + 1;
+      if (fits && this.#isNew(facts, at)) this.left[at] = (this.left[at] as number) + 1;
       return fits;
     };
   }

@@ -67,18 +67,18 @@ export function decodeRules(value: unknown): Rules {
   const rules = { ...decodeGroup(group, 1), order: decodeOrder(order), limit: decodeLimit(limit) };
   const { byteLength } = encode(rules);
   if (byteLength > SMART_RULES_BYTES_MAX)
-    refuse(`these rules take ${byteLength} bytes, and a playlist has room for ${SMART_RULES_BYTES_MAX}`);
+    refuse(`these rules take up ${byteLength} bytes, but the limit is ${SMART_RULES_BYTES_MAX}`);
   return rules;
 }
 
 function decodeGroup({ all, any, ...rest }: Readonly<Record<string, unknown>>, depth: number): Group {
   refuseMore(rest, 'a group of rules');
   if (all !== undefined && any !== undefined)
-    refuse('all and any do not go together in one group; put one into the other');
-  if (depth > SMART_DEPTH_MAX) refuse(`groups of rules stand in each other at most ${SMART_DEPTH_MAX} deep`);
+    refuse('all and any cannot be in the same group; nest one inside the other');
+  if (depth > SMART_DEPTH_MAX) refuse(`groups of rules can be nested at most ${SMART_DEPTH_MAX} deep`);
   const rules = all ?? any;
   if (!Array.isArray(rules) || rules.length === 0)
-    return refuse('a group is a list of rules, called all or any, with at least one');
+    return refuse('a group must have a list named all or any with at least one rule');
   const decoded = rules.map((rule) => decodeRule(rule, depth));
   return all === undefined ? { any: decoded } : { all: decoded };
 }
@@ -112,11 +112,11 @@ const isDay: Check = (value) => {
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(value);
 };
 
-const TEXT = { check: isText, what: `a text of 1 to ${TAG_CHARACTERS_MAX} characters` };
+const TEXT = { check: isText, what: `text of 1 to ${TAG_CHARACTERS_MAX} characters` };
 const NUMBER = { check: isNumber, what: 'a number' };
 const FLAG = { check: isFlag, what: 'true or false' };
 const DAYS = { check: isDays, what: 'a number of days' };
-const DAY = { check: isDay, what: 'a day such as 2024-12-31' };
+const DAY = { check: isDay, what: 'a date such as 2024-12-31' };
 
 /** Operators of each kind of field, with the value that each needs. */
 const OPERATORS: Readonly<Record<Field['kind'], Readonly<Record<string, typeof TEXT>>>> = {
@@ -135,7 +135,7 @@ const OPERATORS: Readonly<Record<Field['kind'], Readonly<Record<string, typeof T
     notInTheLast: DAYS,
     before: DAY,
     since: DAY,
-    between: { check: isRangeOf(isDay), what: 'two days such as 2024-12-31, the earlier one first' },
+    between: { check: isRangeOf(isDay), what: 'two dates such as 2024-12-31, the earlier one first' },
   },
   flag: { is: FLAG },
   playlist: { is: TEXT, isNot: TEXT },
@@ -147,7 +147,7 @@ export function decodeCondition({ field: name, op, value, ...rest }: Readonly<Re
   const field = fieldOf(oneOf(FIELDS, name, 'field'));
   const operators = { ...OPERATORS[field.kind], ...(field.optional && { exists: FLAG }) };
   const { check, what } = operators[oneOf(operators, op, 'operator')] as typeof TEXT;
-  if (!check(value)) refuse(`${name} ${op} needs ${what}, and not ${quoted(value)}`);
+  if (!check(value)) refuse(`${name} ${op} needs ${what}, not ${quoted(value)}`);
   return { field: name, op, value } as Condition;
 }
 
@@ -155,11 +155,11 @@ const { playlist: _, ...SORTED_BY } = { random: true, ...FIELDS };
 
 function decodeOrder(value: unknown): Rules['order'] {
   if (value === undefined) return DEFAULT_ORDER;
-  if (!Array.isArray(value) || value.length === 0) return refuse('the order is a list of one field or more');
+  if (!Array.isArray(value) || value.length === 0) return refuse('the order must be a list of one or more fields');
   const orders = value.map((each): Order => {
     const { by, descending = false, ...rest } = record(each, 'an order');
     refuseMore(rest, 'an order');
-    if (typeof descending !== 'boolean') refuse('descending is true or false');
+    if (typeof descending !== 'boolean') refuse('descending must be true or false');
     const field = oneOf(SORTED_BY, by, 'order');
     return { by: field, descending: field !== 'random' && descending === true };
   });
@@ -174,23 +174,23 @@ function decodeLimit(value: unknown): Rules['limit'] {
     Number.isSafeInteger(number) && (number as number) >= 1 && (number as number) <= most;
   if (percent === undefined && isWhole(songs, Number.MAX_SAFE_INTEGER)) return { songs };
   if (songs === undefined && isWhole(percent, 100)) return { percent };
-  return refuse('the limit is a whole number of songs from 1, or a percentage from 1 to 100');
+  return refuse('the limit must be a whole number of songs (1 or more) or a percentage from 1 to 100');
 }
 
 function record(value: unknown, what: string): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Record<string, unknown>)
-    : refuse(`${what} cannot be read: ${quoted(value)}`);
+    : refuse(`cannot read ${what}: ${quoted(value)}`);
 }
 
 function refuseMore(rest: object, what: string): void {
   const [name] = Object.keys(rest);
-  if (name !== undefined) refuse(`this version knows no ${quoted(name)} in ${what}`);
+  if (name !== undefined) refuse(`this version does not support ${quoted(name)} in ${what}`);
 }
 
 function oneOf<T extends object>(known: T, name: unknown, what: string): keyof T & string {
   if (typeof name === 'string' && Object.hasOwn(known, name)) return name as keyof T & string;
-  return refuse(`this version knows no ${what} ${quoted(name)}, only ${Object.keys(known).join(', ')}`);
+  return refuse(`this version does not support the ${what} ${quoted(name)}; use one of ${Object.keys(known).join(', ')}`);
 }
 
 /** A value as somebody wrote it, on one line. */

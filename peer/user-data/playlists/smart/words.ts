@@ -94,9 +94,9 @@ export function parseCondition(typed: string): Condition {
   }
   const begun = FIELD_NAMES.filter((name) => text.toLowerCase().startsWith(fieldOf(name).words));
   const possible = begun.flatMap((name) => sentencesOf(name, fieldOf(name).words)).map(({ words }) => words);
-  if (possible.length > 0) refuse(`${quoted(text)} is no rule; these are: ${possible.join(', ')}`);
+  if (possible.length > 0) refuse(`${quoted(text)} is not a valid rule; try one of: ${possible.join(', ')}`);
   const beginnings = new Set(FIELD_NAMES.map((name) => fieldOf(name).words));
-  return refuse(`${quoted(text)} is no rule; a rule begins with ${[...beginnings].join(', ')}`);
+  return refuse(`${quoted(text)} is not a valid rule; a rule starts with one of: ${[...beginnings].join(', ')}`);
 }
 
 export function conditionWords(condition: Condition): string {
@@ -128,7 +128,7 @@ function parseValue(text: string, field: FieldName, op: string): string | number
   if (field === 'length') return amountOf(text, SECONDS);
   if (field === 'size') return amountOf(text, BYTES);
   const number = Number(text);
-  return Number.isNaN(number) ? refuse(`${quoted(text)} is no number`) : number;
+  return Number.isNaN(number) ? refuse(`${quoted(text)} is not a number`) : number;
 }
 
 /** Reads an amount such as '90 seconds', '5 min' or '1.5 GB'. A unit alone means one: 'week'. */
@@ -137,9 +137,7 @@ function amountOf(text: string, units: Readonly<Record<string, number>>): number
   const [, factor = Number.NaN] =
     Object.entries(units).find(([name]) => name.toLowerCase().startsWith(unit.toLowerCase())) ?? [];
   const amount = Number(number) * factor;
-  return Number.isNaN(amount)
-    ? refuse(`${quoted(text)} has to be a number of ${Object.keys(units).join(', ')}`)
-    : amount;
+  return Number.isNaN(amount) ? refuse(`${quoted(text)} must be a number of ${Object.keys(units).join(', ')}`) : amount;
 }
 
 function valueWords(value: string | number, field: FieldName, op: string): string {
@@ -178,7 +176,7 @@ const COMMON_ORDERS = 'newest, most played, last heard, random, artist, year, ti
 export function parseOrder(typed: string): Rules['order'] {
   const orders = typed.split(',').map((part) => {
     const words = part.trim().toLowerCase().replace(/\s+/g, ' ');
-    return ORDERS.get(words) ?? refuse(`${quoted(part.trim())} is no order; ${COMMON_ORDERS} are`);
+    return ORDERS.get(words) ?? refuse(`${quoted(part.trim())} is not a valid order; examples are ${COMMON_ORDERS}`);
   });
   return orders as [Order, ...Order[]];
 }

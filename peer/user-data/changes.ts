@@ -1,0 +1,35 @@
+// Collects which user data has changed, and whose, so that pages fetch only that.
+import { USER_DATA_KINDS, type UserDataChange, type UserDataKind } from '../../lib/api/events.ts';
+import { kindOf } from '../../lib/protocol/kinds.ts';
+import { REGISTERS } from './kinds.ts';
+import { parseProfilePart } from './profile.ts';
+
+/** The kinds that make up a person's listening. The second part of their keys is the profile. */
+export const LISTENING: ReadonlySet<string> = new Set<UserDataKind>(['hidden', 'plays', 'ratings', 'stars']);
+
+/** Lists each change once, however many registers it took. */
+export class Changes {
+  readonly #changes = new Map<string, UserDataChange>();
+  #lastPrefix: string | undefined;
+
+  add(change: UserDataChange): void {
+    this.#changes.set(`${change.kind} ${change.profile ?? change.playlist ?? ''}`, change);
+  }
+
+  /** Adds the change of a register. Queues, devices and parties have an event of their own, and are left out. */
+  addKey(key: string): void {
+    // A bulk edit has thousands of keys in a row that begin alike.
+    if (this.#lastPrefix !== undefined && key.startsWith(this.#lastPrefix)) return;
+    const [first, second = ''] = key.split('/', 2);
+    this.#lastPrefix = `${first}/${second}/`;
+    const name = REGISTERS.get(kindOf(key))?.kind;
+    const kind = USER_DATA_KINDS.find((one) => one === name);
+    if (kind === undefined) return;
+    if (LISTENING.has(kind)) this.add({ kind, profile: parseProfilePart(second) });
+    else this.add(kind === 'playlists' ? { kind, playlist: second } : { kind });
+  }
+
+  all(): readonly UserDataChange[] {
+    return [...this.#changes.values()];
+  }
+}

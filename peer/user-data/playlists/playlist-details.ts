@@ -1,0 +1,66 @@
+// A playlist's visibility and comment. Each has a register of its own, so that a rename on a computer that is out of reach,
+// or runs an older version, cannot make a private playlist public again.
+//
+// `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', …]. Without it, a playlist is collaborative.
+// `comment/<playlist>`    -> [text, …]
+import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
+import { checker } from '../../../lib/check.ts';
+import { decode, encode } from '../../../lib/codec.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { isId, type PlaylistId } from '../../../lib/ids.ts';
+import { PLAYLIST_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { defineRegister, type Register } from '../kind.ts';
+import { newest, setOrDelete } from '../merge.ts';
+
+export interface Details {
+  readonly visibility: Visibility;
+  readonly comment: string;
+}
+
+interface Detail {
+  readonly text: string;
+  /** Fields that a newer version wrote. An edit keeps them. */
+  readonly rest: readonly unknown[];
+}
+
+/** Entries outlive their playlist, because the event log must keep hiding a private playlist after it is deleted. */
+export type AllDetails = Readonly<Record<keyof Details, Map<PlaylistId, Detail>>>;
+
+const check = checker('BAD_OPERATION');
+
+function decodeDetail(value: Value): Detail {
+  const [text, ...rest] = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+  return { text: check.text(text, VALUE_BYTES_MAX), rest };
+}
+
+export const detailRegister = <Data extends AllDetails>(name: keyof Details): Register<Data> =>
+  defineRegister<Data, { readonly playlist: PlaylistId }>({
+    parts: (key) => {
+      const [, id, more] = key.split('/');
+      return isId(id) && more === undefined ? { playlist: id as PlaylistId } : undefined;
+    },
+    put: (all, { playlist }, winners) => setOrDelete(all[name], playlist, newest(winners, decodeDetail)?.record),
+  });
+
+export function detailsOf(all: AllDetails, id: PlaylistId): Details {
+  const stored = all.visibility.get(id)?.text ?? 'collaborative';
+  // A visibility from a newer version may restrict access in some way, so the safe reading is private.
+  const visibility = VISIBILITIES.find((known) => known === stored) ?? 'private';
+  return { visibility, comment: all.comment.get(id)?.text ?? '' };
+}
+
+/** The writes for the details that are given. @throws PeerError BAD_USAGE */
+export function detailChanges(all: AllDetails, id: PlaylistId, wanted: Partial<Details>): readonly Change[] {
+  if ((wanted.comment?.length ?? 0) > PLAYLIST_COMMENT_CHARACTERS_MAX) {
+    const limit = PLAYLIST_COMMENT_CHARACTERS_MAX.toLocaleString('en');
+    throw new PeerError('BAD_USAGE', `a playlist's description can have at most ${limit} characters`);
+  }
+  return (['visibility', 'comment'] as const).flatMap((name) => {
+    const text = wanted[name]?.trim();
+    return text === undefined
+      ? []
+      : { key: `${name}/${id}`, value: encode([text, ...(all[name].get(id)?.rest ?? [])]) };
+  });
+}

@@ -1,0 +1,33 @@
+// The personal data that a smart playlist's rules depend on. Its songs reveal that data to anyone who can open it.
+import type { FieldName } from './fields.ts';
+import { decodeRules, type Rule } from './rules.ts';
+
+const LISTENING_FIELDS: ReadonlySet<string> = new Set<FieldName>([
+  ...(['plays', 'albumPlays', 'artistPlays', 'skips', 'heard', 'albumHeard', 'artistHeard'] as const),
+  ...(['rating', 'starred', 'starredAt'] as const),
+]);
+
+export interface RuleSources {
+  /** Whether the rules or the order use the owner's plays, likes or ratings. */
+  readonly usesListening: boolean;
+  /** Names of the playlists that the rules refer to. */
+  readonly playlists: readonly string[];
+}
+
+const conditionsOf = (rule: Rule): readonly Extract<Rule, { readonly field: string }>[] =>
+  'field' in rule ? [rule] : ('all' in rule ? rule.all : rule.any).flatMap(conditionsOf);
+
+export function sourcesOf(stored: unknown): RuleSources {
+  try {
+    const rules = decodeRules(stored);
+    const conditions = conditionsOf(rules);
+    const fields = [...conditions.map(({ field }) => field), ...rules.order.map(({ by }) => by)];
+    return {
+      usesListening: fields.some((field) => LISTENING_FIELDS.has(field)),
+      playlists: conditions.flatMap((condition) => (condition.field === 'playlist' ? condition.value : [])),
+    };
+  } catch {
+    // Rules from a newer version select no songs here.
+    return { usesListening: false, playlists: [] };
+  }
+}

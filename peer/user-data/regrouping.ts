@@ -1,0 +1,54 @@
+// Notices when a change of the catalog changes likes or hidden songs although nobody edited them, as when a
+// better file takes over a liked song. Pages reload all their likes when told, so other changes must not tell them.
+import { createHash } from 'node:crypto';
+import type { Millis } from '../../lib/time.ts';
+import type { SongRelations } from './song-relations.ts';
+import type { People } from './user-data.ts';
+
+/** A check reads everybody's likes, and a scan changes the catalog many times a second. */
+const CHECK_MS: Millis = 1_000;
+
+export class Regrouping {
+  readonly #people: People;
+  readonly #onChange: () => void;
+  /** Digest of the ids that pages were last told about; undefined if likes or hidden songs have changed since. */
+  #told: string | undefined;
+  #seen: { readonly recordings: SongRelations; readonly version: number } | undefined;
+  #isCheckDue = false;
+
+  constructor(people: People, onChange: () => void) {
+    this.#people = people;
+    this.#onChange = onChange;
+  }
+
+  userDataChanged(): void {
+    this.#told = undefined;
+  }
+
+  catalogChanged(): void {
+    const recordings = this.#people.recordings();
+    if (recordings === this.#seen?.recordings && recordings.version === this.#seen.version) return;
+    this.#seen = { recordings, version: recordings.version };
+    if (this.#isCheckDue) return;
+    this.#isCheckDue = true;
+    setTimeout(() => this.#check(), CHECK_MS).unref();
+  }
+
+  #check(): void {
+    this.#isCheckDue = false;
+    const ids = shownIds(this.#people);
+    const digest = createHash('sha256').update(ids.join()).digest('hex');
+    const hasChanged = ids.length > 0 && digest !== this.#told;
+    this.#told = digest;
+    if (hasChanged) this.#onChange();
+  }
+}
+
+/** Pages that show playlists or plays already reload them after every change of the catalog. */
+function shownIds(people: People): readonly string[] {
+  const { profiles, stars, hidden } = people;
+  const marked = profiles
+    .all()
+    .flatMap(({ profile }) => [...stars.of(profile).map(({ song }) => song), ...hidden.songsOf(profile)]);
+  return marked.flatMap((song) => [song, ...people.recordings().tracksOf(song)]);
+}

@@ -1,0 +1,39 @@
+// How user data finds its recording. Registers keep the song id under which they were written and are never migrated,
+// because every computer, old or new, must be able to read them. The catalog relates the ids when data is read.
+import type { SongId } from '../../lib/ids.ts';
+import { everythingUnder } from '../../storage/library/correction.ts';
+import type { Recordings } from '../../storage/library/recordings.ts';
+
+export type SongRelations = Pick<
+  Recordings,
+  | 'version'
+  | 'idOf'
+  | 'storedIds'
+  | 'idToStore'
+  | 'trackOf'
+  | 'idsOfTrack'
+  | 'tracksOf'
+  | 'correctionTarget'
+  | 'correctionScope'
+  | 'correctedTrack'
+>;
+
+/** For user data that is read without a catalog: every id is a recording of its own. */
+export const UNRELATED: SongRelations = {
+  version: 0,
+  idOf: (id) => id,
+  storedIds: (id) => [id],
+  idToStore: (id) => id,
+  trackOf: (id) => id,
+  idsOfTrack: (id) => [id],
+  tracksOf: (id) => [id],
+  correctionTarget: (id) => ({ id }),
+  correctionScope: everythingUnder,
+  correctedTrack: (id) => id,
+};
+
+/** Every id under which a client may know a recording: all encodings on all its albums, including deleted ones. */
+export function allIdsOf(song: SongId, recordings: SongRelations): readonly SongId[] {
+  const tracks = recordings.tracksOf(song).flatMap((track) => recordings.idsOfTrack(track));
+  return [...new Set([...recordings.storedIds(song), ...tracks])];
+}

@@ -1,0 +1,123 @@
+// Decides which playlists, and whose listening, a person may see. Every route that returns such data asks a `Viewer`.
+// docs/internals/SECURITY.md describes the rules.
+import { PeerError } from '../../lib/errors.ts';
+import type { PlaylistId } from '../../lib/ids.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import { COMMAND } from '../../lib/command.ts';
+import type { Playlist } from './playlists/playlist.ts';
+import { textTest } from './playlists/smart/fits.ts';
+import { sourcesOf } from './playlists/smart/sources.ts';
+import { PARTY, type Profile } from './profile.ts';
+import type { People } from './user-data.ts';
+
+/** Who is asking. A computer's own login is unrestricted, because whoever has its token can also read its database. */
+export type Identity =
+  | { readonly kind: 'unrestricted' }
+  | { readonly kind: 'member'; readonly profile: Profile }
+  | { readonly kind: 'guest'; readonly profile: Profile | undefined };
+
+/** The kinds of events that make up a person's listening. */
+const LISTENING_EVENTS: ReadonlySet<unknown> = new Set(['hidden', 'play', 'rating', 'session', 'skip', 'star']);
+
+/** Caches what it looks up, so create one for each request. */
+export class Viewer {
+  /** Without accounts, anyone can use any profile, so nothing is private. */
+  readonly hasAccounts: boolean;
+  readonly #people: People;
+  readonly #identity: Identity;
+  #byId: ReadonlyMap<PlaylistId, boolean> | undefined;
+
+  constructor(people: People, identity: Identity) {
+    this.hasAccounts = people.accounts.all().length > 0;
+    this.#people = people;
+    this.#identity = this.hasAccounts ? identity : { kind: 'unrestricted' };
+  }
+
+  get isUnrestricted(): boolean {
+    return this.#identity.kind === 'unrestricted';
+  }
+
+  get isGuest(): boolean {
+    return this.#identity.kind === 'guest';
+  }
+
+  get profile(): Profile | undefined {
+    return this.#identity.kind === 'unrestricted' ? undefined : this.#identity.profile;
+  }
+
+  /** @throws PeerError BAD_USAGE if nothing can be private on this network */
+  requireAccounts(what: string): void {
+    if (this.hasAccounts) return;
+    throw new PeerError(
+      'BAD_USAGE',
+      `${what} requires accounts, because without them anyone can use any profile; to set them up, run: ${COMMAND} network close`,
+    );
+  }
+
+  /** Listening is what a person plays, skips, likes, rates and hides, and their queues.
+   *  @param person a profile, or the name of one */
+  seesListeningOf(person: string): boolean {
+    const profile = comparable(person) as Profile;
+    if (this.#actsAs(profile) || profile === PARTY.profile) return true;
+    return !this.isGuest && !this.#people.privacy.isListeningPrivate(profile);
+  }
+
+  seesPlaylist(playlist: Playlist): boolean {
+    const { profile, visibility, rules } = playlist;
+    if (this.#actsAs(profile)) return true;
+    if (visibility === 'private') return false;
+    if (rules === null) return true;
+    const { usesListening, playlists } = sourcesOf(rules);
+    return (
+      (!usesListening || this.seesListeningOf(profile)) && !playlists.some((name) => this.#isPrivate(profile, name))
+    );
+  }
+
+  mayEdit({ profile, visibility }: Playlist): boolean {
+    return !this.isGuest && (this.#actsAs(profile) || visibility === 'collaborative');
+  }
+
+  /** The visibility that is actually enforced. */
+  visibilityOf({ visibility }: Playlist): Playlist['visibility'] {
+    return this.hasAccounts ? visibility : 'collaborative';
+  }
+
+  playlists(owner?: Profile): readonly Playlist[] {
+    return this.#people.playlists.all(owner).filter((playlist) => this.seesPlaylist(playlist));
+  }
+
+  /** @throws PeerError NOT_FOUND, the same for a playlist that is hidden as for one that doesn't exist */
+  playlist(id: PlaylistId): Playlist {
+    const playlist = this.#people.playlists.playlist(id);
+    if (this.seesPlaylist(playlist)) return playlist;
+    throw new PeerError('NOT_FOUND', 'there is no such playlist; it may have been deleted');
+  }
+
+  /** @throws PeerError FORBIDDEN, NOT_FOUND */
+  editablePlaylist(id: PlaylistId): Playlist {
+    const playlist = this.playlist(id);
+    if (this.mayEdit(playlist)) return playlist;
+    throw new PeerError('FORBIDDEN', `only ${playlist.owner} can edit ${playlist.shownName}`);
+  }
+
+  seesEvent({ kind, playlist, profile }: Readonly<Record<string, unknown>>): boolean {
+    if (this.isUnrestricted) return true;
+    if (typeof playlist === 'string') {
+      const { playlists } = this.#people;
+      this.#byId ??= new Map(playlists.all().map((one) => [one.id, this.seesPlaylist(one)]));
+      // An item can arrive before its playlist, whose visibility is then unknown.
+      return this.#byId.get(playlist as PlaylistId) ?? playlists.wasShared(playlist as PlaylistId);
+    }
+    return !LISTENING_EVENTS.has(kind) || (typeof profile === 'string' && this.seesListeningOf(profile));
+  }
+
+  #actsAs(profile: Profile): boolean {
+    return this.isUnrestricted || this.profile === profile;
+  }
+
+  /** Whether a rule that mentions `name` would match one of the owner's private playlists. */
+  #isPrivate(owner: Profile, name: string): boolean {
+    const isMeant = textTest('is', name);
+    return this.#people.playlists.all(owner).some((one) => one.visibility === 'private' && isMeant(one.shownName));
+  }
+}

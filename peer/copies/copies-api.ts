@@ -9,7 +9,7 @@ import type { Counted } from './survey.ts';
 
 export interface CopiesApiOptions {
   readonly copies: Copies;
-  readonly catalog: Pick<Catalog, 'settled' | 'song'>;
+  readonly catalog: Pick<Catalog, 'settled' | 'encoding' | 'library' | 'recordings'>;
   /** Was this machine ever here? */
   readonly knows: (peer: PeerId) => boolean;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
@@ -34,13 +34,13 @@ export class CopiesApi {
       return counted ? toJson(copies.wanted, counted) : null;
     }
     const last = copies.lastCounted;
-    return last ? { ...toJson(copies.wanted, last), ageMs: Math.round(last.ageMs) } : null;
+    return last ? { ...toJson(copies.wanted, last), ageMs: 0 } : null;
   }
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
   async safe(peer?: PeerId): Promise<SafeJson> {
     const { copies, knows } = this.#options;
-    if (peer !== undefined && !knows(peer)) throw new PeerError('NOT_FOUND', 'no machine of that id was ever here');
+    if (peer !== undefined && !knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     const missing = await copies.foldersMissing();
     const counted = { ...toJson(copies.wanted, await copies.countedNow()), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     if (peer === undefined) return { ...counted, vanishing: null };
@@ -51,11 +51,16 @@ export class CopiesApi {
   /** Pinned songs in order of title. */
   async pins(): Promise<readonly PinJson[]> {
     const { copies, catalog } = this.#options;
+    const library = await catalog.library();
     const pins: PinJson[] = [];
     for (const [songId, payload] of copies.pins.all) {
-      const song = await catalog.song(songId);
-      const { title = '', artist = '' } = song?.shown.description.tags ?? {};
-      pins.push({ songId, title, artist, state: copies.pins.stateOf(song, payload), reason: copies.pins.reasonOf(song, payload) ?? null });
+      const song = await catalog.encoding(songId);
+      const { title = '', artist = '' } = song?.shown.description.tags ?? library.recordings.missing(songId) ?? {};
+      const entries = library.entriesOf(songId);
+      const tracks = entries.map((entry) => library.recordings.trackOf(entry.id));
+      // The image of a cue sheet often has no tags of its own, so it goes by the name of its album.
+      const album = entries.find((entry) => entry.is('cueTrack'))?.album?.of;
+      pins.push({ songId, tracks, title: album?.name ?? title, artist: album?.facts.artist ?? artist, state: copies.pins.stateOf(song, payload), reason: copies.pins.reasonOf(song, payload) ?? null });
     }
     return pins.sort((a, b) => a.title.localeCompare(b.title) || (a.songId < b.songId ? -1 : 1));
   }
@@ -63,20 +68,25 @@ export class CopiesApi {
   /** Throws NOT_FOUND, TOO_LARGE. */
   async pin(id: SongId, pinned: boolean): Promise<PinnedJson> {
     const { copies, catalog } = this.#options;
-    const song = await catalog.song(id);
+    await catalog.settled();
+    // Pins keep whole files, so a track of a cue sheet pins its image.
+    const audio = (!pinned && copies.pins.all.has(id) ? id : catalog.recordings.playable(id)?.audio) ?? id;
+    const song = await catalog.encoding(audio);
     if (!pinned) {
-      if (!(await copies.pins.unpin(id))) throw new PeerError('NOT_FOUND', 'this song is not pinned here');
+      if (!(await copies.pins.unpin(audio))) throw new PeerError('NOT_FOUND', 'this song is not pinned on this computer');
       return { pinned: false, state: null };
     }
     if (!song) throw new PeerError('NOT_FOUND', 'there is no such song');
     const state = await copies.pins.pin(song);
-    return { pinned: copies.pins.all.has(id), state };
+    return { pinned: copies.pins.all.has(audio), state };
   }
 
   async leaving(): Promise<LeavingJson> {
     const { copies } = this.#options;
+    // Checked before counting, because a scan that ends meanwhile may have found songs that the count missed.
+    const wasScanning = this.#options.scanning();
     const { only: { total, bytes, songs }, foldersMissing, ...facts } = await copies.leaving();
-    return { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: this.#options.scanning() };
+    return { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: wasScanning || this.#options.scanning() };
   }
 
   #named(peers: readonly PeerId[]): LeavingJson['foldersMissing'] {
@@ -84,9 +94,7 @@ export class CopiesApi {
   }
 
   async setLeaving(leaving: boolean): Promise<LeavingJson> {
-    const { copies, catalog } = this.#options;
-    await copies.setLeaving(leaving);
-    await catalog.settled();
+    await this.#options.copies.setLeaving(leaving);
     return this.leaving();
   }
 

@@ -12,7 +12,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { PinStore } from '../../storage/pin-store.ts';
-import { machinesOf, type Song } from '../../storage/library/song-view.ts';
+import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
@@ -114,7 +114,7 @@ export class Copies {
       wanted,
       onFound: (payload) => this.#mending.surround(payload),
       onRead: (song, payload) => this.#missingCompanions.look(song, payload),
-      trouble: trouble('cannot read who else has what is cached here'),
+      trouble: trouble('cannot look up which other computers have the cached songs'),
     });
     this.#missingCompanions = new MissingCompanions({
       cache,
@@ -151,9 +151,9 @@ export class Copies {
       ask,
       place: (params) => callService('place', params),
       token: () => (holdsRole() ? this.#token : undefined),
-      trouble: trouble('cannot see to copies'),
+      trouble: trouble('cannot update copies'),
     });
-    this.#survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying, clock });
+    this.#survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying });
   }
 
   start(): void {
@@ -174,7 +174,10 @@ export class Copies {
         },
         damaged: (payload) => this.#mending.damaged(payload),
       }),
-      catalog.onChange(() => this.#changed()),
+      catalog.onChange(() => {
+        this.keeping.catalogChanged();
+        this.#changed();
+      }),
     );
     this.#readSetting();
     this.machines.start();
@@ -253,7 +256,6 @@ export class Copies {
   }
 
   #changed(): void {
-    this.#survey.changed();
     this.#director.changed();
   }
 
@@ -267,7 +269,7 @@ export class Copies {
     };
     // one after the other: the last to begin has to be the last to end
     this.#settingRead = this.#settingRead.then(read).catch((error: unknown) => {
-      if (!this.#stopped) trouble('cannot read the settings of this network')(error);
+      if (!this.#stopped) trouble('cannot read the network settings')(error);
     });
   }
 
@@ -279,7 +281,7 @@ export class Copies {
   }
 
   readonly #missingTrouble = (error: unknown): void => {
-    if (!this.#stopped) this.#options.trouble('cannot see to what is missing here')(error);
+    if (!this.#stopped) this.#options.trouble('cannot fetch missing songs')(error);
   };
 
   /** A mount that has gone may not be noticed for an hour, and who leaves is switched off in a moment. */
@@ -315,7 +317,7 @@ export class Copies {
     const unknown: number[] = [];
     const refused: number[] = [];
     for (const [place, { song: id, file: fileId }] of songs.entries()) {
-      const song = await catalog.song(id);
+      const song = await catalog.encoding(id);
       const file = song?.files.find(({ description }) => description.file === fileId);
       if (song?.owners.includes(self)) continue;
       if (!song || !file) {
@@ -351,10 +353,9 @@ export class Copies {
     return this.#survey.latest();
   }
 
-  /** Without counting; how old it is goes with it. */
-  get lastCounted(): (Counted & { readonly ageMs: Millis }) | undefined {
-    const { last, ageMs } = this.#survey;
-    return last && { ...last, ageMs };
+  /** Without waiting for the catalog; undefined while that loads. */
+  get lastCounted(): Counted | undefined {
+    return this.#survey.now;
   }
 
   countedNow(): Promise<Counted> {
@@ -363,7 +364,7 @@ export class Copies {
 
   /** Songs that no other machine holds whole that is here and stays. @param missing machines of which a music folder is missing: what they own is not relied on */
   vanishingWith(peer: PeerId, missing: ReadonlySet<PeerId> = new Set()): Promise<Vanishing> {
-    const has = (song: Song, other: PeerId): boolean => other !== peer && this.machines.stays(other) && !(missing.has(other) && song.owners.includes(other));
+    const has = (song: Holders, other: PeerId): boolean => other !== peer && this.machines.stays(other) && !(missing.has(other) && song.owners.includes(other));
     return this.#survey.only(peer, (song) => [...machinesOf(song)].some((other) => has(song, other)));
   }
 

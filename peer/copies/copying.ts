@@ -25,7 +25,7 @@ export interface CopyingOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'hold' | 'keepEdges' | 'roomFor' | 'takes'>;
-  readonly catalog: Pick<Catalog, 'song'>;
+  readonly catalog: Pick<Catalog, 'encoding'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
   readonly payloads: Pick<PayloadReader, 'fill'>;
   readonly edges: Pick<EdgeReader, 'read'>;
@@ -106,7 +106,7 @@ export class Copying {
   /** Why this has not come yet, if anything keeps it. */
   reasonOf(payload: PayloadId): string | undefined {
     const { state } = this.#driver;
-    if (state.waitsForMusic(payload)) return 'music is being played; it comes in the pauses';
+    if (state.waitsForMusic(payload)) return 'music is playing; it will be downloaded during pauses';
     return state.waits(payload) ? this.#reasons.get(payload) : undefined;
   }
 
@@ -151,33 +151,33 @@ export class Copying {
   async #bring(job: Job, signal: AbortSignal): Promise<void> {
     const { self, cache, catalog, sources, payloads, edges, companions, songOf, note } = this.#options;
     const { payload } = job;
-    const song = await catalog.song(job.song ?? songOf(payload));
-    if (!song) throw new PeerError('NOT_FOUND', 'no machine has this song any more');
+    const song = await catalog.encoding(job.song ?? songOf(payload));
+    if (!song) throw new PeerError('NOT_FOUND', 'no computer has this song any more');
     // its own file has come meanwhile
     if (song.owners.includes(self)) return;
     const file = chooseFile(song, job, sources);
-    if (!file) throw new PeerError('NOT_FOUND', 'no file of this song has this sound any more');
+    if (!file) throw new PeerError('NOT_FOUND', 'no file of this song contains this audio any more');
     const { description } = file;
     // whoever waits for one in vain blocks all behind it
     const holders = [...song.files.filter((one) => one.description.payload === payload).flatMap(({ providers }) => providers), ...(song.copies.get(payload) ?? []).map(({ peer }) => peer)];
-    if (!holders.some((peer) => sources.reaches(peer))) throw new PeerError('SONG_UNAVAILABLE', 'no machine that has it is here');
-    if (!cache.takes) throw new PeerError('DISK_FULL', 'nothing can be written to the cache now');
-    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor()) throw new PeerError('TOO_LARGE', 'there is no room for it');
+    if (!holders.some((peer) => sources.reaches(peer))) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
+    if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
+    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor()) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
     note(song);
     const release = sources.want(song);
     // whole, it is not to go before it has what surrounds it
     const letGo = cache.hold(payload);
     try {
       const whole = cache.complete(payload) || (await payloads.fill({ payload, payloadBytes: description.payloadBytes, isCopy: true, evict: job.why === 'pin' ? 'wanted' : 'free', signal }));
-      if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'nothing can be written to the cache now');
-      if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no machine could deliver all of it, or the cache has no room');
+      if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
+      if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the cache is full');
       if (cache.filesOf(payload).includes(description.file)) return;
       // Before the edges, with which the copy counts: its machine may be switched off then.
       await companions.bring(description, signal);
       const [prefix, suffix] = [await edges.read(description, 'prefix', signal), await edges.read(description, 'suffix', signal)];
       if (await cache.keepEdges(payload, description.file, { prefix, suffix })) return;
-      if (cache.has(payload)) throw new PeerError('DISK_FULL', 'there is no room for what surrounds its sound');
-      throw new PeerError('SONG_UNAVAILABLE', 'the song vanished while it was fetched');
+      if (cache.has(payload)) throw new PeerError('DISK_FULL', 'not enough space in the cache for its tags');
+      throw new PeerError('SONG_UNAVAILABLE', 'the song was removed during the download');
     } finally {
       letGo();
       release();

@@ -4,6 +4,7 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
 import { keptWithout } from './judge.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
@@ -37,7 +38,7 @@ export interface DepartureOptions {
   readonly self: PeerId;
   readonly catalog: Pick<Catalog, 'settled'>;
   readonly machines: Pick<Machines, 'stays'>;
-  readonly survey: Pick<Survey, 'only'>;
+  readonly survey: Pick<Survey, 'only' | 'count'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
@@ -65,12 +66,10 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
     const here = logHash(peer);
     return log !== undefined && here !== undefined && Buffer.compare(log, here) === 0;
   };
-  let unconfirmed = 0;
-  const only = await survey.only(self, (song) => {
-    const kept = keptWithout(self, { ...song, stays: machines.stays, confirms });
-    if (kept === 'unconfirmed') unconfirmed += 1;
-    return kept !== 'no';
-  });
+  const keptOf = (holders: Holders): ReturnType<typeof keptWithout> =>
+    keptWithout(self, { ...holders, stays: machines.stays, confirms });
+  const only = await survey.only(self, (holders) => keptOf(holders) !== 'no');
+  const unconfirmed = await survey.count((holders) => machinesOf(holders).has(self) && keptOf(holders) === 'unconfirmed');
   const answers = [...rooms.values()];
   return {
     only,

@@ -12,7 +12,8 @@ import type { FencingToken } from '../../lib/protocol/roles.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { machinesOf, type Song } from '../../storage/library/song-view.ts';
+import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
+import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import { Driver } from '../../lib/driver.ts';
 import type { Machines } from './machines.ts';
 import { COPY_METHOD, copyParams, type CopyRequest, decodeRefused, decodeRoom, encodeRoom, type Refused, type Room, ROOM_METHOD } from './messages.ts';
@@ -27,7 +28,7 @@ const check = checker('BAD_MESSAGE');
 export interface DirectorOptions {
   readonly self: PeerId;
   readonly clock: Clock;
-  readonly catalog: Pick<Catalog, 'settled' | 'walk'>;
+  readonly catalog: Pick<Catalog, 'settled' | 'encodings'>;
   readonly machines: Pick<Machines, 'counts' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
@@ -153,7 +154,13 @@ export class Director {
     let candidates: Candidate[] = [];
     let blocked = false;
     const cut = (): Candidate[] => candidates.sort(compareLacking).slice(0, PLACED_SONGS_MAX);
-    for await (const songs of catalog.walk()) {
+    const { machines, wanted } = this.#options;
+    const mayLack = (holders: Holders): boolean => {
+      const peers = [...machinesOf(holders)];
+      const isShort = peers.filter((peer) => machines.counts(peer)).length < Math.max(1, wanted());
+      return isShort && peers.some((peer) => machines.lives(peer)) && targets.some(({ peer }) => !peers.includes(peer));
+    };
+    for await (const songs of catalog.encodings(mayLack)) {
       if (this.#stopped) break;
       for (const song of songs) {
         const candidate = this.#candidate(song, { plays, places, fetching, targets });
@@ -166,7 +173,7 @@ export class Director {
   }
 
   #candidate(
-    song: Song,
+    song: Song<HeldFile>,
     { plays, places, fetching, targets }: {
       readonly plays: ReadonlyMap<SongId, number>;
       readonly places: ReadonlyMap<PeerId, number>;

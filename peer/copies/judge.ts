@@ -5,16 +5,10 @@
 // two sides of a cut, each keep one as soon as they see it, and what one dropped before that is gone.
 import type { PeerId } from '../../lib/ids.ts';
 import type { Judge } from '../../storage/cache/songs.ts';
+import type { Holders } from '../../storage/library/song-view.ts';
 
 /** What may be dropped: `free` first, then `wanted` if that is not enough, `last` never. */
 export type Worth = ReturnType<Judge>;
-
-/** Who holds a song so that all of it plays, its own file or a copy with what surrounds it; whoever is away included. */
-export interface Holders {
-  /** By a file on their disks: they do not drop it. */
-  readonly owners: readonly PeerId[];
-  readonly copiers: readonly PeerId[];
-}
 
 export interface Judged extends Holders {
   readonly self: PeerId;

@@ -1,6 +1,7 @@
 // What the cache asks before it drops a song (judge.ts): who else holds what is cached here, kept in memory for that alone and in
 // step with registers and members, because the cache asks often and cannot wait.
 import { LRUCache } from 'lru-cache';
+import { codeOf } from '../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
 import { LEAVING_KEY } from '../../lib/protocol/leaving.ts';
@@ -9,8 +10,8 @@ import { decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/music/so
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
-import type { Song } from '../../storage/library/song-view.ts';
-import { type Holders, type Worth, worthOf } from './judge.ts';
+import type { Holders, Song } from '../../storage/library/song-view.ts';
+import { type Worth, worthOf } from './judge.ts';
 import type { Machines } from './machines.ts';
 
 /** Songs of Ogg files heard or copied lately: their payloads do not tell their songs. */
@@ -27,7 +28,7 @@ interface Kept extends Holders {
 export interface KeepingOptions {
   readonly self: PeerId;
   readonly cache: Pick<ChunkCache, 'complete' | 'has' | 'payloads' | 'songs'>;
-  readonly catalog: Pick<Catalog, 'settled' | 'song' | 'walk'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'encoding' | 'audiosOf'>;
   readonly machines: Pick<Machines, 'stays'>;
   /** Machines for each song. */
   readonly wanted: () => number;
@@ -50,6 +51,7 @@ export class Keeping {
   readonly #stale = new Set<PayloadId>();
   #reading: Promise<void> = Promise.resolve();
   #loaded = false;
+  #hasFailed = false;
   /** All songs are to be read, or are being read. */
   #loads = 0;
 
@@ -60,13 +62,14 @@ export class Keeping {
   /** Reads all that is cached here. Until then nothing that is whole is dropped. */
   load(): void {
     this.#loads += 1;
-    this.#enqueue(async () => {
-      try {
-        await this.#readAll();
-      } finally {
-        this.#loads -= 1;
-      }
-    });
+    this.#hasFailed = false;
+    this.#enqueue(() => this.#readAll());
+    this.#reading = this.#reading.then(() => void (this.#loads -= 1));
+  }
+
+  /** Reads everything again if the catalog could not be read before. */
+  catalogChanged(): void {
+    if (this.#hasFailed) this.load();
   }
 
   async #readAll(): Promise<void> {
@@ -74,7 +77,10 @@ export class Keeping {
     this.#stale.clear();
     this.#kept.clear();
     this.#payloads.clear();
-    if (cache.songs > 0) for await (const songs of catalog.walk()) for (const song of songs) this.#take(song);
+    for (const audio of new Set(cache.payloads().flatMap((payload) => catalog.audiosOf(payload)))) {
+      const song = await catalog.encoding(audio);
+      if (song) this.#take(song);
+    }
     for (const payload of cache.payloads()) if (!this.#kept.has(payload)) this.#miss(payload);
     for (const payload of this.#unknown.keys()) if (!cache.has(payload)) this.#unknown.delete(payload);
     this.#loaded = true;
@@ -111,8 +117,8 @@ export class Keeping {
   }
 
   /** This song is about to be cached. */
-  note({ id, files }: Pick<Song, 'id' | 'files'>): void {
-    for (const { description: { payload } } of files) this.#note(payload, id);
+  note({ files }: Pick<Song, 'files'>): void {
+    for (const { description } of files) this.#note(description.payload, description.song);
   }
 
   #note(payload: PayloadId, song: SongId): void {
@@ -164,19 +170,16 @@ export class Keeping {
     this.#enqueue(async () => {
       if (!this.#stale.delete(payload)) return; // all were read meanwhile
       const { cache, catalog } = this.#options;
-      const song = cache.has(payload) ? await catalog.song(this.songOf(payload)) : undefined;
+      const song = cache.has(payload) ? await catalog.encoding(catalog.audiosOf(payload)[0] ?? this.songOf(payload)) : undefined;
       this.#drop(payload);
       if (song) this.#take(song);
       if (!cache.has(payload)) this.#unknown.delete(payload);
-      else if (!this.#kept.has(payload) && this.#miss(payload) && this.#loads === 0) this.load();
+      else if (!this.#kept.has(payload)) this.#miss(payload);
     });
   }
 
-  /** @returns whether this is news: then all songs have to be read to find the one that it is a part of */
-  #miss(payload: PayloadId): boolean {
-    if (this.#unknown.has(payload)) return false;
-    this.#unknown.set(payload, this.#options.clock.now());
-    return true;
+  #miss(payload: PayloadId): void {
+    if (!this.#unknown.has(payload)) this.#unknown.set(payload, this.#options.clock.now());
   }
 
   #take(song: Song): void {
@@ -201,8 +204,11 @@ export class Keeping {
 
   #enqueue(task: () => Promise<void>): void {
     this.#reading = this.#reading
-      .then(() => this.#options.catalog.settled())
+      .then(() => this.#options.catalog.complete())
       .then(task)
-      .catch((error: unknown) => this.#options.trouble(error));
+      .catch((error: unknown) => {
+        this.#hasFailed = true;
+        if (codeOf(error) !== 'CLOSED') this.#options.trouble(error);
+      });
   }
 }

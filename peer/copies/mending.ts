@@ -10,7 +10,7 @@ import type { Pins } from './pins.ts';
 
 export interface MendingOptions {
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'payloads'>;
-  readonly catalog: Pick<Catalog, 'song'>;
+  readonly catalog: Pick<Catalog, 'encoding'>;
   readonly copying: Pick<Copying, 'want'>;
   readonly keeping: Pick<Keeping, 'find'>;
   readonly pins: Pick<Pins, 'has' | 'seek' | 'seekPayload'>;
@@ -59,7 +59,7 @@ export class Mending {
     if (pins.has(payload)) return pins.seekPayload(payload, isGiven);
     if (!cache.has(payload)) return;
     const id = await keeping.find(payload);
-    const song = id && (await catalog.song(id));
+    const song = id && (await catalog.encoding(id));
     if (song && isGiven(song) && !this.#stopped) copying.want({ payload, song: song.id, why: 'heal', bytes: 0 });
   }
 

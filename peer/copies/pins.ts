@@ -1,5 +1,5 @@
 // Songs that people keep on this machine: fetched before all others, and never dropped, whoever else has them.
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { PINS_MAX } from '../../lib/limits.ts';
 import { type FileDescription, parseHoldingKey, sizeOf } from '../../lib/music/song.ts';
@@ -19,7 +19,7 @@ const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 /** In a music folder of this machine, whole in its cache, to be fetched, tried in vain and tried again, or deleted by all who had the file. */
 export type PinState = 'own' | 'here' | 'coming' | 'waiting' | 'gone';
 
-const GONE = 'whoever had the file has deleted it, and nobody can play it any more';
+const GONE = 'the file was deleted from every computer that had it, so it can no longer be played';
 
 /** When it is here with what surrounds it. */
 const diskBytesOf = (description: FileDescription): number => wholeDiskBytes(description.payloadBytes) + edgesDiskBytes(description);
@@ -30,7 +30,7 @@ export interface PinsOptions {
   readonly self: PeerId;
   readonly store: PinStore;
   readonly cache: ChunkCache;
-  readonly catalog: Pick<Catalog, 'settled' | 'song'>;
+  readonly catalog: Pick<Catalog, 'settled' | 'encoding' | 'recordings'>;
   readonly sources: Pick<Sources, 'reaches'>;
   readonly copying: Pick<Copying, 'comes' | 'reasonOf' | 'unwant' | 'want'>;
   readonly keeping: Pick<Keeping, 'judge' | 'note' | 'settled'>;
@@ -74,6 +74,7 @@ export class Pins {
 
   /** Fetches what is pinned and not here. @param isGiven may somebody give it now who could not before? */
   async seek(isGiven: (song: Song) => boolean): Promise<void> {
+    await this.#followReplacements();
     for (const id of [...this.all.keys()]) await this.#seekSong(id, isGiven);
   }
 
@@ -87,15 +88,36 @@ export class Pins {
   async refresh(changed: readonly Operation[]): Promise<void> {
     if (this.all.size === 0) return;
     const songs = new Set(changed.map(({ key }) => parseHoldingKey(key)?.song).filter((song) => song !== undefined && this.all.has(song)));
-    if (songs.size === 0) return;
-    await this.#options.catalog.settled();
+    if (!changed.some(({ key }) => parseHoldingKey(key))) return;
+    await this.#followReplacements();
     for (const song of songs) await this.#seekSong(song as SongId, () => true);
+  }
+
+  /** Moves the pins of deleted files to the files that replaced them. A pin stays if its replacement doesn't fit. */
+  async #followReplacements(): Promise<void> {
+    const { catalog } = this.#options;
+    if (this.all.size > 0) await catalog.settled();
+    for (const id of [...this.all.keys()]) {
+      const audio = catalog.recordings.playable(id)?.audio ?? id;
+      const replacement = audio === id ? undefined : await catalog.encoding(audio);
+      if (!replacement) continue;
+      await this.#inTurn(async () => {
+        if (!this.all.has(id)) return;
+        try {
+          await this.#pin(replacement);
+        } catch (error) {
+          if (codeOf(error) === 'TOO_LARGE') return;
+          throw error;
+        }
+        await this.#unpin(id);
+      });
+    }
   }
 
   async #seekSong(id: SongId, isGiven: (song: Song) => boolean): Promise<void> {
     const { catalog, copying } = this.#options;
     if (!this.all.has(id)) return;
-    const song = await catalog.song(id);
+    const song = await catalog.encoding(id);
     if (!song || !isGiven(song)) return;
     await this.#inTurn(async () => {
       // it may have been unpinned meanwhile
@@ -162,10 +184,10 @@ export class Pins {
     const { payload } = description;
     const bytes = diskBytesOf(description);
     if (this.all.size >= PINS_MAX) throw new PeerError('TOO_LARGE', `no more than ${PINS_MAX} songs can be pinned`);
-    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song has ${megabytes(bytes)}, and the cache of this machine takes ${megabytes(bytesMax)}; start it with a larger --cache`);
+    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but this computer's cache is limited to ${megabytes(bytesMax)}; restart with a larger --cache`);
     let pinnedBytes = 0;
     for (const [id, pinned] of this.all) {
-      const other = await catalog.song(id);
+      const other = await catalog.encoding(id);
       const state = this.stateOf(other, pinned);
       if (state === 'own') continue;
       pinnedBytes += Math.max(cache.bytesOf(pinned), other && isMissing(state) ? diskBytesOf(this.#fileOf(other, pinned).description) : 0);
@@ -174,9 +196,9 @@ export class Pins {
     const others = cache.payloads().filter((other) => other !== payload && !this.has(other) && keeping.judge(other) === 'last');
     const lastBytes = others.reduce((sum, other) => sum + cache.bytesOf(other), 0);
     if (pinnedBytes + lastBytes + bytes <= bytesMax) return;
-    const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} are songs that no other machine has` : '';
-    const taken = `of the ${megabytes(bytesMax)} that the cache of this machine takes ${megabytes(pinnedBytes)} are pinned${copies}`;
-    throw new PeerError('TOO_LARGE', `the song has ${megabytes(bytes)}, and ${taken}; unpin a song, or start with a larger --cache`);
+    const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} is used by songs that no other computer has` : '';
+    const taken = `this computer's cache is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is pinned${copies}`;
+    throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but ${taken}; unpin a song, or restart with a larger --cache`);
   }
 
   /** The one that is pinned, one that is reachable, else the first. */

@@ -1,21 +1,16 @@
-// How safe the music is: on how many machines each song is, counted over all songs. Counted when somebody asks and something has
-// changed. Whoever only looks in is told the last count where counting takes long, and nothing before the first; then it is counted anew
-// at most a twentieth of the time. Whoever decides by it waits.
+// How safe the music is: on how many machines each song is. The catalog counts songs by their combination of holders, so
+// this costs the same for a library of any size.
+import { setTimeout as pause } from 'node:timers/promises';
 import type { PeerId } from '../../lib/ids.ts';
 import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { machinesOf, type Song } from '../../storage/library/song-view.ts';
+import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
 import type { Machines } from './machines.ts';
 
-const REST_FACTOR = 20;
-/** What is counted within so long is counted whenever somebody asks. */
-const QUICK_MS: Millis = 30;
-/** Whoever only looks in waits for so long. */
+/** Whoever only looks in waits this long for the catalog to catch up. */
 const WAIT_MS: Millis = 200;
-/** Members change without a word: their grace ends, they fall silent. */
-const OLD_MS: Millis = 5_000;
 
 export interface Counted {
   /** By the number of machines here that hold them whole. */
@@ -44,117 +39,80 @@ export interface Vanishing {
 }
 
 export interface SurveyOptions {
-  readonly catalog: Pick<Catalog, 'walk'>;
+  readonly catalog: Pick<Catalog, 'encodings' | 'holderCounts' | 'settled' | 'complete'>;
   readonly machines: Pick<Machines, 'lives' | 'stays'>;
   /** Machines for each song. */
   readonly wanted: () => number;
   /** Machines that stay, this one included. */
   readonly staying: () => number;
-  readonly clock: Clock;
 }
 
 export class Survey {
   readonly #options: SurveyOptions;
-  #latest: Counted | undefined;
-  #counting: Promise<Counted> | undefined;
-  #changed = true;
-  #countedAt: Millis = Number.NEGATIVE_INFINITY;
-  #tookMs: Millis = 0;
 
   constructor(options: SurveyOptions) {
     this.#options = options;
   }
 
-  changed(): void {
-    this.#changed = true;
-  }
-
-  /** The last count, without counting. */
-  get last(): Counted | undefined {
-    return this.#latest;
-  }
-
-  /** Of the last count. */
-  get ageMs(): Millis {
-    return this.#options.clock.now() - this.#countedAt;
-  }
-
-  /** As it is now. */
+  /** With every change so far. @throws PeerError UNREADABLE if the catalog could not be loaded */
   async fresh(): Promise<Counted> {
-    if (this.#latest && this.#isFresh) return this.#latest;
-    // what is being counted may have begun before the last change
-    if (this.#counting) await this.#counting;
-    return this.#recount();
+    await this.#options.catalog.complete();
+    return this.now ?? this.fresh();
   }
 
-  get #isFresh(): boolean {
-    return !this.#changed && this.ageMs < OLD_MS;
-  }
-
-  #recount(): Promise<Counted> {
-    this.#counting ??= this.#count().finally(() => (this.#counting = undefined));
-    return this.#counting;
-  }
-
-  /** @returns undefined before the first count is over */
+  /** Doesn't wait long for a catalog that is busy. */
   async latest(): Promise<Counted | undefined> {
-    if (this.#isFresh) return this.#latest;
-    if (this.#tookMs > QUICK_MS && this.ageMs < REST_FACTOR * this.#tookMs) return this.#latest;
-    return Promise.race([this.#recount(), this.#later()]);
+    await Promise.race([this.#options.catalog.settled(), pause(WAIT_MS, undefined, { ref: false })]);
+    return this.now;
   }
 
-  /** Nobody waits long for a large catalog: the count is told the next time. */
-  #later(): Promise<Counted | undefined> {
-    return new Promise((resolve) => setTimeout(() => resolve(this.#latest), WAIT_MS).unref());
-  }
-
-  async #count(): Promise<Counted> {
-    const { catalog, machines, wanted, staying, clock } = this.#options;
-    const startedAt = clock.now();
-    this.#changed = false;
+  /** Undefined while the catalog is loading. */
+  get now(): Counted | undefined {
+    const { catalog, machines, wanted, staying } = this.#options;
+    const { holderCounts } = catalog;
+    if (!holderCounts) return undefined;
     const reach = Math.min(wanted(), staying());
     const songs = new Map<number, number>();
-    const held = new Map<PeerId, { songs: number; only: number }>();
-    let toDo = 0;
-    let missing = 0;
-    for await (const some of catalog.walk()) {
-      for (const song of some) {
-        const holders = machinesOf(song);
-        let living = 0;
-        let staying = 0;
-        for (const peer of holders) {
-          if (machines.lives(peer)) living += 1;
-          if (machines.stays(peer)) staying += 1;
-        }
-        for (const peer of holders) {
-          const sum = held.get(peer) ?? { songs: 0, only: 0 };
-          held.set(peer, sum);
-          sum.songs += 1;
-          if (living === Number(machines.lives(peer))) sum.only += 1;
-        }
-        if (living === 0) missing += 1;
-        else songs.set(living, (songs.get(living) ?? 0) + 1);
-        if (living > 0 && staying < reach) toDo += 1;
+    const held = new Map<PeerId, Held>();
+    let [toDo, missing] = [0, 0];
+    for (const [holders, count] of holderCounts) {
+      const peers = [...machinesOf(holders)];
+      const living = peers.filter((peer) => machines.lives(peer)).length;
+      for (const peer of peers) {
+        const { songs: all = 0, only = 0 } = held.get(peer) ?? {};
+        held.set(peer, { songs: all + count, only: only + (living === Number(machines.lives(peer)) ? count : 0) });
       }
+      if (living === 0) missing += count;
+      else songs.set(living, (songs.get(living) ?? 0) + count);
+      if (living > 0 && peers.filter((peer) => machines.stays(peer)).length < reach) toDo += count;
     }
-    this.#countedAt = clock.now();
-    this.#tookMs = this.#countedAt - startedAt;
-    return (this.#latest = { songs, toDo, missing, machines: held });
+    return { songs, toDo, missing, machines: held };
   }
 
-  /** What would be gone with this machine. @param isElsewhere is this song, which it holds, kept by others? */
-  async only(peer: PeerId, isElsewhere: (song: Song) => boolean): Promise<Vanishing> {
-    const found: Song[] = [];
-    for await (const songs of this.#options.catalog.walk()) {
-      for (const song of songs) {
-        if (machinesOf(song).has(peer) && !isElsewhere(song)) found.push(song);
+  /** What would be gone with this machine. @param isElsewhere whether others keep the songs that have these holders */
+  async only(peer: PeerId, isElsewhere: (holders: Holders) => boolean): Promise<Vanishing> {
+    const byTitle = new Intl.Collator().compare;
+    const inOrder = (songs: Vanishing['songs']): Vanishing['songs'][number][] =>
+      songs.toSorted((a, b) => byTitle(a.title, b.title) || (a.id < b.id ? -1 : 1)).slice(0, VANISHING_SONGS_MAX);
+    let first: Vanishing['songs'][number][] = [];
+    let [total, bytes, smallestBytes] = [0, 0, Infinity];
+    const isVanishing = (holders: Holders): boolean => machinesOf(holders).has(peer) && !isElsewhere(holders);
+    for await (const songs of this.#options.catalog.encodings(isVanishing)) {
+      const last = first[VANISHING_SONGS_MAX - 1];
+      for (const { id, names, files } of songs) {
+        const size = sizeOf(files[0].description);
+        [total, bytes, smallestBytes] = [total + 1, bytes + size, Math.min(smallestBytes, size)];
+        if (!last || byTitle(names.title, last.title) <= 0) first.push({ id, ...names });
       }
+      first = inOrder(first);
     }
-    const shown = found.map(({ id, shown: { description: { tags } } }) => ({ id: id as string, title: tags.title, artist: tags.artist }));
-    shown.sort((a, b) => a.title.localeCompare(b.title) || (a.id < b.id ? -1 : 1));
-    const sizes = found.map(({ files: [{ description }] }) => sizeOf(description));
-    const bytes = sizes.reduce((sum, size) => sum + size, 0);
-    const smallestBytes = sizes.reduce((least, size) => Math.min(least, size), bytes);
-    return { total: found.length, bytes, smallestBytes, songs: shown.slice(0, VANISHING_SONGS_MAX) };
+    return { total, bytes, smallestBytes: Math.min(smallestBytes, bytes), songs: first };
+  }
+
+  /** The number of songs whose holders meet a condition. */
+  async count(isCounted: (holders: Holders) => boolean): Promise<number> {
+    const { catalog } = this.#options;
+    while (!catalog.holderCounts) await catalog.complete();
+    return [...catalog.holderCounts].reduce((sum, [holders, count]) => sum + (isCounted(holders) ? count : 0), 0);
   }
 }

@@ -71,7 +71,8 @@ export class Pictures {
   /** @returns null when there is no such song, or nobody here can give its lyrics */
   async lyrics(id: SongId, signal: AbortSignal): Promise<Lyrics | null> {
     const song = await this.#options.catalog.songStartingWith(id);
-    if (!song) return null;
+    // The lyrics of a cue image would be those of its whole album.
+    if (!song || song.shown.description.excerpt) return null;
     const files = this.#reachable(song, ({ details }) => details.hasLyrics).slice(0, TRIES_MAX);
     const found: Lyrics[] = [];
     for (const { description: file } of files) {

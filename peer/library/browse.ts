@@ -1,9 +1,7 @@
 // Albums, artists and genres as clients see them.
 import type {
-  AlbumJson,
   AlbumPageJson,
   AlbumsJson,
-  ArtistJson,
   ArtistPageJson,
   ArtistsJson,
   GenreJson,
@@ -14,50 +12,50 @@ import type {
 } from '../../lib/api/library.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { Album, Artist, Genre, LibrarySong } from '../../storage/library/album-artist-genre.ts';
-import { mostPlayed, shuffled } from '../../storage/library/album-orders.ts';
+import type { Album, Genre, LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import { mostPlayed } from '../../storage/library/album-orders.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { AlbumOrder, Library } from '../../storage/library/library.ts';
+import type { Library } from '../../storage/library/library.ts';
 import { matching } from '../../storage/library/matching.ts';
 import { splitDisc } from '../../storage/library/names.ts';
-import { albumOrOthers, albumOrOthersWith, albumsAndOthers, NO_ARTIST } from '../../storage/library/other-songs.ts';
-import type { Song } from '../../storage/library/song-view.ts';
-import { recordingsOf } from '../../storage/library/versions.ts';
-import { toSongJson } from './song-json.ts';
+import { albumOrOthers, albumOrOthersWith } from '../../storage/library/other-songs.ts';
+import { toAlbumJson, toArtistJson } from './album-json.ts';
+import {
+  albumCountsByGenre,
+  type AlbumFilter,
+  drawSongs,
+  filterAlbums,
+  selectAlbums,
+  shuffleOf,
+  type SongFilter,
+  songsOfGenre,
+} from './selections.ts';
+import { toSongsJson } from './song-json.ts';
 
 export interface Page {
   readonly limit: number;
   readonly offset: number;
 }
 
-export interface AlbumQuery extends Page {
+export interface AlbumQuery extends Page, AlbumFilter {
   /** Words of the name or its artist; '' for all. */
   readonly words: string;
   readonly order: 'artist' | 'name' | 'newest' | 'played' | 'random' | 'year';
   /** Seed of a random order. */
   readonly seed: number;
-  /** Whether songs on no album are listed too, as one album for each artist. */
-  readonly otherSongs?: boolean;
-  /** Id of an artist, or NO_ARTIST. */
-  readonly artist?: string | undefined;
-  readonly genre?: string | undefined;
-  /** Years to list, with both ends. From a later to an earlier year, the latest come first. */
-  readonly years?: { readonly from: number; readonly to: number } | undefined;
 }
 
-export interface RandomSongsQuery {
+export interface RandomSongsQuery extends SongFilter {
   readonly count: number;
-  readonly genre?: string | undefined;
-  readonly years: { readonly from?: number | undefined; readonly to?: number | undefined };
   /** Songs that are never drawn. */
   readonly without: ReadonlySet<string>;
 }
 
 /** The part of a session that is needed here. */
 export interface LibrarySession {
-  readonly catalog: Pick<Catalog, 'library' | 'songs'>;
+  readonly catalog: Pick<Catalog, 'library'>;
   /** How often each song was played in this house. */
-  readonly people: { readonly plays: { ofAll(): ReadonlyMap<SongId, number> } };
+  readonly people: { readonly plays: { times(): ReadonlyMap<SongId, number> } };
   readonly lives: (peer: PeerId) => boolean;
 }
 
@@ -72,29 +70,23 @@ export class LibraryApi {
     return this.#session.catalog.library();
   }
 
-  async albums({ words, order, seed, otherSongs, artist, genre, years, ...page }: AlbumQuery): Promise<AlbumsJson> {
-    const { catalog, people } = this.#session;
-    const library = await catalog.library();
-    const all = (by: AlbumOrder): readonly Album[] => (otherSongs ? albumsAndOthers(library, by) : library.albums(by));
+  async albums(query: AlbumQuery): Promise<AlbumsJson> {
+    const { words, order, seed, offset, limit } = query;
+    const library = await this.#library();
+    if (order === 'random' && words === '') {
+      const shuffle = shuffleOf(library, query);
+      return { ...albumPage(shuffle.first(offset + limit, seed), query), total: shuffle.size };
+    }
+    return albumPage(matching(this.#albumsInOrder(library, query), words, library.version), query);
+  }
+
+  #albumsInOrder(library: Library, query: AlbumQuery): readonly Album[] {
+    const { order, seed, otherSongs } = query;
+    if (order === 'random') return shuffleOf(library, query).first(Infinity, seed);
+    if (order !== 'played') return selectAlbums(library, order, query);
     const albumOf = (song: SongId): Album | undefined =>
       otherSongs ? albumOrOthersWith(library, song) : library.song(song)?.album?.of;
-    const inOrder =
-      order === 'random'
-        ? shuffled(all('name'), seed)
-        : order === 'played'
-          ? mostPlayed(people.plays.ofAll(), albumOf)
-          : all(order);
-    let albums = matching(inOrder, words, library.version);
-    if (artist !== undefined) {
-      const wanted = library.artist(artist)?.albums;
-      albums = albums.filter((album) => (artist === NO_ARTIST ? album.facts.artist === '' : wanted?.has(album)));
-    }
-    if (genre !== undefined) {
-      const wanted = library.genre(genre);
-      albums = albums.filter((album) => wanted !== undefined && album.has(wanted));
-    }
-    if (years !== undefined) albums = withinYears(albums, years);
-    return albumPage(albums, page);
+    return filterAlbums(library, mostPlayed(onAllAlbums(this.#session.people.plays.times(), library), albumOf), query);
   }
 
   /** Albums in the order of the ids, without those that nobody has any more. */
@@ -122,34 +114,28 @@ export class LibraryApi {
     };
   }
 
-  async #tracksOf(recordings: readonly (readonly LibrarySong[])[]): Promise<TrackJson[]> {
+  async #tracksOf(tracks: readonly LibrarySong[]): Promise<TrackJson[]> {
     const { catalog, lives } = this.#session;
-    const library = await catalog.library();
-    const read = await catalog.songs(recordings.flat().map(({ id }) => id));
-    const known = new Map(read.flatMap((song) => (song === undefined ? [] : [[song.id, song]])));
-    return recordings.flatMap((versions) => {
-      const songs = versions.flatMap(({ id }) => known.get(id) ?? []);
-      const [best, ...others] = songs.sort((a, b) => qualityOf(b) - qualityOf(a) || (a.id < b.id ? -1 : 1));
-      if (best === undefined) return [];
-      const song = toSongJson(best, { library, lives });
+    const ids = tracks.map(({ id }) => id);
+    return toSongsJson(ids, { library: await catalog.library(), lives }).flatMap((song) => {
       // "Live (Disc 2)" is often all that says so, while the tag for the disc says 1.
-      const disc = splitDisc(song.album).disc || song.disc;
-      return [{ ...song, disc, versions: others.map(({ id }) => id as string) }];
+      return [{ versions: [], ...song, disc: splitDisc(song.album).disc || song.disc }];
     });
   }
 
   async artists(words: string, page: Page): Promise<ArtistsJson> {
     const library = await this.#library();
     const artists = matching(library.artists, words, library.version);
-    return { total: artists.length, artists: pageOf(artists, page).map(toArtistJson) };
+    return { total: artists.length, artists: pageOf(artists, page).map((artist) => toArtistJson(artist, library)) };
   }
 
   async artist(id: string): Promise<ArtistPageJson | null> {
-    const artist = (await this.#library()).artist(id);
+    const library = await this.#library();
+    const artist = library.artist(id);
     if (artist === undefined) return null;
     const others = [...albumsOf(artist.songs)].filter((album) => !artist.albums.has(album));
     return {
-      artist: toArtistJson(artist),
+      artist: toArtistJson(artist, library),
       albums: byYear([...artist.albums.keys()]).map(toAlbumJson),
       appearsOn: byYear(others).map(toAlbumJson),
     };
@@ -160,8 +146,8 @@ export class LibraryApi {
     const artist = (await this.#library()).artist(id);
     if (artist === undefined) return null;
     const others = [...artist.songs].filter(({ album }) => album === undefined || !artist.albums.has(album.of));
-    const recordings = [...byYear([...artist.albums.keys()]).map(({ songs }) => songs), others].flatMap(inPlace);
-    return { total: recordings.length, songs: await this.#tracksOf(pageOf(recordings, page)) };
+    const tracks = [...byYear([...artist.albums.keys()]).map(({ songs }) => songs), others].flatMap(inPlace);
+    return { total: tracks.length, songs: await this.#tracksOf(pageOf(tracks, page)) };
   }
 
   /** Songs that name the artist; empty if nobody has any. */
@@ -172,10 +158,10 @@ export class LibraryApi {
   async genres(words: string, page: Page): Promise<GenresJson> {
     const library = await this.#library();
     const genres = matching(library.genres, words, library.version);
-    const albums = albumsByGenre(library);
+    const albums = albumCountsByGenre(library);
     return {
       total: genres.length,
-      genres: pageOf(genres, page).map((genre) => toGenreJson(genre, albums.get(genre)?.size ?? 0)),
+      genres: pageOf(genres, page).map((genre) => toGenreJson(genre, albums.get(genre) ?? 0)),
     };
   }
 
@@ -183,15 +169,12 @@ export class LibraryApi {
     const library = await this.#library();
     const genre = library.genre(id);
     if (genre === undefined) return null;
-    const albums = library.albums('artist').filter((album) => album.has(genre));
+    const albums = selectAlbums(library, 'artist', { genre: id });
     return { genre: toGenreJson(genre, albums.length), ...albumPage(albums, page) };
   }
 
   async songsOfGenre(genre: string, page: Page): Promise<readonly SongId[]> {
-    const library = await this.#library();
-    const wanted = library.genre(genre);
-    const songs = [...library.songs].filter(({ genres }) => genres.some(({ of }) => of === wanted)).map(({ id }) => id);
-    return pageOf(songs.sort(), page);
+    return pageOf(songsOfGenre(await this.#library(), genre), page).map(({ id }) => id);
   }
 
   /** The same songs, with their tags. */
@@ -199,31 +182,20 @@ export class LibraryApi {
     const library = await this.#library();
     const genre = library.genre(id);
     if (genre === undefined) return null;
-    const songs = (await this.songsOfGenre(id, page)).flatMap((song) => library.song(song) ?? []);
-    return { total: genre.songs, songs: await this.#tracksOf(songs.map((song) => [song])) };
+    const songs = pageOf(songsOfGenre(library, id), page);
+    return { total: genre.songs, songs: await this.#tracksOf(songs) };
   }
 
-  async randomSongs({ count, genre, years, without }: RandomSongsQuery): Promise<readonly SongId[]> {
-    const { from = 0, to = Infinity } = years;
+  async randomSongs({ count, without, ...filter }: RandomSongsQuery): Promise<readonly SongId[]> {
     const library = await this.#library();
-    const wanted = genre === undefined ? undefined : library.genre(genre);
-    if (genre !== undefined && wanted === undefined) return [];
-    const songs = [...library.songs].filter(
-      ({ id, genres, year }) =>
-        (wanted === undefined || genres.some(({ of }) => of === wanted)) &&
-        year >= from &&
-        year <= to &&
-        !without.has(id),
-    );
-    const drawn: SongId[] = [];
-    // each song that was drawn makes room for the last one
-    while (drawn.length < count && songs.length > 0) {
-      const at = Math.floor(Math.random() * songs.length);
-      drawn.push((songs[at] as LibrarySong).id);
-      songs[at] = songs.at(-1) as LibrarySong;
-      songs.pop();
+    /** A recording that is on several albums is drawn only once. */
+    const drawn = new Map<SongId, SongId>();
+    for (const id of drawSongs(library, filter)) {
+      if (drawn.size >= count) break;
+      const recording = library.recordings.idOf(id);
+      if (!without.has(id) && !without.has(recording)) drawn.set(recording, id);
     }
-    return drawn;
+    return [...drawn.values()];
   }
 
   /** How long some songs take together. */
@@ -251,74 +223,25 @@ const albumPage = (albums: readonly Album[], page: Page): AlbumsJson => ({
   albums: pageOf(albums, page).map(toAlbumJson),
 });
 
-function withinYears(
-  albums: readonly Album[],
-  { from, to }: { readonly from: number; readonly to: number },
-): readonly Album[] {
-  const [first, last] = [Math.min(from, to), Math.max(from, to)];
-  const within = albums.filter(({ facts: { year } }) => year >= first && year <= last);
-  return from > to ? within : within.toReversed();
-}
-
-function albumsByGenre(library: Library): ReadonlyMap<Genre, ReadonlySet<Album>> {
-  const albums = new Map<Genre, Set<Album>>();
-  for (const { genres, album } of library.songs) {
-    if (album === undefined) continue;
-    for (const { of } of genres) {
-      const known = albums.get(of);
-      if (known === undefined) albums.set(of, new Set([album.of]));
-      else known.add(album.of);
-    }
-  }
-  return albums;
-}
-
 const pageOf = <T>(items: readonly T[], { limit, offset }: Page): readonly T[] => items.slice(offset, offset + limit);
 
-/** Recordings in the order of discs and tracks. */
-const inPlace = (songs: Iterable<LibrarySong>): [LibrarySong, ...LibrarySong[]][] =>
-  recordingsOf(songs).sort(([a], [b]) => a.place - b.place || (a.id < b.id ? -1 : 1));
+/** The plays of a recording count for every album that it is on. */
+const onAllAlbums = (plays: ReadonlyMap<SongId, number>, { recordings }: Library): ReadonlyMap<SongId, number> =>
+  new Map([...plays].flatMap(([id, count]) => recordings.tracksOf(id).map((track) => [track, count] as const)));
 
-const albumsOf = (songs: Iterable<LibrarySong>): ReadonlySet<Album> =>
-  new Set([...songs].flatMap(({ album }) => album?.of ?? []));
+/** Tracks in the order of their discs and numbers. */
+const inPlace = (songs: Iterable<LibrarySong>): LibrarySong[] =>
+  [...songs].sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1));
+
+function albumsOf(songs: Iterable<LibrarySong>): ReadonlySet<Album> {
+  const albums = new Set<Album>();
+  for (const { album } of songs) if (album) albums.add(album.of);
+  return albums;
+}
 
 const byYear = (albums: Album[]): Album[] =>
   albums.sort(
     (a, b) => a.facts.year - b.facts.year || (a.sort < b.sort ? -1 : a.sort > b.sort ? 1 : a.id < b.id ? -1 : 1),
   );
-
-const LOSSLESS = new Set(['alac', 'ape', 'flac', 'wav', 'wavpack']);
-const qualityOf = ({
-  shown: {
-    description: { codec, bitrate },
-  },
-}: Song): number => (LOSSLESS.has(codec) ? 1e9 : 0) + bitrate;
-
-function toAlbumJson({ id, name, facts, totals }: Album): AlbumJson {
-  return {
-    id,
-    name,
-    artist: facts.artist,
-    artists: [...totals.artists].map((artist) => ({ id: artist.id, name: artist.name })),
-    year: facts.year,
-    genres: [...totals.genres].map((genre) => genre.name).sort(),
-    songs: totals.songs,
-    durationMs: totals.durationMs,
-    sizeBytes: totals.sizeBytes,
-    addedAtMs: facts.addedSeconds * 1_000,
-    addedBy: facts.addedBy ?? null,
-    cover: facts.cover || null,
-  };
-}
-
-function toArtistJson(artist: Artist): ArtistJson {
-  const { id, name, sort, albums, songs } = artist;
-  const [latest] = [...albums.keys()]
-    .filter(({ facts }) => facts.cover !== '')
-    .sort((a, b) => b.facts.year - a.facts.year || (a.id < b.id ? -1 : 1));
-  let otherSongs = 0;
-  for (const { album, artists } of songs) if (album === undefined && artists[0]?.of === artist) otherSongs += 1;
-  return { id, name, albums: albums.size, songs: songs.size, otherSongs, cover: latest?.facts.cover ?? null, sort };
-}
 
 const toGenreJson = ({ id, name, songs }: Genre, albums: number): GenreJson => ({ id, name, songs, albums });

@@ -6,11 +6,12 @@ const STARTS: readonly (readonly [type: string, start: RegExp])[] = [
   ['image/webp', /^RIFF[^]{4}WEBP/],
   ['image/gif', /^GIF8[79]a/],
   ['image/avif', /^[^]{4}ftypavi[fs]/],
-  ['image/bmp', /^BM/],
+  // Plenty of text starts with "BM", so the size of the second header is checked too.
+  ['image/bmp', /^BM[^]{12}[\x0c\x10\x28\x34\x38\x40\x6c\x7c]\0\0\0/],
 ];
 
 /** @returns undefined if no browser shows these bytes as a picture */
 export function pictureTypeOf(bytes: Uint8Array): string | undefined {
-  const head = Buffer.from(bytes.subarray(0, 16)).toString('latin1');
+  const head = Buffer.from(bytes.subarray(0, 18)).toString('latin1');
   return STARTS.find(([, start]) => start.test(head))?.[0];
 }

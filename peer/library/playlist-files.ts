@@ -43,7 +43,7 @@ export class PlaylistFiles {
 
   /** Content of one of these files. Throws NOT_FOUND for any other file. */
   async read(path: string): Promise<Uint8Array> {
-    if (!(await this.offered()).includes(path)) throw new PeerError('NOT_FOUND', `there is no playlist ${path} in the music folders of this machine`);
+    if (!(await this.offered()).includes(path)) throw new PeerError('NOT_FOUND', `there is no playlist ${path} in this computer's music folders`);
     const { size } = await stat(path);
     if (size > PLAYLIST_FILE_BYTES_MAX) throw new PeerError('TOO_LARGE', `${path} is too large for a playlist`);
     return readFile(path);
@@ -56,12 +56,18 @@ export class PlaylistFiles {
     return (await matchEntries(entries, { songs, ...(folder !== undefined && { folder }) })).map(({ song }) => song);
   }
 
-  /** Path of a song on this machine; undefined if the song is not here. */
+  /** Path of a song on this machine, in any encoding; undefined if the song is not here. A track of a cue sheet has
+   *  none, because other players would play the whole file. */
   async pathOf(song: SongId): Promise<string | undefined> {
-    const known = await (await this.#options.catalog()).song(song);
-    for (const { description } of known?.files ?? []) {
-      const [file] = await this.#options.files.pathsOfFile(description.file);
-      if (file) return file.path;
+    const catalog = await this.#options.catalog();
+    const { recordings } = await catalog.library();
+    for (const id of new Set([song, ...recordings.encodingsOf(song)])) {
+      const known = await catalog.song(id);
+      if (known === undefined || known.shown.description.excerpt) continue;
+      for (const { description } of [known.shown, ...known.files]) {
+        const [file] = await this.#options.files.pathsOfFile(description.file);
+        if (file) return file.path;
+      }
     }
     return undefined;
   }

@@ -1,11 +1,12 @@
 // One song as clients see it: its tags, what it belongs to in the library, and which machines have it.
 import type { SongJson } from '../../lib/api/songs.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
+import { NO_DETAILS } from '../../lib/music/file-details.ts';
 import { sizeOf } from '../../lib/music/song.ts';
-import type { Artist, LibrarySong, Spelling } from '../../storage/library/album-artist-genre.ts';
+import type { Artist, Spelling } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { machinesOf, type Song } from '../../storage/library/song-view.ts';
-import { contentTypeOf } from '../../storage/scanner/formats/formats.ts';
+import { streamedFormat } from '../streaming/cue/format.ts';
+import { extendedTagsJson } from './extended-tags-json.ts';
 
 export interface SongJsonOptions {
   readonly library: Library;
@@ -13,55 +14,60 @@ export interface SongJsonOptions {
   readonly lives: (peer: PeerId) => boolean;
 }
 
-export function toSongJson(song: Song, { library, lives }: SongJsonOptions): SongJson {
-  const {
+/** If the song's file was deleted, its replacement answers to the id. @returns undefined if nobody has the song */
+export function toSongJson(id: SongId, { library, lives }: SongJsonOptions): SongJson | undefined {
+  const song = library.song(id);
+  const held = song && library.filesOf(song);
+  if (!song || !held) return undefined;
+  const { recordings } = library;
+  const { tags, format, durationMs, excerpt, furtherDetails: details } = song;
+  const { codec, suffix, contentType, bitrate, sizeBytes } = streamedFormat(song);
+  const isAlone = recordings.standsAlone(song);
+  const versions = isAlone ? [] : recordings.versionsOf(id);
+  const album = song.album?.of;
+  const json: SongJson = {
     id,
-    shown: { description },
-    files,
-    providers,
-  } = song;
-  const { durationMs, codec, suffix, bitrate, tags, details } = description;
-  let machines = 0;
-  for (const peer of machinesOf(song)) if (lives(peer)) machines += 1;
-  return {
-    id,
-    ...tags,
-    genre: [...tags.genre],
+    recordingId: isAlone ? song.storedId : recordings.idOf(id),
+    title: tags.title,
+    artist: tags.artist,
+    album: tags.album,
+    albumArtist: tags.albumArtist,
+    track: tags.track,
+    disc: tags.disc,
+    year: tags.year,
+    genre: tags.genre,
     durationMs,
     codec,
     suffix,
-    contentType: contentTypeOf(suffix),
+    contentType,
     bitrate,
-    sizeBytes: sizeOf(description),
-    machines,
-    providers: [...providers],
-    files: files.map((file) => ({
-      id: file.description.file,
-      sizeBytes: sizeOf(file.description),
-      providers: [...file.providers],
+    sizeBytes,
+    machines: library.machinesOf(song).filter(lives).length,
+    providers: held.providers,
+    files: held.files.map(({ description, providers }) => ({
+      id: description.file,
+      sizeBytes: sizeOf(description),
+      providers,
     })),
-    ...placeOf(library.song(id)),
-    composers: [...details.composers],
-    samplesPerSecond: details.samplesPerSecond,
-    channels: details.channels,
-    bitsPerSample: details.bitsPerSample,
-    trackLoudness: details.trackLoudness,
-    albumLoudness: details.albumLoudness,
-  };
-}
-
-type Place = Pick<SongJson, 'albumId' | 'artists' | 'albumArtists' | 'cover' | 'addedAtMs'>;
-
-function placeOf(song: LibrarySong | undefined): Place {
-  if (song === undefined) return { albumId: null, artists: [], albumArtists: [], cover: null, addedAtMs: 0 };
-  const album = song.album?.of;
-  return {
     albumId: album?.id ?? null,
     artists: song.artists.map(namedArtist),
     albumArtists: song.albumArtists.map(namedArtist),
     cover: song.cover || album?.facts.cover || null,
     addedAtMs: song.addedSeconds * 1_000,
+    composers: details.composers,
+    samplesPerSecond: format.samplesPerSecond,
+    channels: format.channels,
+    bitsPerSample: format.bitsPerSample,
+    trackLoudness: details.trackLoudness,
+    albumLoudness: details.albumLoudness,
   };
+  if (versions.length > 0) Object.assign(json, { versions });
+  if (excerpt) Object.assign(json, { sourceCodec: format.codec });
+  return details === NO_DETAILS ? json : Object.assign(json, extendedTagsJson(details));
 }
+
+/** Leaves out the songs that nobody has. */
+export const toSongsJson = (ids: readonly SongId[], options: SongJsonOptions): SongJson[] =>
+  ids.flatMap((id) => toSongJson(id, options) ?? []);
 
 const namedArtist = ({ of, text }: Spelling<Artist>): { id: string; name: string } => ({ id: of.id, name: text });

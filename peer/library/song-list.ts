@@ -7,6 +7,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
 import {
   lettersOf,
   reversed,
@@ -14,12 +15,12 @@ import {
   type SongOrders,
   type TextOrder,
 } from '../../storage/library/song-orders.ts';
+import { machinesOf } from '../../storage/library/song-view.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
 import type { Profile } from '../user-data/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Page } from './browse.ts';
-import { LoneSongs } from './lone-songs.ts';
-import { toSongJson } from './song-json.ts';
+import { toSongsJson } from './song-json.ts';
 
 export interface SongListQuery {
   /** Words as in a search; '' for all songs. */
@@ -34,7 +35,7 @@ export interface SongListQuery {
 }
 
 export interface SongListOptions {
-  readonly catalog: Pick<Catalog, 'library' | 'orders' | 'songs' | 'walk'>;
+  readonly catalog: Pick<Catalog, 'library' | 'orders'>;
   readonly people: Pick<People, 'settled' | 'plays' | 'stars' | 'hidden'>;
   /** Whether a machine is online. */
   readonly lives: (peer: PeerId) => boolean;
@@ -67,7 +68,6 @@ interface Sources {
 
 export class SongList {
   readonly #options: SongListOptions;
-  readonly #lone: LoneSongs;
   /** Lists by their versions. */
   readonly #lists = new LRUCache<number, List>({
     max: LISTS_MAX,
@@ -85,12 +85,6 @@ export class SongList {
 
   constructor(options: SongListOptions) {
     this.#options = options;
-    this.#lone = new LoneSongs(options);
-  }
-
-  /** Call this after songs, or machines that hold them, have changed. */
-  catalogChanged(): void {
-    this.#lone.changed();
   }
 
   /** Call this after people changed something. */
@@ -103,15 +97,14 @@ export class SongList {
     const { catalog, people, lives } = this.#options;
     const { songs, orders, version, durationMs } = await this.#list(query);
     const ids = Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song));
-    const [found, library] = await Promise.all([catalog.songs(ids), catalog.library()]);
-    const shown = found.filter((song) => song !== undefined);
+    const shown = toSongsJson(ids, { library: await catalog.library(), lives });
     return {
       total: songs.length,
       durationMs,
       version,
       songs: shown.map((song) => ({
-        ...toSongJson(song, { library, lives }),
-        plays: people.plays.timesOf(song.id, query.profile),
+        ...song,
+        plays: people.plays.timesOf(song.id as SongId, query.profile),
       })),
     };
   }
@@ -130,7 +123,7 @@ export class SongList {
     const earlier = version === undefined ? undefined : this.#lists.get(version);
     if (earlier?.asked === asked && earlier.orders === orders && orders.areSame(earlier.moment)) return earlier;
 
-    const lone = only === 'alone' ? await this.#lone.find() : undefined;
+    const lone = only === 'alone' ? this.#loneSongs(await catalog.library(), orders) : undefined;
     const isPersonal = profile !== undefined || order === 'plays' || only === 'unplayed';
     const state = `${orders.version} ${isPersonal ? this.#userData : ''} ${lone?.state ?? ''}`;
     for (const [known, list] of this.#lists.entries())
@@ -145,6 +138,17 @@ export class SongList {
     });
     this.#building.set(key, building);
     return building.finally(() => this.#building.delete(key));
+  }
+
+  /** Tells whether only one online machine holds a song. The state differs whenever the answers may. */
+  #loneSongs(library: Library, orders: SongOrders): { readonly isLone: Sources['isLone']; readonly state: string } {
+    const { lives } = this.#options;
+    const online = new Set(library.holderCounts.flatMap(([holders]) => [...machinesOf(holders)].filter(lives)));
+    const isLone = (number: number): boolean => {
+      const song = library.song(orders.idOf(number));
+      return song !== undefined && library.machinesOf(song).filter(lives).length === 1;
+    };
+    return { isLone, state: `${library.version} ${library.holdersVersion} ${[...online].join()}` };
   }
 
   async #build(
@@ -165,11 +169,10 @@ export class SongList {
   /** All songs in the order of a list. Orders by texts are ascending, and the list turns them around. */
   async #ordered({ words, order, descending, only, profile }: SongListQuery, orders: SongOrders): Promise<SongOrder> {
     if (order === 'plays') {
+      const { recordings } = await this.#options.catalog.library();
       const times = new Uint32Array(orders.end);
-      for (const [id, count] of this.#options.people.plays.times(profile)) {
-        const song = orders.numberOf(id);
-        if (song !== undefined) times[song] = count;
-      }
+      for (const [id, count] of this.#options.people.plays.times(profile))
+        for (const song of recordings.tracksOf(id).flatMap((track) => orders.numberOf(track) ?? [])) times[song] = count;
       return orders.byValue((song) => times[song] ?? 0, { descending });
     }
     const isWhole = words === '' && only === undefined && profile === undefined;
@@ -187,14 +190,15 @@ export class SongList {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.of(profile);
     if (words === '' && only === undefined && hidden.length === 0) return undefined;
+    const library = await catalog.library();
+    const onAllAlbums = (ids: Iterable<SongId>): SongId[] => [...ids].flatMap((id) => library.recordings.tracksOf(id));
     const selection = new SongSelection(orders, words);
     if (isLone !== undefined) selection.onlyIf(isLone);
-    if (only === 'loved') selection.only(starredBy(people, profile));
-    if (only === 'unplayed') selection.without(people.plays.times(profile).keys());
+    if (only === 'loved') selection.only(starredBy(people, profile).map((id) => library.recordings.trackOf(id)));
+    if (only === 'unplayed') selection.without(onAllAlbums(people.plays.times(profile).keys()));
     if (hidden.length > 0) {
-      const library = await catalog.library();
       const songsOf = ({ what, id }: (typeof hidden)[number]): readonly SongId[] =>
-        what === 'song' ? [id as SongId] : Array.from(library.artist(id)?.songs ?? [], (song) => song.id);
+        what === 'song' ? onAllAlbums([id as SongId]) : Array.from(library.artist(id)?.songs ?? [], (song) => song.id);
       selection.without(hidden.flatMap(songsOf));
     }
     return selection;
@@ -205,6 +209,6 @@ const TEXT_ORDERS: ReadonlySet<string> = new Set<TextOrder>(['title', 'artist', 
 const isByText = (order: SongListQuery['order']): order is TextOrder => TEXT_ORDERS.has(order);
 
 function starredBy({ stars }: SongListOptions['people'], profile: Profile | undefined): readonly SongId[] {
-  if (profile === undefined) throw new PeerError('BAD_USAGE', 'say whose loved songs to list: a profile is missing');
+  if (profile === undefined) throw new PeerError('BAD_USAGE', 'a profile is required to list liked songs');
   return stars.of(profile).map(({ song }) => song);
 }

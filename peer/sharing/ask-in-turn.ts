@@ -45,7 +45,7 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
       over.abort();
       settle();
     };
-    const cancel = (): void => end(() => reject(new PeerError('CANCELLED', 'nobody waits for it any more')));
+    const cancel = (): void => end(() => reject(new PeerError('CANCELLED', 'the request is no longer needed')));
     const begin = async (link: ChunkLink): Promise<void> => {
       // Calls off what is left of a request when one part of it has failed.
       const failed = new AbortController();

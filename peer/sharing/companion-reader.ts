@@ -92,7 +92,7 @@ export class CompanionReader {
   readonly handle: ByteHandler = async (params) => {
     const { companion, file, offset } = parseCompanionParams(params);
     const whole = await this.#readHere(companion, file);
-    if (whole === null) throw new PeerError('NOT_FOUND', 'that picture or text is not here');
+    if (whole === null) throw new PeerError('NOT_FOUND', 'that cover or lyrics file is not on this computer');
     this.#lately.set(companion, whole);
     const bytes = whole.subarray(offset, offset + PIECE_BYTES_MAX);
     return { bytes, sent: (failure) => void (failure || this.#options.onSent(bytes.byteLength)) };

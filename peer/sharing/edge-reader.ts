@@ -37,8 +37,8 @@ export class EdgeReader {
     const { bytes } = partOf(file, edge);
     if (bytes === 0) return new Uint8Array();
     // Otherwise what is not that file's would be kept for it.
-    if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file is not what the catalog says');
-    if (bytes > PREFIX_BYTES_MAX) throw new PeerError('TOO_LARGE', 'a file with more than 64 MiB before or after its music');
+    if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
+    if (bytes > PREFIX_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
     const found = this.#kept.get(keyOf(file, edge)) ?? (await this.#readHere(file, edge)) ?? (await this.#fetch(file, edge, signal));
     this.#kept.set(keyOf(file, edge), found);
     return found;

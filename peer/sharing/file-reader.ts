@@ -13,6 +13,8 @@ export interface FileRange {
   /** First byte of the file, and the one after the last. */
   readonly start: number;
   readonly end: number;
+  /** Caches only this far ahead of the reader, instead of the whole payload. */
+  readonly aheadBytes?: number | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -56,10 +58,10 @@ export class FileReader {
   }
 
   /** @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
-  async *open({ file, start, end, signal }: FileRange): AsyncGenerator<Uint8Array, void, undefined> {
+  async *open({ file, start, end, aheadBytes, signal }: FileRange): AsyncGenerator<Uint8Array, void, undefined> {
     const size = sizeOf(file);
     if (!(0 <= start && start <= end && end <= size)) throw new RangeError(`not a range of ${size} bytes: ${start} to ${end}`);
-    if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file is not what the catalog says');
+    if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
     const payloadStart = file.prefixBytes;
     const payloadEnd = payloadStart + file.payloadBytes;
     // A listener who leaves during the music needs no suffix.
@@ -74,7 +76,8 @@ export class FileReader {
       yield* pieces(await prefix, start, Math.min(end, payloadStart));
       if (start < payloadEnd && end > payloadStart) {
         const range = { start: Math.max(0, start - payloadStart), end: Math.min(file.payloadBytes, end - payloadStart) };
-        yield* this.#payloads.open({ payload: file.payload, payloadBytes: file.payloadBytes, ...range, signal: stop });
+        const { payload, payloadBytes } = file;
+        yield* this.#payloads.open({ payload, payloadBytes, ...range, aheadBytes, signal: stop });
       }
       yield* pieces(await suffix, Math.max(0, start - payloadEnd), end - payloadEnd);
     } finally {

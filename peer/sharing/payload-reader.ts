@@ -21,6 +21,8 @@ export interface PayloadRange {
   /** First byte, and the one after the last. */
   readonly start: number;
   readonly end: number;
+  /** Caches only this far ahead of the reader, because a cue track is a small part of its file. */
+  readonly aheadBytes?: number | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -84,11 +86,18 @@ export class PayloadReader {
   }
 
   /** @throws PeerError SONG_UNAVAILABLE after waiting for a machine that has it, CANCELLED when `signal` says so */
-  async *open({ payload, payloadBytes, start, end, signal }: PayloadRange): AsyncGenerator<Uint8Array, void, undefined> {
+  async *open(range: PayloadRange): AsyncGenerator<Uint8Array, void, undefined> {
+    const { payload, payloadBytes, start, end, aheadBytes, signal } = range;
     if (!(0 <= start && start <= end && end <= payloadBytes)) throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
     if (start === end) return;
     const letGo = this.#cache.hold(payload);
-    const reading = new Reading({ payload, last: Math.ceil(end / CHUNK_BYTES) - 1, join: () => this.#join(payload, payloadBytes), leave: (fetch, lingers) => this.#leave(payload, fetch, { lingers }) });
+    const reading = new Reading({
+      payload,
+      last: Math.ceil(end / CHUNK_BYTES) - 1,
+      aheadChunks: aheadBytes === undefined ? undefined : Math.ceil(aheadBytes / CHUNK_BYTES) + 1,
+      join: () => this.#join(payload, payloadBytes),
+      leave: (fetch, lingers) => this.#leave(payload, fetch, { lingers }),
+    });
     const first = Math.floor(start / CHUNK_BYTES);
     let isOver = false;
     try {
@@ -146,7 +155,8 @@ export class PayloadReader {
     }
     const near = reading.isCached && this.#cache.bytesMax > 0 ? NEAR_CHUNKS : READ_AHEAD_CHUNKS;
     // The chunk before this one may still be with the player.
-    for (let ahead = index; ahead <= Math.min(reading.last, index + near - 2); ahead++) {
+    const last = Math.min(reading.last, index + near - 2, index + (reading.aheadChunks ?? near) - 1);
+    for (let ahead = index; ahead <= last; ahead++) {
       if (!this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
     }
     if (!reading.wants(index)) {
@@ -204,10 +214,20 @@ export class PayloadReader {
   }
 }
 
+interface ReadingOptions {
+  readonly payload: PayloadId;
+  readonly last: number;
+  /** Undefined caches the whole song. */
+  readonly aheadChunks: number | undefined;
+  readonly join: () => Promise<SongFetch>;
+  readonly leave: (fetch: SongFetch, lingers: boolean) => void;
+}
+
 /** A reader's part in the fetch of a song. It joins the fetch with the first chunk that is not on this machine. */
 class Reading {
   readonly payload: PayloadId;
   readonly last: number;
+  readonly aheadChunks: number | undefined;
   /** May one's own disk have it? */
   isOwn = true;
   readonly #join: () => Promise<SongFetch>;
@@ -217,9 +237,10 @@ class Reading {
   #fetch: SongFetch | undefined;
   #isClosed = false;
 
-  constructor({ payload, last, join, leave }: { readonly payload: PayloadId; readonly last: number; readonly join: () => Promise<SongFetch>; readonly leave: (fetch: SongFetch, lingers: boolean) => void }) {
+  constructor({ payload, last, aheadChunks, join, leave }: ReadingOptions) {
     this.payload = payload;
     this.last = last;
+    this.aheadChunks = aheadChunks;
     this.#join = join;
     this.#leave = leave;
   }
@@ -242,7 +263,9 @@ class Reading {
     await (this.#joining ??= this.#begin());
     if (this.#fetch === undefined || this.#isClosed) throw cancelled();
     // A song on one's own disk needs only its damaged chunks. A fill that nobody could serve goes on when somebody can.
-    if (!this.isOwn && !this.#fetch.isFilling && this.#fetch.isCached) void this.#fetch.fill(index);
+    if (!this.isOwn && !this.#fetch.isFilling && this.#fetch.isCached) {
+      void this.#fetch.fill(index, { chunks: this.aheadChunks });
+    }
     this.#chunks.add(index);
     this.#fetch.want(index);
   }
@@ -272,7 +295,7 @@ class Reading {
   }
 }
 
-const cancelled = (): PeerError => new PeerError('CANCELLED', 'nobody listens any more');
+const cancelled = (): PeerError => new PeerError('CANCELLED', 'the listener disconnected');
 
 async function unlessAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (signal === undefined) return work;

@@ -50,6 +50,13 @@ export interface FetchedSong {
   readonly manifest: Uint8Array | null;
 }
 
+interface FillOptions {
+  readonly isCopy?: boolean;
+  readonly evict?: Evictable;
+  /** Stops after this many chunks, or at the end of the song. */
+  readonly chunks?: number | undefined;
+}
+
 interface Request {
   readonly peer: PeerId;
   readonly provider: Provider;
@@ -90,6 +97,7 @@ export class SongFetch {
   /** The next chunk to be looked at for the cache, and how many are left. */
   #fillAt = 0;
   #fillLeft = 0;
+  #fillsPart = false;
   /** Chunks that the cache took since it was begun with the first. */
   #kept = 0;
   /** Chunks on their way to the disk. */
@@ -101,6 +109,7 @@ export class SongFetch {
   /** Has any chunk come? */
   #hasBegun = false;
   #lookedAt: Millis = 0;
+  #skippedLook = false;
   #callOff: (() => void) | undefined;
   /** Nobody gave a right manifest: then there is nothing to check chunks by. */
   #failure: PeerError | undefined;
@@ -110,7 +119,7 @@ export class SongFetch {
   /** @throws PeerError TOO_LARGE */
   constructor(song: FetchedSong, environment: FetchEnvironment) {
     this.#chunks = chunkCount(song.payloadBytes);
-    if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('TOO_LARGE', 'a song of more than 32 GiB');
+    if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
     this.#song = song;
     this.#environment = environment;
     this.#progressAt = environment.alarms.now();
@@ -166,12 +175,13 @@ export class SongFetch {
 
   /** Brings what is missing into the cache, from a chunk on and then what precedes it.
    *  @returns whether all of it is there now */
-  fill(from: number, { isCopy = false, evict = 'wanted' }: { readonly isCopy?: boolean; readonly evict?: Evictable } = {}): Promise<boolean> {
+  fill(from: number, { isCopy = false, evict = 'wanted', chunks }: FillOptions = {}): Promise<boolean> {
     if (!isCopy) this.#hear();
     // The cache may have dropped the song since the last fill. It takes chunks again once the file is begun anew.
     if (!this.isFilling) this.#cached = undefined;
     this.#fillAt = from;
-    this.#fillLeft = this.#chunks;
+    this.#fillsPart = chunks !== undefined;
+    this.#fillLeft = chunks === undefined ? this.#chunks : Math.min(chunks, this.#chunks - from);
     this.#kept = 0;
     this.#progressAt = this.#now;
     void this.#begin(evict);
@@ -213,7 +223,7 @@ export class SongFetch {
   #drop(wanted: Wanted): void {
     this.#wanted.delete(wanted.index);
     for (const { stop } of wanted.requests) stop.abort();
-    for (const { reject } of wanted.waiting) reject(new PeerError('CANCELLED', 'nobody listens any more'));
+    for (const { reject } of wanted.waiting) reject(new PeerError('CANCELLED', 'the listener disconnected'));
   }
 
   /** Machines to ask. One that lied is among them only where there is no other. */
@@ -278,6 +288,7 @@ export class SongFetch {
     }
     if (this.#fillLeft > 0 || this.#writing.size > 0 || [...this.#wanted.values()].some(({ bytes }) => bytes === undefined)) return;
     if (cache.complete(this.#song.payload)) return this.#endFills(true);
+    if (this.#fillsPart) return this.#endFills(false);
     if (this.#kept === 0) {
       this.#cached = false;
       return this.#endFills(false);
@@ -391,8 +402,10 @@ export class SongFetch {
     const now = this.#now;
     // To ask for a machine's connection has one made, and that may have failed.
     if (this.#links.length === 0) this.meet();
-    // When this process itself stood still, what has arrived waits to be read.
-    if (now - this.#lookedAt < 2 * LOOK_MS) for (const wanted of this.#wanted.values()) this.#lookAt(wanted, now);
+    // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row: on a busy
+    // computer every timer is late, and a silent provider would go unnoticed.
+    this.#skippedLook = !this.#skippedLook && now - this.#lookedAt >= 2 * LOOK_MS;
+    if (!this.#skippedLook) for (const wanted of this.#wanted.values()) this.#lookAt(wanted, now);
     const isAwaited = [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0);
     if (!isAwaited && now - this.#progressAt >= (this.#aloneSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS)) this.#endFills(false);
     this.#pump();

@@ -50,7 +50,7 @@ export class TagReader {
     for await (const part of this.#payloads.open({ payload, payloadBytes, start: 0, end: payloadBytes, signal })) {
       if (bytes === 0 && ASF_HEADER.equals(part.subarray(0, ASF_HEADER.byteLength)))
         wanted = Number(Buffer.from(part).readBigUInt64LE(ASF_HEADER_BYTES_AT));
-      if (wanted > TAG_READ_BYTES_MAX) throw new PeerError('TOO_LARGE', 'tags that are larger than any picture');
+      if (wanted > TAG_READ_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the tags are too large');
       parts.push(part);
       bytes += part.byteLength;
       if (bytes >= wanted) break;

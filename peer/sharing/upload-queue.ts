@@ -41,7 +41,7 @@ export class UploadQueue {
       // A chunk whose turn has come gives its place back too: the disk that it waits for may never answer.
       const cancel = (): void => {
         leave();
-        reject(new PeerError('CANCELLED', 'nobody waits for it any more'));
+        reject(new PeerError('CANCELLED', 'the request is no longer needed'));
       };
       const upload: Upload = { peer, urgency, begin: () => resolve(leave) };
       if (urgency !== 'background') this.#listenedAt = this.#alarms.now();

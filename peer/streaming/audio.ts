@@ -8,12 +8,16 @@ import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import { type FileReader, playbackRange } from '../sharing/file-reader.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { AudioSource } from './audio-source.ts';
+import type { StreamRequest } from './chosen-encodings.ts';
 import type { ChosenFiles, Wish } from './chosen-files.ts';
+import type { CueTracks } from './cue/cue-tracks.ts';
 import { PlayMeter } from './play-meter.ts';
 import type { PlaybackGuard } from './playback-guard.ts';
 import type { Prefetch } from './prefetch.ts';
 
-export interface AudioOptions extends Wish {
+export interface AudioOptions extends Wish, StreamRequest {
+  /** Only the id's own encoding will do, even if it is offline. By default, the same as `original`. */
+  readonly exact?: boolean | undefined;
   /** What its player says comes next. */
   readonly next?: SongId | undefined;
 }
@@ -21,11 +25,14 @@ export interface AudioOptions extends Wish {
 /** What a player asks for, and since when it waits: that the song has to be found first is a part of that. */
 export interface AudioRequest extends AudioOptions {
   readonly askedAt: Millis;
+  /** The id that was requested, if another encoding is played instead. Queues know the song by this id. */
+  readonly requested?: SongId;
 }
 
 export interface AudioMeans {
   readonly files: Pick<FileReader, 'open' | 'bringEdges'>;
   readonly chosen: Pick<ChosenFiles, 'begin' | 'gave'>;
+  readonly cueTracks: Pick<CueTracks, 'open'>;
   readonly sources: Pick<Sources, 'want'>;
   readonly prefetch: Pick<Prefetch, 'began'>;
   readonly guard: Pick<PlaybackGuard, 'touch'>;
@@ -34,26 +41,53 @@ export interface AudioMeans {
 }
 
 interface FetchMeans {
-  readonly files: Pick<FileReader, 'fetch'>;
+  readonly files: Pick<FileReader, 'fetch' | 'open'>;
   readonly chosen: Pick<ChosenFiles, 'of'>;
+  readonly cueTracks: Pick<CueTracks, 'open'>;
   readonly sources: Pick<Sources, 'want'>;
 }
 
+/** Only this much of a cue track is prefetched, because that means decoding it. The rest is cached once it plays. */
+const CUE_PREFETCH_MS: Millis = 30_000;
+
 /** Brings a song to this machine, before a player asks for it. @throws PeerError SONG_UNAVAILABLE */
-export async function fetchSong(song: Song, signal: AbortSignal, { files, chosen, sources }: FetchMeans): Promise<void> {
+export async function fetchSong(song: Song, signal: AbortSignal, means: FetchMeans): Promise<void> {
+  const { files, chosen, cueTracks, sources } = means;
   const release = sources.want(song);
   try {
-    await files.fetch(chosen.of(song, { original: false }), signal);
+    const file = chosen.of(song, { original: false });
+    const track = await cueTracks.open(song.shown.description, file, signal);
+    if (!track) return await files.fetch(file, signal);
+    const end = Math.min(sizeOf(track.file), Math.ceil(bytesPerMsOf(track.file) * CUE_PREFETCH_MS));
+    for await (const _ of track.open({ start: 0, end, signal })) signal.throwIfAborted();
   } finally {
     release();
   }
 }
 
-/** @throws PeerError NOT_FOUND when the song has no such file */
-export async function audioOf(song: Song, { next, askedAt, ...wish }: AudioRequest, { files, chosen, sources, prefetch, guard, stats, now }: AudioMeans): Promise<AudioSource> {
+/** Reads the first byte of a song's audio, to find out whether any computer delivers it.
+ *  @throws PeerError SONG_UNAVAILABLE, CANCELLED */
+export async function probeSong(song: Song, signal: AbortSignal, means: FetchMeans): Promise<void> {
+  const { files, chosen, sources } = means;
+  const release = sources.want(song);
+  try {
+    const file = chosen.of(song, { original: false });
+    const start = file.prefixBytes;
+    for await (const _ of files.open({ file, start, end: start + 1, aheadBytes: 0, signal })) return;
+  } finally {
+    release();
+  }
+}
+
+/** @throws PeerError NOT_FOUND when the song has no such file, and as `CueTracks.open` */
+export async function audioOf(song: Song, request: AudioRequest, means: AudioMeans): Promise<AudioSource> {
+  const { next, askedAt, requested = song.id, ...wish } = request;
+  const { files, chosen, cueTracks, sources, prefetch, guard, stats, now } = means;
   const { original } = wish;
   const letGo = sources.want(song);
-  const file = await chosen.begin(song, wish).finally(letGo);
+  const stored = await chosen.begin(song, wish).finally(letGo);
+  const track = await cueTracks.open(song.shown.description, stored, wish.signal).finally(sources.want(song));
+  const file = track?.file ?? stored;
   const foundAfterMs = now() - askedAt;
   const whole = { start: 0, end: sizeOf(file) };
   const range = original ? whole : playbackRange(file);
@@ -65,7 +99,7 @@ export async function audioOf(song: Song, { next, askedAt, ...wish }: AudioReque
     fileName: fileNameOf(file),
     async *read(start, end, signal) {
       const release = sources.want(song);
-      chosen.gave(song, file, { original, end });
+      chosen.gave(song, stored, { original, end });
       const wanted = { start: range.start + start, end: range.start + end };
       // who takes the original keeps it, and has no bitrate
       const bytesPerMs = original ? undefined : bytesPerMsOf(file);
@@ -73,13 +107,14 @@ export async function audioOf(song: Song, { next, askedAt, ...wish }: AudioReque
       const playsMs = bytesPerMs ? soundIn(file, wanted) / bytesPerMs : 0;
       // players look at a file's beginning and end before they play it
       const listens = bytesPerMs !== undefined && bytesPerMs > 0 && playsMs >= Math.min(LOOK_MS_MAX, file.durationMs || LOOK_MS_MAX);
-      const reading = listens ? prefetch.began(song.id, soundIn(file, { ...wanted, end: range.end }) / bytesPerMs, next) : undefined;
+      const leftBytes = soundIn(file, { ...wanted, end: range.end });
+      const reading = listens ? prefetch.began(requested, leftBytes / bytesPerMs, next) : undefined;
       let at = wanted.start;
       try {
-        for await (const part of files.open({ file, ...wanted, signal })) {
+        for await (const part of (track ?? files).open({ file, ...wanted, signal })) {
           guard.touch();
           // once the sound has begun: the one machine that has them may leave before the player asks
-          if (at === wanted.start && !original) void files.bringEdges(file).finally(sources.want(song));
+          if (at === wanted.start && !original) void files.bringEdges(stored).finally(sources.want(song));
           meter?.given(soundIn(file, { start: at, end: at + part.byteLength }), now());
           at += part.byteLength;
           yield part;

@@ -62,6 +62,11 @@ export class ChosenFiles {
     return description;
   }
 
+  /** Whether some file of the song could be played now. */
+  canPlay(song: Song): boolean {
+    return song.files.some(({ description }) => this.#canPlay(song, description));
+  }
+
   /** A player has a piece of this file up to there, and will ask for the next one. */
   gave(song: Song, file: FileDescription, { original, end }: { readonly original: boolean; readonly end: number }): void {
     if (song.files.length > 1) this.#ended.set(`${keyOf(song.id, original)} ${end}`, file);

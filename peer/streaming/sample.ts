@@ -1,5 +1,6 @@
 // The generated sample. It lets people hear that the program works, in a house that has no music yet.
 import type { StatusJson } from '../../lib/api/status.ts';
+import { everySecond } from '../../lib/every-second.ts';
 import { SAMPLE_TUNE } from '../../lib/music/wav.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { AudioSource } from './audio-source.ts';
@@ -7,7 +8,6 @@ import { generatedSource } from './generated.ts';
 
 /** A machine that starts has heard the others by then. */
 const FIRST_CONTACT_MS: Millis = 3_000;
-const LOOK_EVERY_MS: Millis = 500;
 
 export interface SampleOptions {
   readonly clock: Clock;
@@ -22,7 +22,7 @@ export interface SampleOptions {
 export class Sample {
   readonly #options: SampleOptions;
   readonly #startedAt: Millis;
-  #looking: NodeJS.Timeout | undefined;
+  #stopLooking: (() => void) | undefined;
   #isOffered = false;
 
   constructor(options: SampleOptions) {
@@ -32,11 +32,11 @@ export class Sample {
 
   /** To be called when the music folders of this machine were read. */
   start(): void {
-    this.#looking = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
+    this.#stopLooking = everySecond(() => this.look());
   }
 
   stop(): void {
-    clearInterval(this.#looking);
+    this.#stopLooking?.();
   }
 
   /** Looks now whether there is music. */
@@ -57,6 +57,6 @@ export class Sample {
   /** Audio of the sample, once the folders were read and while there is no music. It stays when another machine comes:
    *  somebody may be playing it. */
   get source(): AudioSource | null {
-    return this.#looking && this.#options.songs() === 0 ? generatedSource(SAMPLE_TUNE) : null;
+    return this.#stopLooking && this.#options.songs() === 0 ? generatedSource(SAMPLE_TUNE) : null;
   }
 }

@@ -16,7 +16,7 @@ const ENCODERS_TIMEOUT_MS: Millis = 10_000;
 /** The input is on this machine, where no proxy leads. */
 const environment = (): NodeJS.ProcessEnv => ({ ...process.env, no_proxy: '*' });
 
-const cancelled = (cause?: unknown): PeerError => new PeerError('CANCELLED', 'nobody listens any more', { cause });
+const cancelled = (cause?: unknown): PeerError => new PeerError('CANCELLED', 'the listener disconnected', { cause });
 
 export class Ffmpeg {
   readonly #atOnce: number;
@@ -47,6 +47,11 @@ export class Ffmpeg {
     }
   }
 
+  async isInstalled(): Promise<boolean> {
+    await this.formats();
+    return this.#formats !== undefined;
+  }
+
   /** What ffmpeg writes. It waits while as many work as there are cores, and is ended when the reader stops.
    *  @returns how much of the song it has read, in milliseconds
    *  @throws PeerError UNREADABLE */
@@ -74,7 +79,7 @@ export class Ffmpeg {
       }
       const [code] = await ended;
       stop.throwIfAborted();
-      if (code !== 0) throw new Error(said.split('\n').find((line) => !/^\w+=/.test(line)) || `it ended with ${code}`);
+      if (code !== 0) throw new Error(said.split('\n').find((line) => !/^\w+=/.test(line)) || `it exited with ${code}`);
       return Number([...said.matchAll(/out_time_us=(\d+)/g)].at(-1)?.[1] ?? 0) / 1_000;
     } catch (cause) {
       if (stop.aborted) throw cancelled(cause);

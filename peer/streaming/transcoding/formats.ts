@@ -84,7 +84,7 @@ export function cut(codec: string): Output | undefined {
 }
 
 /** Only what our scanner takes for music: a playlist in disguise could make ffmpeg open other addresses. */
-const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8';
+const DEMUXERS = 'mp3,aac,flac,ogg,mov,wav,aiff,asf,ape,wv,mpc,mpc8,dsf,matroska';
 
 /** No name or tag is among these. The result is the same at each run.
  *  @param input http address of the original */
@@ -95,7 +95,7 @@ export const ffmpegArguments = ({
 }: {
   readonly input: string;
   readonly fromSeconds: number;
-  readonly output: Output;
+  readonly output: Pick<Output, 'options'>;
 }): string[] => [
   ...['-hide_banner', '-nostdin', '-loglevel', 'error', '-nostats', '-progress', 'pipe:2'],
   ...['-protocol_whitelist', 'http,tcp', '-format_whitelist', DEMUXERS],

@@ -18,6 +18,7 @@ import { Making } from './making.ts';
 
 /** Where the original comes from. */
 export interface Original {
+  /** Names the source audio rather than the track: results made from different encodings are different files. */
   readonly song: SongId;
   readonly durationMs: Millis;
   /** Makes an http address that ffmpeg reads it from. It has to seek: some files have their index at the end. */

@@ -105,6 +105,7 @@ async function machine(
     replica,
     store,
     files: new FileStore(database),
+    clock: systemClock,
     copies: () => cache.completed().map((payload) => [payload, cache.filesOf(payload)] as const),
     onCopyGone: (payload) => copies.copyGone(payload),
     onError: (error) => t.fail(String(error)),
@@ -167,7 +168,7 @@ async function machine(
     graceMs,
     admit: (token, from) => {
       t.equal(from, ANN);
-      if (compareTokens(token, greatest) < 0) throw new PeerError('ROLE_UNAVAILABLE', 'music has passed to another machine');
+      if (compareTokens(token, greatest) < 0) throw new PeerError('ROLE_UNAVAILABLE', 'the music role has moved to another computer');
       greatest = token;
     },
     trouble: () => (error) => (it.troubles ? it.troubles.push(String(error)) : t.fail(String(error))),
@@ -426,8 +427,8 @@ t.test('a pin is fetched and stays, over a restart too; a full cache says how la
   }
   t.ok(it.cache.complete(one.description.payload), 'it outlives what is played');
   const [large, second] = [await it.has(ANN, 500_000), await it.has(ANN, 350_000)];
-  await t.rejects(it.copies.pins.pin(await songOf(it, large)), { code: 'TOO_LARGE', message: /has 0\.5 MB.*takes 0\.4 MB/ });
-  await t.rejects(it.copies.pins.pin(await songOf(it, second)), { code: 'TOO_LARGE', message: /0\.1 MB are pinned/ });
+  await t.rejects(it.copies.pins.pin(await songOf(it, large)), { code: 'TOO_LARGE', message: /needs 0\.5 MB.*limited to 0\.4 MB/ });
+  await t.rejects(it.copies.pins.pin(await songOf(it, second)), { code: 'TOO_LARGE', message: /0\.1 MB is pinned/ });
   t.same([...(await PinStore.open(it.database, 'home')).pins], [[one.description.song, one.description.payload]]);
   t.same([...(await PinStore.open(it.database, 'zone')).pins], [], 'of this network alone');
   t.ok(await it.copies.pins.unpin(one.description.song));
@@ -456,7 +457,7 @@ t.test('a pin whose holder is away waits, says why, keeps nothing else waiting, 
   t.same(it.brought, [other.description.payload], 'nobody is waited for in vain');
   const { payload } = waits.description;
   t.equal(it.copies.pins.stateOf(await songOf(it, waits), payload), 'waiting');
-  t.match(it.copies.pins.reasonOf(await songOf(it, waits), payload), /no machine that has it is here/);
+  t.match(it.copies.pins.reasonOf(await songOf(it, waits), payload), /no computer that has it is online/);
   t.notOk(decodeRoom(await it.ask(ROOM_METHOD, [])).payloads.includes(payload), 'it is no copy under way');
   it.copies.came(BEN);
   await it.copies.keeping.settled();
@@ -492,7 +493,7 @@ t.test('a pin whose owner tags its file anew is here no more until it has the ne
   await it.says(ANN, holdingKey(song, after.description.file), null);
   await it.catalog.settled();
   t.equal(await stateOf(it, after), 'gone');
-  t.match(it.copies.pins.reasonOf(await it.catalog.song(song), payload), /has deleted it/);
+  t.match(it.copies.pins.reasonOf(await it.catalog.song(song), payload), /deleted from every computer/);
   t.ok(it.cache.complete(payload));
   t.equal((await it.catalog.search('', { limit: 9, offset: 0 })).total, 0, 'whoever deletes a file wants it gone, everywhere');
 });
@@ -569,7 +570,7 @@ t.test('while music is played a pin says that it waits for a pause', { buffered:
   const one = await it.has(ANN);
   it.copies.playing(true);
   t.equal(await it.copies.pins.pin(await songOf(it, one)), 'coming');
-  t.match(it.copies.pins.reasonOf(await songOf(it, one), one.description.payload), /music is being played/);
+  t.match(it.copies.pins.reasonOf(await songOf(it, one), one.description.payload), /music is playing/);
   it.copies.playing(false);
   await isCopied(it, one);
 });
@@ -601,7 +602,7 @@ t.test('a song does not go before it has what surrounds it, and where nothing ca
   const pin = await it.has(ANN, 1_000);
   await it.copies.pins.pin(await songOf(it, pin));
   await until('it has failed', SOON_MS, () => stateOf(it, pin), (state) => state === 'waiting');
-  t.match(it.copies.pins.reasonOf(await songOf(it, pin), pin.description.payload), /nothing can be written/);
+  t.match(it.copies.pins.reasonOf(await songOf(it, pin), pin.description.payload), /cache is not writable/);
 });
 
 t.test('a database that cannot be read while something is mended is told of, and ends nothing', { buffered: true }, async (t) => {
@@ -611,11 +612,11 @@ t.test('a database that cannot be read while something is mended is told of, and
   await isCopied(it, one);
   await it.copies.keeping.settled();
   it.troubles = [];
-  const song = it.catalog.song.bind(it.catalog);
-  it.catalog.song = async () => Promise.reject(new PeerError('DATA_FOLDER_UNUSABLE', 'the disk gives an error'));
+  const encoding = it.catalog.encoding.bind(it.catalog);
+  it.catalog.encoding = async () => Promise.reject(new PeerError('DATA_FOLDER_UNUSABLE', 'the disk gives an error'));
   it.copies.copyGone(one.description.payload);
   await until('it is told', SOON_MS, () => it.troubles, (troubles) => (troubles?.length ?? 0) > 0);
-  it.catalog.song = song;
+  it.catalog.encoding = encoding;
 });
 
 t.test('no pin is promised what last copies take', { buffered: true }, async (t) => {
@@ -626,7 +627,7 @@ t.test('no pin is promised what last copies take', { buffered: true }, async (t)
   const other = await it.has(BEN, 200_000);
   it.here.delete(ANN);
   it.copies.went(ANN);
-  await t.rejects(it.copies.pins.pin(await songOf(it, other)), { code: 'TOO_LARGE', message: /0\.3 MB are songs that no other machine has/ });
+  await t.rejects(it.copies.pins.pin(await songOf(it, other)), { code: 'TOO_LARGE', message: /0\.3 MB is used by songs that no other computer has/ });
   t.equal(await it.copies.pins.pin(await songOf(it, last)), 'here', 'but itself it may be pinned');
 });
 
@@ -637,7 +638,7 @@ t.test('of pins that are asked for at once each has its room or is refused, and 
   const { pins } = it.copies;
   const [first, second, third, ...unpinned] = await Promise.allSettled([pins.pin(large), pins.pin(middle), pins.pin(small), pins.unpin(large.id), pins.unpin(middle.id)]);
   t.match(first, { value: 'coming' });
-  t.match(second, { reason: { code: 'TOO_LARGE', message: /0\.3 MB are pinned/ } });
+  t.match(second, { reason: { code: 'TOO_LARGE', message: /0\.3 MB is pinned/ } });
   t.match(third, { value: 'coming' });
   t.match(unpinned, [{ value: true }, { value: false }], 'in the order that they were asked for');
   t.same([...pins.all.keys()], [small.id]);

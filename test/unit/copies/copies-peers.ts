@@ -126,7 +126,8 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
   const file = wav({ seconds: 1, frequency: 400, tags: tags('Only here') });
   await writeFile(join(one.music, 'x.wav'), file);
   const a = await start(t, one, { name: 'a' });
-  t.match(await command(one, 'network', 'set', 'copies', '1'), { code: 0, stdout: /^no copies are made/ });
+  await until('a has scanned its song', SOON_MS, () => songsOf(a), ({ length }) => length === 1);
+  t.match(await command(one, 'network', 'set', 'copies', '1'), { code: 0, stdout: /^Songs will no longer be copied/ });
   t.match(await command(one, 'network', 'set', 'copies', '0x2'), { code: 2, stderr: /from 1 to 8/ });
   const interrupted = async (...args: readonly string[]): Promise<{ readonly code: number | null; readonly stdout: string }> => {
     const child = spawn(process.execPath, [PROGRAM, 'leave', ...args, '--data', one.data], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -139,18 +140,18 @@ t.test('who leaves is told when all it had is elsewhere, and nobody copies where
     await (await a.core.session()).copies.setLeaving(false);
     return { code, stdout };
   };
-  t.match(await interrupted(), { code: 1, stdout: /1 song .*still only here\nno longer waiting; this machine still says that it leaves/ }, 'nobody switches it off by mistake');
+  t.match(await interrupted(), { code: 1, stdout: /1 song .*still only on this computer\nStopped waiting, but this computer is still marked as leaving/ }, 'nobody switches it off by mistake');
   const { code, stdout } = await interrupted('--json');
   t.equal(code, 1);
   t.match(JSON.parse(stdout), { leaving: true, total: 1, others: 0, scanning: false });
   const b = await start(t, two, { name: 'b' });
   await until('b knows the song and the setting', SOON_MS, async () => [(await songsOf(b)).length, (await b.core.network.show()).copies], ([songs, copies]) => songs === 1 && copies === 1);
-  t.match(await command(two, 'safe', 'a'), { code: 1, stdout: /^with a 1 song would vanish .*:\n {2}Only here by Somebody\n$/ });
+  t.match(await command(two, 'safe', 'a'), { code: 1, stdout: /^Without a, 1 song would be lost .*:\n {2}Only here by Somebody\n$/ });
   t.match(await command(one, 'events', '--json'), { stdout: /"setting":"copies"/ });
   const left = await command(one, 'leave');
-  t.match(left, { code: 0, stdout: /can be switched off\n$/ });
-  t.match(await command(two, 'safe', 'a'), { code: 0, stdout: /^by what is known now nothing would vanish with a\n/ });
-  t.match(await command(one, 'leave', '--cancel'), { code: 0, stdout: 'this machine stays\n' });
+  t.match(left, { code: 0, stdout: /safe to switch it off\.\n$/ });
+  t.match(await command(two, 'safe', 'a'), { code: 0, stdout: /^Right now, no songs would be lost without a\.\n/ });
+  t.match(await command(one, 'leave', '--cancel'), { code: 0, stdout: 'Cancelled. This computer is staying in the network.\n' });
   await a.stop();
   const [song] = await songsOf(b);
   t.equal(song?.machines, 1);
@@ -194,11 +195,11 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   const [a, b] = [await start(t, one), await start(t, two)];
   await (await a.core.session()).copies.setCopies(1);
   await until('b knows them', SOON_MS, () => songsOf(b), (songs) => songs.length === 2);
-  t.match(await command(two, 'pin'), { code: 0, stdout: /^no song is pinned here/ });
+  t.match(await command(two, 'pin'), { code: 0, stdout: /^No songs are pinned/ });
   t.match(await command(two, 'pin', 'nothing'), { code: 4, stderr: /no song matches/ });
-  t.match(await command(two, 'pin', ''), { code: 2, stderr: /say words of the song/ }, 'a search for nothing finds everything');
-  t.match(await command(two, 'pin', 'rain', 'song'), { code: 0, stdout: /Rain song is on its way/ });
-  t.match(await command(one, 'pin', 'rain', 'song'), { code: 0, stdout: /is in a music folder of this machine/ });
+  t.match(await command(two, 'pin', ''), { code: 2, stderr: /specify search terms/ }, 'a search for nothing finds everything');
+  t.match(await command(two, 'pin', 'rain', 'song'), { code: 0, stdout: /Rain song\. It is being downloaded/ });
+  t.match(await command(one, 'pin', 'rain', 'song'), { code: 0, stdout: /already in a music folder on this computer/ });
   await until('it is here', SOON_MS, async () => (await b.core.session()).copies.pins(), ([pin]) => pin?.state === 'here');
   await Promise.all([a.stop(), b.stop()]);
   let again = await start(t, two);
@@ -218,7 +219,7 @@ t.test('a pinned song is there without its owner, also after a restart', { buffe
   again = await start(t, two);
   t.same(await pinsAndSongs(again), [1, 1], 'and it is there for whoever comes back');
   t.match(await (await again.core.session()).copies.pins(), [{ title: 'Rain song', state: 'here' }]);
-  t.match(await command(two, 'unpin', 'rain'), { code: 0, stdout: 'Rain song is no longer pinned\n' });
+  t.match(await command(two, 'unpin', 'rain'), { code: 0, stdout: 'Unpinned Rain song\n' });
   t.match(await command(two, 'unpin', 'rain'), { code: 4 });
   t.ok((await songsOf(again)).some(({ providers }) => providers.includes(again.core.id)));
   await again.stop();

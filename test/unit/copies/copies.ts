@@ -4,11 +4,12 @@ import t from 'tap';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { COPIES_MAX, COPIES_QUEUED_MAX, HEALS_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX, SERVICE_MESSAGE_BYTES_MAX } from '../../../lib/limits.ts';
 import { BACKOFF_MS, BACKOFF_MS_MAX, BUSY_MS, Copier, type CopierEffect, type CopierInput, type Job, REFUSED_MS, REST_MS_MAX, TRIES } from '../../../peer/copies/copier.ts';
-import { type Holders, keptWithout, worthOf } from '../../../peer/copies/judge.ts';
+import { keptWithout, worthOf } from '../../../peer/copies/judge.ts';
 import { Mending } from '../../../peer/copies/mending.ts';
 import { compareLacking, type Lacking, pageOf, place, type Target } from '../../../peer/copies/placement.ts';
 import { createRounds, LATE_MS, LATER_MS, LATER_MS_MAX, QUIET_MS, REST_FACTOR, REST_MS_MIN, type RoundsInput, SOON_MS, step } from '../../../peer/copies/rounds.ts';
 import { pack } from '../../../peer/services/messages.ts';
+import type { Holders } from '../../../storage/library/song-view.ts';
 
 const MB = 1_000_000;
 const DAY_MS = 86_400_000;
@@ -575,7 +576,7 @@ t.test('of what is missing pins are sought first, then what lacks its edges alon
   const name = (payload: PayloadId): string => ['part', 'bare', 'pinned', 'whole'][[part, bare, pinned, whole].indexOf(payload)] as string;
   const mending = new Mending({
     cache: { complete: (payload) => payload === bare || payload === whole, filesOf: (payload) => (payload === bare ? [] : [randomId<FileId>()]), has: () => true, payloads: () => [part, bare, pinned, whole] },
-    catalog: { song: async (id) => ({ id }) as never },
+    catalog: { encoding: async (id) => ({ id }) as never },
     copying: { want: ({ payload }) => sought.push(name(payload)) },
     keeping: { find: async (payload) => payload as string as SongId },
     pins: { has: (payload) => payload === pinned, seek: async () => void sought.push('pins'), seekPayload: async (payload) => void sought.push(name(payload)) },

@@ -76,9 +76,9 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     clock: systemClock,
     catalog: {
       settled: async () => undefined,
-      async *walk() {
+      async *encodings(isWanted) {
         it.rounds += 1;
-        yield [...songs.values()];
+        yield [...songs.values()].filter(isWanted).map((song) => ({ ...song, names: song.shown.description.tags }));
       },
     },
     machines: {

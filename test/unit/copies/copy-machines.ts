@@ -7,6 +7,7 @@ import { GRACE_MS, Machines } from '../../../peer/copies/machines.ts';
 import { type Counted, Survey } from '../../../peer/copies/survey.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
+import { deleteSong, emptyLibrary, putSong } from '../../fixtures/library.ts';
 
 const [SELF, ANN, BEN] = ['0', 'a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId];
 
@@ -57,24 +58,28 @@ t.test('who is known and was not heard yet counts for a moment after the start, 
   t.same([machines.counts(ANN), over], [false, 1]);
 });
 
-function surveyOf(songs: readonly Song[], walkMs = 0, gate: () => Promise<void> = async () => undefined) {
-  let now = 0;
-  let walks = 0;
+function surveyOf(songs: readonly Song[], loaded: Promise<void> = Promise.resolve()) {
+  const library = emptyLibrary();
+  for (const song of songs) putSong(library, song);
+  let isLoaded = false;
+  const settled = loaded.then(() => void (isLoaded = true));
   const survey = new Survey({
     catalog: {
-      async *walk() {
-        walks += 1;
-        await gate();
-        now += walkMs;
-        yield songs;
+      settled: () => settled,
+      complete: () => settled,
+      get holderCounts() {
+        return isLoaded ? library.holderCounts : undefined;
+      },
+      async *encodings(isWanted) {
+        const all = [...library.encodings(isWanted)];
+        for (let i = 0; i < all.length; i += 100) yield all.slice(i, i + 100);
       },
     },
     machines: { lives: () => true, stays: () => true },
     wanted: () => 2,
     staying: () => 3,
-    clock: { now: () => now, wall: () => 0 },
   });
-  return { survey, pass: (ms: number) => (now += ms), walks: () => walks };
+  return { survey, library };
 }
 
 const songOf = (title: string, ...owners: readonly PeerId[]): Song => {
@@ -90,51 +95,25 @@ const BOTH: Counted = {
   machines: new Map([[ANN, { songs: 2, only: 1 }], [BEN, { songs: 1, only: 0 }]]),
 };
 
-t.test('songs are counted again when something has changed, and a large catalog at most a twentieth of the time', async (t) => {
-  const quick = surveyOf([songOf('x', ANN), songOf('y', ANN, BEN)]);
-  t.same(await quick.survey.latest(), BOTH);
-  await quick.survey.latest();
-  t.equal(quick.walks(), 1, 'nothing has changed');
-  quick.survey.changed();
-  await quick.survey.latest();
-  t.equal(quick.walks(), 2);
-  const slow = surveyOf([songOf('x', ANN)], 2_000);
-  await slow.survey.latest();
-  for (let i = 0; i < 399; i++) {
-    slow.pass(100);
-    slow.survey.changed();
-    await slow.survey.latest();
-  }
-  t.equal(slow.walks(), 1);
-  slow.pass(100);
-  await slow.survey.latest();
-  t.equal(slow.walks(), 2);
+t.test('the count follows every change of the library', async (t) => {
+  const songs = [songOf('x', ANN), songOf('y', ANN, BEN)];
+  const { survey, library } = surveyOf(songs);
+  t.same(await survey.latest(), BOTH);
+  deleteSong(library, songs[1]!.id);
+  t.has(survey.now, { songs: new Map([[1, 1]]), toDo: 1, missing: 0 });
+  t.equal(survey.now?.machines.has(BEN), false);
 });
 
-t.test('nothing is said to be safe that was not counted; who only looks in does not wait', async (t) => {
+t.test('nothing is said to be safe while the library loads, and only a decision waits for it', async (t) => {
   let open = (): void => undefined;
-  let gate = new Promise<void>((resolve) => (open = resolve));
-  const songs = [songOf('x', ANN)];
-  const { survey, walks } = surveyOf(songs, 2_000, () => gate);
+  const { survey } = surveyOf([songOf('x', ANN), songOf('y', ANN, BEN)], new Promise((resolve) => (open = resolve)));
   // its own timers keep no process alive
   const alive = setInterval(() => undefined, 1_000);
   t.teardown(() => clearInterval(alive));
-  t.equal(survey.last, undefined);
-  t.equal(await survey.latest(), undefined, 'the first count is not over');
+  t.same([survey.now, await survey.latest()], [undefined, undefined]);
   const asked = survey.fresh();
-  songs.push(songOf('y', ANN, BEN));
   open();
   t.same(await asked, BOTH);
-  t.same([await survey.latest(), survey.last, await survey.fresh()], [BOTH, BOTH, BOTH]);
-  const before = walks();
-  gate = new Promise<void>((resolve) => (open = resolve));
-  songs.pop();
-  survey.changed();
-  t.same([await survey.latest(), survey.last], [BOTH, BOTH], 'the last count, at most a twentieth of the time counted anew');
-  t.equal(walks(), before);
-  const now = survey.fresh();
-  open();
-  t.has(await now, { songs: new Map([[1, 1]]), toDo: 1, missing: 0 }, 'but who decides by it waits');
 });
 
 t.test('a list of what would vanish is bounded and in order of titles, its sum is not', async (t) => {

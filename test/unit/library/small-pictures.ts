@@ -1,5 +1,6 @@
 // Covers in the size that a page asks for, with `sharp` and without it.
 import t from 'tap';
+import { PictureDecoder } from '../../../peer/library/picture-decoder.ts';
 import { pictureTypeOf } from '../../../peer/library/picture-type.ts';
 import { SmallPictures } from '../../../peer/library/thumbnails.ts';
 
@@ -72,7 +73,7 @@ t.test('one core is left to the music, where there are two', async (t) => {
       },
     });
     const load = async () => maker as never;
-    const small = new SmallPictures(load, cores);
+    const small = new SmallPictures(new PictureDecoder(load, cores));
     await Promise.all(['a', 'b', 'c', 'd'].map((id) => small.get(id, 100, async () => whole)));
     return most;
   };
@@ -80,7 +81,7 @@ t.test('one core is left to the music, where there are two', async (t) => {
 });
 
 t.test('without sharp the whole picture is sent, and what is missing is asked for again', async (t) => {
-  const small = new SmallPictures(async () => undefined);
+  const small = new SmallPictures(new PictureDecoder(async () => undefined));
   const whole = Buffer.from('a picture');
   t.equal(await small.get('a', 100, async () => null), null);
   t.equal(await small.get('a', 100, async () => whole), whole);
@@ -93,6 +94,7 @@ t.test('the type of a picture is that of its bytes', async (t) => {
     'RIFF\n\n\n\nWEBP': 'image/webp',
     GIF89a: 'image/gif',
     '<svg>': undefined,
+    'BMW service notes, 2024': undefined,
     '': undefined,
   };
   for (const [start, type] of Object.entries(types))

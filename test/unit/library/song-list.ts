@@ -4,11 +4,11 @@ import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import type { Tags } from '../../../lib/music/song.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import { SongList, type SongListQuery } from '../../../peer/library/song-list.ts';
-import { Library } from '../../../storage/library/library.ts';
 import { SongIndex } from '../../../storage/library/search/song-index.ts';
 import { SongOrders } from '../../../storage/library/song-orders.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
+import { deleteSong, emptyLibrary, putSong } from '../../fixtures/library.ts';
 
 const [self, other] = ['peer', 'other'].map((name) => contentId<PeerId>(name)) as [PeerId, PeerId];
 
@@ -23,7 +23,7 @@ class House {
   readonly songs = new Map<SongId, Song>();
   readonly index = new SongIndex();
   readonly orders = new SongOrders(this.index);
-  readonly library = new Library();
+  readonly library = emptyLibrary();
   readonly plays = new Map<SongId, number>();
   readonly loved = new Set<SongId>();
   readonly hidden: { what: 'song' | 'artist'; id: string; name: string; at: number }[] = [];
@@ -61,16 +61,14 @@ class House {
     const addedSeconds = addedMs / 1_000;
     this.songs.set(id, song);
     this.index.put({ id, ...description.tags, durationMs, addedSeconds });
-    this.library.put(song);
-    this.list.catalogChanged();
+    putSong(this.library, song);
     return id;
   }
 
   delete(id: SongId): void {
     this.songs.delete(id);
     this.index.delete(id);
-    this.library.delete(id);
-    this.list.catalogChanged();
+    deleteSong(this.library, id);
   }
 
   page(query: Partial<SongListQuery> = {}, page = { limit: 1_000, offset: 0 }) {

@@ -36,6 +36,7 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import { fillCache } from '../../fixtures/made-song.ts';
 import { ManualAlarms } from '../../fixtures/manual-alarms.ts';
 import { served } from '../../fixtures/served.ts';
+import { until } from '../../lab/until.ts';
 
 const MiB = 1024 * 1024;
 const peerId = (n: number): PeerId => String(n).padStart(32, '0') as PeerId;
@@ -252,6 +253,19 @@ t.test('a fetched song is complete in the cache and served on to a third', async
   t.ok((await collect(third.payloads.open(rangeOf(song)))).equals(song.bytes));
 });
 
+t.test('a reader of one part caches only as far ahead as it asks', async (t) => {
+  const song = makeSong(200 * CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song);
+  listener.crowd.links = [link(1, holder)];
+  const range = rangeOf(song, 100 * CHUNK_BYTES, 101 * CHUNK_BYTES);
+  await collect(listener.payloads.open({ ...range, aheadBytes: 9 * CHUNK_BYTES }));
+  const cached = async (): Promise<number[]> =>
+    [...Array(200).keys()].filter((index) => listener.cache.hasChunk(song.payload, index));
+  const { value } = await until('the part is cached', 30_000, cached, ({ length }) => length >= 10);
+  t.same(value, [100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
+  t.ok(await listener.payloads.fill(range), 'the rest can still be fetched');
+});
+
 t.test('a provider that dies in mid-song is replaced without a byte twice or missing', async (t) => {
   const song = makeSong(40 * CHUNK_BYTES + 77);
   const { listener, holder } = await pair(t, song);
@@ -364,6 +378,21 @@ t.test('a provider that hangs is relieved by another', async (t) => {
   t.ok(performance.now() - started < 8_000, 'in less than the ten seconds of a request');
   t.strictSame(listener.liars, [], 'being slow is no lie');
   t.ok(listener.stats.hedges > 0, 'and what was asked twice is counted');
+});
+
+t.test('a listener whose timers always fire late still turns to another provider', async (t) => {
+  const alarms = new ManualAlarms();
+  const song = makeSong(CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song, { alarms });
+  const hanging = link(1, holder, (method, params, honest, signal) => (method === 'chunk' ? never(method, params, honest, signal) : honest()));
+  listener.crowd.links = [hanging, link(2, holder)];
+  const reading = collect(listener.payloads.open(rangeOf(song)));
+  while (!hanging.asked.some(([method]) => method === 'chunk')) await alarms.pass(0);
+  await alarms.pass(100);
+  t.equal(listener.stats.hedges, 0, 'after a single pause, the answer may just be waiting to be read');
+  await alarms.pass(100);
+  t.equal(listener.stats.hedges, 1);
+  if (listener.stats.hedges > 0) t.ok((await reading).equals(song.bytes));
 });
 
 t.test('two readers of one song share what is under way', async (t) => {

@@ -126,7 +126,7 @@ t.test('music apps', { skip }, async (t) => {
     const answer = await json(
       await call('getTranscodeDecision', { mediaId: id, mediaType: 'song' }, { method: 'POST', body }),
     );
-    const errorReason = 'ffmpeg is not installed on this machine';
+    const errorReason = 'ffmpeg is not installed on this computer';
     t.match(answer, { transcodeDecision: { canDirectPlay: false, canTranscode: false, errorReason } });
     t.notOk((await extensions(call)).includes('transcodeOffset'));
   });

@@ -1,0 +1,118 @@
+// Albums and artists as clients see them.
+import type { AlbumJson, ArtistJson } from '../../lib/api/library.ts';
+import { type Album, type Artist, withVersions } from '../../storage/library/album-artist-genre.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { mostUsed } from '../../storage/library/most-used.ts';
+import { VARIOUS_ARTISTS } from '../../storage/library/names.ts';
+import { perVersion } from '../../storage/library/per-version.ts';
+import { uuidOf } from './extended-tags-json.ts';
+
+/** The text that most songs have; undefined if none has one. */
+function mostCommon(texts: readonly (string | undefined)[]): string | undefined {
+  const counts = new Map<string, number>();
+  for (const text of texts) if (text) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return mostUsed(counts) || undefined;
+}
+
+function union(lists: readonly (readonly string[] | undefined)[]): string[] | undefined {
+  const texts = [...new Set(lists.flatMap((list) => list ?? []))].sort();
+  return texts.length > 0 ? texts : undefined;
+}
+
+type Present<T> = { [Key in keyof T]?: NonNullable<T[Key]> };
+
+const present = <T extends object>(fields: T): Present<T> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Present<T>;
+
+/** Shared by the many albums that have no optional field. */
+const NOTHING = {};
+
+/** The optional fields, as far as the tags of any encoding have them. */
+function releaseOf(album: Album): Partial<AlbumJson> {
+  const songs = [...album.songs].flatMap(withVersions).filter((song) => song.album !== undefined);
+  const tags = [...new Set(songs.map((song) => song.albumTags))];
+  const common = (field: 'release' | 'version' | 'releaseDate' | 'originalReleaseDate'): string | undefined =>
+    mostCommon(songs.map(({ albumTags }) => albumTags[field]));
+  const titled = songs.filter(({ albumTags }) => albumTags.discTitle);
+  const discTitles = [...new Set(titled.map(({ disc }) => disc || 1))]
+    .sort((a, b) => a - b)
+    .map((disc) => ({
+      disc,
+      title: mostCommon(titled.map((song) => ((song.disc || 1) === disc ? song.albumTags.discTitle : undefined))) ?? '',
+    }));
+  const release = present({
+    sortName: album.sortName || undefined,
+    musicBrainzId: uuidOf(common('release') ?? '') || undefined,
+    isCompilation: album.facts.artist === VARIOUS_ARTISTS || tags.some((each) => each.isCompilation) || undefined,
+    version: common('version'),
+    releaseDate: common('releaseDate'),
+    originalReleaseDate: common('originalReleaseDate'),
+    releaseTypes: union(tags.map((each) => each.releaseTypes)),
+    recordLabels: union(tags.map((each) => each.recordLabels)),
+    moods: union(tags.map((each) => each.moods)),
+    explicitStatus: (['explicit', 'clean'] as const).find((status) => tags.some((each) => each.explicit === status)),
+    discTitles: discTitles.length > 0 ? discTitles : undefined,
+  });
+  return Object.keys(release).length > 0 ? release : NOTHING;
+}
+
+/** An album's totals are replaced whenever it changes, so they serve as the key of this cache. */
+const releases = new WeakMap<Album['totals'], Partial<AlbumJson>>();
+
+export function toAlbumJson(album: Album): AlbumJson {
+  const { id, name, songs, facts, totals } = album;
+  let release = releases.get(totals);
+  if (release === undefined) releases.set(totals, (release = releaseOf(album)));
+  const genres = [...totals.genres].map((genre) => genre.name);
+  const json: AlbumJson = {
+    id,
+    name,
+    artist: facts.artist,
+    artists: [...totals.artists].map((artist) => ({ id: artist.id, name: artist.name })),
+    year: facts.year,
+    genres: genres.length > 1 ? genres.sort() : genres,
+    songs: songs.size,
+    durationMs: totals.durationMs,
+    sizeBytes: totals.sizeBytes,
+    addedAtMs: facts.addedSeconds * 1_000,
+    addedBy: facts.addedBy ?? null,
+    cover: facts.cover || null,
+  };
+  return release === NOTHING ? json : Object.assign(json, release);
+}
+
+/** Describing an artist takes a pass over their songs, and apps ask for all artists at once. */
+const artistsOf = perVersion(() => new Map<Artist, ArtistJson>());
+
+export function toArtistJson(artist: Artist, library: Library): ArtistJson {
+  const known = artistsOf(library);
+  if (!known.has(artist)) known.set(artist, describeArtist(artist));
+  return known.get(artist) as ArtistJson;
+}
+
+function describeArtist(artist: Artist): ArtistJson {
+  const { id, name, sort, sortName, albums, songs } = artist;
+  const [latest] = [...albums.keys()]
+    .filter(({ facts }) => facts.cover !== '')
+    .sort((a, b) => b.facts.year - a.facts.year || (a.id < b.id ? -1 : 1));
+  let otherSongs = 0;
+  const musicBrainzIds: (string | undefined)[] = [];
+  for (const { album, artists, credit } of songs) {
+    if (album === undefined && artists[0]?.of === artist) otherSongs += 1;
+    if (credit.ids?.length === artists.length)
+      musicBrainzIds.push(credit.ids[artists.findIndex(({ of }) => of === artist)]);
+  }
+  return {
+    id,
+    name,
+    albums: albums.size,
+    songs: songs.size,
+    otherSongs,
+    cover: latest?.facts.cover ?? null,
+    sort,
+    ...present({
+      sortName: sortName || undefined,
+      musicBrainzId: uuidOf(mostCommon(musicBrainzIds) ?? '') || undefined,
+    }),
+  };
+}

@@ -36,9 +36,11 @@ export function chartsOf(
   let durationMs = 0;
   for (const [profile, history] of histories) {
     for (const [id, all] of history) {
-      const song = library.song(id);
-      const times = all.filter((at) => at >= from && at < to).length;
-      if (times === 0 || song === undefined) continue;
+      let times = 0;
+      // Times are in order, so a chart of this month doesn't look at earlier years.
+      for (let i = all.length - 1; i >= 0 && (all[i] as number) >= from; i--) if ((all[i] as number) < to) times += 1;
+      const song = times === 0 ? undefined : library.song(id);
+      if (song === undefined) continue;
       plays += times;
       durationMs += times * song.durationMs;
       songs.add(id, profile, times);

@@ -1,5 +1,6 @@
-// Everybody's mixes of today. The holder of the role `recommendations` makes them each morning. Whoever is asked before
-// that, or while no machine holds the role that can, makes them at once.
+// Everybody's mixes of today. The holder of the role `recommendations` makes them each morning, or when another
+// computer asks for them. While no holder can, the computer that needs them makes them itself.
+import { LRUCache } from 'lru-cache';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -18,6 +19,10 @@ export interface DailyMixesOptions {
   };
   /** Makes the mixes of a person for a day. */
   readonly make: (profile: Profile, day: string) => Promise<readonly Mix[]>;
+  /** Asks the holder of the role for them. Resolves with undefined if they have to be made here. */
+  readonly fetch: (profile: Profile, edition: string) => Promise<readonly Mix[] | undefined>;
+  /** Changes when it is worth making empty or early mixes again. */
+  readonly circumstances: (profile: Profile) => Promise<string>;
   /** Whether enough is known of the music for mixes that may stay all day. */
   readonly isReady: () => boolean;
   readonly wall: () => WallClock;
@@ -28,6 +33,7 @@ export interface DailyMixesOptions {
 
 /** Start of a day of mixes. A listener at midnight still has the evening's. */
 const DAY_BEGINS_MS: Millis = 4 * 3_600_000;
+const PEOPLE_KEPT = 100;
 const LOOK_MS: Millis = 10 * 60_000;
 
 /** Day that a moment belongs to, by the clock of this machine, as 2026-12-24. */
@@ -45,7 +51,8 @@ interface Edition {
 
 export class DailyMixes {
   readonly #options: DailyMixesOptions;
-  readonly #making = new Map<string, Promise<readonly Mix[]>>();
+  /** The latest mixes of each person, since empty and early ones are not stored. */
+  readonly #kept = new LRUCache<Profile, { state: string; mixes: Promise<readonly Mix[]> }>({ max: PEOPLE_KEPT });
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: DailyMixesOptions) {
@@ -69,14 +76,41 @@ export class DailyMixes {
   }
 
   async of(profile: Profile): Promise<{ readonly day: string; readonly mixes: readonly Mix[] }> {
+    const when = await this.#editionOf(profile);
+    return { day: when.day, mixes: await this.#find(profile, when, this.#options.fetch) };
+  }
+
+  /** Mixes for another computer. Undefined if it wants another edition than this one would make: one of the two may
+   *  not know yet that the history was cleared. */
+  async serve(profile: Profile, edition: string): Promise<readonly Mix[] | undefined> {
+    const when = await this.#editionOf(profile);
+    return when.edition === edition ? this.#find(profile, when) : undefined;
+  }
+
+  async #editionOf(profile: Profile): Promise<Edition> {
     const { people, wall } = this.#options;
     await people.settled();
     const day = dayAt(wall());
     const { counts, clearedAt } = people.plays.historyOf(profile);
     // whoever clears their history, or keeps it to themselves, gets others at once
-    const edition = `${day} ${clearedAt}${counts ? '' : ' alone'}`;
-    const mixes = (await this.#stored(profile, edition)) ?? (await this.#makeOnce(profile, { day, edition }));
-    return { day, mixes };
+    return { day, edition: `${day} ${clearedAt}${counts ? '' : ' alone'}` };
+  }
+
+  async #find(profile: Profile, when: Edition, fetch?: DailyMixesOptions['fetch']): Promise<readonly Mix[]> {
+    const stored = await this.#stored(profile, when.edition);
+    if (stored) return stored;
+    const { circumstances, isReady } = this.#options;
+    const state = `${when.edition} ${await circumstances(profile)} ${isReady()}`;
+    const kept = this.#kept.get(profile);
+    if (kept?.state === state) return kept.mixes;
+    const fetched = await fetch?.(profile, when.edition);
+    // Another request may have begun to make them in the meantime.
+    const begun = this.#kept.get(profile);
+    if (begun?.state === state) return begun.mixes;
+    const mixes = fetched ? Promise.resolve(fetched) : this.#make(profile, when);
+    this.#kept.set(profile, { state, mixes });
+    mixes.catch(() => this.#kept.delete(profile));
+    return mixes;
   }
 
   async #stored(profile: Profile, edition: string): Promise<readonly Mix[] | undefined> {
@@ -85,20 +119,12 @@ export class DailyMixes {
     return mixesOf(edition, operations);
   }
 
-  #makeOnce(profile: Profile, when: Edition): Promise<readonly Mix[]> {
-    const key = `${when.edition} ${profile}`;
-    const known = this.#making.get(key);
-    if (known) return known;
-    const making = this.#make(profile, when).finally(() => this.#making.delete(key));
-    this.#making.set(key, making);
-    return making;
-  }
-
   async #make(profile: Profile, { day, edition }: Edition): Promise<readonly Mix[]> {
     const { make, isReady, write, onError } = this.#options;
+    const wasReady = isReady();
     const mixes = await make(profile, day);
     const changes = mixes.map((mix, number) => ({ key: mixKey(profile, number), value: encodeMix(edition, mix) }));
-    if (changes.length > 0 && isReady()) await write(changes).catch(onError);
+    if (changes.length > 0 && wasReady) await write(changes).catch(onError);
     return mixes;
   }
 }

@@ -21,6 +21,8 @@ export interface DescribingOptions {
   readonly store: Pick<SoundStore, 'get' | 'put'>;
   /** Songs that any machine has described already. */
   readonly sounds: Sounds;
+  /** Resolves when `sounds` is complete. */
+  readonly loaded?: () => Promise<void>;
   readonly lives: (peer: PeerId) => boolean;
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
   readonly idle: Idle;
@@ -110,6 +112,7 @@ export class Describing {
 
   async #describeAll(): Promise<void> {
     const { makeReader, delayMs = LOOK_AGAIN_MS } = this.#options;
+    await this.#options.loaded?.();
     const readers = Array.from({ length: Math.min(READERS_MAX, availableParallelism()) }, makeReader);
     const closed = (): Promise<unknown> => Promise.all(readers.map((reader) => reader.close()));
     this.#stop.signal.addEventListener('abort', closed, { once: true });

@@ -12,7 +12,7 @@ import type { Mix } from './mixes.ts';
 
 /** Kinds by their numbers in a record. New ones are appended. */
 const KINDS = ['artist', 'forgotten', 'together', 'new', 'genre'] as const;
-const EDITION_CHARACTERS_MAX = 64;
+export const EDITION_CHARACTERS_MAX = 64;
 
 const check = checker('BAD_OPERATION');
 
@@ -30,7 +30,7 @@ export const encodeMix = (edition: string, { kind, about, times, songs, like }: 
   ]);
 
 /** Undefined for mixes of newer versions. */
-function decodeMix(value: Value): { readonly edition: string; readonly mix: Mix } | undefined {
+export function decodeMix(value: Value): { readonly edition: string; readonly mix: Mix } | undefined {
   const songsIn = (ids: unknown): SongId[] => check.list(ids).map((song) => check.id<SongId>(song));
   try {
     const [edition, kind, about, times, songs, like] = check.list(

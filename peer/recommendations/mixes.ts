@@ -3,12 +3,12 @@ import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
 import { type Random, seededRandom } from '../../lib/random.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Artist, LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { VARIOUS_ARTISTS } from '../../storage/library/names.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/profile.ts';
 import { draw, loosened, shuffled } from './chance.ts';
+import type { Track, TrackArtist } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import { type Reason, reasonFor } from './reasons.ts';
 import { varied } from './variety.ts';
@@ -24,8 +24,17 @@ export interface Mix {
   readonly like: readonly SongId[];
 }
 
+/** What is known of the person's listening. */
+export interface Taste {
+  readonly times: TimesOfSongs;
+  /** When the person liked each song, the latest first. */
+  readonly likes: ReadonlyMap<SongId, WallClock>;
+  /** The songs played by each other person who shares their listening. */
+  readonly others: ReadonlyMap<Profile, Pick<ReadonlySet<SongId>, 'has'>>;
+}
+
 export interface MixOptions {
-  readonly people: Pick<People, 'plays' | 'stars'>;
+  readonly taste: Taste;
   readonly sources: Sources;
   readonly now: WallClock;
   /** Number of the day, which chance depends on. */
@@ -36,7 +45,7 @@ export interface MixOptions {
 
 const SONGS = 25;
 /** Shorter lists are no mix. */
-const SONGS_MIN = 8;
+export const SONGS_MIN = 8;
 const MIXES = 5;
 const ARTISTS = 2;
 const GENRES = 3;
@@ -51,13 +60,20 @@ const LONG_AGO_MS = 60 * DAY_MS;
 /** Plays that make an artist the one of the week, or a song a favourite. */
 const OFTEN = 3;
 
+export function tasteOf(profile: Profile, { plays, stars }: Pick<People, 'plays' | 'stars'>) {
+  return {
+    times: plays.shared(profile).get(profile) ?? new Map(),
+    likes: new Map(stars.of(profile).map(({ song, at }) => [song, at])),
+    others: new Map([...plays.shared()].filter(([other]) => other !== profile)),
+  } satisfies Taste;
+}
+
 /** Other work gets its turn between two mixes: in a large library each takes some 50 ms. */
 export async function mixesFor(profile: Profile, options: MixOptions): Promise<Mix[]> {
-  const { people, day } = options;
-  const times = people.plays.shared().get(profile) ?? new Map();
+  const { taste, day } = options;
   const letters = [...profile].map((letter) => letter.codePointAt(0) ?? 0);
   const random = seededRandom(letters.reduce((sum, letter) => (sum * 31 + letter) % 2 ** 31, day));
-  const person = { ...options, profile, times, random };
+  const person = { ...options, ...taste, random };
   const mixes: Mix[] = [];
   const add = async (makers: Iterable<() => Mix | undefined>, most = MIXES): Promise<void> => {
     const end = Math.min(MIXES, mixes.length + most);
@@ -80,7 +96,11 @@ export async function mixesFor(profile: Profile, options: MixOptions): Promise<M
 export function reasonIn(
   { kind, about, like }: Mix,
   song: SongId,
-  { profile, people, sources }: Pick<MixOptions, 'people' | 'sources'> & { readonly profile: Profile },
+  {
+    profile,
+    people,
+    sources,
+  }: { readonly profile: Profile; readonly people: Pick<People, 'plays'>; readonly sources: Sources },
 ): Reason {
   if (kind === 'genre') return { kind: 'genre' };
   if (kind === 'together') return { kind: 'both', person: about as Profile };
@@ -90,18 +110,21 @@ export function reasonIn(
   return like.includes(song) ? { kind: 'artist', song } : reasonFor(song, like, sources);
 }
 
-interface Person extends MixOptions {
-  readonly profile: Profile;
-  readonly times: TimesOfSongs;
+interface Person extends MixOptions, Taste {
   readonly random: Random;
 }
 
 const isWanted =
   ({ unwanted, sources: { isHere } }: Person) =>
-  (song: LibrarySong): boolean =>
+  (song: Track): boolean =>
     !unwanted.has(song.id) && isHere(song);
 
-const ordered = (songs: readonly LibrarySong[], { random }: Person, count = SONGS): SongId[] =>
+/** The recordings of some tracks, each once. */
+const recordingsOf = (tracks: Iterable<Track>, { sources: { library } }: Person): SongId[] => [
+  ...new Set(Array.from(tracks, ({ id }) => library.recordings.idOf(id))),
+];
+
+const ordered = (songs: readonly Track[], { random }: Person, count = SONGS): SongId[] =>
   varied(shuffled(songs, random), { count }).map(({ id }) => id);
 
 /** Songs that fit some others, with a few of these themselves. */
@@ -127,7 +150,7 @@ function moreLikeArtists(person: Person): (() => Mix)[] {
     now,
     sources: { library },
   } = person;
-  const artists = new Map<Artist, number>();
+  const artists = new Map<TrackArtist, number>();
   for (const [id, all] of times) {
     const plays = all.filter((at) => at > now - 7 * DAY_MS).length;
     const artist = library.song(id)?.artists[0]?.of;
@@ -141,23 +164,22 @@ function moreLikeArtists(person: Person): (() => Mix)[] {
   );
 }
 
-const likeArtist = ({ name, songs }: Artist, times: number, person: Person): Mix => {
-  const own = Array.from(songs, ({ id }) => id);
+const likeArtist = ({ name, songs }: TrackArtist, times: number, person: Person): Mix => {
+  const own = recordingsOf(songs, person);
   return { kind: 'artist', about: name, times, ...like(own, person, { own: OWN }) };
 };
 
 /** Favourites that the person has not heard for long. */
 function forgotten(person: Person): Mix {
   const {
-    profile,
-    people,
+    likes,
     times,
     now,
     sources: { library },
   } = person;
-  const loved = people.stars.of(profile).map(({ song }) => song);
+  const loved = [...likes.keys()];
   const often = [...times].flatMap(([song, all]) => (all.length >= OFTEN ? [song] : []));
-  const lastAt = (song: SongId): WallClock => times.get(song)?.at(-1) ?? people.stars.at(profile, song) ?? now;
+  const lastAt = (song: SongId): WallClock => times.get(song)?.at(-1) ?? likes.get(song) ?? now;
   const old = [...new Set([...loved, ...often])].filter((song) => lastAt(song) < now - LONG_AGO_MS);
   const songs = old.flatMap((id) => library.song(id) ?? []).filter(isWanted(person));
   return { kind: 'forgotten', about: '', times: 0, songs: ordered(songs, person), like: [] };
@@ -166,13 +188,11 @@ function forgotten(person: Person): Mix {
 /** Songs that the person and the one who listens most alike have both played. */
 function together(person: Person): Mix | undefined {
   const {
-    profile,
-    people,
+    others,
     times,
     sources: { library },
   } = person;
-  const others = [...people.plays.shared()].filter(([other]) => other !== profile);
-  const common = others.map(([other, theirs]) => ({
+  const common = [...others].map(([other, theirs]) => ({
     other,
     songs: [...times.keys()].filter((song) => theirs.has(song)),
   }));
@@ -184,9 +204,9 @@ function together(person: Person): Mix | undefined {
 
 /** Songs that the person never played, close to what they play most. */
 function neverPlayed(person: Person): Mix | undefined {
-  const { times, people, profile } = person;
+  const { times, likes } = person;
   const most = [...times].sort((a, b) => b[1].length - a[1].length).map(([song]) => song);
-  const loved = people.stars.of(profile).map(({ song }) => song);
+  const loved = [...likes.keys()];
   const taste = [...new Set([...loved.slice(0, TASTE.all / 2), ...most])];
   if (taste.length === 0) return undefined;
   return { kind: 'new', about: '', times: 0, ...like(taste, person, { without: new Set(times.keys()) }) };
@@ -208,8 +228,10 @@ function ofGenres(person: Person): (() => Mix)[] {
   } = person;
   const genres = library.genres.filter(({ songs }) => songs >= SONGS_MIN);
   return draw(genres, 2 * GENRES, random).map((genre) => () => {
-    const songs = [...library.songs].filter((song) => song.genres.some(({ of }) => of === genre));
-    const some = draw(songs.filter(isWanted(person)), CHOICE, random);
+    const tracks = [...library.songs].filter((song) => song.genres.some(({ of }) => of === genre));
+    const drawn = recordingsOf(draw(tracks.filter(isWanted(person)), CHOICE, random), person);
+    // A track may be hidden under the id of its recording.
+    const some = drawn.flatMap((id) => library.song(id) ?? []).filter(isWanted(person));
     return { kind: 'genre', about: genre.name, times: 0, songs: ordered(some, person), like: [] };
   });
 }

@@ -1,6 +1,6 @@
 // Songs that lead from one song to another, each a little less like the first and more like the last.
 import type { SongId } from '../../lib/ids.ts';
-import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import type { Track } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import type { Suggested } from './radio.ts';
 import { reasonFor } from './reasons.ts';
@@ -62,7 +62,7 @@ function stepsBySound(
 /** Without sounds, half of the songs are like the first one, and half like the last. */
 function stepsByTags({ from, to }: Ends, { count, sources, unwanted }: Options): SongId[] {
   const half = (count - 2) / 2;
-  const nearTo = (end: SongId, some: number, before: readonly LibrarySong[]): LibrarySong[] => {
+  const nearTo = (end: SongId, some: number, before: readonly Track[]): Track[] => {
     const without = new Set([from, to, ...unwanted, ...before.map(({ id }) => id)]);
     return varied(
       rank({ like: [end], without }, sources).map(({ song }) => song),

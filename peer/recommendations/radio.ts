@@ -2,8 +2,8 @@
 // machine can go on with it.
 import type { SongId } from '../../lib/ids.ts';
 import type { Random } from '../../lib/random.ts';
-import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { draw, loosened } from './chance.ts';
+import type { Track } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import { type Reason, reasonFor } from './reasons.ts';
 import { varied } from './variety.ts';
@@ -79,5 +79,5 @@ function again(
   return old.slice(0, count).map((song) => ({ song, reason: { kind: 'rest' } }));
 }
 
-const songsIn = (ids: readonly SongId[], { library }: Sources): LibrarySong[] =>
+const songsIn = (ids: readonly SongId[], { library }: Sources): Track[] =>
   ids.flatMap((song) => library.song(song) ?? []);

@@ -1,10 +1,9 @@
 // Ranks songs by how well they fit some others: one third by sound, one third by tags, and one third by what people of
-// this house hear together.
+// this house hear together. Seeds and results are recordings, named by `Recordings.idOf`.
 import type { SongId } from '../../lib/ids.ts';
 import { mix } from '../../lib/mix.ts';
-import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
-import type { Library } from '../../storage/library/library.ts';
 import { Best } from '../../storage/library/search/best.ts';
+import type { Collection, Track } from './collection.ts';
 import { between, type Direction, type Sounds } from './sounds.ts';
 import { TagLikeness } from './tag-likeness.ts';
 import type { Together } from './together.ts';
@@ -15,11 +14,13 @@ const CANDIDATES = 400;
 const SEEDS_MAX = 40;
 
 export interface Sources {
-  readonly library: Library;
+  readonly library: Collection;
   readonly sounds: Sounds;
   readonly together: Together;
   /** Whether a machine that is on seems to have a song. */
-  readonly isHere: (song: LibrarySong) => boolean;
+  readonly isHere: (song: Track) => boolean;
+  /** The songs that fill up a short ranking. Default: all of the library. */
+  readonly fillers?: () => Iterable<Track>;
 }
 
 export interface Seeds {
@@ -32,7 +33,7 @@ export interface Seeds {
 }
 
 export interface Candidate {
-  readonly song: LibrarySong;
+  readonly song: Track;
   readonly score: number;
   /** Part of the score that sound has, from 0 to 1. */
   readonly sound: number;
@@ -58,10 +59,12 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   for (const song of tags.songsOfArtists(CANDIDATES)) songs.add(song);
   const hearsAll = direction && sounds.size >= library.size * NEARLY_ALL;
   if (!hearsAll) for (const song of bestByTags(library, tags, unwanted)) songs.add(song);
-  const isWanted = (song: LibrarySong): boolean => !unwanted.has(song.id) && sources.isHere(song);
-  const wanted = new Set([...songs].flatMap((id) => library.song(id) ?? []).filter(isWanted));
+  const { recordings } = library;
+  const isWanted = (song: Track): boolean =>
+    !unwanted.has(song.id) && recordings.idOf(song.id) === song.id && sources.isHere(song);
+  const wanted = new Set([...songs].flatMap((id) => library.song(recordings.idOf(id)) ?? []).filter(isWanted));
   // in a small house, whatever is there is better than the same artist again
-  for (const song of library.songs) {
+  for (const song of wanted.size >= CANDIDATES ? [] : (sources.fillers?.() ?? library.songs)) {
     if (wanted.size >= CANDIDATES) break;
     if (isWanted(song)) wanted.add(song);
   }
@@ -96,14 +99,14 @@ function heardWith(seeds: readonly SongId[], together: Together): ReadonlyMap<So
 }
 
 /** Many songs fit equally well, as all of one genre do. Chance decides among these, the same for the same tags. */
-function bestByTags(library: Library, tags: TagLikeness, unwanted: ReadonlySet<SongId>): readonly SongId[] {
-  const songs: LibrarySong[] = [];
-  const chance = (i: number): number => mix((songs[i] as LibrarySong).titleHash ^ tags.seed);
+function bestByTags(library: Collection, tags: TagLikeness, unwanted: ReadonlySet<SongId>): readonly SongId[] {
+  const songs: Track[] = [];
+  const chance = (i: number): number => mix((songs[i] as Track).titleHash ^ tags.seed);
   const best = new Best(CANDIDATES + unwanted.size, (a, b) => chance(a) - chance(b));
   for (const song of library.songs) {
     const fit = tags.of(song);
     if (fit > 0) best.offer(-fit, songs.push(song) - 1);
   }
-  const found = best.drain().map((i) => (songs[i] as LibrarySong).id);
+  const found = best.drain().map((i) => (songs[i] as Track).id);
   return found.filter((song) => !unwanted.has(song)).slice(0, CANDIDATES);
 }

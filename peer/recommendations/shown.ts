@@ -4,7 +4,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { toSongJson } from '../library/song-json.ts';
+import { toSongsJson } from '../library/song-json.ts';
 import type { Profile } from '../user-data/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Mix } from './mixes.ts';
@@ -35,8 +35,8 @@ export class Shown {
 
   async songs(ids: Iterable<SongId>): Promise<ReadonlyMap<SongId, SongJson>> {
     const { catalog, lives } = this.#options;
-    const [songs, library] = await Promise.all([catalog.songs([...new Set(ids)]), catalog.library()]);
-    return new Map(songs.flatMap((song) => (song ? [[song.id, toSongJson(song, { library, lives })]] : [])));
+    const songs = toSongsJson([...new Set(ids)], { library: await catalog.library(), lives });
+    return new Map(songs.map((song) => [song.id as SongId, song]));
   }
 
   /** @param begin song that the others are compared with */
@@ -58,10 +58,10 @@ export class Shown {
 
 const TITLES: Readonly<Record<Mix['kind'], (name: string) => string>> = {
   artist: (name) => `More like ${name}`,
-  forgotten: () => 'Not heard for long',
+  forgotten: () => 'Forgotten favourites',
   together: (name) => `${name} and you`,
   new: () => 'New to you',
-  genre: (name) => `Some ${name}`,
+  genre: (name) => `${name} mix`,
 };
 
 export function mixJson(

@@ -1,12 +1,14 @@
 // The sound of every song that some machine has described, in one array, so that a song is compared with all others in
-// a few milliseconds.
+// a few milliseconds. Sounds are stored by encoding, and a song uses that of any encoding of its recording.
 import type { SongId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS, SOUND_PREFIX } from '../../lib/music/audio-features.ts';
-import type { OperationStore } from '../../storage/operation-store.ts';
+import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
+import { type SongRelations, UNRELATED } from '../user-data/song-relations.ts';
 import { Best } from '../../storage/library/search/best.ts';
 
 const ROWS_AT_FIRST = 1_024;
+/** Allowance for recordings that are described in several encodings. */
+const ROWS_PER_RECORDING = 2;
 /** A sound as numbers whose squares sum up to about 1. */
 export type Direction = Float32Array;
 const FULL_SCALE = 32_767;
@@ -24,17 +26,28 @@ export class Sounds {
   /** Kept from one question to the next, since a new array for each would keep the garbage collector busy. */
   #likenesses = new Float32Array(ROWS_AT_FIRST);
 
+  readonly #recordings: () => SongRelations;
+
+  constructor(recordings = (): SongRelations => UNRELATED) {
+    this.#recordings = recordings;
+  }
+
   get size(): number {
     return this.#songs.length;
   }
 
+  /** Whether this very encoding is described. */
   has(song: SongId): boolean {
     return this.#rows.has(song);
   }
 
-  /** Reads what machines have described so far. */
-  async load(store: Pick<OperationStore, 'registers'>): Promise<void> {
-    for await (const operations of store.registers(SOUND_PREFIX)) this.refresh(operations);
+  #rowOf(song: SongId): number | undefined {
+    const own = this.#rows.get(song);
+    if (own !== undefined) return own;
+    const described = this.#recordings()
+      .storedIds(song)
+      .find((id) => this.#rows.has(id));
+    return described && this.#rows.get(described);
   }
 
   /** Takes in new descriptions. One that is withdrawn stays: the song may come back, and the library knows if not.
@@ -44,7 +57,7 @@ export class Sounds {
     for (const { key, value } of operations) {
       const song = parseSoundKey(key);
       const sound = song && value && decodeSound(value);
-      if (song && sound) this.#put(song, sound);
+      if (song && sound) this.put(song, sound);
     }
     return this.size > before;
   }
@@ -54,16 +67,24 @@ export class Sounds {
     this.#songs.length = 0;
   }
 
+  /** All described encodings and their numbers, in the same order. */
+  get all(): { readonly songs: readonly SongId[]; readonly numbers: Int16Array } {
+    return { songs: this.#songs, numbers: this.#numbers.subarray(0, this.size * SOUND_NUMBERS) };
+  }
+
+  numbersOf(song: SongId): Sound | undefined {
+    const row = this.size === 0 ? undefined : this.#rowOf(song);
+    return row === undefined ? undefined : this.#numbers.subarray(row * SOUND_NUMBERS, (row + 1) * SOUND_NUMBERS);
+  }
+
   of(song: SongId): Direction | undefined {
-    const row = this.#rows.get(song);
-    if (row === undefined) return undefined;
-    const numbers = this.#numbers.subarray(row * SOUND_NUMBERS, (row + 1) * SOUND_NUMBERS);
-    return Float32Array.from(numbers, (number) => number / FULL_SCALE);
+    const numbers = this.numbersOf(song);
+    return numbers && Float32Array.from(numbers, (number) => number / FULL_SCALE);
   }
 
   /** Likeness of a song to a direction. Undefined for a song without a sound. */
   likeness(song: SongId, to: Direction): number | undefined {
-    const row = this.#rows.get(song);
+    const row = this.#rowOf(song);
     if (row === undefined) return undefined;
     let sum = 0;
     for (let i = 0, at = row * SOUND_NUMBERS; i < SOUND_NUMBERS; i++, at++)
@@ -94,20 +115,24 @@ export class Sounds {
     return found;
   }
 
-  /** The songs that sound most like a direction, the nearest first.
-   *  @param without songs that are left out */
+  /** The recordings that sound most like a direction, the nearest first.
+   *  @param without recordings that are left out */
   nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Near[] {
     const likenesses = this.#compareAll(to);
     // looking for each song in the set would take longer than all the rest
-    const best = new Best(count + without.size, (a, b) => a - b);
+    const best = new Best(ROWS_PER_RECORDING * (count + without.size), (a, b) => a - b);
     for (let row = 0; row < this.size; row++) best.offer(-(likenesses[row] as number), row);
-    const found = best
-      .drain()
-      .map((row) => ({ song: this.#songs[row] as SongId, likeness: likenesses[row] as number }));
-    return found.filter(({ song }) => !without.has(song)).slice(0, count);
+    const recordings = this.#recordings();
+    const found = new Map<SongId, Near>();
+    for (const row of best.drain()) {
+      if (found.size === count) break;
+      const song = recordings.idOf(this.#songs[row] as SongId);
+      if (!without.has(song) && !found.has(song)) found.set(song, { song, likeness: likenesses[row] as number });
+    }
+    return [...found.values()];
   }
 
-  #put(song: SongId, sound: Sound): void {
+  put(song: SongId, sound: Sound): void {
     let row = this.#rows.get(song);
     if (row === undefined) {
       // part of a longer text would keep all of it

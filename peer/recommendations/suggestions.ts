@@ -1,4 +1,5 @@
 // Suggestions in one network: similar songs, radio, mixes and charts, from what this machine knows of the house.
+// The modules behind it work on recordings, so every id that comes in is replaced by the one that stands for it.
 import type { ChartsJson, MixesJson, MixJson, SuggestionJson } from '../../lib/api/recommendations.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -15,21 +16,28 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 import { SoundStore } from '../../storage/sound-store.ts';
 import { SoundReader } from '../../storage/sound/sound-reader.ts';
 import type { Change } from '../replication/transaction.ts';
+import type { ProcessService } from '../services/process-holding.ts';
+import { hiddenRecordings } from '../user-data/hidden.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import type { Profile } from '../user-data/profile.ts';
+import type { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
+import { Builder } from './builder.ts';
 import { chartsOf } from './charts.ts';
 import { DailyMixes } from './daily-mixes.ts';
 import { Describing } from './describing.ts';
+import { FewAvailable } from './few-available.ts';
 import { Idle } from './idle.ts';
-import { type Mix, mixesFor, reasonIn } from './mixes.ts';
+import { type Mix, reasonIn, SONGS_MIN, tasteOf } from './mixes.ts';
 import { pathBetween } from './path.ts';
-import { nextOfRadio } from './radio.ts';
+import { nextOfRadio, type Suggested } from './radio.ts';
 import { rank, type Sources } from './ranking.ts';
 import { reasonFor } from './reasons.ts';
+import { Holder, recommendationsService, type RoleDuties } from './role.ts';
+import { SavedSounds } from './saved-sounds.ts';
 import { mixJson, Shown } from './shown.ts';
 import { Sounds } from './sounds.ts';
-import { Together } from './together.ts';
+import { TogetherModel } from './together-model.ts';
 import { varied } from './variety.ts';
 
 export interface SuggestionQuery {
@@ -60,14 +68,14 @@ export interface SuggestionsOptions {
   /** Music of this machine. */
   readonly files: FileStore;
   readonly store: Pick<OperationStore, 'registers'>;
-  readonly catalog: Pick<Catalog, 'counts' | 'isHere' | 'library' | 'songs'>;
+  readonly catalog: Pick<Catalog, 'counts' | 'isHere' | 'library' | 'recordings' | 'songs'>;
   readonly people: People;
   readonly smartLists: Pick<SmartLists, 'songs'>;
   readonly lives: (peer: PeerId) => boolean;
   readonly write: (changes: readonly Change[]) => Promise<unknown>;
   readonly wall: () => WallClock;
-  /** Whether this machine makes the mixes of everybody. */
-  readonly holdsRole: () => boolean;
+  readonly duties: RoleDuties;
+  readonly summaries: Summaries;
   /** Whether somebody listens on this machine. */
   readonly isPlaying: () => boolean;
   /** More songs are described. */
@@ -82,19 +90,27 @@ const DESCRIBED = 0.5;
 const SETTLED_MS: Millis = 10 * 60_000;
 /** Searches for songs in place of some that turn out to be nowhere. */
 const TRIES = 3;
+/** Sounds are loaded this long after the catalog, unless they are needed earlier, so that searches come first. */
+const LOAD_AFTER_MS: Millis = 1_000;
 
 export class Suggestions {
-  readonly #sounds = new Sounds();
+  readonly #sounds = new Sounds(() => this.#options.catalog.recordings);
   readonly #options: SuggestionsOptions;
   readonly #idle: Idle;
   readonly #describing: Describing;
   readonly #daily: DailyMixes;
   readonly #shown: Shown;
   readonly #startedAt = performance.now();
-  #loaded: Promise<void> = Promise.resolve();
-  readonly #together = new Together();
-  /** People did something that may have to be taken in. */
-  #isStale = true;
+  readonly #savedSounds: SavedSounds;
+  readonly #together: TogetherModel;
+  readonly #fewAvailable = new FewAvailable();
+  readonly builder = new Builder();
+  /** Answers other computers while this one holds the role. */
+  readonly service: ProcessService;
+  /** Counts computers that came or went. */
+  #machinesVersion = 0;
+  #loadTimer: NodeJS.Timeout | undefined;
+  #isStopped = false;
 
   constructor(options: SuggestionsOptions) {
     this.#options = options;
@@ -104,11 +120,27 @@ export class Suggestions {
       ...options,
       store: new SoundStore(options.database),
       sounds: this.#sounds,
+      loaded: () => this.#loadSounds(),
       idle: this.#idle,
       makeReader: () => new SoundReader(),
     });
+    this.#savedSounds = new SavedSounds({ ...options, sounds: this.#sounds });
+    const holder = new Holder(options.duties);
+    this.#together = new TogetherModel({
+      people: options.people,
+      fetch: (person) => holder.archive(person),
+      build: (times) => this.builder.archive(times),
+    });
+    this.service = recommendationsService({
+      builder: this.builder,
+      mixes: (profile, edition) => this.#daily.serve(profile, edition),
+      archive: (profile) => options.catalog.library().then(() => this.#together.archiveOf(profile)),
+    });
     this.#daily = new DailyMixes({
       ...options,
+      holdsRole: () => options.duties.holds('recommendations'),
+      fetch: (profile, edition) => holder.mixes(profile, edition),
+      circumstances: (profile) => this.#circumstances(profile),
       make: (profile, day) => this.#makeMixes(profile, day),
       isReady: () => {
         const isOld = performance.now() - this.#startedAt > SETTLED_MS;
@@ -118,26 +150,32 @@ export class Suggestions {
   }
 
   start(): void {
-    this.#loaded = this.#sounds.load(this.#options.store).catch(this.#options.onError);
-    void this.#loaded.then(() => this.#describing.look());
+    void this.#options.catalog.library().then(() => {
+      const load = (): void => void this.#loadSounds().then(() => this.#describing.look());
+      if (!this.#isStopped) this.#loadTimer = setTimeout(load, LOAD_AFTER_MS).unref();
+    });
     this.#daily.start();
   }
 
   async stop(): Promise<void> {
     this.#daily.stop();
-    await this.#loaded;
-    await this.#describing.stop();
+    this.#isStopped = true;
+    clearTimeout(this.#loadTimer);
+    await Promise.all([this.builder.close(), this.#describing.stop()]);
+    await this.#savedSounds.close().catch(this.#options.onError);
   }
 
   /** Registers changed. */
   refresh(changed: readonly Operation[]): void {
-    if (this.#sounds.refresh(changed)) this.#describing.progressed();
+    this.#together.refresh(changed);
+    if (this.#savedSounds.refresh(changed)) this.#describing.progressed();
     const { self } = this.#options;
     if (changed.some(({ origin, key }) => origin === self && parseHoldingKey(key))) this.#describing.look();
   }
 
   /** A machine came or went: songs that were its turn may be ours now. */
   machinesChanged(): void {
+    this.#machinesVersion += 1;
     this.#describing.look();
   }
 
@@ -150,28 +188,33 @@ export class Suggestions {
 
   /** Every register is gone: another network has begun. */
   dropped(): void {
-    this.#sounds.clear();
+    this.#savedSounds.dropped();
+    this.#together.dropped();
+    this.#machinesVersion += 1;
   }
 
-  /** What people played, loved or put into playlists has changed. */
-  userDataChanged(): void {
-    this.#isStale = true;
+  /** Suggestions work without sounds, so a failure is only reported. */
+  #loadSounds(): Promise<void> {
+    return this.#savedSounds.load().catch(this.#options.onError);
   }
 
-  async #sources(): Promise<Sources> {
-    const { catalog, people, lives } = this.#options;
+  async #sources(): Promise<Sources & { readonly library: Library }> {
+    const { catalog, lives } = this.#options;
+    await catalog.library();
+    const [together] = await Promise.all([this.#together.current(), this.#loadSounds()]);
     const library = await catalog.library();
-    await Promise.all([people.settled(), this.#loaded]);
-    if (this.#isStale) this.#together.update(people);
-    this.#isStale = false;
-    const isHere: Sources['isHere'] = ({ id }) => catalog.isHere(id, lives);
-    return { library, sounds: this.#sounds, together: this.#together, isHere };
+    // The file behind a cue sheet has a sound of its own, but only its tracks are songs.
+    const isHere: Sources['isHere'] = ({ id }) => !library.song(id)?.is('image') && catalog.isHere(id, lives);
+    const state = `${library.version} ${this.#machinesVersion}`;
+    const fillers = () => this.#fewAvailable.songs({ library, isHere }, state, () => performance.now());
+    return { library, sounds: this.#sounds, together, isHere, fillers };
   }
 
   /** Songs like one song, the best first. Throws NOT_FOUND. */
-  async similar(id: SongId, { limit, profile, bySound = false }: SimilarQuery): Promise<readonly SuggestionJson[]> {
+  async similar(seed: SongId, { limit, profile, bySound = false }: SimilarQuery): Promise<readonly SuggestionJson[]> {
     const sources = await this.#sources();
-    const song = known(id, sources.library);
+    const song = known(seed, sources.library);
+    const { id } = song;
     const ranked = rank({ like: [id], without: this.#unwantedBy(profile, sources.library) }, sources);
     const heard = ranked.filter(({ sound }) => sound > 0).sort((a, b) => b.sound - a.sound);
     const songs = (bySound ? heard : ranked).map((one) => one.song);
@@ -183,23 +226,45 @@ export class Suggestions {
   /** Songs that lead from one song to another, both ends included. Throws NOT_FOUND. */
   async path(from: SongId, to: SongId, { limit, profile }: SuggestionQuery): Promise<readonly SuggestionJson[]> {
     const sources = await this.#sources();
-    for (const end of [from, to]) known(end, sources.library);
+    const ends = { from: known(from, sources.library).id, to: known(to, sources.library).id };
     const unwanted = this.#unwantedBy(profile, sources.library);
-    return this.#shown.suggestions(pathBetween({ from, to }, { count: limit, sources, unwanted }), from);
+    // The two ends stay on the albums that the listener chose.
+    const chosen = new Map([
+      [ends.to, to],
+      [ends.from, from],
+    ]);
+    const steps = pathBetween(ends, { count: limit, sources, unwanted });
+    return this.#shown.suggestions(
+      steps.map((step) => ({ ...step, song: chosen.get(step.song) ?? step.song })),
+      from,
+    );
   }
 
   /** Next songs of a radio. Throws NOT_FOUND if nobody has anything that it begins with. */
-  async radio({ from, limit, profile, ...state }: RadioQuery): Promise<readonly SuggestionJson[]> {
+  async radio({ from, limit, profile, far, heard, liked, skipped }: RadioQuery): Promise<readonly SuggestionJson[]> {
     const sources = await this.#sources();
-    const songs = (await Promise.all(from.map((id) => this.#songsOf(id, sources.library)))).flat();
-    if (songs.length === 0) throw new PeerError('NOT_FOUND', 'no machine here has songs to begin this radio with');
+    const { library } = sources;
+    const seeds = (await Promise.all(from.map((id) => this.#songsOf(id, library)))).flat();
+    const songs = recordingsOf(seeds, library);
+    // The first song stays on the album that the listener chose.
+    const asPicked = (one: Suggested): Suggested =>
+      one.reason.kind === 'start'
+        ? { ...one, song: seeds.find((id) => library.recordings.idOf(id) === one.song) ?? one.song }
+        : one;
+    const state = {
+      far,
+      heard: heard.map((id) => library.recordings.idOf(id)),
+      liked: recordingsOf(liked, library),
+      skipped: recordingsOf(skipped, library),
+    };
+    if (songs.length === 0) throw new PeerError('NOT_FOUND', 'no songs found to start this radio from');
     const unwanted = new Set([...this.#unwantedBy(profile, sources.library), ...this.#alwaysSkippedBy(profile)]);
     for (let tries = 1; ; tries++) {
       const next = nextOfRadio({ ...state, from: songs, unwanted }, { count: limit, sources, random: Math.random });
-      const found = await this.#shown.suggestions(next);
+      const found = await this.#shown.suggestions(next.map(asPicked));
       const playable = found.filter(({ song }) => song.machines !== 0);
       if (playable.length === found.length || tries === TRIES) return playable;
-      for (const { song } of found) if (song.machines === 0) unwanted.add(song.id as SongId);
+      for (const { song } of found) if (song.machines === 0) unwanted.add(library.recordings.idOf(song.id as SongId));
     }
   }
 
@@ -216,11 +281,14 @@ export class Suggestions {
   async #mixesOf(profile: Profile): Promise<{ readonly day: string; readonly mixes: ReadonlyMap<number, Mix> }> {
     const { day, mixes } = await this.#daily.of(profile);
     const { catalog, people } = this.#options;
-    const unwanted = this.#unwantedBy(profile, await catalog.library());
+    const library = await catalog.library();
+    const unwanted = this.#unwantedBy(profile, library);
     const shared = people.plays.shared();
     const suiting = mixes.flatMap((mix, number) => {
       if (mix.kind === 'together' && !shared.has(mix.about as Profile)) return [];
-      return [[number, { ...mix, songs: mix.songs.filter((song) => !unwanted.has(song)) }] as const];
+      // An older computer may have made the mix, or files may have been replaced since this morning.
+      const songs = recordingsOf(mix.songs, library).filter((song) => !unwanted.has(song));
+      return [[number, { ...mix, songs, like: recordingsOf(mix.like, library) }] as const];
     });
     return { day, mixes: new Map(suiting) };
   }
@@ -243,15 +311,19 @@ export class Suggestions {
     from,
     to,
     limit,
+    only,
   }: {
     readonly from: WallClock;
     readonly to: WallClock;
     readonly limit: number;
+    /** Counts the plays of this person alone. */
+    readonly only?: Profile | undefined;
   }): Promise<ChartsJson> {
     const { catalog, people } = this.#options;
     const library = await catalog.library();
     await people.settled();
-    const { plays, durationMs, songs, artists } = chartsOf(people.plays.shared(), { from, to, limit, library });
+    const histories = [...people.plays.shared(only)].filter(([profile]) => only === undefined || profile === only);
+    const { plays, durationMs, songs, artists } = chartsOf(new Map(histories), { from, to, limit, library });
     const nameOf = this.#shown.namesOfPeople();
     const shown = await this.#shown.songs(songs.map(({ thing }) => thing));
     return {
@@ -271,10 +343,28 @@ export class Suggestions {
   }
 
   async #makeMixes(profile: Profile, day: string): Promise<readonly Mix[]> {
+    const { catalog, people, wall } = this.#options;
+    if ((await catalog.library()).size < SONGS_MIN) return [];
     const sources = await this.#sources();
-    const { people, wall } = this.#options;
-    const unwanted = this.#unwantedBy(profile, sources.library);
-    return mixesFor(profile, { people, sources, now: wall(), day: Number(day.replaceAll('-', '')), unwanted });
+    return this.builder.mixes(profile, {
+      sources,
+      libraryState: `${sources.library.version} ${this.#sounds.size} ${this.#machinesVersion}`,
+      taste: tasteOf(profile, people),
+      now: wall(),
+      day: Number(day.replaceAll('-', '')),
+      unwanted: this.#unwantedBy(profile, sources.library),
+    });
+  }
+
+  /** Counts are rounded to steps of about a fifth, so that a scan or an analysis causes few rebuilds. */
+  async #circumstances(profile: Profile): Promise<string> {
+    const { catalog, people } = this.#options;
+    const library = await catalog.library();
+    await this.#loadSounds();
+    const played = people.plays.shared(profile).get(profile)?.size ?? 0;
+    const counts = [library.size, library.counts.artists, this.#sounds.size, played, people.hidden.of(profile).length];
+    const steps = counts.map((count) => Math.floor(4 * Math.log2(1 + count)));
+    return [...steps, library.size < SONGS_MIN, this.#machinesVersion].join(' ');
   }
 
   /** Songs behind an id that a radio begins with. */
@@ -297,11 +387,7 @@ export class Suggestions {
 
   #unwantedBy(profile: Profile | undefined, library: Library): ReadonlySet<SongId> {
     const hidden = profile === undefined ? [] : this.#options.people.hidden.of(profile);
-    return new Set(
-      hidden.flatMap(({ what, id }) =>
-        what === 'song' ? [id as SongId] : Array.from(library.artist(id)?.songs ?? [], (song) => song.id),
-      ),
-    );
+    return hiddenRecordings(hidden, library);
   }
 
   /** Songs that a person skipped twice, and more often than they heard them. */
@@ -315,8 +401,13 @@ export class Suggestions {
   }
 }
 
+const recordingsOf = (ids: readonly SongId[], { recordings }: Library): SongId[] => [
+  ...new Set(ids.map((id) => recordings.idOf(id))),
+];
+
+/** The track that stands for the recording of a song. */
 function known(id: SongId, library: Library) {
-  const song = library.song(id);
-  if (song === undefined) throw new PeerError('NOT_FOUND', `no machine here has a song ${id}`);
+  const song = library.song(library.recordings.idOf(id));
+  if (song === undefined) throw new PeerError('NOT_FOUND', `there is no song ${id} in the library`);
   return song;
 }

@@ -1,7 +1,6 @@
 // Likeness of the tags of a song to those of some others: genre above all, then artist and year. Rare genres say more.
 import type { SongId } from '../../lib/ids.ts';
-import type { Artist, Genre, LibrarySong } from '../../storage/library/album-artist-genre.ts';
-import type { Library } from '../../storage/library/library.ts';
+import type { Collection, Track, TrackArtist, TrackGenre } from './collection.ts';
 
 const PARTS = { genre: 0.6, artist: 0.2, year: 0.2 } as const;
 /** Weight of a genre that all songs have. */
@@ -11,16 +10,16 @@ const COMMON_GENRE = 0.4;
 const YEARS = 15;
 
 export class TagLikeness {
-  readonly #artists = new Set<Artist>();
+  readonly #artists = new Set<TrackArtist>();
   /** Weight of each genre, at most 1. */
-  readonly #genres = new Map<Genre, number>();
+  readonly #genres = new Map<TrackGenre, number>();
   readonly #year: number;
   /** Differs from one set of songs to the next. */
   readonly seed: number;
 
-  constructor(songs: readonly LibrarySong[], library: Pick<Library, 'size'>) {
+  constructor(songs: readonly Track[], library: Pick<Collection, 'size'>) {
     this.seed = songs.reduce((sum, { titleHash }) => sum ^ titleHash, 0);
-    const counts = new Map<Genre, number>();
+    const counts = new Map<TrackGenre, number>();
     const years: number[] = [];
     for (const { artists, genres, year } of songs) {
       for (const { of } of artists) this.#artists.add(of);
@@ -45,7 +44,7 @@ export class TagLikeness {
   }
 
   /** From 0 to 1. */
-  of({ artists, genres, year }: LibrarySong): number {
+  of({ artists, genres, year }: Track): number {
     let genre = 0;
     for (const { of } of genres) genre = Math.max(genre, this.#genres.get(of) ?? 0);
     const isSameArtist = artists.some(({ of }) => this.#artists.has(of));

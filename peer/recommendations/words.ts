@@ -32,7 +32,7 @@ export function wordsFor(
 ): string {
   switch (kind) {
     case 'start':
-      return 'you began with it';
+      return 'your starting point';
     case 'sound':
       return `sounds like ${title}`;
     case 'played':
@@ -40,16 +40,16 @@ export function wordsFor(
     case 'playlists':
       return times === 1 ? `in a playlist with ${title}` : `in ${times} playlists with ${title}`;
     case 'loved':
-      return `${person} loves it, and ${title} too`;
+      return `${person} likes this and ${title}`;
     case 'artist':
       return `also by ${song.artist}`;
     case 'genre':
       return year > 0 ? `${genre} from ${year}` : genre;
     case 'favourite':
-      return lastAtMs > 0 ? `${person} liked it, and last heard it in ${MONTH.format(lastAtMs)}` : `${person} loves it`;
+      return lastAtMs > 0 ? `${person} liked it and last played it in ${MONTH.format(lastAtMs)}` : `${person} likes it`;
     case 'both':
       return `${person} plays it too`;
     case 'rest':
-      return 'nothing closer is left here';
+      return 'no closer matches left';
   }
 }

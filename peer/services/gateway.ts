@@ -24,15 +24,15 @@ class Gateway implements Service {
   }
 
   health(): Promise<Health> {
-    const unhealthy = (why: string): Health => ({ healthy: false, why: `the web address of this machine ${why}` });
+    const unhealthy = (why: string): Health => ({ healthy: false, why: `this computer's web address ${why}` });
     return new Promise((resolve) => {
       const signal = AbortSignal.timeout(ANSWER_MS);
       // A connection of its own each time: one that was kept would not show that no new ones are taken.
       const request = get(new URL('/healthz', this.#context.httpUrl), { agent: false, signal }, (response) => {
         response.resume();
-        resolve(response.statusCode === 200 ? { healthy: true } : unhealthy(`answers with ${response.statusCode}`));
+        resolve(response.statusCode === 200 ? { healthy: true } : unhealthy(`returned status ${response.statusCode}`));
       });
-      request.on('error', (error) => resolve(unhealthy(signal.aborted ? `did not answer for ${ANSWER_MS / 1000} s` : `fails (${messageOf(error)})`)));
+      request.on('error', (error) => resolve(unhealthy(signal.aborted ? `did not respond for ${ANSWER_MS / 1000} s` : `failed (${messageOf(error)})`)));
     });
   }
 }

@@ -53,7 +53,11 @@ export class Holding {
 
   /** Of a service that nobody needed yet there is nothing to be asked. */
   async health(): Promise<Health> {
-    return this.#thread === undefined ? { healthy: true } : await this.#thread.health();
+    return this.#thread === undefined ? { healthy: true } : await this.thread().health();
+  }
+
+  setAlone(isAlone: boolean): void {
+    this.#driver.feed({ kind: 'alone', isAlone });
   }
 
   /** An older token is late news. */
@@ -71,7 +75,7 @@ export class Holding {
   /** Without politeness. */
   async end(): Promise<void> {
     this.#driver.stop();
-    await Promise.all([this.#thread?.end('was ended'), ...this.#endings]);
+    await Promise.all([this.#thread?.end('was terminated'), ...this.#endings]);
   }
 
   #carryOut(effect: Exclude<SupervisorEffect, { readonly kind: 'arm' }>): void {

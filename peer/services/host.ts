@@ -4,6 +4,7 @@ import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { FencingToken, Role } from '../../lib/protocol/roles.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import { Holding } from './holding.ts';
+import { ProcessHolding, type ProcessService } from './process-holding.ts';
 import { AT_GRANT, type Programs, PROGRAMS } from './programs.ts';
 import type { Health, ServiceContext } from './service.ts';
 import { SUPERVISION_TIMES, type SupervisionTimes } from './supervisor.ts';
@@ -14,6 +15,8 @@ export interface ServiceHostOptions {
   readonly onFailed: (role: Role, reason: string) => void;
   /** It runs here no more: the role is to be released, with this reason for people. */
   readonly onGaveUp: (role: Role, reason: string) => void;
+  /** The service of a role that has no program. */
+  readonly processService?: ((role: Role) => ProcessService | undefined) | undefined;
   /** Tests replace the rest. */
   readonly programs?: Programs;
   readonly clock?: Clock;
@@ -26,11 +29,14 @@ export interface Answer {
   readonly token: FencingToken;
 }
 
+type Held = Holding | ProcessHolding;
+
 export class ServiceHost {
   readonly #options: ServiceHostOptions;
-  readonly #holdings = new Map<Role, Holding>();
+  readonly #holdings = new Map<Role, Held>();
   /** Stopped or given up, with the moment when their threads are gone. */
-  readonly #leaving = new Map<Holding, Promise<void>>();
+  readonly #leaving = new Map<Held, Promise<void>>();
+  #isAlone = false;
   #closed = false;
 
   constructor(options: ServiceHostOptions) {
@@ -50,22 +56,35 @@ export class ServiceHost {
     // The one before is not waited for any more: two must not work side by side.
     for (const earlier of this.#leaving.keys()) if (earlier.role === role) void earlier.end();
     const { programs = PROGRAMS, clock = systemClock, times = SUPERVISION_TIMES, context, onFailed, onGaveUp } = this.#options;
-    const holding = new Holding({
+    const options = {
       role,
       token,
-      program: programs[role],
       clock,
       times,
       context,
-      onFailed: (why) => onFailed(role, `${role}: ${why}`),
-      onGaveUp: (why) => {
+      onFailed: (why: string) => onFailed(role, `${role}: ${why}`),
+      onGaveUp: (why: string) => {
+        const failed = this.#holdings.get(role);
         this.#holdings.delete(role);
-        void this.#letGo(holding, holding.end());
+        if (failed) void this.#letGo(failed, failed.end());
         onGaveUp(role, `${role}: ${why}`);
       },
-    });
+    };
+    const program = programs[role];
+    const service = program ? undefined : this.#options.processService?.(role);
+    const holding = program
+      ? new Holding({ ...options, program })
+      : service && new ProcessHolding({ ...options, service });
+    if (holding === undefined) return;
     this.#holdings.set(role, holding);
-    if (AT_GRANT.has(role)) holding.thread();
+    if (holding instanceof Holding) holding.setAlone(this.#isAlone);
+    if (AT_GRANT.has(role) && holding instanceof Holding) holding.thread();
+  }
+
+  /** While no other computer could take over a role, services that nobody calls are checked less often. */
+  setAlone(isAlone: boolean): void {
+    this.#isAlone = isAlone;
+    for (const holding of this.#holdings.values()) if (holding instanceof Holding) holding.setAlone(isAlone);
   }
 
   /** Nothing is served from this moment on; resolves when the thread is gone, within a second also when it hangs. */
@@ -80,15 +99,15 @@ export class ServiceHost {
    *  it has answered: it may have done what was asked, and may be asked again; BUSY, TIMED_OUT, TOO_LARGE; INTERNAL for its bugs */
   async call(role: Role, method: string, params: unknown): Promise<Answer> {
     const holding = this.#holdings.get(role);
-    if (holding === undefined) throw new PeerError('ROLE_UNAVAILABLE', `this machine does not serve ${role}`);
-    const value = await holding.thread().call(method, params);
+    if (holding === undefined) throw new PeerError('ROLE_UNAVAILABLE', `this computer does not run the ${role} service`);
+    const value = await (holding instanceof Holding ? holding.thread() : holding).call(method, params);
     // The role was ours all the while, under this token in the end: a holding that loses it refuses its calls.
     return { value, token: holding.token };
   }
 
   async health(role: Role): Promise<Health> {
     const holding = this.#holdings.get(role);
-    if (holding === undefined) return { healthy: false, why: `this machine does not serve ${role}` };
+    if (holding === undefined) return { healthy: false, why: `this computer does not run the ${role} service` };
     return holding.health().catch((error: unknown) => ({ healthy: false, why: messageOf(error) }));
   }
 
@@ -101,7 +120,7 @@ export class ServiceHost {
     await Promise.all(this.#leaving.values());
   }
 
-  #letGo(holding: Holding, gone: Promise<void>): Promise<void> {
+  #letGo(holding: Held, gone: Promise<void>): Promise<void> {
     const left = gone.finally(() => this.#leaving.delete(holding));
     this.#leaving.set(holding, left);
     return left;

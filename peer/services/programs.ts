@@ -6,7 +6,8 @@
 // unwell. Those that work by themselves start at the grant.
 import type { Role } from '../../lib/protocol/roles.ts';
 
-export type Programs = Readonly<Record<Role, URL>>;
+/** A role without a program works in a child process instead (process-holding.ts). */
+export type Programs = Readonly<Partial<Record<Role, URL>>>;
 
 const programAt = (name: string): URL => new URL(`./${name}.js`, import.meta.url);
 
@@ -14,7 +15,6 @@ export const PROGRAMS: Programs = {
   gateway: programAt('gateway'),
   users: programAt('users'),
   music: programAt('music'),
-  recommendations: programAt('waiting'),
 };
 
 /** The gateway watches the web address; the others have nothing to do of their own yet. */

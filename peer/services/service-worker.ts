@@ -40,7 +40,7 @@ if (parentPort !== null) {
         return answer(message.id, () => service.handle(message.method, unpack(message.params)));
       case 'health': {
         const { arrayBuffers } = process.memoryUsage();
-        if (arrayBuffers > BUFFER_BYTES_MAX) throw new Error(`keeps ${Math.round(arrayBuffers / 1024 / 1024)} MiB of buffers`);
+        if (arrayBuffers > BUFFER_BYTES_MAX) throw new Error(`is holding ${Math.round(arrayBuffers / 1024 / 1024)} MiB of buffers`);
         const health = await service.health();
         return answer(message.id, () => health);
       }

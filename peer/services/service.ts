@@ -26,7 +26,7 @@ export interface Service {
    *  @param params untrusted: who calls is anybody in the network @returns what `v8.serialize` takes
    *  @throws PeerError what the caller is told; anything else reaches it as INTERNAL */
   handle(method: string, params: unknown): unknown;
-  /** Asked every second. */
+  /** Asked every second, or less often while the computer is alone and nobody calls the service. */
   health(): Health | Promise<Health>;
 }
 

@@ -21,14 +21,17 @@ export interface SupervisionTimes {
 export const SUPERVISION_TIMES: SupervisionTimes = { askEveryMs: 1_000, silentMs: 2_000, startMs: 5_000, forgetMs: 5 * 60_000 };
 
 /** The first may be chance and the second its consequence. */
-const FAILURES_MAX = 3;
+export const FAILURES_MAX = 3;
 const TIMES_IN_WORDS = ['', '', ', twice', ', three times'];
 /** A timer as late as this says that our own event loop stood still, and with it the answers that lie in its queue. */
 const STALL_MS: Millis = 250;
+/** Between health checks of an unused, healthy service while no other computer could take over its role. */
+export const ALONE_ASK_EVERY_MS: Millis = 30_000;
 
 export type SupervisorInput =
   /** Somebody needs the service. */
   | { readonly kind: 'wanted'; readonly now: Millis }
+  | { readonly kind: 'alone'; readonly isAlone: boolean; readonly now: Millis }
   | { readonly kind: 'ready'; readonly thread: number; readonly now: Millis }
   | { readonly kind: 'answered'; readonly thread: number; readonly health: Health; readonly now: Millis }
   | { readonly kind: 'died'; readonly thread: number; readonly why: string; readonly now: Millis }
@@ -53,17 +56,21 @@ export interface Supervisor {
   /** When the timer is to expire. */
   lookAt: Millis;
   unwellSince: Millis | undefined;
+  isAlone: boolean;
   /** Oldest first; fewer than FAILURES_MAX while the service runs. */
   readonly failures: { readonly at: Millis; readonly why: string }[];
 }
 
-export const createSupervisor = (times: SupervisionTimes = SUPERVISION_TIMES): Supervisor => ({ times, phase: 'idle', thread: 0, lookAt: 0, unwellSince: undefined, failures: [] });
+export const createSupervisor = (times: SupervisionTimes = SUPERVISION_TIMES): Supervisor => ({ times, phase: 'idle', thread: 0, lookAt: 0, unwellSince: undefined, isAlone: false, failures: [] });
 
 export function step(state: Supervisor, input: SupervisorInput): SupervisorEffect[] {
   const { now } = input;
   switch (input.kind) {
     case 'wanted':
-      return state.phase === 'idle' ? spawn(state, now) : [];
+      return state.phase === 'idle' ? spawn(state, now) : askSoon(state, now);
+    case 'alone':
+      state.isAlone = input.isAlone;
+      return input.isAlone ? [] : askSoon(state, now);
     case 'ready':
       if (input.thread !== state.thread || state.phase !== 'starting') return [];
       state.phase = 'well';
@@ -91,6 +98,12 @@ function look(state: Supervisor, now: Millis, ms: Millis): SupervisorEffect {
   return { kind: 'arm', timer: 'look', ms };
 }
 
+/** Cuts a long wait for the next health check down to the usual one. */
+function askSoon(state: Supervisor, now: Millis): SupervisorEffect[] {
+  const { askEveryMs } = state.times;
+  return state.phase === 'well' && state.lookAt > now + askEveryMs ? [look(state, now, askEveryMs)] : [];
+}
+
 function answered(state: Supervisor, health: Health, now: Millis): SupervisorEffect[] {
   if (health.healthy) state.unwellSince = undefined;
   else {
@@ -98,7 +111,7 @@ function answered(state: Supervisor, health: Health, now: Millis): SupervisorEff
     if (now - state.unwellSince >= state.times.silentMs) return fail(state, health.why, now);
   }
   state.phase = 'well';
-  return [look(state, now, state.times.askEveryMs)];
+  return [look(state, now, state.isAlone && health.healthy ? ALONE_ASK_EVERY_MS : state.times.askEveryMs)];
 }
 
 function expired(state: Supervisor, now: Millis): SupervisorEffect[] {
@@ -114,7 +127,7 @@ function expired(state: Supervisor, now: Millis): SupervisorEffect[] {
     case 'starting':
       return stalled ? [look(state, now, startMs)] : fail(state, `did not start within ${startMs / 1000} s`, now);
     case 'asked':
-      return stalled ? [look(state, now, silentMs)] : fail(state, `did not answer for ${silentMs / 1000} s`, now);
+      return stalled ? [look(state, now, silentMs)] : fail(state, `did not respond for ${silentMs / 1000} s`, now);
   }
 }
 

@@ -57,15 +57,15 @@ export class ServiceThread {
     });
     this.#worker.unref();
     this.#worker.on('message', (message: unknown) => this.#heard(message));
-    this.#worker.on('messageerror', () => this.#died('said what cannot be read'));
+    this.#worker.on('messageerror', () => this.#died('sent an unreadable message'));
     this.#worker.on('error', (error: unknown) => this.#died(codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY' ? 'ran out of memory' : messageOf(error)));
     this.#exited = new Promise((resolve) => this.#worker.once('exit', () => resolve()));
-    this.#worker.on('exit', () => this.#died('ended by itself'));
+    this.#worker.on('exit', () => this.#died('exited unexpectedly'));
   }
 
   /** @throws PeerError the service's own, ROLE_UNAVAILABLE when the thread ends first, BUSY, TIMED_OUT, TOO_LARGE, INTERNAL */
   async call(method: string, params: unknown): Promise<unknown> {
-    if (this.#calls >= SERVICE_CALLS_MAX) throw new PeerError('BUSY', `the ${this.#role} service has too much to do`);
+    if (this.#calls >= SERVICE_CALLS_MAX) throw new PeerError('BUSY', `the ${this.#role} service is overloaded`);
     const bytes = pack(params);
     this.#calls += 1;
     try {
@@ -107,9 +107,9 @@ export class ServiceThread {
 
   #ask(message: (id: number) => ToThread, timeoutMs?: number): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      if (this.#over) return reject(this.#unavailable('has ended'));
+      if (this.#over) return reject(this.#unavailable('has exited'));
       const id = ++this.#lastId;
-      const late = (): void => this.#take(id)?.reject(new PeerError('TIMED_OUT', `the ${this.#role} service did not answer in time`));
+      const late = (): void => this.#take(id)?.reject(new PeerError('TIMED_OUT', `the ${this.#role} service did not respond in time`));
       const timer = timeoutMs === undefined ? undefined : setTimeout(late, timeoutMs).unref();
       this.#pending.set(id, { resolve, reject, timer });
       this.#post(message(id));
@@ -131,7 +131,7 @@ export class ServiceThread {
   #heard(raw: unknown): void {
     if (this.#over) return;
     const message = readFromThread(raw);
-    if (message === undefined) return this.#died('said what is no answer');
+    if (message === undefined) return this.#died('sent an invalid response');
     switch (message.kind) {
       case 'ready':
         return this.#onReady();
@@ -142,7 +142,7 @@ export class ServiceThread {
         try {
           value = unpack(message.value);
         } catch {
-          return this.#died('said what cannot be read');
+          return this.#died('sent an unreadable message');
         }
         return this.#take(message.id)?.resolve(value);
       }
@@ -181,5 +181,5 @@ export class ServiceThread {
 function readHealth(value: unknown): Health {
   const { healthy, why } = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;
   if (healthy === true) return { healthy };
-  return { healthy: false, why: (typeof why === 'string' ? why : 'is unwell').slice(0, WHY_CHARACTERS_MAX) };
+  return { healthy: false, why: (typeof why === 'string' ? why : 'is unhealthy').slice(0, WHY_CHARACTERS_MAX) };
 }

@@ -17,8 +17,13 @@ function houseOf() {
     history: { counts: true, clearedAt: 0, rest: [] },
     made: 0,
     isReady: true,
+    isEmpty: false,
+    circumstances: 'few songs',
   };
-  const machine = (origin: PeerId, { holdsRole = false } = {}): DailyMixes => {
+  const machine = (
+    origin: PeerId,
+    { holdsRole = false, holder = undefined as DailyMixes | undefined } = {},
+  ): DailyMixes => {
     const options: DailyMixesOptions = {
       store: {
         async *registers(prefix: string) {
@@ -36,9 +41,12 @@ function houseOf() {
       },
       make: async (): Promise<Mix[]> => {
         world.made += 1;
+        if (world.isEmpty) return [];
         const song = contentId<SongId>('song', `${world.made}`);
         return [{ kind: 'artist', about: `Number ${world.made}`, times: 3, songs: [song], like: [song] }];
       },
+      fetch: async (profile, edition) => holder?.serve(profile, edition),
+      circumstances: async () => world.circumstances,
       isReady: () => world.isReady,
       wall: () => world.now,
       holdsRole: () => holdsRole,
@@ -85,7 +93,30 @@ t.test('mixes stay for the day only once enough is known of the music', async (t
   const { world, machine } = houseOf();
   const attic = machine(ATTIC);
   world.isReady = false;
-  t.same([await shownBy(attic), await shownBy(attic)], ['Number 1', 'Number 2']);
+  t.same([await shownBy(attic), await shownBy(attic)], ['Number 1', 'Number 1']);
+  world.circumstances = 'more songs';
+  t.equal(await shownBy(attic), 'Number 2');
   world.isReady = true;
-  t.same([await shownBy(attic), await shownBy(attic)], ['Number 3', 'Number 3']);
+  t.equal(await shownBy(attic), 'Number 3');
+  world.circumstances = 'even more songs';
+  t.equal(await shownBy(attic), 'Number 3');
+});
+
+t.test('empty mixes are made once, until something changes', async (t) => {
+  const { world, machine } = houseOf();
+  const attic = machine(ATTIC);
+  world.isEmpty = true;
+  await Promise.all([shownBy(attic), shownBy(attic)]);
+  t.same([await shownBy(attic), world.made], [undefined, 1]);
+  world.isEmpty = false;
+  world.circumstances = 'a computer came online';
+  t.equal(await shownBy(attic), 'Number 2');
+});
+
+t.test('the holder makes early mixes for other computers, but only of the edition that they want', async (t) => {
+  const { world, machine } = houseOf();
+  const attic = machine(ATTIC, { holdsRole: true });
+  world.isReady = false;
+  t.same([await shownBy(machine(KITCHEN, { holder: attic })), await shownBy(attic)], ['Number 1', 'Number 1']);
+  t.equal(await attic.serve(ANNA, '2026-12-24 1234'), undefined, 'it has not heard of this clearing of the history');
 });

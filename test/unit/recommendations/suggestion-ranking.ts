@@ -8,17 +8,22 @@ import type { Tags } from '../../../lib/music/song.ts';
 import { encodeSound, SOUND_NUMBERS, soundKey } from '../../../lib/music/audio-features.ts';
 import type { TimesOfSongs } from '../../../peer/user-data/play.ts';
 import type { Profile } from '../../../peer/user-data/profile.ts';
+import { UNRELATED } from '../../../peer/user-data/song-relations.ts';
 import { chartsOf } from '../../../peer/recommendations/charts.ts';
-import { type Mix, mixesFor, reasonIn } from '../../../peer/recommendations/mixes.ts';
+import { type Mix, mixesFor, reasonIn, tasteOf } from '../../../peer/recommendations/mixes.ts';
+import { FewAvailable } from '../../../peer/recommendations/few-available.ts';
+import { LibraryCopy, partsOf } from '../../../peer/recommendations/library-copy.ts';
 import { pathBetween } from '../../../peer/recommendations/path.ts';
 import { nextOfRadio, type RadioState } from '../../../peer/recommendations/radio.ts';
 import { rank, type Sources } from '../../../peer/recommendations/ranking.ts';
 import { reasonFor } from '../../../peer/recommendations/reasons.ts';
+import { archiveOf } from '../../../peer/recommendations/sittings.ts';
 import { Sounds } from '../../../peer/recommendations/sounds.ts';
-import { Together } from '../../../peer/recommendations/together.ts';
-import { Library } from '../../../storage/library/library.ts';
+import { TogetherModel } from '../../../peer/recommendations/together-model.ts';
+import type { Library } from '../../../storage/library/library.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
+import { emptyLibrary, putSong } from '../../fixtures/library.ts';
 
 const HERE = contentId<PeerId>('here');
 const ANNA = 'anna' as Profile;
@@ -57,9 +62,11 @@ function peopleOf({ plays = new Map(), loved = new Map(), alone = [] }: Listened
       },
     },
     stars: {
-      of: (profile: Profile) => (loved.get(profile) ?? []).map((song: SongId) => ({ song })),
-      at: (profile: Profile, song: SongId) => (loved.get(profile)?.includes(song) ? NOW - 90 * DAY_MS : undefined),
+      of: (profile: Profile) => (loved.get(profile) ?? []).map((song: SongId) => ({ song, at: NOW - 90 * DAY_MS })),
     },
+    settled: async () => undefined,
+    recordings: () => UNRELATED,
+    privacy: { isListeningPrivate: () => false },
     profiles: { all: () => [ANNA, BEN].map((profile) => ({ profile, name: profile })) },
     playlists: { all: () => [], items: () => [] },
   };
@@ -71,23 +78,26 @@ interface HouseOptions extends Listened {
   readonly isHere?: (i: number) => boolean;
 }
 
-function houseOf({
+async function houseOf({
   tagsOf = () => ({}),
   hasSound = () => true,
   isHere = () => true,
   ...listened
-}: HouseOptions): Sources {
-  const library = new Library();
+}: HouseOptions): Promise<Sources & { readonly library: Library }> {
+  const library = emptyLibrary();
   const sounds = new Sounds();
   for (const [i, id] of SONGS.entries()) {
     const tags = { title: `Song ${i}`, artist: `Artist ${i}`, album: '', ...tagsOf(i) };
     const description = { ...describeFile({ song: id, ...tags }), details: NO_DETAILS };
-    library.put(mergeSong(id, [{ origin: HERE, description }], { self: HERE, copies: new Map() }) as Song);
+    putSong(library, mergeSong(id, [{ origin: HERE, description }], { self: HERE, copies: new Map() }) as Song);
     const value = encodeSound(soundAt(i));
     if (hasSound(i)) sounds.refresh([{ key: soundKey(id), value } as unknown as Operation]);
   }
-  const together = new Together();
-  together.update(peopleOf(listened));
+  const together = await new TogetherModel({
+    people: peopleOf(listened),
+    fetch: async () => undefined,
+    build: async (times) => archiveOf(times),
+  }).current();
   return { library, sounds, together, isHere: ({ id }) => isHere(numberOf(id)) };
 }
 
@@ -109,7 +119,7 @@ const numbersLike = (song: number, sources: Sources, count = 6): number[] =>
     .map((one) => numberOf(one.song.id));
 
 t.test('songs that sound alike come first, and the reason says so only where it is true', async (t) => {
-  const house = houseOf({});
+  const house = await houseOf({});
   t.same(
     numbersLike(60, house, 4).toSorted((a, b) => a - b),
     [58, 59, 61, 62],
@@ -124,7 +134,7 @@ t.test('songs that sound alike come first, and the reason says so only where it 
 
 t.test('songs without a sound are found by their tags', async (t) => {
   const tagsOf = (i: number) => ({ genre: [i % 40 === 0 ? 'Fado' : 'Rock'], year: 1980 + (i % 40) });
-  const house = houseOf({ tagsOf, hasSound: () => false });
+  const house = await houseOf({ tagsOf, hasSound: () => false });
   t.same(
     numbersLike(0, house, 2).toSorted((a, b) => a - b),
     [40, 80],
@@ -136,10 +146,10 @@ t.test('what people play together counts, and what everybody always plays counts
   // 90 is played with 10 each time, 100 with everything
   const sittings = [10, 20, 30, 40].map((song) => [song, 100]);
   const plays = new Map([[ANNA, playsOf(...sittings, [10, 90, 100], [10, 90, 100], [50, 100], [60, 100])]]);
-  const house = houseOf({ plays, hasSound: () => false });
+  const house = await houseOf({ plays, hasSound: () => false });
   t.same(numbersLike(10, house, 2), [90, 100]);
   t.same(reasonFor(idOf(90), [idOf(10)], house), { kind: 'played', song: idOf(10), times: 2, person: ANNA });
-  const alone = houseOf({
+  const alone = await houseOf({
     plays,
     loved: new Map([[ANNA, [idOf(10), idOf(70)]]]),
     alone: [ANNA],
@@ -154,7 +164,7 @@ t.test('what people play together counts, and what everybody always plays counts
 
 t.test('a radio heeds what was skipped, liked and asked for, and plays no song that is away', async (t) => {
   const isAway = (i: number): boolean => i % 3 === 0;
-  const house = houseOf({ isHere: (i) => !isAway(i) });
+  const house = await houseOf({ isHere: (i) => !isAway(i) });
   const state: RadioState = {
     from: [idOf(60)],
     heard: [idOf(60)],
@@ -184,7 +194,7 @@ t.test('a radio heeds what was skipped, liked and asked for, and plays no song t
 });
 
 t.test('a path goes through what lies between two songs', async (t) => {
-  const sources = houseOf({});
+  const sources = await houseOf({});
   const path = pathBetween({ from: idOf(10), to: idOf(70) }, { count: 7, sources, unwanted: new Set([idOf(40)]) });
   const numbers = path.map(({ song }) => numberOf(song));
   t.same(
@@ -211,9 +221,10 @@ t.test('mixes hold what their names say, and other songs tomorrow', async (t) =>
     loved,
   };
   const people = peopleOf(listened);
-  const sources = houseOf({ ...listened, tagsOf: (i) => ({ artist: `Artist ${i % 30}` }) });
+  const sources = await houseOf({ ...listened, tagsOf: (i) => ({ artist: `Artist ${i % 30}` }) });
   const hidden = new Set([idOf(5), idOf(101), idOf(30)]);
-  const mixesOn = (day: number): Promise<Mix[]> => mixesFor(ANNA, { people, sources, now: NOW, day, unwanted: hidden });
+  const mixesOn = (day: number): Promise<Mix[]> =>
+    mixesFor(ANNA, { taste: tasteOf(ANNA, people), sources, now: NOW, day, unwanted: hidden });
   const today = await mixesOn(1);
   t.same(
     today.map(({ kind }) => kind),
@@ -238,7 +249,7 @@ t.test('mixes hold what their names say, and other songs tomorrow', async (t) =>
     'what both play',
   );
   for (const mix of today) {
-    const artists = mix.songs.map((song) => sources.library.song(song)?.artists[0]?.text);
+    const artists = mix.songs.map((song) => sources.library.song(song)?.artists[0]?.of.name);
     const row = artists.slice(0, 10);
     if (mix.kind !== 'together')
       t.ok(
@@ -253,8 +264,48 @@ t.test('mixes hold what their names say, and other songs tomorrow', async (t) =>
   t.ok(again < 0.7 * tomorrow.length, `${again} of ${tomorrow.length} songs come again tomorrow`);
 });
 
+t.test('the copy of a library ranks songs exactly like the library', async (t) => {
+  const sources = await houseOf({
+    plays: new Map([[ANNA, playsOf([1, 50, 90], [1, 90])]]),
+    tagsOf: (i) => ({ artist: `Artist ${i % 30}`, genre: [`Genre ${i % 7}`], year: 1980 + (i % 40) }),
+    hasSound: (i) => i % 4 !== 0,
+    isHere: (i) => i % 5 !== 0,
+  });
+  const copy = new LibraryCopy();
+  for (const part of partsOf(sources)) copy.add(structuredClone(part));
+  const copied = { ...sources, library: copy, sounds: copy.sounds, isHere: copy.isHere };
+  const ranking = (seed: number, from: Sources) =>
+    rank({ like: [idOf(seed)] }, from).map(({ song, score }) => [song.id, score]);
+  for (const seed of [0, 1, 60, 119]) t.strictSame(ranking(seed, copied), ranking(seed, sources));
+  t.equal(ranking(1, copied).length, 95, 'without the seed and the unavailable songs');
+});
+
+t.test('a few available songs are searched for once, until the state changes or time passes', async (t) => {
+  const available = new Set([7]);
+  const house = await houseOf({ isHere: (i) => available.has(i) });
+  const few = new FewAvailable();
+  const found = (state: string, now: number) =>
+    Array.from(
+      few.songs(house, state, () => now),
+      ({ id }) => numberOf(id),
+    );
+  few.songs(house, 'a', () => 0).next();
+  available.add(8);
+  t.same(found('a', 0), [7, 8], 'an unfinished search is not kept');
+  available.add(9);
+  t.same(
+    [found('a', 1), found('b', 1)],
+    [
+      [7, 8],
+      [7, 8, 9],
+    ],
+  );
+  available.delete(7);
+  t.same(found('b', 60_000), [8, 9]);
+});
+
 t.test('charts count what was played in their time', async (t) => {
-  const { library } = houseOf({});
+  const { library } = await houseOf({});
   const plays = new Map([
     [ANNA, playsOf([1, 2], [1], [1])],
     [BEN, playsOf([2], [2])],
@@ -262,4 +313,21 @@ t.test('charts count what was played in their time', async (t) => {
   const from = NOW - 2 * DAY_MS - 1;
   const { songs, plays: all } = chartsOf(plays, { from, to: NOW, limit: 1, library });
   t.same([all, songs], [4, [{ thing: idOf(1), times: 2, people: [ANNA] }]]);
+});
+
+t.test('a recording uses the sound of any of its encodings, and is found once', async (t) => {
+  const [best, mp3, ogg, other] = [idOf(0), idOf(1), idOf(2), idOf(3)];
+  const sounds = new Sounds(() => ({
+    ...UNRELATED,
+    idOf: (id) => (id === other ? id : best),
+    storedIds: (id) => (id === other ? [id] : [best, mp3, ogg]),
+  }));
+  for (const id of [mp3, ogg, other])
+    sounds.refresh([{ key: soundKey(id), value: encodeSound(soundAt(numberOf(id))) } as unknown as Operation]);
+  const sound = sounds.of(mp3) as Float32Array;
+  t.same(sounds.of(best), sound);
+  t.notOk(sounds.has(best), 'its own encoding is still to be described');
+  const nearest = (...without: SongId[]) => sounds.nearest(sound, 2, new Set(without)).map(({ song }) => song);
+  t.same(nearest(), [best, other]);
+  t.same(nearest(best), [other]);
 });

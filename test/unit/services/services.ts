@@ -12,7 +12,7 @@ import { type FencingToken, type Role, ROLES } from '../../../lib/protocol/roles
 import { ServiceHost, type ServiceHostOptions } from '../../../peer/services/host.ts';
 import { type Programs, PROGRAMS } from '../../../peer/services/programs.ts';
 import type { Health } from '../../../peer/services/service.ts';
-import { createSupervisor, step, SUPERVISION_TIMES, type SupervisorEffect, type SupervisorInput } from '../../../peer/services/supervisor.ts';
+import { ALONE_ASK_EVERY_MS, createSupervisor, step, SUPERVISION_TIMES, type SupervisorEffect, type SupervisorInput } from '../../../peer/services/supervisor.ts';
 
 // --- the supervisor
 
@@ -81,6 +81,37 @@ t.test('a service that nobody needs has no thread, and one that answers keeps it
   t.ok(world.count('ask') > 3_000);
 });
 
+/** A service that has been unused on a lone computer for an hour, and answers whatever `reply.health` is. */
+function unusedAndAlone() {
+  const reply: { health: Health | undefined } = { health: HEALTHY };
+  const world = new World((effect, world) => answering(reply.health)(effect, world));
+  world.feed({ kind: 'alone', isAlone: true });
+  world.feed({ kind: 'wanted' });
+  world.run(3_602_000);
+  return { world, reply };
+}
+
+t.test('an unused service on a lone computer is checked twice a minute, and given up when it fails', async (t) => {
+  const { world, reply } = unusedAndAlone();
+  t.equal(world.count('ask'), 121);
+  reply.health = UNWELL;
+  world.run(world.now + ALONE_ASK_EVERY_MS + 10_000);
+  t.equal(world.count('gave-up'), 1);
+});
+
+for (const [when, input] of [
+  ['it is called', { kind: 'wanted' }],
+  ['another computer arrives', { kind: 'alone', isAlone: false }],
+] as const) {
+  t.test(`a service that hung on a lone computer is restarted as quickly as ever once ${when}`, async (t) => {
+    const { world, reply } = unusedAndAlone();
+    reply.health = undefined;
+    world.feed(input);
+    world.run(world.now + SUPERVISION_TIMES.askEveryMs + SUPERVISION_TIMES.silentMs);
+    t.equal(world.count('spawn'), 2);
+  });
+}
+
 t.test('a service that hangs is started anew twice, and then given up with the reason', async (t) => {
   const world = new World(answering(undefined));
   world.feed({ kind: 'wanted' });
@@ -88,17 +119,17 @@ t.test('a service that hangs is started anew twice, and then given up with the r
   t.same(world.log, [
     '0 spawn 1',
     '1000 ask 1',
-    '3000 terminate 1: did not answer for 2 s',
-    '3000 failed: did not answer for 2 s',
+    '3000 terminate 1: did not respond for 2 s',
+    '3000 failed: did not respond for 2 s',
     '3000 spawn 2',
     '4000 ask 2',
-    '6000 terminate 2: did not answer for 2 s',
-    '6000 failed: did not answer for 2 s',
+    '6000 terminate 2: did not respond for 2 s',
+    '6000 failed: did not respond for 2 s',
     '6000 spawn 3',
     '7000 ask 3',
-    '9000 terminate 3: did not answer for 2 s',
-    '9000 failed: did not answer for 2 s',
-    '9000 gave-up: did not answer for 2 s, three times',
+    '9000 terminate 3: did not respond for 2 s',
+    '9000 failed: did not respond for 2 s',
+    '9000 gave-up: did not respond for 2 s, three times',
   ]);
 });
 
@@ -147,7 +178,7 @@ t.test('what is heard of a thread that is gone counts for nothing', async (t) =>
   const world = new World();
   world.feed({ kind: 'wanted' });
   world.feed({ kind: 'died', thread: 1, why: 'threw' });
-  world.feed({ kind: 'died', thread: 1, why: 'ended by itself' });
+  world.feed({ kind: 'died', thread: 1, why: 'exited unexpectedly' });
   world.feed({ kind: 'ready', thread: 1 });
   t.equal(world.state.phase, 'starting');
   t.equal(world.count('failed'), 1);
@@ -181,7 +212,7 @@ t.test('whatever happens: one thread at a time, no more than three failures in f
     fc.record({ kind: fc.constant('wanted' as const) }),
     fc.record({ kind: fc.constant('ready' as const), age: fc.nat(2) }),
     fc.record({ kind: fc.constant('answered' as const), age: fc.nat(2), health: fc.constantFrom(HEALTHY, UNWELL) }),
-    fc.record({ kind: fc.constant('died' as const), age: fc.nat(2), why: fc.constantFrom('threw', 'ended by itself') }),
+    fc.record({ kind: fc.constant('died' as const), age: fc.nat(2), why: fc.constantFrom('threw', 'exited unexpectedly') }),
   );
   fc.assert(
     fc.property(fc.array(fc.tuple(event, fc.oneof(fc.nat(3_000), fc.nat(200_000)), fc.nat(400))), (events) => {
@@ -332,8 +363,8 @@ t.test('an endless loop delays no beat and no other service; its calls may be re
     t.same(await Promise.all(looping), ['ROLE_UNAVAILABLE', 'ROLE_UNAVAILABLE']);
     if (failure < 3) t.same((await host.call('users', 'count', null)).value, 1, 'it was started anew');
   }
-  t.equal(await gaveUp('users'), 'users: did not answer for 1 s, three times');
-  t.same(failed, Array(3).fill('users: did not answer for 1 s'));
+  t.equal(await gaveUp('users'), 'users: did not respond for 1 s, three times');
+  t.same(failed, Array(3).fill('users: did not respond for 1 s'));
   delay.disable();
   const [p90, most] = [delay.percentile(90) / 1e6, delay.max / 1e6];
   t.comment(`event loop: p90 ${p90.toFixed(1)} ms, at most ${most.toFixed(1)} ms; ${others} calls of another service, the slowest ${slowestMs.toFixed(0)} ms`);
@@ -372,9 +403,9 @@ t.test('a service that loops in start, and one whose program is missing, are giv
 for (const [method, why] of [
   ['fill a list', 'ran out of memory'],
   ['fill a text', 'ran out of memory'],
-  ['exit', 'ended by itself'],
+  ['exit', 'exited unexpectedly'],
   ['throw later', 'too late'],
-  ['block', 'did not answer for 2 s'],
+  ['block', 'did not respond for 2 s'],
 ] as const) {
   t.test(`a service that comes to ${method} ends alone, and is started anew`, async (t) => {
     // A heap is full sooner than that, also on a machine that runs other tests.
@@ -393,7 +424,7 @@ t.test('buffers that pile up end the service when it is asked for its health', a
   host.start('users', token(1));
   await codeOf(host.call('users', 'fill buffers', null));
   await failures(1);
-  t.match(failed, [/^users: keeps \d+ MiB of buffers$/]);
+  t.match(failed, [/^users: is holding \d+ MiB of buffers$/]);
 });
 
 t.test('a service that posts garbage without end is ended at the first piece', async (t) => {
@@ -401,13 +432,13 @@ t.test('a service that posts garbage without end is ended at the first piece', a
     const { host, failed } = hostWith(t, {});
     host.start('users', token(1));
     t.equal(await codeOf(host.call('users', 'post', garbage)), 'ROLE_UNAVAILABLE');
-    t.same(failed, ['users: said what is no answer'], JSON.stringify(garbage));
+    t.same(failed, ['users: sent an invalid response'], JSON.stringify(garbage));
     await host.close();
   }
   const { host, failed } = hostWith(t, {});
   host.start('users', token(1));
   t.equal(await codeOf(host.call('users', 'post an answer', { id: 1 })), 'ROLE_UNAVAILABLE', 'an answer that cannot be read answers nobody');
-  t.same(failed, ['users: said what cannot be read']);
+  t.same(failed, ['users: sent an unreadable message']);
 });
 
 t.test('stopping is bounded, also where the service hangs or never comes to its end', async (t) => {
@@ -469,7 +500,7 @@ t.test('the gateway is well while the web address of this machine answers, and g
   status = 500;
   await failures(1);
   server.close();
-  t.match(await gaveUp('gateway'), /^gateway: the web address of this machine answers with 500(, twice)?; the web address of this machine fails \(.*ECONNREFUSED.*\)(, twice)?$/);
+  t.match(await gaveUp('gateway'), /^gateway: this computer's web address returned status 500(, twice)?; this computer's web address failed \(.*ECONNREFUSED.*\)(, twice)?$/);
 });
 
 t.test('the gateway is well too where its page is served at one address only', async (t) => {
@@ -483,9 +514,9 @@ t.test('the gateway is well too where its page is served at one address only', a
   t.same(await host.health('gateway'), { healthy: true });
 });
 
-t.test('the roles that wait for their services are held, and refuse what they are asked', async (t) => {
+t.test('services refuse methods that they do not have', async (t) => {
   const { host } = hostWith(t, PROGRAMS);
-  for (const role of ['users', 'recommendations'] as const) {
+  for (const role of ['users', 'music'] as const) {
     host.start(role, token(1));
     t.equal(await codeOf(host.call(role, 'anything', null)), 'UNSUPPORTED');
     t.same(await host.health(role), { healthy: true });

@@ -1,0 +1,56 @@
+// The process that builds mixes and archives of sittings. A large library doesn't fit the heap of a service thread.
+import { messageOf } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { ProcessReply } from '../services/service-process.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { BuilderRequest } from './builder-messages.ts';
+import { LibraryCopy } from './library-copy.ts';
+import { mixesFor, type Taste } from './mixes.ts';
+import { archiveOf } from './sittings.ts';
+import { SongLists } from './song-lists.ts';
+import { type Evidence, Together } from './together.ts';
+
+let library = new LibraryCopy();
+let own: Omit<Taste, 'others'> = { times: new Map(), likes: new Map() };
+let others = new Map<Profile, ReadonlySet<SongId>>();
+let evidence: Evidence[] = [];
+
+async function handle(request: BuilderRequest): Promise<unknown> {
+  switch (request.kind) {
+    case 'library':
+      library = new LibraryCopy();
+      return;
+    case 'part':
+      return library.add(request.part);
+    case 'person':
+      own = request;
+      others = new Map();
+      evidence = [];
+      return;
+    case 'other':
+      others.set(request.person, new Set(request.songs));
+      return;
+    case 'evidence':
+      evidence.push({ ...request.group, lists: new SongLists(request.lists) });
+      return;
+    case 'mixes': {
+      const sources = { library, sounds: library.sounds, isHere: library.isHere, together: new Together(evidence) };
+      return mixesFor(request.profile, { ...request, sources, taste: { ...own, others } });
+    }
+    case 'archive':
+      return archiveOf(request.times);
+  }
+}
+
+if (process.send !== undefined) {
+  const reply = (message: ProcessReply): void => void process.send?.(message);
+  process.on('message', (request: BuilderRequest) => {
+    handle(request).then(
+      (value) => reply({ value }),
+      (error: unknown) => reply({ failure: `failed: ${messageOf(error)}` }),
+    );
+  });
+  process.on('disconnect', () => process.exit());
+  // Terminals and service managers send these to every process. The peer ends this one in its own time.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});
+}

@@ -1,0 +1,82 @@
+// Hands the building of mixes and archives to the builder process. If that keeps failing, for example because there is
+// no memory for it, the main thread does the work.
+import { codeOf } from '../../lib/errors.ts';
+import { type Connection, ServiceProcess } from '../services/service-process.ts';
+import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { BuilderRequest } from './builder-messages.ts';
+import { partsOf } from './library-copy.ts';
+import { type Mix, mixesFor, type MixOptions, type tasteOf } from './mixes.ts';
+import { type Archive, archiveOf } from './sittings.ts';
+
+export interface MixJob extends MixOptions {
+  readonly taste: ReturnType<typeof tasteOf>;
+  /** Changes whenever the songs, their sounds or their availability may have changed. */
+  readonly libraryState: string;
+}
+
+export class Builder {
+  readonly #process: ServiceProcess<BuilderRequest>;
+  readonly #watchers = new Set<(why: string) => void>();
+  /** The state of the library that the running process has a copy of. */
+  readonly #copied = new WeakMap<Connection<BuilderRequest>, string>();
+
+  /** @param script tests replace it */
+  constructor(script = new URL('./builder-process.js', import.meta.url)) {
+    this.#process = new ServiceProcess({
+      script,
+      onFailed: (why) => {
+        for (const watcher of this.#watchers) watcher(why);
+      },
+    });
+  }
+
+  get pid(): number | undefined {
+    return this.#process.pid;
+  }
+
+  watch(onFailed: (why: string) => void): () => void {
+    this.#watchers.add(onFailed);
+    return () => this.#watchers.delete(onFailed);
+  }
+
+  close(): Promise<void> {
+    return this.#process.close();
+  }
+
+  archive(times: TimesOfSongs): Promise<Archive> {
+    return this.#run(
+      (connection) => connection.ask({ kind: 'archive', times }),
+      () => archiveOf(times),
+    );
+  }
+
+  mixes(profile: Profile, job: MixJob): Promise<readonly Mix[]> {
+    const { sources, taste, libraryState, now, day, unwanted } = job;
+    return this.#run(
+      async (connection) => {
+        const { ask } = connection;
+        if (this.#copied.get(connection) !== libraryState) {
+          await ask({ kind: 'library' });
+          for (const part of partsOf(sources)) await ask({ kind: 'part', part });
+          this.#copied.set(connection, libraryState);
+        }
+        await ask({ kind: 'person', times: taste.times, likes: taste.likes });
+        for (const [person, times] of taste.others) await ask({ kind: 'other', person, songs: [...times.keys()] });
+        for (const { lists, ...group } of sources.together.evidence)
+          await ask({ kind: 'evidence', group, lists: lists.packed });
+        return ask({ kind: 'mixes', profile, now, day, unwanted });
+      },
+      () => mixesFor(profile, job),
+    );
+  }
+
+  async #run<T>(job: (connection: Connection<BuilderRequest>) => Promise<unknown>, here: () => T | Promise<T>) {
+    try {
+      return (await this.#process.run(job)) as T;
+    } catch (error) {
+      if (codeOf(error) === 'CLOSED') throw error;
+      return here();
+    }
+  }
+}

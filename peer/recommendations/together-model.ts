@@ -1,0 +1,141 @@
+// Keeps the played-together model up to date. A play only changes the recent sittings of one person; archives of older
+// ones come from the service.
+import { kindOf } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import { REGISTERS } from '../user-data/kinds.ts';
+import type { TimesOfSongs } from '../user-data/play.ts';
+import type { Profile } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
+import { type Archive, sittingsOf, splitAt } from './sittings.ts';
+import { packLists, SongLists } from './song-lists.ts';
+import { type Evidence, Together } from './together.ts';
+
+/** Plays of one person that the main thread sorts itself, in about 2 ms. */
+const RECENT_PLAYS_MAX = 2_000;
+/** Frequent kinds of registers that change neither likes nor playlists. */
+const isFrequent = (key: string): boolean => {
+  const first = kindOf(key);
+  const kind = REGISTERS.get(first)?.kind;
+  return first === 'play' || first === 'skip' || kind === 'queues' || kind === 'devices' || kind === 'party';
+};
+
+type PeopleHere = Pick<People, 'playlists' | 'plays' | 'privacy' | 'stars' | 'profiles' | 'recordings' | 'settled'>;
+
+export interface TogetherModelOptions {
+  readonly people: PeopleHere;
+  /** Asks the holder of the role for its archive. Resolves with undefined if there is none to be had. */
+  readonly fetch: (person: Profile) => Promise<Archive | undefined>;
+  /** Builds an archive on this computer. */
+  readonly build: (times: TimesOfSongs) => Promise<Archive>;
+}
+
+interface Archived {
+  readonly archive: Archive;
+  readonly lists: SongLists;
+}
+
+interface Sittings {
+  readonly times: TimesOfSongs;
+  readonly archived: Archived;
+  readonly recent: SongLists;
+}
+
+const indexed = (archive: Archive): Archived => ({ archive, lists: new SongLists(archive.lists) });
+const NO_ARCHIVE = indexed({ before: 0, fingerprint: 0, later: 0, lists: packLists([]) });
+
+/** Undefined if the archive doesn't match the history, or leaves too many new plays. */
+function continued(archived: Archived, times: TimesOfSongs): Sittings | undefined {
+  const { archive } = archived;
+  const { fingerprint, later } = splitAt(times, archive.before, archive.later + RECENT_PLAYS_MAX);
+  if (fingerprint !== archive.fingerprint || later.length > archive.later + RECENT_PLAYS_MAX) return undefined;
+  return { times, archived, recent: new SongLists(sittingsOf(later)) };
+}
+
+export class TogetherModel {
+  readonly #options: TogetherModelOptions;
+  readonly #sittings = new Map<Profile, Sittings>();
+  readonly #building = new WeakMap<TimesOfSongs, Promise<Archive>>();
+  #chosen: { readonly state: string; readonly evidence: readonly Evidence[] } | undefined;
+  /** Counts changes that may concern likes, playlists or privacy. */
+  #changes = 0;
+
+  constructor(options: TogetherModelOptions) {
+    this.#options = options;
+  }
+
+  /** Registers changed. */
+  refresh(changed: readonly Operation[]): void {
+    if (changed.some(({ key }) => REGISTERS.has(kindOf(key)) && !isFrequent(key))) this.#changes += 1;
+  }
+
+  dropped(): void {
+    this.#changes += 1;
+  }
+
+  /** The model of everything that people did before this call. */
+  async current(): Promise<Together> {
+    const { people } = this.#options;
+    // Read first, because `settled` doesn't wait for changes that arrive later.
+    const changes = this.#changes;
+    await people.settled();
+    const updated = new Map<Profile, Sittings>();
+    for (const [person, times] of people.plays.shared()) updated.set(person, await this.#update(person, times, true));
+
+    // Somebody may have made their listening private while an archive was being built.
+    const sharing = people.plays.shared();
+    for (const person of this.#sittings.keys()) if (!sharing.has(person)) this.#sittings.delete(person);
+    const played = [...updated].flatMap(([person, { archived, recent }]) =>
+      sharing.has(person) ? [archived.lists, recent].map((lists) => ({ way: 'played' as const, person, lists })) : [],
+    );
+    const state = `${changes} ${this.#changes} ${people.recordings().version}`;
+    if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people) };
+    return new Together([...played, ...this.#chosen.evidence]);
+  }
+
+  /** The archive for another computer. Undefined for a person who doesn't share their listening. */
+  async archiveOf(person: Profile): Promise<Archive | undefined> {
+    const { people } = this.#options;
+    await people.settled();
+    const times = people.plays.shared().get(person);
+    return times && (await this.#update(person, times, false)).archived.archive;
+  }
+
+  async #update(person: Profile, times: TimesOfSongs, mayFetch: boolean): Promise<Sittings> {
+    const known = this.#sittings.get(person);
+    if (known?.times === times) return known;
+    let sittings = (known && continued(known.archived, times)) ?? continued(NO_ARCHIVE, times);
+    if (!sittings && mayFetch) {
+      const fetched = await this.#options.fetch(person);
+      sittings = fetched && continued(indexed(fetched), times);
+    }
+    sittings ??= await this.#build(times);
+    this.#sittings.set(person, sittings);
+    return sittings;
+  }
+
+  async #build(times: TimesOfSongs): Promise<Sittings> {
+    const building = this.#building.get(times) ?? this.#options.build(times);
+    this.#building.set(times, building);
+    const archive = await building.finally(() => this.#building.delete(times));
+    const { later } = splitAt(times, archive.before);
+    return { times, archived: indexed(archive), recent: new SongLists(sittingsOf(later)) };
+  }
+}
+
+function chosenBy(people: PeopleHere): Evidence[] {
+  const { plays, playlists, privacy, profiles, stars } = people;
+  const evidence: Evidence[] = [];
+  for (const { profile } of profiles.all()) {
+    if (!plays.historyOf(profile).counts || privacy.isListeningPrivate(profile)) continue;
+    const loved = stars.of(profile).map(({ song }) => song);
+    evidence.push({ way: 'loved', person: profile, lists: new SongLists(packLists([loved])) });
+  }
+  const shared = playlists.all().filter(({ rules, visibility }) => rules === null && visibility !== 'private');
+  for (const person of new Set(shared.map(({ profile }) => profile))) {
+    const lists = shared
+      .filter(({ profile }) => profile === person)
+      .map(({ id }) => [...new Set(playlists.items(id).map(({ song }) => people.recordings().idOf(song)))]);
+    evidence.push({ way: 'playlists', person, lists: new SongLists(packLists(lists)) });
+  }
+  return evidence;
+}

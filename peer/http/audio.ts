@@ -4,7 +4,12 @@ import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { PeerError } from '../../lib/errors.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
-import { wanted } from './range.ts';
+import type { StreamRequest } from '../streaming/chosen-encodings.ts';
+import { addressOf } from './auth/origins.ts';
+import { firstByte, wanted } from './range.ts';
+
+/** Bounds the memory that remembering a client takes. */
+const APP_NAME_CHARACTERS_MAX = 256;
 
 /** Header with the file name: RFC 8187 for names beyond ASCII, and a plain fallback. */
 const disposition = (kind: 'inline' | 'attachment', name: string): string => {
@@ -19,6 +24,17 @@ export function goneSignal({ raw }: FastifyReply): AbortSignal {
   if (raw.destroyed) gone.abort();
   else raw.once('close', () => gone.abort());
   return gone.signal;
+}
+
+/** What a request reveals about the stream that it belongs to. @param app tells apart players at one address */
+export function streamOf(request: FastifyRequest, app = request.headers['user-agent'] ?? ''): StreamRequest {
+  const { range, 'if-range': ifRange } = request.headers;
+  return {
+    from: firstByte(range),
+    etag: (ifRange as string | undefined)?.trim().replaceAll('"', ''),
+    // A HEAD request starts no stream, and must not change what a running one continues with.
+    client: request.method === 'HEAD' ? undefined : `${addressOf(request)} ${app.slice(0, APP_NAME_CHARACTERS_MAX)}`,
+  };
 }
 
 /** @param download whether a browser should save it rather than play it @param gone signal from `goneSignal` */

@@ -15,6 +15,7 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   EXISTS: 409,
   FILE_CHANGED: 503,
   FORBIDDEN: 403,
+  NEEDS_FFMPEG: 503,
   NO_PEER: 503,
   NOT_FOUND: 404,
   ROLE_UNAVAILABLE: 503,
@@ -26,15 +27,15 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
 
 /** Messages that replace those of disk errors, which name paths of the machine. */
 const DISK: Partial<Record<ErrorCode, string>> = {
-  DATA_FOLDER_UNUSABLE: 'this machine cannot write its database any more; start spotify-peer again there',
-  DISK_FULL: 'the disk of this machine is full; make room, then start spotify-peer again there',
+  DATA_FOLDER_UNUSABLE: 'this computer can no longer write to its database; restart spotify-peer on it',
+  DISK_FULL: "this computer's disk is full; free up space, then restart spotify-peer on it",
 };
 
 /** Requests that fastify itself refuses, by status: a bad URL, or a body that is too large, not JSON or of another type. */
 const REFUSED: ReadonlyMap<number, readonly [code: string, message: string]> = new Map([
-  [400, ['BAD_USAGE', 'this request cannot be understood']],
-  [413, ['TOO_LARGE', 'this body is too large']],
-  [414, ['TOO_LARGE', 'this address is too long']],
+  [400, ['BAD_USAGE', 'malformed request']],
+  [413, ['TOO_LARGE', 'the request body is too large']],
+  [414, ['TOO_LARGE', 'the URL is too long']],
   [415, ['UNSUPPORTED', 'the body must be application/json']],
 ] as const);
 
@@ -45,15 +46,15 @@ export interface HttpError {
 
 const httpError = (status: number, code: string, message: string): HttpError => ({ status, body: { error: { code, message } } });
 
-export const NOTHING_HERE: HttpError = httpError(404, 'NOT_FOUND', 'there is nothing here');
+export const NOTHING_HERE: HttpError = httpError(404, 'NOT_FOUND', 'not found');
 
 export function httpErrorOf(error: unknown): HttpError {
   if (error instanceof PeerError) {
     const status = STATUS[error.code];
-    return status === undefined ? httpError(500, error.code, 'this failed on the peer') : httpError(status, error.code, DISK[error.code] ?? messageOf(error));
+    return status === undefined ? httpError(500, error.code, 'the request failed on the server') : httpError(status, error.code, DISK[error.code] ?? messageOf(error));
   }
   const status = (error as { statusCode?: unknown } | null)?.statusCode;
   const refused = typeof status === 'number' && codeOf(error)?.startsWith('FST_') ? REFUSED.get(status) : undefined;
   if (refused !== undefined) return httpError(status as number, ...refused);
-  return httpError(500, 'INTERNAL', 'something went wrong on the peer');
+  return httpError(500, 'INTERNAL', 'something went wrong on the server');
 }

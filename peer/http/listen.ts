@@ -2,7 +2,7 @@
 // default port, the next free one is used.
 import type { Server } from 'node:http';
 import { isIPv6 } from 'node:net';
-import { HTTP_PORT_DEFAULT, type HttpAddress } from '../../lib/api/route.ts';
+import { HTTP_PORT_DEFAULT, type HttpAddress } from '../../lib/http-address.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PORT_TRIES } from '../../lib/limits.ts';
 
@@ -52,9 +52,9 @@ export async function listen(server: Server, address?: HttpAddress): Promise<Htt
       const code = codeOf(cause);
       if ((code === 'EAFNOSUPPORT' || code === 'EADDRNOTAVAIL') && kind + 1 < hosts.length) kind += 1;
       else if (code === 'EADDRINUSE' && next < last) next += 1;
-      else if (code === 'EADDRINUSE') throw new PeerError('PORT_TAKEN', `port ${next} is in use here; choose another with --http`, { cause });
-      else if (code === 'EACCES') throw new PeerError('FORBIDDEN', `port ${next} needs more rights; choose one above 1023 with --http`, { cause });
-      else throw new PeerError('ADDRESS_INVALID', `cannot listen on ${at}:${next}; is this an address of this machine?`, { cause });
+      else if (code === 'EADDRINUSE') throw new PeerError('PORT_TAKEN', `port ${next} is already in use; choose another with --http`, { cause });
+      else if (code === 'EACCES') throw new PeerError('FORBIDDEN', `port ${next} requires elevated privileges; choose one above 1023 with --http`, { cause });
+      else throw new PeerError('ADDRESS_INVALID', `cannot listen on ${at}:${next}; is that one of this computer's addresses?`, { cause });
     }
   }
 }

@@ -3,6 +3,7 @@
 // and reads the log again.
 import { setImmediate } from 'node:timers/promises';
 import type { FastifyReply } from 'fastify';
+import type { EventJson } from '../../lib/api/log.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_EVENT_STREAMS_MAX, HTTP_LOG_QUEUE_EVENTS_MAX } from '../../lib/limits.ts';
 import type { EventLogApi, LoggedEvent } from '../core/event-log.ts';
@@ -11,8 +12,12 @@ import { HEARTBEAT_MS, openStream } from './events.ts';
 /** Events turned into JSON in one turn of the event loop, which takes a millisecond. */
 const EVENTS_PER_TURN = 128;
 
+/** Returns the events that a follower may see. */
+export type EventScreen = (events: readonly EventJson[]) => Promise<readonly EventJson[]>;
+
 interface Follower {
   readonly raw: FastifyReply['raw'];
+  readonly screen: EventScreen;
   queue: LoggedEvent[];
   sending: boolean;
 }
@@ -27,10 +32,10 @@ export class LogStreams {
   }
 
   /** Keeps `reply` open for events. Throws BUSY when too many follow already. */
-  follow(reply: FastifyReply): void {
-    if (this.#followers.size >= HTTP_EVENT_STREAMS_MAX) throw new PeerError('BUSY', 'too many clients follow the event log of this peer');
+  follow(reply: FastifyReply, screen: EventScreen): void {
+    if (this.#followers.size >= HTTP_EVENT_STREAMS_MAX) throw new PeerError('BUSY', "too many clients are following this computer's event log");
     this.#stop ??= this.#listen();
-    const follower: Follower = { raw: openStream(reply), queue: [], sending: false };
+    const follower: Follower = { raw: openStream(reply), screen, queue: [], sending: false };
     this.#followers.add(follower);
     follower.raw.once('close', () => {
       this.#followers.delete(follower);
@@ -63,7 +68,7 @@ export class LogStreams {
         continue;
       }
       for (const event of events) follower.queue.push(event);
-      if (!follower.sending) void this.#send(follower);
+      if (!follower.sending) this.#send(follower).catch(() => follower.raw.destroy());
     }
   }
 
@@ -72,7 +77,9 @@ export class LogStreams {
     follower.sending = true;
     while (follower.queue.length > 0 && !raw.destroyed) {
       const some = follower.queue.splice(0, EVENTS_PER_TURN);
-      const text = some.map((toJson) => `data: ${JSON.stringify(toJson())}\n\n`).join('');
+      const shown = await follower.screen(some.map((toJson) => toJson()));
+      if (raw.writableEnded) break;
+      const text = shown.map((event) => `data: ${JSON.stringify(event)}\n\n`).join('');
       if (raw.write(text)) await setImmediate();
       else await roomIn(raw);
     }

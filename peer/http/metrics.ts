@@ -70,50 +70,50 @@ export async function metricsOf({ status, stats, version }: Measured): Promise<{
   }
 
   const { peer, network, members, coordinator, roles, catalog, copies, cache, replication, playback } = status;
-  gauge('spotify_peer_build_info', 'Version of the program, of the protocol between peers and of Node; always 1', {
+  gauge('spotify_peer_build_info', 'Program, protocol and Node versions, as labels; always 1', {
     labelNames: ['version', 'protocol', 'node'],
     values: [[{ version, protocol: String(network.version ?? ''), node: process.versions.node }, 1]],
   });
-  gauge('spotify_peer_members', 'Other peers of the network, by state', by('state', STATES.map((state) => [state, members.filter((member) => member.state === state).length])));
-  gauge('spotify_peer_coordinator', '1 while this peer coordinates', Number(coordinator?.id === peer.id));
-  gauge('spotify_peer_coordinator_known', '1 while this peer coordinates or follows a coordinator', Number(coordinator !== null));
-  gauge('spotify_peer_coordination_term', 'Term of the coordinator that this peer knows; 0 without one', coordinator?.term ?? 0);
-  gauge('spotify_peer_role_held', '1 while this peer holds the role', by('role', ROLES.map((role) => [role, Number(roles[role] === peer.id)])));
-  gauge('spotify_peer_catalog_songs', 'Songs in the library of the network', catalog.songs);
-  gauge('spotify_peer_catalog_own_songs', 'Songs in the music folders of this peer', catalog.ownSongs);
+  gauge('spotify_peer_members', 'Other computers in the network, by state', by('state', STATES.map((state) => [state, members.filter((member) => member.state === state).length])));
+  gauge('spotify_peer_coordinator', '1 if this computer is the coordinator', Number(coordinator?.id === peer.id));
+  gauge('spotify_peer_coordinator_known', '1 if this computer is the coordinator or is following one', Number(coordinator !== null));
+  gauge('spotify_peer_coordination_term', 'Term of the known coordinator; 0 if there is none', coordinator?.term ?? 0);
+  gauge('spotify_peer_role_held', '1 if this computer holds the role', by('role', ROLES.map((role) => [role, Number(roles[role] === peer.id)])));
+  gauge('spotify_peer_catalog_songs', 'Songs in the library', catalog.songs);
+  gauge('spotify_peer_catalog_own_songs', "Songs in this computer's music folders", catalog.ownSongs);
   gauge('spotify_peer_cache_bytes', 'Size of the chunk cache in bytes', cache.bytes);
-  gauge('spotify_peer_cache_limit_bytes', 'Largest allowed size of the chunk cache in bytes', cache.bytesMax);
-  gauge('spotify_peer_cache_songs', 'Songs that are in the cache, whole or in part', cache.songs);
+  gauge('spotify_peer_cache_limit_bytes', 'Maximum size of the chunk cache in bytes', cache.bytesMax);
+  gauge('spotify_peer_cache_songs', 'Songs that are fully or partly cached', cache.songs);
   // Counting goes through all songs, which is too much for a scrape. So these are figures of the last count, with its
   // age.
   if (copies != null) {
-    gauge('spotify_peer_copies_songs', 'Songs by the number of online machines that hold them whole, at the last count', by('machines', Object.entries(copies.songs)));
-    gauge('spotify_peer_copies_lacking_songs', 'Songs on fewer machines than wanted, although more machines were online to hold them, at the last count', copies.toDo);
-    gauge('spotify_peer_copies_missing_songs', 'Songs that no online machine held whole, at the last count', copies.missing);
+    gauge('spotify_peer_copies_songs', 'Songs by number of complete copies on online computers, at the last count', by('machines', Object.entries(copies.songs)));
+    gauge('spotify_peer_copies_lacking_songs', 'Songs with fewer copies than the target even though enough computers were online, at the last count', copies.toDo);
+    gauge('spotify_peer_copies_missing_songs', 'Songs with no complete copy on any online computer, at the last count', copies.missing);
     gauge('spotify_peer_copies_age_seconds', 'Time since the last count of copies', (copies.ageMs ?? 0) / 1_000);
   }
-  gauge('spotify_peer_replication_behind_operations', 'Changes by other peers that have not arrived here yet', replication.behind);
-  counter('spotify_peer_dropped_total', 'Rejected messages and connections since this peer joined its network, by reason', by('reason', Object.entries(network.dropped ?? {})));
+  gauge('spotify_peer_replication_behind_operations', 'Changes from other computers that have not synced to this one yet', replication.behind);
+  counter('spotify_peer_dropped_total', 'Rejected messages and connections since this computer joined its network, by reason', by('reason', Object.entries(network.dropped ?? {})));
 
-  new FilledHistogram({ name: 'spotify_peer_play_first_byte_seconds', help: 'Time from the request of a player to its first byte of sound', distribution: stats.firstByteTimes });
-  counter('spotify_peer_play_failures_total', 'Plays that got no sound, or only a part, because no peer could provide the song', stats.failures);
-  counter('spotify_peer_play_stalls_total', 'Interruptions while a player waited for this peer, estimated for a player that starts at the first byte', stats.stalls);
-  counter('spotify_peer_play_stalled_seconds_total', 'Total time of these interruptions', stats.stalledMs / 1_000);
-  counter('spotify_peer_read_bytes_total', 'Bytes of sound that this peer read, by source: own music folders, cache or other peers', by('source', Object.entries(stats.bytes)));
+  new FilledHistogram({ name: 'spotify_peer_play_first_byte_seconds', help: "Time from a player's request to the first audio byte", distribution: stats.firstByteTimes });
+  counter('spotify_peer_play_failures_total', 'Plays that failed or were cut short because no computer could provide the song', stats.failures);
+  counter('spotify_peer_play_stalls_total', 'Stalls while a player waited for this computer, estimated for a player that starts at the first byte', stats.stalls);
+  counter('spotify_peer_play_stalled_seconds_total', 'Total duration of all stalls', stats.stalledMs / 1_000);
+  counter('spotify_peer_read_bytes_total', 'Bytes of audio read, by source: own music folders, cache or other computers', by('source', Object.entries(stats.bytes)));
   counter('spotify_peer_hedges_total', 'Late chunks that were also requested from a second provider', stats.hedges);
-  counter('spotify_peer_wrong_chunks_total', 'Received chunks, manifests and edges with the wrong content, none of which was played', stats.wrongChunks);
-  gauge('spotify_peer_provider_bytes_per_second', 'Measured speed of each peer that was recently asked for sound', {
+  counter('spotify_peer_wrong_chunks_total', 'Corrupt chunks, manifests and edges received; none of them was played', stats.wrongChunks);
+  gauge('spotify_peer_provider_bytes_per_second', 'Measured speed of each computer recently asked for audio', {
     labelNames: ['peer', 'name'],
     values: (playback?.providers ?? []).map(({ id, name, bytesPerSecond }) => [{ peer: id, name: labelOf(name) }, bytesPerSecond]),
   });
-  counter('spotify_peer_served_requests_total', 'Chunks and pieces of tags sent to other peers', stats.served.requests);
-  counter('spotify_peer_served_bytes_total', 'Bytes of music and tags sent to other peers', stats.served.bytes);
+  counter('spotify_peer_served_requests_total', 'Chunks and pieces of tags sent to other computers', stats.served.requests);
+  counter('spotify_peer_served_bytes_total', 'Bytes of music and tags sent to other computers', stats.served.bytes);
 
   // Only those default metrics of prom-client that cost nothing between requests.
   const { user, system } = process.cpuUsage();
-  counter('process_cpu_seconds_total', 'Processor time that this process has used', (user + system) / 1e6);
-  gauge('process_resident_memory_bytes', 'Memory of this process', process.memoryUsage.rss());
-  gauge('process_start_time_seconds', 'When this process started, in seconds since 1970', performance.timeOrigin / 1_000);
+  counter('process_cpu_seconds_total', 'CPU time used by this process', (user + system) / 1e6);
+  gauge('process_resident_memory_bytes', 'Memory used by this process', process.memoryUsage.rss());
+  gauge('process_start_time_seconds', 'Start time of this process, in seconds since the Unix epoch', performance.timeOrigin / 1_000);
   counter('nodejs_eventloop_busy_seconds_total', 'Time that the event loop was busy', performance.eventLoopUtilization().active / 1_000);
   return { text: await registry.metrics(), type: registry.contentType };
 }

@@ -63,17 +63,17 @@ export function openapiOf(version: string): object {
       title: 'spotify-peer',
       version,
       description:
-        "The API of one peer. On an open network everybody may listen without a login. Managing the machine takes the machine's token or a login. On a closed network people log in with a name and a password.",
+        'The HTTP API of one spotify-peer computer. On an open network, anyone can listen without logging in. Managing the computer requires its token or a login. On a private network, people log in with a name and password.',
     },
     components: {
       securitySchemes: {
-        token: { type: 'http', scheme: 'bearer', description: 'Token of the machine' },
+        token: { type: 'http', scheme: 'bearer', description: "The computer's token" },
         session: {
           type: 'apiKey',
           in: 'cookie',
           name: 'spotify-peer',
           description:
-            'Cookie that a login link sets. The full name is spotify-peer- and eight hex digits, which differ between machines. The cookie of a person, which POST /api/login sets, is called spotify-peer-login- and eight digits of the network.',
+            'Cookie set by a login link. Its full name is spotify-peer- followed by eight hex digits that differ between computers. The cookie set by POST /api/login is named spotify-peer-login- followed by eight digits that identify the network.',
         },
       },
     },

@@ -54,7 +54,7 @@ function webFolder(): string {
     const web = join(folder, 'build', 'web');
     if (existsSync(join(folder, 'package.json')) && existsSync(join(web, 'index.html'))) return web;
   }
-  throw new PeerError('NOT_FOUND', 'the web app is missing from this installation; in a clone, `npm run build` makes it');
+  throw new PeerError('NOT_FOUND', 'the web app is missing from this installation; in a clone, build it with `npm run build`');
 }
 
 async function readFiles(folder: string): Promise<ReadonlyMap<string, File>> {

@@ -8,6 +8,7 @@ import type { SmallPictures } from '../library/thumbnails.ts';
 import type { Access } from './auth/access.ts';
 import type { PersonLogins } from './auth/login.ts';
 import type { RunningAnswers } from './auth/open-responses.ts';
+import type { Outsiders } from './auth/outsiders.ts';
 import type { PlayUrls } from './auth/play-urls.ts';
 import type { EventStreams } from './events.ts';
 import type { LogStreams } from './log-streams.ts';
@@ -16,6 +17,7 @@ import type { LogStreams } from './log-streams.ts';
 export interface RouteContext {
   readonly core: Core;
   readonly access: Access;
+  readonly outsiders: Outsiders;
   readonly persons: PersonLogins;
   readonly running: RunningAnswers;
   readonly playUrls: PlayUrls;

@@ -3,16 +3,20 @@
 import fastify, { type FastifyInstance, type FastifyReply } from 'fastify';
 import { routes } from '../../lib/api/index.ts';
 import type { RouteName } from '../../lib/api/request.ts';
-import { type HttpAddress, type InputPart, type Route, splitRoute } from '../../lib/api/route.ts';
+import { type InputPart, type Route, splitRoute } from '../../lib/api/route.ts';
+import type { HttpAddress } from '../../lib/http-address.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
 import { SmallPictures } from '../library/thumbnails.ts';
 import { Access } from './auth/access.ts';
+import { secureCookies } from './auth/cookies.ts';
 import { PersonLogins } from './auth/login.ts';
 import { RunningAnswers } from './auth/open-responses.ts';
 import { Origins, PREFLIGHT } from './auth/origins.ts';
+import { Outsiders } from './auth/outsiders.ts';
 import { PlayUrls } from './auth/play-urls.ts';
+import { compressResponse } from './compression.ts';
 import { httpErrorOf, NOTHING_HERE } from './errors.ts';
 import { EventStreams } from './events.ts';
 import { listen, urlOf } from './listen.ts';
@@ -64,11 +68,23 @@ export async function openHttp({
   });
   const access = new Access({ token: core.token, clock, persons, origins });
   const running = new RunningAnswers(core, clock);
+  const outsiders = new Outsiders(core, running);
   const events = new EventStreams(core);
   const logStreams = new LogStreams(core.eventLog);
   const playUrls = new PlayUrls(clock);
   const thumbnails = new SmallPictures();
-  const context: RouteContext = { core, access, persons, running, events, logStreams, playUrls, thumbnails, version };
+  const context: RouteContext = {
+    core,
+    access,
+    outsiders,
+    persons,
+    running,
+    events,
+    logStreams,
+    playUrls,
+    thumbnails,
+    version,
+  };
   const fail = (error: unknown, reply: FastifyReply): FastifyReply => {
     const { status, body } = httpErrorOf(error);
     return reply
@@ -95,8 +111,13 @@ export async function openHttp({
     reply.headers(SECURITY_HEADERS);
     reply.headers(await origins.headersFor(request));
   });
+  app.addHook('onSend', compressResponse);
   app.register(async (own) => {
     own.addHook('onRequest', async (request) => access.checkOrigin(request));
+    own.addHook('onSend', (request, reply, _payload, done) => {
+      secureCookies(request, reply);
+      done();
+    });
     for (const name of Object.keys(routes) as RouteName[]) register(own, name, context);
     for (const path of ['/api/*', '/play/*'])
       own.options(path, async (_request, reply) => reply.code(204).headers(PREFLIGHT).send());
@@ -129,7 +150,7 @@ export async function openHttp({
 }
 
 function register(app: FastifyInstance, name: RouteName, context: RouteContext): void {
-  const { core, access, persons, running } = context;
+  const { core, access, outsiders, persons, running } = context;
   const { method, path } = splitRoute(name);
   const route: Route = routes[name];
   // Input that passes the route's schemas has the types that they declare.
@@ -144,6 +165,7 @@ function register(app: FastifyInstance, name: RouteName, context: RouteContext):
     ...(route.bodyBytesMax !== undefined && { bodyLimit: route.bodyBytesMax }),
     // Access is checked before the body is read, so that a client without access cannot send one.
     onRequest: async (request, reply) => {
+      if (route.audience !== 'anybody' && !access.isMachine(request)) await outsiders.check(request, reply);
       const visitor = await access.check(request, { audience: route.audience, open: core.open });
       // Music and events end with the login. A change gets its answer even if it ends the login, as a new password
       // does.

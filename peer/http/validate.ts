@@ -35,7 +35,7 @@ function compileProperty(name: string, schema: Schema, texts: boolean): Check {
   assert.equal(type, 'string');
   const expression = pattern === undefined ? undefined : new RegExp(pattern, 'u');
   return (value) => {
-    if (typeof value !== 'string') return fail('a single text');
+    if (typeof value !== 'string') return fail('a single string');
     if (value.length < minLength || value.length > maxLength) return fail(`${minLength} to ${maxLength} characters long`);
     return expression === undefined || expression.test(value) ? value : fail(`of the form ${pattern}`);
   };
@@ -68,7 +68,7 @@ export function compileInput(schema: Schema, { texts }: { readonly texts: boolea
     return Object.fromEntries(
       given.map(([name, value]) => {
         const check = checks.get(name);
-        if (check === undefined) throw new PeerError('BAD_USAGE', `there is no parameter ${name.slice(0, 32)}`);
+        if (check === undefined) throw new PeerError('BAD_USAGE', `unknown parameter ${name.slice(0, 32)}`);
         return [name, check(value)];
       }),
     );

@@ -25,6 +25,7 @@ import { profileNamed } from '../../user-data/profile.ts';
 import { cookieIn, cookieSet } from './cookies.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
+import { COMMAND } from '../../../lib/command.ts';
 
 /** Who sends a request. */
 export type Visitor =
@@ -35,7 +36,7 @@ export type Visitor =
 
 const MACHINE = '';
 
-export const GUESTS_LISTEN = 'guests listen, and change nothing';
+export const GUESTS_LISTEN = 'guests can listen but cannot make changes';
 
 const STRANGER: Visitor = { kind: 'stranger' };
 
@@ -82,16 +83,16 @@ export class Access {
     if (!this.#origins.knowsHost(request)) {
       throw new PeerError(
         'FORBIDDEN',
-        'this host name is not known here; use the IP address, localhost or a name that ends in .local, or --advertise',
+        'unknown host name; use the IP address, localhost or a name ending in .local, or start with --advertise',
       );
     }
     if (SAFE_METHODS.has(request.method)) return;
     const page = await this.#origins.pageOf(request);
-    if (page === 'foreign') throw new PeerError('FORBIDDEN', 'another site may not change anything here');
+    if (page === 'foreign') throw new PeerError('FORBIDDEN', 'cross-site requests cannot make changes; a reverse proxy must pass on the Host header');
     if (page !== 'none' || this.#bearer(request) !== undefined) return;
     // Browsers send the origin with every POST. A client that sends none is a program, and has no cookie to be abused.
     if ((this.#cookie(request) ?? this.#persons.loginIn(request)) === undefined) return;
-    throw new PeerError('FORBIDDEN', 'a change with a login cookie needs an Origin header');
+    throw new PeerError('FORBIDDEN', 'changes made with a login cookie require an Origin header');
   }
 
   /** A person's login comes before that of the machine, which the browser may have had earlier. */
@@ -100,12 +101,13 @@ export class Access {
     const login = this.#bearer(request) ?? cookie;
     const account = await this.#persons.accountOf(login);
     if (account && login) return { kind: 'person', account, login };
-    if (this.#isMachine(request)) return { kind: 'machine' };
+    if (this.isMachine(request)) return { kind: 'machine' };
     const name = await this.#persons.guestOf(login);
     return name !== undefined && login ? { kind: 'guest', name, login } : STRANGER;
   }
 
-  #isMachine(request: FastifyRequest): boolean {
+  /** Whether the request carries this computer's token or login. */
+  isMachine(request: FastifyRequest): boolean {
     const bearer = this.#bearer(request);
     if (bearer !== undefined) return same(bearer, this.#token);
     const cookie = this.#origins.isElsewhere(request) ? undefined : this.#cookie(request);
@@ -124,13 +126,13 @@ export class Access {
     if (visitor.kind === 'machine' || (visitor.kind === 'guest' && audience === 'party')) return visitor;
     if (visitor.kind === 'person') {
       if (hasRank(visitor.account, RANK[audience])) return visitor;
-      throw new PeerError('FORBIDDEN', audience === 'owner' ? 'only owners may do this' : GUESTS_LISTEN);
+      throw new PeerError('FORBIDDEN', audience === 'owner' ? 'only owners can do this' : GUESTS_LISTEN);
     }
     throw new PeerError(
       'FORBIDDEN',
       audience === 'owner'
-        ? 'this takes the token of this machine: run `spotify-peer login` on it'
-        : 'this network is closed: log in on the web page, or run `spotify-peer login` on this machine',
+        ? `log in to manage this computer: run \`${COMMAND} login\` on it`
+        : `this network is private: log in to the web app, or run \`${COMMAND} login\` on this computer`,
     );
   }
 
@@ -140,7 +142,7 @@ export class Access {
     if (visitor.kind !== 'person' && visitor.kind !== 'guest') return;
     const { name } = visitor.kind === 'guest' ? visitor : visitor.account;
     if (profileNamed(profile).profile === profileNamed(name).profile) return;
-    throw new PeerError('FORBIDDEN', `you are logged in as ${name}, and change nothing under another name`);
+    throw new PeerError('FORBIDDEN', `you are logged in as ${name} and cannot make changes under another name`);
   }
 
   /** Counts a change of this address. Throws BUSY when there were too many. */
@@ -165,7 +167,7 @@ export class Access {
    *  FORBIDDEN. */
   login(key: string): string[] {
     const login = this.#links.get(key);
-    if (login === undefined) throw new PeerError('FORBIDDEN', 'this login link was used or is too old: run `spotify-peer login` for a fresh one');
+    if (login === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${COMMAND} login\` for a new one`);
     this.#links.delete(key);
     if (login !== MACHINE) return [this.#persons.cookieOf(login), this.forget()];
     const expires = String(Math.floor(this.#clock.wall() + HTTP_SESSION_LIFE_MS));

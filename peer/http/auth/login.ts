@@ -40,7 +40,8 @@ export class PersonLogins {
   async runningOf(login: string): Promise<Running> {
     const account = await this.accountOf(login);
     // an open network plays for everybody
-    if (account === undefined && !this.#peer.open) throw new PeerError('FORBIDDEN', 'this login is over');
+    if (account === undefined && !this.#peer.open)
+      throw new PeerError('FORBIDDEN', 'this login has expired or was revoked');
     return {
       endsAt: account?.endsAt ?? 0,
       counts: async () => this.#peer.open || (await this.accountOf(login)) !== undefined,
@@ -53,10 +54,10 @@ export class PersonLogins {
     name: string,
     password: string,
   ): Promise<{ readonly login: string; readonly account: Account }> {
-    if (this.#peer.open) throw new PeerError('BAD_USAGE', 'this network is open: nobody needs a login');
+    if (this.#peer.open) throw new PeerError('BAD_USAGE', 'this network is open, so no login is needed');
     try {
       const { token, account } = await this.#checks.run(addressOf(request), async () => {
-        if (request.raw.socket.destroyed) throw new PeerError('CANCELLED', 'the browser has gone');
+        if (request.raw.socket.destroyed) throw new PeerError('CANCELLED', 'the browser disconnected');
         return this.#peer.people((people) => this.#peer.logins.logIn(people, name, password));
       });
       return { account, login: token };

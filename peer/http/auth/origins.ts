@@ -6,6 +6,7 @@ import { hostname } from 'node:os';
 import type { FastifyRequest } from 'fastify';
 import { type Address, isLoopback, isPrivate } from '../../../discovery/address.ts';
 import { ownAddresses } from '../../../discovery/interfaces.ts';
+import { forwardedAddresses } from './proxy.ts';
 
 /** Page that sends a request: `here` was served under the Host of the request, `house` by a machine of this network.
  *  Programs name no page, nor do browsers when a page reads from its own machine. */
@@ -28,7 +29,13 @@ export function hostnameOf(host: string): string | undefined {
   return (match?.[1] ?? match?.[2])?.toLowerCase().replace(/\.$/, '');
 }
 
-export const addressOf = (request: FastifyRequest): string => (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
+const socketAddressOf = (request: FastifyRequest): string => (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
+
+/** The client's address, for rate limits. Only a proxy on this computer is believed about whom it serves. */
+export function addressOf(request: FastifyRequest): string {
+  const address = socketAddressOf(request);
+  return (isLoopback(address) ? forwardedAddresses(request).at(-1) : undefined) ?? address;
+}
 
 /** Whether a request comes from a program on this machine. */
 export function isFromHere(request: FastifyRequest): boolean {
@@ -78,7 +85,7 @@ export class Origins {
     if (name === undefined) return false;
     if (this.#names.has(name) || /^localhost$|\.local(host)?$/.test(name)) return true;
     if (isIP(name.split('%', 1)[0] as string) === 0) return false;
-    return isPrivate(name) || ownAddresses().includes(name) || !isPrivate(addressOf(request));
+    return isPrivate(name) || ownAddresses().includes(name) || !isPrivate(socketAddressOf(request));
   }
 
   /** Whether another page than those of this machine sends the request. Cookies of the browser do not count then. */

@@ -11,6 +11,8 @@ export interface Playable {
   readonly song: SongId;
   readonly file?: FileId;
   readonly original: boolean;
+  /** Never plays another encoding of the song. */
+  readonly exact?: boolean;
   readonly next?: SongId;
   /** Login of the person who asked for the address, which ends with it. */
   readonly login?: string;

@@ -19,7 +19,7 @@ export const artworkHandlers: Handlers<typeof artworkRoutes> = {
       ? pictures.cover(id, goneSignal(reply))
       : thumbnails.get(id, size, () => pictures.cover(id, AbortSignal.timeout(SMALL_TIMEOUT_MS))));
     const type = picture === null ? undefined : pictureTypeOf(picture);
-    if (type === undefined) throw new PeerError('NOT_FOUND', 'no online machine has this cover');
+    if (type === undefined) throw new PeerError('NOT_FOUND', 'no online computer has this cover');
     return reply.headers({ 'cache-control': FOR_EVER, 'content-type': type }).send(picture);
   },
 

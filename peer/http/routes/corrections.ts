@@ -1,13 +1,10 @@
 // Routes for corrections: tags and covers that people put right for the whole house.
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
-import { PeerError } from '../../../lib/errors.ts';
 import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
-import { coverId } from '../../../lib/music/sidecars.ts';
-import { pictureTypeOf } from '../../library/picture-type.ts';
-import { SmallPictures } from '../../library/thumbnails.ts';
+import { pictureDecoder } from '../../library/picture-decoder.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, withSongs, written } from './shared.ts';
+import { pageOf, songData, withSongs, written } from './shared.ts';
 
 /** Side lengths to try for a chosen cover. The first is enough for a screen. A smaller one follows if the picture still
  *  takes too many bytes, since every machine keeps it. */
@@ -15,7 +12,7 @@ const COVER_PIXELS = [1_000, 700, 500];
 
 export const correctionHandlers: Handlers<typeof correctionRoutes> = {
   'GET /api/corrections': async ({ query, core }) => {
-    const all = await core.people((people) => [...people.corrections.all()]);
+    const all = await songData(core, ({ corrections }) => [...corrections.byTrack()]);
     const page = pageOf(all, query).map(([songId, fields]) => ({
       songId,
       fields: [...fields].map(([field, { value, by, at }]) => ({ field, value, by, correctedAtMs: at })),
@@ -34,15 +31,13 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
     core.people(({ corrections }) => corrections.undo(profileNamed(body.profile), body.songs)),
 };
 
-/** Decodes a cover, and shrinks it to what a page needs if this machine can.
- *  @throws PeerError BAD_FILE */
+/** Checks that a cover decodes, and shrinks it to what the web app needs if this computer can.
+ *  @throws PeerError BAD_FILE, TOO_LARGE */
 async function coverFrom(base64: string): Promise<Uint8Array> {
   const picture = Buffer.from(base64, 'base64');
-  if (pictureTypeOf(picture) === undefined)
-    throw new PeerError('BAD_FILE', 'this picture is not a JPEG, PNG or WebP file');
   let small: Uint8Array = picture;
   for (const pixels of COVER_PIXELS) {
-    small = (await new SmallPictures().get(coverId(picture), pixels, async () => picture)) ?? picture;
+    small = await pictureDecoder.shrink(picture, pixels, { verify: true });
     if (small.byteLength <= CHOSEN_COVER_BYTES_MAX) break;
   }
   return small;

@@ -1,15 +1,30 @@
 // Routes for live notifications of changes.
 import type { eventRoutes } from '../../../lib/api/events.ts';
 import { profileNamed } from '../../user-data/profile.ts';
+import { isSomeoneElses } from '../auth/device-access.ts';
 import { isFromHere } from '../auth/origins.ts';
+import { identityOfVisitor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 
 export const eventHandlers: Handlers<typeof eventRoutes> = {
-  'GET /api/events': ({ query: { device, type = 'computer', profile }, core, events, request, reply }) => {
-    events.follow(reply);
-    if (device === undefined) return;
+  'GET /api/events': async ({
+    query: { device, type = 'computer', profile },
+    core,
+    access,
+    events,
+    request,
+    reply,
+  }) => {
+    const visitor = await access.visitorOf(request);
+    const account = visitor.kind === 'person' ? visitor.account : undefined;
+    const person = account?.name ?? (profile === undefined ? '' : profileNamed(profile).name);
+    // Claiming another device's id would let a person control it, or read the queue that is playing on it.
+    const isTaken =
+      device !== undefined && account !== undefined && (await isSomeoneElses(core, device, account.profile));
+    if (request.raw.socket.destroyed) return;
+    events.follow(reply, identityOfVisitor(visitor));
+    if (device === undefined || isTaken) return;
     // A page that names itself is a device until its connection ends.
-    const person = profile === undefined ? '' : profileNamed(profile).name;
     request.raw.once('close', core.house.devices.open({ id: device, type, person, isHere: isFromHere(request) }));
   },
 };

@@ -4,24 +4,32 @@ import { PeerError } from '../../../lib/errors.ts';
 import { parseId, type SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import { allIdsOf } from '../../user-data/song-relations.ts';
+import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { thingsOf, withNames, written } from './shared.ts';
+import { songData, thingsOf, withNames, written } from './shared.ts';
 
-/** Songs that a person never wants to hear: hidden ones, and all of hidden artists. */
+/** Songs that a person never wants to hear: hidden ones under all their ids, and all of hidden artists. */
 export async function songsHiddenBy(core: Core, who: Profile): Promise<ReadonlySet<string>> {
-  const things = await core.people(({ hidden }) => hidden.of(who));
-  const { library } = await core.session();
-  const ids = things.map(({ what, id: thing }) => (what === 'song' ? [thing] : library.songIdsOfArtist(thing)));
+  const things = await songData(core, ({ hidden }) => hidden.of(who));
+  const { library, catalog } = await core.session();
+  const ids = things.map(({ what, id: thing }) =>
+    what === 'song' ? allIdsOf(thing as SongId, catalog.recordings) : library.songIdsOfArtist(thing),
+  );
   return new Set((await Promise.all(ids)).flat());
 }
 
 export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
-  'GET /api/hidden': async ({ query, core }) => {
-    const { profile: who } = profileNamed(query.profile);
+  'GET /api/hidden': async (call) => {
+    const { query, core } = call;
+    const who = await readableProfile(call, query.profile);
     const shown: HiddenJson['hidden'][number][] = [];
-    for (const { what, id: thing, name, at } of await core.people(({ hidden }) => hidden.of(who))) {
+    const things = await songData(core, ({ hidden }) => hidden.of(who));
+    const { recordings } = (await core.session()).catalog;
+    for (const { what, id: thing, name, at } of things) {
       const found = what === 'song' ? await core.song(parseId<SongId>(thing)) : null;
-      shown.push({ what, id: thing, name: found?.title ?? name, hiddenAtMs: at, song: found });
+      const title = what === 'song' ? (found ?? recordings.missing(thing as SongId))?.title : undefined;
+      shown.push({ what, id: thing, name: title ?? name, hiddenAtMs: at, song: found });
     }
     return { hidden: shown, songs: [...(await songsHiddenBy(core, who))] };
   },
@@ -29,7 +37,7 @@ export const hiddenHandlers: Handlers<typeof hiddenRoutes> = {
   'POST /api/hidden': async ({ body, core }) => {
     const who = profileNamed(body.profile);
     const things = [...thingsOf('song', body.songs), ...thingsOf('artist', body.artists)];
-    if (things.length === 0) throw new PeerError('BAD_USAGE', 'name a song or an artist');
+    if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song or an artist');
     if (!body.hidden) return written(core.people(({ hidden }) => hidden.unhide(who, things)));
     const named = await withNames(core, things);
     return written(core.people(({ hidden }) => hidden.hide(who, named)));

@@ -3,9 +3,10 @@ import type { HouseJson, houseRoutes, OffJson } from '../../../lib/api/house.ts'
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
-import type { Activity } from '../../playback/activity.ts';
+import type { Activity, Listener } from '../../playback/activity.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import { isFromHere } from '../auth/origins.ts';
+import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 
 async function songsPlayed(
@@ -17,8 +18,26 @@ async function songsPlayed(
   return new Map(songs.flatMap((song) => (song === null ? [] : [[song.id, song]])));
 }
 
-async function houseNow(core: Core): Promise<HouseJson> {
-  const activities = await core.house.activities();
+/** What each computer is doing, without the listeners that the caller may not see. */
+async function activitiesFor(caller: Caller): Promise<ReadonlyMap<PeerId, Activity>> {
+  const [activities, viewer] = await Promise.all([caller.core.house.activities(), viewerOf(caller)]);
+  // A device may be playing someone else's queue, and is listed under the name of its own user.
+  const queues = viewer.isUnrestricted ? [] : await caller.core.remote.queues();
+  const hidden = new Set<string>(
+    queues.flatMap(({ profile, devices }) => (viewer.seesListeningOf(profile) ? [] : devices)),
+  );
+  const isShown = ({ person, player }: Listener): boolean => viewer.seesListeningOf(person) && !hidden.has(player);
+  return new Map(
+    [...activities].map(([machine, activity]) => [
+      machine,
+      { ...activity, listeners: activity.listeners.filter(isShown) },
+    ]),
+  );
+}
+
+async function houseNow(caller: Caller): Promise<HouseJson> {
+  const { core } = caller;
+  const activities = await activitiesFor(caller);
   const songs = await songsPlayed(core, activities);
   return [...activities].map(([machine, { listeners, sends }]) => ({
     id: machine,
@@ -33,9 +52,10 @@ async function houseNow(core: Core): Promise<HouseJson> {
 }
 
 /** What happens when a machine goes off: to jobs, and to those who listen on it or get their song from it. */
-async function houseWithout(core: Core, off: PeerId): Promise<OffJson> {
+async function houseWithout(caller: Caller, off: PeerId): Promise<OffJson> {
+  const { core } = caller;
   const { coordinator, roles } = await core.house.without(off);
-  const activities = await core.house.activities();
+  const activities = await activitiesFor(caller);
   const songs = await songsPlayed(core, activities);
   const online = new Set<string>(activities.keys());
   const listeners = [...activities].flatMap(([machine, { listeners: here }]) => {
@@ -50,9 +70,9 @@ async function houseWithout(core: Core, off: PeerId): Promise<OffJson> {
 }
 
 export const houseHandlers: Handlers<typeof houseRoutes> = {
-  'GET /api/house': ({ core }) => houseNow(core),
+  'GET /api/house': houseNow,
 
-  'GET /api/house/:id/off': ({ params, core }) => houseWithout(core, params.id),
+  'GET /api/house/:id/off': (call) => houseWithout(call, call.params.id),
 
   'GET /api/time': ({ core }) => ({ houseMs: core.house.time.now() }),
 

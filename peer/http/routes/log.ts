@@ -6,6 +6,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
 import type { LogQuery } from '../../core/event-log.ts';
 import { profileNamed } from '../../user-data/profile.ts';
+import { Viewer } from '../../user-data/viewer.ts';
+import { identityOf, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import { withEventNames } from './log-names.ts';
 
@@ -14,7 +16,7 @@ const LIMIT_DEFAULT = 100;
 function queryOf({ after, limit, last, before, kinds, profile, peer }: InputOf<'GET /api/log', 'query'>): LogQuery {
   if (last === undefined) {
     if ([before, kinds, profile, peer].some((value) => value !== undefined))
-      throw new PeerError('BAD_USAGE', 'before, kinds, profile and peer need last');
+      throw new PeerError('BAD_USAGE', 'before, kinds, profile and peer require last');
     return { kind: 'after', stamp: after === undefined ? null : stampFromText(after), limit: limit ?? LIMIT_DEFAULT };
   }
   if (after !== undefined || limit !== undefined)
@@ -32,10 +34,25 @@ function queryOf({ after, limit, last, before, kinds, profile, peer }: InputOf<'
 }
 
 export const logHandlers: Handlers<typeof logRoutes> = {
-  'GET /api/log': async ({ query: { names = false, ...query }, core }) => {
-    const log = await core.eventLog.read(queryOf(query));
+  'GET /api/log': async (call) => {
+    const { core } = call;
+    const { names = false, ...query } = call.query;
+    const viewer = await viewerOf(call);
+    const log = await core.eventLog.read(
+      queryOf(query),
+      viewer.isUnrestricted ? undefined : (event) => viewer.seesEvent(event),
+    );
     return names ? { ...log, events: await withEventNames(core, log.events) } : log;
   },
 
-  'GET /api/log/follow': ({ logStreams, reply }) => logStreams.follow(reply),
+  'GET /api/log/follow': async (call) => {
+    const identity = await identityOf(call);
+    // Privacy settings can change while the stream is open, so each batch is checked against the current ones.
+    call.logStreams.follow(call.reply, (events) =>
+      call.core.people((people) => {
+        const viewer = new Viewer(people, identity);
+        return events.filter((event) => viewer.seesEvent(event));
+      }),
+    );
+  },
 };

@@ -14,8 +14,18 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   'POST /api/network/back': ({ core }) => core.network.back(),
 
   'POST /api/network/join': ({ body: { code, bring = false }, core }) => {
-    if (code === undefined && !bring) throw new PeerError('BAD_USAGE', 'a code is missing');
+    if (code === undefined && !bring) throw new PeerError('BAD_USAGE', 'a join code is required');
     return core.network.join(code, { bring });
+  },
+
+  'POST /api/network/trust': async ({ body, core }) => {
+    await core.lans.decide('confirmed', body.interface);
+    return core.network.show();
+  },
+
+  'POST /api/network/untrust': async ({ body, core }) => {
+    await core.lans.decide('refused', body.interface);
+    return core.network.show();
   },
 
   'POST /api/forget': async ({ body, core }) => {

@@ -16,6 +16,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     const songs = new Map((await core.songs(ids)).map((song, i) => [ids[i], song]));
     const nameOf = await core.people(({ profiles }) => profiles.nameOf);
     const isGuest = visitor.kind === 'guest';
+    const mayInvite = visitor.kind === 'machine' || (visitor.kind === 'person' && visitor.account.rank !== 'guest');
     return {
       queue: queue === undefined ? null : { person: queue.person, id: queue.device },
       playing: songs.get(playing) ?? null,
@@ -24,7 +25,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
       }),
       people: there.map(nameOf),
       guests: guests.map(({ name, songsMax }) => ({ name, songsMax })),
-      link: isGuest || core.open ? null : (link?.key ?? null),
+      link: mayInvite && !core.open ? (link?.key ?? null) : null,
       you: isGuest ? visitor.name : null,
     };
   },
@@ -49,7 +50,7 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
   },
 
   'POST /api/party/enter': async ({ body, core, persons, reply }) => {
-    if (core.open) throw new PeerError('BAD_USAGE', 'this network is open: nobody needs a link');
+    if (core.open) throw new PeerError('BAD_USAGE', 'this network is open, so no link is needed');
     const guest = await core.party.enter(body.name, body.key);
     reply.header('set-cookie', persons.cookieOf(core.logins.passOf(guest)));
     return { ok: true };

@@ -2,11 +2,13 @@
 import assert from 'node:assert/strict';
 import type { playbackRoutes, QueueJson } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { DeviceId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
-import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
-import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
-import type { Handlers, InputOf } from '../route.ts';
+import type { HouseQueue } from '../../playback/remote.ts';
+import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import { GUESTS_LISTEN } from '../auth/access.ts';
+import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY, queuesFor } from '../auth/device-access.ts';
+import { type Caller, viewerOf } from '../auth/viewers.ts';
+import type { Handlers, InputOf, RouteCall } from '../route.ts';
 import { written } from './shared.ts';
 
 /** Silent queues that are shown. Those of devices that nobody uses any more lie behind them. */
@@ -31,60 +33,59 @@ async function shown(core: Core, queues: readonly HouseQueue[]): Promise<QueueJs
   }));
 }
 
-/** @throws PeerError NOT_FOUND */
+/** @throws PeerError NOT_FOUND, also for a queue that the caller may not see */
 async function queueNamed(
-  { remote }: Core,
+  caller: Caller,
   { person, id }: InputOf<'GET /api/queues/:person/:id', 'params'>,
 ): Promise<HouseQueue> {
   const { profile } = profileNamed(person);
-  const queue = (await remote.queues()).find((one) => one.profile === profile && one.device === id);
-  if (queue === undefined) throw new PeerError('NOT_FOUND', 'nobody has played anything there');
+  const queues = await queuesFor(caller.core, await viewerOf(caller));
+  const queue = queues.find((one) => one.profile === profile && one.device === id);
+  if (queue === undefined) throw new PeerError('NOT_FOUND', 'nothing has been played in that queue');
   return queue;
 }
 
-/** True if a person is logged in on all these devices. */
-async function belongTo({ remote }: Core, { profile }: NamedProfile, devices: readonly DeviceId[]): Promise<boolean> {
-  if (devices.length === 0) return true;
-  const open = await remote.devices();
-  const isOwn = ({ person }: HouseDevice): boolean => person !== '' && profileNamed(person).profile === profile;
-  return devices.every((device) => open.some((one) => one.id === device && isOwn(one)));
+/** Guests control only their own queues, on their own devices. @throws PeerError FORBIDDEN */
+async function checkGuest(
+  { core, params, body }: RouteCall<(typeof playbackRoutes)['POST /api/queues/:person/:id']>,
+  guest: Profile | undefined,
+): Promise<void> {
+  if (profileNamed(params.person).profile !== guest) throw new PeerError('FORBIDDEN', GUESTS_LISTEN);
+  // The device that a queue is named after plays it by default, and may not have connected yet.
+  const others = (body.devices ?? []).filter((one) => one !== params.id);
+  const own = await devicesOf(core, guest);
+  if (!others.every((one) => own.has(one)) || (await isSomeoneElses(core, params.id, guest)))
+    throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
 }
 
 export const playbackHandlers: Handlers<typeof playbackRoutes> = {
-  'GET /api/queues': async ({ core }) => {
-    const all = await core.remote.queues();
+  'GET /api/queues': async (call) => {
+    const all = await queuesFor(call.core, await viewerOf(call));
     return shown(
-      core,
+      call.core,
       all.filter(({ place }, i) => place.playing || i < SILENT_SHOWN_MAX),
     );
   },
 
-  'GET /api/queues/:person/:id': async ({ params, core }) => {
-    const queue = await queueNamed(core, params);
-    const [one] = await shown(core, [queue]);
+  'GET /api/queues/:person/:id': async (call) => {
+    const queue = await queueNamed(call, call.params);
+    const [one] = await shown(call.core, [queue]);
     assert(one);
     return { ...one, songs: queue.queue.songs };
   },
 
-  'GET /api/queues/:person/:id/songs': async ({ params, core }) => {
-    const { queue } = await queueNamed(core, params);
-    return (await core.songs(queue.songs)).filter((song) => song !== null);
+  'GET /api/queues/:person/:id/songs': async (call) => {
+    const { queue } = await queueNamed(call, call.params);
+    return (await call.core.songs(queue.songs)).filter((song) => song !== null);
   },
 
-  'POST /api/queues/:person/:id': async ({ params, body, core, access, request }) => {
+  'POST /api/queues/:person/:id': async (call) => {
+    const { params, body, core } = call;
     const who = profileNamed(params.person);
-    const visitor = await access.visitorOf(request);
-    const devices = body.devices;
-    const isOwn = visitor.kind === 'person' && visitor.account.profile === who.profile;
-    // Guests play on devices that they brought along.
-    const isAllowed =
-      isOwn &&
-      (await belongTo(
-        core,
-        who,
-        (devices ?? []).filter((one) => one !== params.id),
-      ));
-    if (!isAllowed) await access.check(request, { audience: 'member', open: core.open });
+    const viewer = await viewerOf(call);
+    if (viewer.isGuest) await checkGuest(call, viewer.profile);
+    // Otherwise a member could read a private queue by moving it to their own device.
+    else if (!viewer.seesListeningOf(who.profile)) await queueNamed(call, params);
     const { placeAtMs: placeAt, ifBeganAtMs: ifBeganAt, ...rest } = body;
     const wish = { ...rest, placeAt, ifBeganAt };
     return written(core.remote.change({ who, device: params.id }, wish));
@@ -104,7 +105,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'POST /api/devices/:id/step': async ({ params, body, core }) => {
     const isKnown = core.house.devices.isOff(params.id, body.offMs);
-    if (!isKnown) throw new PeerError('NOT_FOUND', 'this device is not connected here');
+    if (!isKnown) throw new PeerError('NOT_FOUND', 'this device is not connected to this computer');
     return { ok: true };
   },
 

@@ -21,7 +21,7 @@ export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {
     const found = await core.playlistFiles.match(file.entries, folderOf(from));
     const entries = file.entries.map((entry, i) => found[i] ?? calledBy(entry));
     if (entries.length === 0)
-      throw new PeerError('BAD_USAGE', `${file.name} lists no song${file.streams > 0 ? ', only web addresses' : ''}`);
+      throw new PeerError('BAD_USAGE', `${file.name} contains no songs${file.streams > 0 ? ', only URLs' : ''}`);
     const wanted = { name: name ?? file.name, songs: entries };
     const created = await core.people(({ playlists }) => playlists.create(profileNamed(body.profile), wanted));
     return {

@@ -1,16 +1,30 @@
-// Routes for playlists. Everybody who may listen may also edit them: on an open network a profile is a name and no
-// secret.
+// Routes for playlists. A `Viewer` decides who may see and edit each one.
 import { type ItemJson, PLAYLIST_COVERS, type PlaylistJson, type playlistRoutes } from '../../../lib/api/playlists.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
+import type { PlaylistId, SongId } from '../../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { Core } from '../../core/core.ts';
 import { type CalledSong, calledSongOf } from '../../user-data/playlists/playlist-records.ts';
 import type { Playlist, ShownItem } from '../../user-data/playlists/playlist.ts';
 import { decodeRules } from '../../user-data/playlists/smart/rules.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import type { People } from '../../user-data/user-data.ts';
+import type { Viewer } from '../../user-data/viewer.ts';
+import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, withSongs, written } from './shared.ts';
+import { pageOf, songData, withSongs, withSongsOrTags, written } from './shared.ts';
+
+const RESTRICTING = 'restricting who can see or edit a playlist';
+
+/** @throws PeerError BAD_USAGE without accounts, FORBIDDEN for anyone but the playlist's owner */
+export function checkVisibilityChange(
+  viewer: Viewer,
+  { profile, owner, shownName }: Playlist,
+  { by, visibility }: { readonly by: Profile; readonly visibility: Playlist['visibility'] },
+): void {
+  if (visibility !== 'collaborative') viewer.requireAccounts(RESTRICTING);
+  if (by !== profile) throw new PeerError('FORBIDDEN', `only ${owner} can change who can see ${shownName}`);
+}
 
 /** @throws PeerError BAD_USAGE */
 function checkCalled(called: object): CalledSong {
@@ -21,7 +35,7 @@ function checkCalled(called: object): CalledSong {
     return { artist, title, album, durationMs };
   throw new PeerError(
     'BAD_USAGE',
-    'a song that nobody has yet needs artist, title, album and durationMs, and nothing else',
+    'a song that is not in the library yet must have exactly these fields: artist, title, album and durationMs',
   );
 }
 
@@ -29,8 +43,8 @@ function checkCalled(called: object): CalledSong {
 async function contentOf(core: Core, { id: playlist, rules: wanted }: Playlist): Promise<Content> {
   const { smartLists } = await core.session();
   if (wanted !== null) return { songs: await smartLists.songs(playlist).catch(() => []), adders: [] };
-  const all = await core.people(({ playlists }) => playlists.items(playlist));
-  return { songs: all.map((item) => item.song), adders: all.map((item) => item.addedBy) };
+  const all = await songData(core, ({ playlists }) => playlists.items(playlist));
+  return { songs: all.map((item) => item.track), adders: all.map((item) => item.addedBy) };
 }
 
 interface Content {
@@ -39,16 +53,25 @@ interface Content {
   readonly adders: readonly (string | null)[];
 }
 
+interface Viewing {
+  readonly core: Core;
+  readonly viewer: Viewer;
+}
+
 async function toJson(
-  core: Core,
-  { id: playlist, shownName, owner, createdAt, rules: wanted }: Playlist,
+  { core, viewer }: Viewing,
+  playlist: Playlist,
   { songs: held, adders }: Content,
 ): Promise<PlaylistJson> {
+  const { id, shownName, owner, createdAt, rules: wanted, comment } = playlist;
   const { library } = await core.session();
   return {
-    id: playlist,
+    id,
     name: shownName,
     owner,
+    visibility: viewer.visibilityOf(playlist),
+    editable: viewer.mayEdit(playlist),
+    ...(comment !== '' && { comment }),
     songs: held.length,
     createdAtMs: createdAt,
     durationMs: await library.lengthOf(held),
@@ -59,10 +82,10 @@ async function toJson(
 }
 
 /** The first few playlists whose names match some words. */
-export async function playlistsNamed(core: Core, words: string, most: number): Promise<PlaylistJson[]> {
-  const found = await core.people(({ playlists }) => playlists.named(words));
+export async function playlistsNamed({ core, viewer }: Viewing, words: string, most: number): Promise<PlaylistJson[]> {
+  const found = await core.people(({ playlists }) => playlists.named(words).filter((one) => viewer.seesPlaylist(one)));
   return Promise.all(
-    found.slice(0, most).map(async (playlist) => toJson(core, playlist, await contentOf(core, playlist))),
+    found.slice(0, most).map(async (playlist) => toJson({ core, viewer }, playlist, await contentOf(core, playlist))),
   );
 }
 
@@ -71,7 +94,7 @@ export async function shownItems(core: Core, items: readonly ShownItem[]): Promi
   const called = items.map(calledSongOf);
   const wanted = called.filter((song) => song !== undefined);
   const found = wanted.length === 0 ? [] : [...(await core.playlistFiles.match(wanted))];
-  const shown = items.map(({ id: item, song: songId, addedAt, addedBy: adder }, i) => {
+  const shown = items.map(({ id: item, track: songId, addedAt, addedBy: adder }, i) => {
     const name = called[i];
     return {
       id: item,
@@ -81,41 +104,61 @@ export async function shownItems(core: Core, items: readonly ShownItem[]): Promi
       ...(name && { called: name }),
     };
   });
-  return withSongs(core, shown);
+  return withSongsOrTags(core, shown);
+}
+
+/** Changes the playlist that a request names, if the caller may edit it. @throws PeerError FORBIDDEN, NOT_FOUND */
+async function edit<T>(
+  call: Caller & { readonly params: { readonly id: PlaylistId } },
+  change: (playlists: People['playlists'], id: PlaylistId) => Promise<T>,
+): Promise<T> {
+  const { id } = (await viewerOf(call)).editablePlaylist(call.params.id);
+  return call.core.people(({ playlists }) => change(playlists, id));
 }
 
 export const playlistHandlers: Handlers<typeof playlistRoutes> = {
-  'GET /api/playlists': async ({ query, core }) => {
+  'GET /api/playlists': async (call) => {
+    const { query, core } = call;
     const owner = query.profile === undefined ? undefined : profileNamed(query.profile).profile;
-    const all = await core.people(({ playlists }) => playlists.all(owner));
+    const viewer = await viewerOf(call);
     return Promise.all(
-      all.map(async (playlist) => {
+      viewer.playlists(owner).map(async (playlist) => {
         const content = await contentOf(core, playlist);
-        const shown = await toJson(core, playlist, content);
-        return query.song === undefined ? shown : { ...shown, has: content.songs.includes(query.song) };
+        const shown = await toJson({ core, viewer }, playlist, content);
+        if (query.song === undefined) return shown;
+        const { recordings } = (await core.session()).catalog;
+        const wanted = recordings.idOf(query.song);
+        return { ...shown, has: content.songs.some((song) => recordings.idOf(song) === wanted) };
       }),
     );
   },
 
-  'POST /api/playlists': ({ body, core }) => {
+  'POST /api/playlists': async (call) => {
+    const { body, core } = call;
+    if ((body.visibility ?? 'collaborative') !== 'collaborative') (await viewerOf(call)).requireAccounts(RESTRICTING);
     const wanted = {
       name: body.name,
+      visibility: body.visibility,
+      comment: body.comment,
       songs: body.songs ?? [],
       rules: body.rules === undefined ? null : decodeRules(body.rules),
     };
     if (wanted.rules !== null && wanted.songs.length > 0)
-      throw new PeerError('BAD_USAGE', 'a playlist has either songs or rules, not both');
+      throw new PeerError('BAD_USAGE', 'a playlist can have songs or rules, but not both');
     return core.people(({ playlists }) => playlists.create(profileNamed(body.profile), wanted));
   },
 
-  'GET /api/playlists/:id': async ({ params, query, core }) => {
-    const { playlist, all } = await core.people(({ playlists }) => ({
-      playlist: playlists.playlist(params.id),
-      all: playlists.items(params.id),
-    }));
+  'GET /api/playlists/:id': async (call) => {
+    const { params, query, core } = call;
+    const viewer = await viewerOf(call);
+    const playlist = viewer.playlist(params.id);
+    const all = await songData(core, ({ playlists }) => playlists.items(params.id));
     if (playlist.rules === null) {
-      const content = { songs: all.map((item) => item.song), adders: all.map((item) => item.addedBy) };
-      return { ...(await toJson(core, playlist, content)), items: await shownItems(core, pageOf(all, query)) };
+      const content = { songs: all.map((item) => item.track), adders: all.map((item) => item.addedBy) };
+      return {
+        ...(await toJson({ core, viewer }, playlist, content)),
+        items: await shownItems(core, pageOf(all, query)),
+      };
     }
     const { smartLists } = await core.session();
     const found = await smartLists.songs(playlist.id);
@@ -125,29 +168,41 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
       addedAtMs: playlist.createdAt,
       addedBy: null,
     }));
-    return { ...(await toJson(core, playlist, { songs: found, adders: [] })), items: await withSongs(core, page) };
+    return {
+      ...(await toJson({ core, viewer }, playlist, { songs: found, adders: [] })),
+      items: await withSongs(core, page),
+    };
   },
 
-  'POST /api/playlists/:id/add': ({ params, body, core }) => {
-    const { songs: known = [], called: unknown = [], at, profile: who } = body;
+  'POST /api/playlists/:id/add': (call) => {
+    const { songs: known = [], called: unknown = [], at, profile: who } = call.body;
     const some = [...known, ...unknown.map(checkCalled)];
-    if (some.length === 0) throw new PeerError('BAD_USAGE', 'there is no song to add');
+    if (some.length === 0) throw new PeerError('BAD_USAGE', 'there are no songs to add');
     const by = who === undefined ? undefined : profileNamed(who);
-    return core.people(({ playlists }) => playlists.add(params.id, { songs: some, at, by }));
+    return edit(call, (playlists, id) => playlists.add(id, { songs: some, at, by }));
   },
 
-  'POST /api/playlists/:id/remove': ({ params, body, core }) =>
-    core.people(({ playlists }) => playlists.remove(params.id, body.items)),
+  'POST /api/playlists/:id/remove': (call) => edit(call, (playlists, id) => playlists.remove(id, call.body.items)),
 
-  'POST /api/playlists/:id/move': ({ params, body, core }) =>
-    written(core.people(({ playlists }) => playlists.move(params.id, { item: body.item, to: body.to }))),
+  'POST /api/playlists/:id/move': (call) => written(edit(call, (playlists, id) => playlists.move(id, call.body))),
 
-  'POST /api/playlists/:id/rename': ({ params, body, core }) =>
-    written(core.people(({ playlists }) => playlists.rename(params.id, body.name))),
+  'POST /api/playlists/:id/rename': (call) =>
+    written(edit(call, (playlists, id) => playlists.rename(id, call.body.name))),
 
-  'POST /api/playlists/:id/rules': ({ params, body, core }) => {
-    const wanted = decodeRules(body.rules);
-    return written(core.people(({ playlists }) => playlists.changeRules(params.id, wanted)));
+  'POST /api/playlists/:id/comment': (call) =>
+    written(edit(call, (playlists, id) => playlists.changeDetails(id, call.body))),
+
+  'POST /api/playlists/:id/visibility': async (call) => {
+    const { profile, visibility } = call.body;
+    const viewer = await viewerOf(call);
+    const playlist = viewer.playlist(call.params.id);
+    checkVisibilityChange(viewer, playlist, { by: profileNamed(profile).profile, visibility });
+    return written(call.core.people(({ playlists }) => playlists.changeDetails(playlist.id, { visibility })));
+  },
+
+  'POST /api/playlists/:id/rules': (call) => {
+    const wanted = decodeRules(call.body.rules);
+    return written(edit(call, (playlists, id) => playlists.changeRules(id, wanted)));
   },
 
   'POST /api/playlists/preview': async ({ body, core }) => {
@@ -169,6 +224,5 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
     };
   },
 
-  'POST /api/playlists/:id/delete': ({ params, core }) =>
-    written(core.people(({ playlists }) => playlists.delete(params.id))),
+  'POST /api/playlists/:id/delete': (call) => written(edit(call, (playlists, id) => playlists.delete(id))),
 };

@@ -1,10 +1,12 @@
-// Routes for plays and skips.
+// Routes for plays and skips, and for who may see and use them.
 import type { playRoutes } from '../../../lib/api/plays.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Report } from '../../user-data/play.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
+import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
-import { pageOf, withSongs, written } from './shared.ts';
+import { pageOf, songData, withSongs, written } from './shared.ts';
+import { PeerError } from '../../../lib/errors.ts';
 
 const heardIn = ({
   profile: who,
@@ -18,9 +20,10 @@ const heardIn = ({
 ];
 
 export const playHandlers: Handlers<typeof playRoutes> = {
-  'GET /api/plays': async ({ query, core }) => {
-    const { profile: who } = profileNamed(query.profile);
-    const { all, skips } = await core.people(({ plays }) => ({ all: plays.of(who), skips: plays.skipsOf(who) }));
+  'GET /api/plays': async (call) => {
+    const { query, core } = call;
+    const who = await readableProfile(call, query.profile);
+    const { all, skips } = await songData(core, ({ plays }) => ({ all: plays.of(who), skips: plays.skipsOf(who) }));
     const page = pageOf(all, query).map(({ song: songId, times, lastAt }) => ({
       songId,
       plays: times,
@@ -34,9 +37,9 @@ export const playHandlers: Handlers<typeof playRoutes> = {
 
   'POST /api/skips': ({ body, core }) => written(core.people(({ plays }) => plays.skipped(...heardIn(body)))),
 
-  'GET /api/history': ({ query, core }) => {
-    const { profile: who } = profileNamed(query.profile);
-    return core.people(({ plays }) => ({
+  'GET /api/history': async (call) => {
+    const who = await readableProfile(call, call.query.profile);
+    return songData(call.core, ({ plays }) => ({
       counts: plays.historyOf(who).counts,
       plays: plays.of(who).reduce((sum, { times }) => sum + times, 0),
     }));
@@ -47,4 +50,33 @@ export const playHandlers: Handlers<typeof playRoutes> = {
 
   'POST /api/history/forget': ({ body, core }) =>
     written(core.people(({ plays }) => plays.clear(profileNamed(body.profile)))),
+
+  'GET /api/privacy': async (call) => {
+    const { core, query } = call;
+    const who = await readableProfile(call, query.profile);
+    const { hasAccounts } = await viewerOf(call);
+    const session = await core.session();
+    const open = session.household.joining.filter(({ state }) => state !== 'joined');
+    const older = hasAccounts
+      ? (await session.withoutPrivacy()).filter((id) => !open.some(({ peer }) => peer === id))
+      : [];
+    return {
+      available: hasAccounts,
+      privateListening: hasAccounts && (await core.people(({ privacy }) => privacy.isListeningPrivate(who))),
+      olderComputers: older.map((id) => ({ id, name: core.nameOf(id) })),
+      openComputers: open.map(({ peer, name }) => ({ id: peer, name })),
+    };
+  },
+
+  'POST /api/privacy': async (call) => {
+    const { profile, privateListening } = call.body;
+    if (privateListening) (await viewerOf(call)).requireAccounts('private listening');
+    const who = profileNamed(profile);
+    const hasAccount = await call.core.people(({ accounts }) =>
+      accounts.all().some((one) => one.profile === who.profile),
+    );
+    if (privateListening && !hasAccount)
+      throw new PeerError('NOT_FOUND', `there is no account named ${who.name}; choose one with --profile`);
+    return written(call.core.people(({ privacy }) => privacy.setListeningPrivate(who, privateListening)));
+  },
 };

@@ -2,12 +2,15 @@
 import type { queueRoutes } from '../../../lib/api/queues.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { profileNamed } from '../../user-data/profile.ts';
+import { isSomeoneElses, OWN_DEVICES_ONLY } from '../auth/device-access.ts';
+import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { written } from './shared.ts';
+import { songData, written } from './shared.ts';
 
 export const queueHandlers: Handlers<typeof queueRoutes> = {
-  'GET /api/playback-sessions': async ({ query, core }) => {
-    const queues = await core.people((made) => made.queues.of(profileNamed(query.profile).profile));
+  'GET /api/playback-sessions': async (call) => {
+    const who = await readableProfile(call, call.query.profile);
+    const queues = await songData(call.core, (made) => made.queues.of(who));
     return [...queues].map(([device, { songs, index, positionMs, playing, at }]) => ({
       device,
       queue: [...songs],
@@ -18,10 +21,14 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
     }));
   },
 
-  'POST /api/playback-sessions': ({ body, core }) => {
+  'POST /api/playback-sessions': async (call) => {
+    const { body, core } = call;
     const { device, queue, index, positionMs, playing } = body;
     if (index >= Math.max(1, queue.length))
       throw new PeerError('BAD_USAGE', 'the index is beyond the end of the queue');
+    const viewer = await viewerOf(call);
+    if (viewer.isGuest && (await isSomeoneElses(core, device, viewer.profile)))
+      throw new PeerError('FORBIDDEN', OWN_DEVICES_ONLY);
     const said = { songs: queue, index, positionMs, playing };
     return written(core.people(({ queues }) => queues.save(profileNamed(body.profile), device, said)));
   },

@@ -1,14 +1,17 @@
 // Routes for ratings.
 import type { ratingRoutes } from '../../../lib/api/ratings.ts';
 import { profileNamed } from '../../user-data/profile.ts';
+import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, withSongs, written } from './shared.ts';
+import { pageOf, songData, withSongsOrTags, written } from './shared.ts';
 
 export const ratingHandlers: Handlers<typeof ratingRoutes> = {
-  'GET /api/ratings': async ({ query, core }) => {
-    const all = await core.people(({ ratings }) => ratings.of(profileNamed(query.profile).profile));
+  'GET /api/ratings': async (call) => {
+    const { query, core } = call;
+    const who = await readableProfile(call, query.profile);
+    const all = await songData(core, ({ ratings }) => ratings.of(who));
     const page = pageOf(all, query).map(({ song: songId, rating }) => ({ songId, rating }));
-    return { total: all.length, ratings: await withSongs(core, page) };
+    return { total: all.length, ratings: await withSongsOrTags(core, page) };
   },
 
   'POST /api/ratings': ({ body, core }) => {

@@ -1,51 +1,93 @@
 // Routes for suggestions: similar songs, radio, mixes and charts.
-import type { recommendationRoutes } from '../../../lib/api/recommendations.ts';
+import type { MixJson, ReasonJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import type { PlaylistId } from '../../../lib/ids.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { wordsFor } from '../../recommendations/words.ts';
+import type { Viewer } from '../../user-data/viewer.ts';
+import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 
 const LIMIT_DEFAULT = 20;
 const FAR_DEFAULT = 35;
+const PLAYLIST = 'pl-';
 
-const queryOf = ({
-  limit = LIMIT_DEFAULT,
-  profile,
-}: InputOf<'GET /api/songs/:id/similar', 'query'>): SuggestionQuery => ({
+const queryOf = async (
+  caller: Caller,
+  { limit = LIMIT_DEFAULT, profile }: InputOf<'GET /api/songs/:id/similar', 'query'>,
+): Promise<SuggestionQuery> => ({
   limit,
-  profile: profile === undefined ? undefined : profileNamed(profile).profile,
+  profile: profile === undefined ? undefined : await readableProfile(caller, profile),
 });
 
 /** First moment of the present month, by the clock of this machine. */
 const monthBegan = (): number => new Date(new Date().getFullYear(), new Date().getMonth()).getTime();
 
+/** Replaces the reasons that describe listening which the caller may not see. */
+async function screened(caller: Caller, suggestions: readonly SuggestionJson[]): Promise<readonly SuggestionJson[]> {
+  const viewer = await viewerOf(caller);
+  return suggestions.map((suggestion) => {
+    const { song, reason } = suggestion;
+    if (reason.person === undefined || reason.kind === 'playlists' || viewer.seesListeningOf(reason.person))
+      return suggestion;
+    const [genre] = song.genre;
+    const neutral: ReasonJson = genre === undefined ? { kind: 'rest' } : { kind: 'genre', genre, year: song.year };
+    return { ...suggestion, reason: neutral, why: wordsFor(neutral, song) };
+  });
+}
+
+/** A mix of the songs that two people both play reveals the other person's listening. */
+const seesMix = (viewer: Viewer, { kind, name }: MixJson['mix']): boolean =>
+  kind !== 'together' || viewer.seesListeningOf(name);
+
 export const recommendationHandlers: Handlers<typeof recommendationRoutes> = {
-  'GET /api/songs/:id/similar': async ({ params, query, core }) =>
-    (await core.session()).suggestions.similar(params.id, queryOf(query)),
+  'GET /api/songs/:id/similar': async (call) => {
+    const { suggestions } = await call.core.session();
+    return screened(call, await suggestions.similar(call.params.id, await queryOf(call, call.query)));
+  },
 
-  'GET /api/songs/:id/path': async ({ params, query, core }) =>
-    (await core.session()).suggestions.path(params.id, query.to, queryOf(query)),
+  'GET /api/songs/:id/path': async (call) => {
+    const { params, query, core } = call;
+    const { suggestions } = await core.session();
+    return screened(call, await suggestions.path(params.id, query.to, await queryOf(call, query)));
+  },
 
-  'POST /api/radio': async ({ body, core }) =>
-    (await core.session()).suggestions.radio({
-      ...queryOf(body),
+  'POST /api/radio': async (call) => {
+    const { body, core } = call;
+    const viewer = await viewerOf(call);
+    for (const seed of body.from)
+      if (seed.startsWith(PLAYLIST)) viewer.playlist(seed.slice(PLAYLIST.length) as PlaylistId);
+    const { suggestions } = await core.session();
+    const songs = await suggestions.radio({
+      ...(await queryOf(call, body)),
       from: body.from,
       heard: body.heard ?? [],
       liked: body.liked ?? [],
       skipped: body.skipped ?? [],
       far: (body.far ?? FAR_DEFAULT) / 100,
-    }),
-
-  'GET /api/mixes': async ({ query, core }) =>
-    (await core.session()).suggestions.mixes(profileNamed(query.profile).profile),
-
-  'GET /api/mixes/:id': async ({ params, query, core }) => {
-    const { suggestions } = await core.session();
-    const mix = await suggestions.mix(profileNamed(query.profile).profile, params.id);
-    if (mix === undefined) throw new PeerError('NOT_FOUND', 'there is no such mix today');
-    return mix;
+    });
+    return screened(call, songs);
   },
 
-  'GET /api/charts': async ({ query: { from = monthBegan(), to = Date.now(), limit = LIMIT_DEFAULT }, core }) =>
-    (await core.session()).suggestions.charts({ from, to, limit }),
+  'GET /api/mixes': async (call) => {
+    const { suggestions } = await call.core.session();
+    const { day, mixes } = await suggestions.mixes(await readableProfile(call, call.query.profile));
+    const viewer = await viewerOf(call);
+    return { day, mixes: mixes.filter((mix) => seesMix(viewer, mix)) };
+  },
+
+  'GET /api/mixes/:id': async (call) => {
+    const { params, query, core } = call;
+    const { suggestions } = await core.session();
+    const found = await suggestions.mix(await readableProfile(call, query.profile), params.id);
+    if (found === undefined || !seesMix(await viewerOf(call), found.mix))
+      throw new PeerError('NOT_FOUND', 'there is no such mix today');
+    return { ...found, suggestions: await screened(call, found.suggestions) };
+  },
+
+  'GET /api/charts': async (call) => {
+    const { from = monthBegan(), to = Date.now(), limit = LIMIT_DEFAULT } = call.query;
+    const { isGuest, profile } = await viewerOf(call);
+    return (await call.core.session()).suggestions.charts({ from, to, limit, only: isGuest ? profile : undefined });
+  },
 };

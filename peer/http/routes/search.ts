@@ -2,6 +2,8 @@
 import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
 import type { Core } from '../../core/core.ts';
+import type { Viewer } from '../../user-data/viewer.ts';
+import { viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { playlistsNamed } from './playlists.ts';
 
@@ -10,20 +12,26 @@ const SEARCH_LIMIT_DEFAULT = 50;
 /** Albums, artists and playlists to show above the songs of a search: as many as fit there. */
 const GROUP = { limit: 6, offset: 0 };
 
-async function groupsOf(core: Core, words: string): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
+async function groupsOf(
+  core: Core,
+  viewer: Viewer,
+  words: string,
+): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
   const { library } = await core.session();
   const [{ albums }, { artists }, playlists] = await Promise.all([
     library.albums({ words, order: 'name', seed: 0, ...GROUP }),
     library.artists(words, GROUP),
-    playlistsNamed(core, words, GROUP.limit),
+    playlistsNamed({ core, viewer }, words, GROUP.limit),
   ]);
   return { albums, artists, playlists };
 }
 
 export const searchHandlers: Handlers<typeof searchRoutes> = {
-  'GET /api/search': async ({ query: { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false }, core }) => {
+  'GET /api/search': async (call) => {
+    const { core } = call;
+    const { q = '', limit = SEARCH_LIMIT_DEFAULT, offset = 0, groups = false } = call.query;
     const words = q.trim();
     const songs = await core.search(words, { limit, offset });
-    return groups ? { ...songs, ...(await groupsOf(core, words)) } : songs;
+    return groups ? { ...songs, ...(await groupsOf(core, await viewerOf(call), words)) } : songs;
   },
 };

@@ -24,11 +24,21 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     return { ok: true };
   },
 
-  'GET /api/session': async ({ core, access, request }) => {
+  'GET /api/session': async ({ core, access, outsiders, request }) => {
     const visitor = await access.visitorOf(request);
     const account = visitor.kind === 'person' ? visitor.account : undefined;
     const owner = visitor.kind === 'machine' || account?.rank === 'owner';
-    return { open: core.open, owner, user: account ? userOf(account) : null };
+    const refused = visitor.kind === 'machine' ? undefined : await outsiders.refusalOf(request);
+    const session = await core.session().catch(() => undefined); // this route also answers while none can start
+    const indexingPercent = refused ? null : (session?.catalog.indexingPercent ?? null);
+    const user = account ? userOf(account) : null;
+    return {
+      open: core.open,
+      owner,
+      user,
+      ...(refused && { refused }),
+      ...(indexingPercent !== null && { indexingPercent }),
+    };
   },
 
   'POST /api/login-link': async ({ access, request }) => {

@@ -1,6 +1,6 @@
 // Helpers that several subjects' handlers share.
 import type { WrittenJson } from '../../../lib/api/fields.ts';
-import type { SongJson } from '../../../lib/api/songs.ts';
+import type { MissingJson, SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
@@ -8,6 +8,14 @@ import type { Core } from '../../core/core.ts';
 import type { Page } from '../../library/browse.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Thing } from '../../user-data/marks.ts';
+import type { People } from '../../user-data/user-data.ts';
+
+/** Reads user data about songs. Which ids belong together is only known once the catalog has caught up. Logins and
+ *  other data use `core.people`, so that they don't wait for a large catalog to load. */
+export async function songData<T>(core: Core, read: (people: People) => T): Promise<T> {
+  await (await core.session()).catalog.settled();
+  return core.people(read);
+}
 
 export const written = async (write: Promise<Acknowledgement>): Promise<WrittenJson> => ({ acknowledged: await write });
 
@@ -33,7 +41,7 @@ export async function withNames<T extends Thing>(core: Core, things: readonly T[
       const known =
         thing.what === 'album' ? (await library.album(thing.id))?.album : (await library.artist(thing.id))?.artist;
       if (known) return { ...thing, id: known.id, name: known.name };
-      throw new PeerError('NOT_FOUND', `no machine here has songs of an ${thing.what} ${thing.id}`);
+      throw new PeerError('NOT_FOUND', `no songs found for ${thing.what} ${thing.id}`);
     }),
   );
 }
@@ -50,4 +58,19 @@ export async function withSongs<T extends { readonly songId: SongId }>(
 ): Promise<(T & { readonly song: SongJson | null })[]> {
   const songs = await core.songs(entries.map(({ songId }) => songId));
   return entries.map((entry, i) => ({ ...entry, song: songs[i] ?? null }));
+}
+
+/** Like `withSongs`, and adds the last known tags of songs whose files are gone. */
+export async function withSongsOrTags<T extends { readonly songId: SongId }>(
+  core: Core,
+  entries: readonly T[],
+): Promise<(T & { readonly song: SongJson | null; readonly missing?: MissingJson })[]> {
+  const shown = await withSongs(core, entries);
+  const { recordings } = (await core.session()).catalog;
+  return shown.map((entry) => {
+    const tags = entry.song === null ? recordings.missing(entry.songId) : undefined;
+    if (tags === undefined) return entry;
+    const { artist, title, album, durationMs } = tags;
+    return { ...entry, missing: { artist, title, album, durationMs } };
+  });
 }

@@ -1,29 +1,34 @@
 // Routes for the list of all songs.
 import type { songListRoutes } from '../../../lib/api/song-list.ts';
 import type { SongListQuery } from '../../library/song-list.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 
 const LIMIT_DEFAULT = 50;
 
-function queryOf(query: InputOf<'GET /api/songs', 'query'>): SongListQuery {
+async function queryOf(caller: Caller, query: InputOf<'GET /api/songs', 'query'>): Promise<SongListQuery> {
   const { q = '', order = 'title', descending = false, profile, only, version } = query;
+  const viewer = await viewerOf(caller);
+  // A list without a profile counts everyone's plays, which guests may not see.
+  const fallback = viewer.isGuest ? viewer.profile : undefined;
   return {
     words: q.trim(),
     order,
     descending,
     only,
-    profile: profile === undefined ? undefined : profileNamed(profile).profile,
+    profile: profile === undefined ? fallback : await readableProfile(caller, profile),
     version,
   };
 }
 
 export const songListHandlers: Handlers<typeof songListRoutes> = {
-  'GET /api/songs': async ({ query, core }) => {
+  'GET /api/songs': async (call) => {
+    const { query, core } = call;
     const { songList } = await core.session();
     const { limit = LIMIT_DEFAULT, offset = 0 } = query;
-    return songList.page(queryOf(query), { limit, offset });
+    return songList.page(await queryOf(call, query), { limit, offset });
   },
 
-  'GET /api/songs/letters': async ({ query, core }) => (await core.session()).songList.letters(queryOf(query)),
+  'GET /api/songs/letters': async (call) =>
+    (await call.core.session()).songList.letters(await queryOf(call, call.query)),
 };

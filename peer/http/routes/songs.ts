@@ -2,9 +2,8 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { songRoutes } from '../../../lib/api/songs.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
-import { goneSignal, sendAudio } from '../audio.ts';
+import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
-import { firstByte } from '../range.ts';
 import type { Handlers } from '../route.ts';
 import { found } from './shared.ts';
 
@@ -22,7 +21,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
   'GET /api/songs/:id': async ({ params, core }) => found(await core.song(params.id), 'song'),
 
   'GET /api/songs/:id/audio': ({ params, query: { file, original = false, next }, core, request, reply }) => {
-    const options = { original, from: firstByte(request.headers.range), file, next };
+    const options = { ...streamOf(request), original, file, next };
     return play((signal) => core.audio(params.id, { ...options, signal }), request, reply, original);
   },
 
@@ -30,6 +29,7 @@ export const songHandlers: Handlers<typeof songRoutes> = {
 
   'POST /api/play': async ({ body: { song, file, original = false, next }, core, access, playUrls, request }) => {
     found(await core.song(song), 'song');
+    await (await core.session()).music.checkDecodable(song);
     const visitor = await access.visitorOf(request);
     return playUrls.create({
       ...(visitor.kind === 'person' && { login: visitor.login }),
@@ -41,16 +41,10 @@ export const songHandlers: Handlers<typeof songRoutes> = {
   },
 
   'GET /play/:key': async ({ params, core, persons, running, playUrls, request, reply }) => {
-    const playable = found(
-      playUrls.use(params.key, addressOf(request)) ?? null,
-      'address to play from, or it has expired',
-    );
+    const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
     const { login } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
-    return play(
-      (signal) => core.audio(playable.song, { ...playable, from: firstByte(request.headers.range), signal }),
-      request,
-      reply,
-    );
+    const options = { ...playable, ...streamOf(request), client: params.key, isOneStream: true };
+    return play((signal) => core.audio(playable.song, { ...options, signal }), request, reply);
   },
 };

@@ -2,27 +2,43 @@
 import type { starRoutes } from '../../../lib/api/stars.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { profileNamed } from '../../user-data/profile.ts';
+import { allIdsOf } from '../../user-data/song-relations.ts';
 import type { NamedStar } from '../../user-data/star.ts';
+import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, thingsOf, withNames, withSongs, written } from './shared.ts';
+import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from './shared.ts';
 
 const toJson = ({ id: thing, name, at }: NamedStar) => ({ id: thing, name, starredAtMs: at });
 
 export const starHandlers: Handlers<typeof starRoutes> = {
-  'GET /api/stars': async ({ query, core }) => {
-    const { profile: who } = profileNamed(query.profile);
-    const { all, albums, artists } = await core.people(({ stars }) => ({
+  'GET /api/stars': async (call) => {
+    const { query, core } = call;
+    const who = await readableProfile(call, query.profile);
+    const { all, albums, artists } = await songData(core, ({ stars }) => ({
       all: stars.of(who),
       albums: stars.albumsOf(who),
       artists: stars.artistsOf(who),
     }));
-    const page = pageOf(all, query).map(({ song: songId, at }) => ({ songId, starredAtMs: at }));
+    const { recordings } = (await core.session()).catalog;
+    const page = pageOf(all, query).map(({ song: songId, at }) => {
+      const otherIds = allIdsOf(songId, recordings).filter((id) => id !== songId);
+      return { songId, starredAtMs: at, ...(otherIds.length > 0 && { otherIds }) };
+    });
     return {
       total: all.length,
-      stars: await withSongs(core, page),
+      stars: await withSongsOrTags(core, page),
       albums: albums.map(toJson),
       artists: artists.map(toJson),
     };
+  },
+
+  'GET /api/stars/ids': async (call) => {
+    const who = await readableProfile(call, call.query.profile);
+    return songData(call.core, ({ stars }) => ({
+      songs: stars.songIdsOf(who),
+      albums: stars.albumsOf(who).map(({ id }) => id),
+      artists: stars.artistsOf(who).map(({ id }) => id),
+    }));
   },
 
   'POST /api/stars': async ({ body, core }) => {
@@ -32,7 +48,7 @@ export const starHandlers: Handlers<typeof starRoutes> = {
       ...thingsOf('album', body.albums),
       ...thingsOf('artist', body.artists),
     ];
-    if (things.length === 0) throw new PeerError('BAD_USAGE', 'name a song, an album or an artist');
+    if (things.length === 0) throw new PeerError('BAD_USAGE', 'specify a song, an album or an artist');
     if (!body.starred) return written(core.people(({ stars }) => stars.unstar(who, things)));
     const named = await withNames(core, things);
     return written(core.people(({ stars }) => stars.star(who, named)));

@@ -12,6 +12,7 @@ import type { People } from '../../user-data/user-data.ts';
 import type { Visitor } from '../auth/access.ts';
 import type { Handlers } from '../route.ts';
 import { written } from './shared.ts';
+import { COMMAND } from '../../../lib/command.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -25,14 +26,14 @@ const manages = (visitor: Visitor, { accounts }: People): boolean =>
 function forbidden(visitor: Visitor, { accounts }: People, account?: Account): PeerError {
   const who = account ?? accounts.all().find(({ rank }) => rank === 'owner');
   const help = visitor.kind === 'machine' && who ? `; add: --as '${who.name}'` : '';
-  return new PeerError('FORBIDDEN', `only ${account ? `${account.name} and ` : ''}owners may do this${help}`);
+  return new PeerError('FORBIDDEN', `only ${account ? `${account.name} and ` : ''}owners can do this${help}`);
 }
 
 /** @throws PeerError NOT_FOUND */
 function userNamed({ accounts }: People, nameOrId: string): Account {
   const account = accounts.all().find(({ id }) => id === nameOrId) ?? accounts.named(nameOrId);
   if (account) return account;
-  throw new PeerError('NOT_FOUND', `nobody here is called ${nameOrId}`);
+  throw new PeerError('NOT_FOUND', `there is no account named ${nameOrId}`);
 }
 
 function toJson({ accounts }: People, account: Account, { withApps }: { readonly withApps: boolean }): UserJson {
@@ -59,7 +60,7 @@ function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Prom
   if (!core.open) return core.people(work);
   throw new PeerError(
     'BAD_USAGE',
-    'people have accounts on closed networks only; close this one with: spotify-peer network close',
+    `accounts require a private network; make this one private with: ${COMMAND} network close`,
   );
 }
 
@@ -79,7 +80,12 @@ function changeable(core: Core, visitor: Visitor, people: People, nameOrId: stri
 
 export const userHandlers: Handlers<typeof userRoutes> = {
   'GET /api/profiles': ({ core }) =>
-    core.people(({ profiles }) => profiles.all().map(({ profile, name }) => ({ id: profile, name }))),
+    core.people(({ accounts, profiles }) =>
+      profiles.all().map(({ profile, name }) => {
+        const isFormer = accounts.hadAccount({ profile }) && accounts.named(name) === undefined;
+        return { id: profile, name, ...(isFormer && { formerAccount: true }) };
+      }),
+    ),
 
   'GET /api/users': async ({ core, access, request }) => {
     if (core.open) return [];
@@ -101,8 +107,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     request,
   }) => {
     const visitor = await access.visitorOf(request);
-    if (days !== undefined && rank !== 'guest')
-      throw new PeerError('BAD_USAGE', 'only the account of a guest ends after some days');
+    if (days !== undefined && rank !== 'guest') throw new PeerError('BAD_USAGE', 'only guest accounts can expire');
     return inClosed(core, async (people) => {
       const { accounts, profiles } = people;
       const named = profileNamed(wanted);
@@ -159,8 +164,9 @@ export const userHandlers: Handlers<typeof userRoutes> = {
         const apps = people.accounts.apps(account.id);
         const found = apps.filter(({ id, label: appLabel }) => id === wanted || appLabel === wanted);
         const [app, more] = found;
-        if (!app) throw new PeerError('NOT_FOUND', `${account.name} has no app ${wanted}`);
-        if (more) throw new PeerError('BAD_USAGE', `${account.name} has several apps ${wanted}; name one by its id`);
+        if (!app) throw new PeerError('NOT_FOUND', `${account.name} has no app named ${wanted}`);
+        if (more)
+          throw new PeerError('BAD_USAGE', `${account.name} has several apps named ${wanted}; specify one by its ID`);
         return people.accounts.removeApp(account.id, app.id);
       }),
     );

@@ -7,7 +7,7 @@ import type { Endpoint, Endpoints } from './endpoint.ts';
 const refuse =
   (what: string): Endpoint =>
   () => {
-    throw new Refusal('notAllowed', `spotify-peer has no ${what}`);
+    throw new Refusal('notAllowed', `spotify-peer does not support ${what}`);
   };
 
 const refuseAll = (what: string, names: readonly string[]): Endpoints =>
@@ -44,6 +44,6 @@ export const absent: Endpoints = {
   ]),
   ...refuseAll('bookmarks', ['createBookmark', 'deleteBookmark']),
   ...refuseAll('chat', ['addChatMessage']),
-  ...refuseAll('accounts for apps', ['createUser', 'updateUser', 'deleteUser', 'changePassword']),
+  ...refuseAll('managing accounts from music apps', ['createUser', 'updateUser', 'deleteUser', 'changePassword']),
   ...refuseAll('HLS streams', ['hls', 'hls.m3u8']),
 };

@@ -43,10 +43,11 @@ export interface Written {
 }
 
 export class Answers {
-  readonly #serverVersion: string;
+  /** Apps learn from these fields which kind of server they speak to, from a refusal too. */
+  readonly #about: Content;
 
   constructor(serverVersion: string) {
-    this.#serverVersion = serverVersion;
+    this.#about = { version: PROTOCOL_VERSION, type: 'spotify-peer', serverVersion, openSubsonic: true };
   }
 
   success(content: Content, format: Format): Written {
@@ -55,11 +56,6 @@ export class Answers {
 
   failure(error: unknown, format: Format): Written {
     return write({ status: 'failed', ...this.#about, error: errorOf(error) }, format);
-  }
-
-  /** Apps learn from these fields which kind of server they speak to, from a refusal too. */
-  get #about(): Content {
-    return { version: PROTOCOL_VERSION, type: 'spotify-peer', serverVersion: this.#serverVersion, openSubsonic: true };
   }
 }
 

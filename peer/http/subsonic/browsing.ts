@@ -105,10 +105,14 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
   const { library } = await peer.session();
   const songs = await library.songsOfArtist(id, ALL);
   const histories = await peer.people(({ plays }) => [...plays.shared().values()]);
-  const timesOf = ({ id: song }: SongJson): number =>
-    histories.reduce((sum, times) => sum + (times.get(song as SongId)?.length ?? 0), 0);
+  const { recordings } = (await peer.session()).catalog;
+  const recordingOf = (song: SongJson): SongId => recordings.idOf(song.id as SongId);
+  const timesOf = (song: SongJson): number =>
+    histories.reduce((sum, times) => sum + (times.get(recordingOf(song))?.length ?? 0), 0);
+  const distinct = new Map<SongId, SongJson>();
+  for (const song of songs?.songs ?? []) if (!distinct.has(recordingOf(song))) distinct.set(recordingOf(song), song);
   const hidden = await songsHiddenBy(peer, who.profile);
-  return (songs?.songs ?? [])
+  return [...distinct.values()]
     .filter((song) => !hidden.has(song.id))
     .sort((a, b) => timesOf(b) - timesOf(a))
     .slice(0, count);

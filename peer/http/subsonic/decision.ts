@@ -23,7 +23,7 @@ function clientOf(body: unknown): Facts {
   try {
     return factsOf(JSON.parse(String(body)));
   } catch {
-    throw new Refusal('parameterMissing', 'the body must be JSON that says what the app can play');
+    throw new Refusal('parameterMissing', 'the body must be JSON describing what the app can play');
   }
 }
 
@@ -120,8 +120,8 @@ export function decisionOf(song: SongJson, body: unknown, able: ReadonlySet<Form
   const target = targetFor(client, able);
   const why =
     able.size === 0
-      ? 'ffmpeg is not installed on this machine'
-      : 'this machine cannot make a format that the app plays';
+      ? 'ffmpeg is not installed on this computer'
+      : 'this computer cannot transcode to a format that the app supports';
   return {
     canDirectPlay: reasons.length === 0,
     canTranscode: target !== undefined,
@@ -147,6 +147,6 @@ export function targetDecided(parameters: string): Target | undefined {
   if (parameters === ORIGINAL) return undefined;
   const [format = '', kbps = ''] = parameters.split('-');
   if (!isFormat(format) || !/^\d{1,3}$/.test(kbps))
-    throw new Refusal('other', 'transcodeParams are not those that getTranscodeDecision gave');
+    throw new Refusal('other', 'transcodeParams must come from getTranscodeDecision');
   return targetOf(format, Number(kbps));
 }

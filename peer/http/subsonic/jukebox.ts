@@ -7,14 +7,17 @@ import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import type { Wish } from '../../user-data/queue.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
+import { queuesFor } from '../auth/device-access.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { songsShown } from './shown.ts';
+import { COMMAND } from '../../../lib/command.ts';
+import { viewerOf } from './viewer.ts';
 
 interface Jukebox {
   readonly speaker: HouseDevice;
-  /** Queue that the loudspeaker follows; undefined before its first song. */
+  /** The queue that the speaker follows; undefined before its first song, or if the app's user may not see it. */
   readonly queue: HouseQueue | undefined;
   /** Songs of the queue that somebody has, each with its index in the queue. Apps know them by their place here. */
   readonly songs: readonly { readonly song: SongJson; readonly index: number }[];
@@ -27,14 +30,15 @@ const refuse = ({ parameters }: Call, why: string): Refusal =>
 /** An app knows one jukebox. It is the loudspeaker that its person uses, else that of this machine, else any. */
 async function jukeboxOf(call: Call): Promise<Jukebox> {
   const { peer, who } = call;
-  const [devices, queues] = await Promise.all([peer.remote.devices(), peer.remote.queues()]);
+  const viewer = await viewerOf(call);
+  const [devices, queues] = await Promise.all([peer.remote.devices(), queuesFor(peer, viewer)]);
   const speakers = devices.filter(({ type }) => type === 'speaker');
   // The latest queue comes first.
   const own = queues.filter(({ profile }) => profile === who.profile).flatMap((queue) => queue.devices);
   const used = own.flatMap((device) => speakers.find(({ id }) => id === device) ?? []);
   const speaker = used[0] ?? speakers.find(({ machine }) => machine === peer.id) ?? speakers[0];
   if (speaker === undefined)
-    throw refuse(call, 'no machine of the house is a loudspeaker: run `spotify-peer start --speaker` on one');
+    throw refuse(call, `no speaker is available: run \`${COMMAND} start --speaker\` on a computer`);
   const queue = queues.find((one) => one.devices.includes(speaker.id));
   const found = await peer.songs(queue?.queue.songs ?? []);
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
@@ -89,7 +93,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     const { queue, place } = jukebox.queue ?? { queue: { songs: [] }, place: { index: 0, positionMs: 0 } };
     const songs = [...queue.songs, ...idsIn(call)];
     if (songs.length > QUEUE_SONGS_MAX)
-      throw new PeerError('BAD_USAGE', `a queue has at most ${QUEUE_SONGS_MAX} songs`);
+      throw new PeerError('BAD_USAGE', `a queue can have at most ${QUEUE_SONGS_MAX} songs`);
     await change(call, jukebox, { songs, index: place.index, positionMs: place.positionMs });
   },
   clear: (call, jukebox) => change(call, jukebox, { songs: [], index: 0, positionMs: 0, playing: false }),
@@ -122,7 +126,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
 async function jukeboxControl(call: Call): Promise<Content> {
   const name = call.parameters.text('action');
   const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined;
-  if (action === undefined) throw new Refusal('other', `the jukebox knows no action ${name}`);
+  if (action === undefined) throw new Refusal('other', `unknown jukebox action ${name}`);
   if (call.who.app?.account.rank === 'guest' && name !== 'get' && name !== 'status') throw refuse(call, GUESTS_LISTEN);
   await action(call, await jukeboxOf(call));
   const { speaker, queue, songs } = await jukeboxOf(call);

@@ -5,6 +5,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
 import type { AlbumQuery, Page } from '../../library/browse.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
+import { songData } from '../routes/shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { albumsShown, artistsShown, foldersShown, songsShown } from './shown.ts';
@@ -39,16 +40,18 @@ async function albumsIn(call: Call): Promise<AlbumsJson> {
     return (await peer.session()).library.albumsByIds(starred, page);
   }
   if (type === 'recent' || type === 'highest') {
-    const songs = await peer.people(({ plays, ratings }) =>
-      type === 'highest' ? ratings.of(who.profile) : plays.of(who.profile).toSorted((a, b) => b.lastAt - a.lastAt),
+    const ids = await songData(peer, (people) =>
+      type === 'highest'
+        ? people.ratings.of(who.profile).flatMap(({ song }) => people.recordings().tracksOf(song))
+        : people.plays.recentTracks(who.profile),
     );
-    const ids = songs.map(({ song }) => song);
     return (await peer.session()).library.albumsOfSongs(ids, page);
   }
   const order = Object.hasOwn(ORDERS, type) ? ORDERS[type] : undefined;
-  if (order === undefined) throw new Refusal('other', 'this server does not know this type of list');
+  if (order === undefined) throw new Refusal('other', 'unknown list type');
   const query = { words: '', order, seed: Math.floor(Math.random() * SEEDS), otherSongs: true, ...page };
-  if (type === 'byGenre') return (await peer.session()).library.albums({ ...query, genre: genreIdOf(parameters.text('genre')) });
+  if (type === 'byGenre')
+    return (await peer.session()).library.albums({ ...query, genre: genreIdOf(parameters.text('genre')) });
   if (type !== 'byYear') return (await peer.session()).library.albums(query);
   return (await peer.session()).library.albums({
     ...query,
@@ -68,7 +71,7 @@ const starredAs =
   (name: string, show: typeof albumsShown): Endpoint =>
   async (call) => {
     const { peer, who } = call;
-    const { songs, albums, artists } = await peer.people(({ stars }) => ({
+    const { songs, albums, artists } = await songData(peer, ({ stars }) => ({
       songs: stars.of(who.profile).map(({ song }) => song),
       albums: stars.albumsOf(who.profile).map(({ id }) => id),
       artists: stars.artistsOf(who.profile).map(({ id }) => id),
@@ -103,9 +106,10 @@ async function search(call: Call, show: typeof albumsShown): Promise<Content> {
   const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
   const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
-  const { artists } = await library.artists(words, pageOf('artist'));
-  const { albums } = await library.albums({ words, order: 'artist', seed: 0, otherSongs: true, ...pageOf('album') });
-  const page = pageOf('song');
+  const [artistPage, albumPage, page] = [pageOf('artist'), pageOf('album'), pageOf('song')];
+  const albumQuery = { words, order: 'artist', seed: 0, otherSongs: true, ...albumPage } as const;
+  const { artists } = artistPage.limit === 0 ? { artists: [] } : await library.artists(words, artistPage);
+  const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.albums(albumQuery);
   const { songs } = page.limit === 0 ? { songs: [] } : await call.peer.search(words, page);
   return {
     artist: await artistsShown(call, artists),

@@ -1,6 +1,6 @@
 // Logins of music apps: every form that the protocol knows. Where people have accounts, each of their apps has a
 // password of its own. Elsewhere the name is any name, and the password is that of the network.
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { hash, timingSafeEqual } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
@@ -8,13 +8,20 @@ import type { Core } from '../../core/core.ts';
 import type { AppLogin } from '../../user-data/accounts/logins.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
 import { Refusal } from './answer.ts';
+import { COMMAND } from '../../../lib/command.ts';
 
-const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+const digest = (text: string): Buffer => hash('sha256', text, 'buffer');
 const same = (a: string, b: string): boolean => timingSafeEqual(digest(a), digest(b));
-const tokenOf = (password: string, salt: string): string =>
-  createHash('md5')
-    .update(password + salt)
-    .digest('hex');
+
+/** All tokens have the same length, so they can be compared in constant time without hashing them first. */
+function isTokenOf(token: string, { password, salt }: { readonly password: string; readonly salt: string }): boolean {
+  const [given, right] = [Buffer.from(token.toLowerCase()), Buffer.from(hash('md5', password + salt))];
+  return given.length === right.length && timingSafeEqual(given, right);
+}
+
+/** Tries the exact password first, since nearly all apps send that. */
+const fitsAnySpelling = ({ fits }: Login, password: string): boolean =>
+  fits(password) || spellingsOf(password).some(fits);
 
 interface Login {
   /** Undefined for an API key, which comes without a name. */
@@ -41,16 +48,16 @@ export async function logIn(parameters: URLSearchParams, peer: LoginPeer): Promi
   if (listener) return listener;
   await sleep(WRONG_PASSWORD_MS);
   const help = ofNetwork
-    ? '`spotify-peer status` shows the one for music apps'
-    : 'each app has its own, from `spotify-peer user app-password`';
+    ? `\`${COMMAND} status\` shows the app password`
+    : `each app needs its own, from \`${COMMAND} user app-password\``;
   throw new Refusal(login.name === undefined ? 'badKey' : 'wrongLogin', `wrong password; ${help}`);
 }
 
 /** Finds the app of a person by its password. */
-async function personOf({ name, fits }: Login, peer: LoginPeer): Promise<Listener | undefined> {
+async function personOf(login: Login, peer: LoginPeer): Promise<Listener | undefined> {
   if (peer.open) return undefined;
   return peer.people((people) => {
-    const app = peer.logins.apps(people, name).find(({ password }) => spellingsOf(password).some(fits));
+    const app = peer.logins.apps(people, login.name).find(({ password }) => fitsAnySpelling(login, password));
     if (app === undefined) return undefined;
     // the day of the last use is no reason to keep an app waiting
     void people.accounts.used(app.account.id, app.app).catch(() => undefined);
@@ -63,10 +70,10 @@ export const isStillIn = (peer: LoginPeer, { account, app }: AppLogin): Promise<
   peer.people((people) => !peer.open && peer.logins.apps(people, account.name).some((one) => one.app === app));
 
 /** Takes the password of the network, under any name. */
-function anybodyOf({ name = '', fits }: Login, passwords: readonly string[]): Listener | undefined {
-  if (!passwords.flatMap(spellingsOf).some(fits)) return undefined;
+function anybodyOf(login: Login, passwords: readonly string[]): Listener | undefined {
+  if (!passwords.some((password) => fitsAnySpelling(login, password))) return undefined;
   try {
-    return profileNamed(name);
+    return profileNamed(login.name ?? '');
   } catch (error) {
     throw new Refusal('wrongLogin', (error as Error).message);
   }
@@ -80,20 +87,23 @@ function loginIn(parameters: URLSearchParams): Login {
       throw new Refusal('twoLogins', 'send either an API key or a name and a password');
     return { name: undefined, fits: (right) => same(apiKey, right) };
   }
-  if (name === undefined) throw new Refusal('parameterMissing', 'the parameter u is missing: the name of who listens');
+  if (name === undefined) throw new Refusal('parameterMissing', 'the parameter u (user name) is missing');
   if (password && token) throw new Refusal('twoLogins', 'send either a password or a token');
   // airsonic-refix always sends both, and leaves one of them empty.
   if (password !== undefined && !token) return { name, fits: (right) => same(plain(password), right) };
-  if (token === undefined) throw new Refusal('parameterMissing', 'the parameter p or t is missing: the password');
-  if (salt === undefined) throw new Refusal('parameterMissing', 'the parameter s is missing: the salt of the token');
-  return { name, fits: (right) => same(token.toLowerCase(), tokenOf(right, salt)) };
+  if (token === undefined) throw new Refusal('parameterMissing', 'the parameter p or t (password or token) is missing');
+  if (salt === undefined) throw new Refusal('parameterMissing', 'the parameter s (token salt) is missing');
+  return { name, fits: (right) => isTokenOf(token, { password: right, salt }) };
 }
 
 /** `anna:lusab-babad`: the password of a network belongs to nobody, so its API keys hold a name. */
 function keyLogin(key: string): Login {
   const colon = key.lastIndexOf(':');
   if (colon < 1)
-    throw new Refusal('badKey', 'an API key is a name, a colon and the password for apps, like anna:lusab-babad');
+    throw new Refusal(
+      'badKey',
+      'an API key is a name and an app password separated by a colon, such as anna:lusab-babad',
+    );
   return { name: key.slice(0, colon), fits: (right) => same(key.slice(colon + 1), right) };
 }
 

@@ -32,7 +32,7 @@ async function rate(call: Call): Promise<Content> {
   const { peer, who, parameters } = call;
   const [thing] = (await markable(call, [parameters.text('id')])) as [Thing];
   const rating = parameters.whole('rating');
-  if (rating > 5) throw new Refusal('other', 'a rating is a number from 1 to 5, and 0 takes it back');
+  if (rating > 5) throw new Refusal('other', 'the rating must be from 1 to 5, or 0 to remove it');
   await peer.people(({ ratings }) => ratings.rate(who, thing, rating === 0 ? null : (rating as Rating)));
   return {};
 }

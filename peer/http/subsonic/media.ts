@@ -1,16 +1,17 @@
 // Calls that send music, covers and lyrics.
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
 import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { pictureTypeOf } from '../../library/picture-type.ts';
 import { SmallPictures } from '../../library/thumbnails.ts';
-import { goneSignal, sendAudio } from '../audio.ts';
-import { firstByte } from '../range.ts';
+import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
+import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './answer.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { playlistIdOf, songIdOf, thingOf } from './ids.ts';
+import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from './placeholder.ts';
 import { coverOfPlaylist } from './playlists.ts';
 
@@ -19,15 +20,24 @@ const A_DAY = 'max-age=86400';
 /** A cover's id is the hash of its picture. */
 const FOR_EVER = 'max-age=31536000, immutable';
 
-/** The bytes of the file as its owner has it. */
+/** Apps are told apart by their user and name: some change their user agent between requests. */
+export const streamOfCall = ({ request, parameters }: Call): StreamRequest =>
+  streamOf(request, `${parameters.maybeText('u')} ${parameters.maybeText('c')}`);
+
+/** The bytes of the file as its owner has it. @param options.exact whether only the id's own encoding will do */
 export async function sendOriginal(
-  { peer, request, reply }: Call,
+  call: Call,
   song: SongId,
-  { download }: { readonly download: boolean },
+  { download, exact }: { readonly download: boolean; readonly exact: boolean },
 ): Promise<null> {
+  const { peer, request, reply } = call;
   const gone = goneSignal(reply);
-  if (found(await peer.song(song), 'song').machines === 0) throw new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT);
-  const source = found(await peer.audio(song, { original: true, from: firstByte(request.headers.range), signal: gone }), 'song');
+  const { machines, providers } = found(await peer.song(song), 'song');
+  // `machines` also counts computers that only have another encoding.
+  const { lives } = await peer.session();
+  const isOnline = machines !== 0 && (!exact || providers.some((provider) => lives(provider as PeerId)));
+  if (!isOnline) throw new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT);
+  const source = found(await peer.audio(song, { ...streamOfCall(call), original: true, exact, signal: gone }), 'song');
   await sendAudio(request, reply, source, { download, gone });
   return null;
 }
@@ -37,7 +47,8 @@ export async function sendOriginal(
 const small = new SmallPictures();
 
 /** Id of the cover that an app means: apps also ask by the ids of songs, albums, artists and playlists. */
-async function coverMeant({ peer }: Call, shown: string): Promise<string | null> {
+async function coverMeant(call: Call, shown: string): Promise<string | null> {
+  const { peer } = call;
   const thing = thingOf(shown);
   const { library } = await peer.session();
   switch (thing?.kind) {
@@ -51,7 +62,7 @@ async function coverMeant({ peer }: Call, shown: string): Promise<string | null>
       return (await library.artist(thing.id))?.artist.cover ?? null;
     case 'playlist':
       // A deleted playlist has the placeholder too.
-      return coverOfPlaylist({ peer }, playlistIdOf(shown)).catch(() => null);
+      return coverOfPlaylist(call, playlistIdOf(shown)).catch(() => null);
     default:
       return null;
   }
@@ -95,14 +106,17 @@ async function lyricsByNames(call: Call): Promise<Content> {
 
 async function structuredLyrics(call: Call): Promise<Content[]> {
   const song = found(await call.peer.song(songIdOf(call.parameters.text('id'))), 'song');
+  const isEnhanced = call.parameters.flag('enhanced', false);
   const lyrics = await lyricsOf(call, song.id as SongId);
   if (lyrics === null) return [];
   const line = lyrics.lines.map(({ text, startMs }) => ({ start: startMs === null ? undefined : Math.round(startMs), value: text }));
-  return [{ lang: lyrics.language || 'und', synced: lyrics.synced, displayArtist: song.artist || undefined, displayTitle: song.title, line }];
+  const names = { displayArtist: song.artist || undefined, displayTitle: song.title };
+  const enhanced = isEnhanced && { kind: 'main', cueLine: cueLinesOf(lyrics, song.durationMs) };
+  return [{ lang: lyrics.language || 'und', synced: lyrics.synced, ...names, line, ...enhanced }];
 }
 
 export const media: Endpoints = {
-  download: (call) => sendOriginal(call, songIdOf(call.parameters.text('id')), { download: true }),
+  download: (call) => sendOriginal(call, songIdOf(call.parameters.text('id')), { download: true, exact: false }),
   getCoverArt: sendCover,
   getLyrics: async (call) => ({ lyrics: await lyricsByNames(call) }),
   getLyricsBySongId: async (call) => ({ lyricsList: { structuredLyrics: await structuredLyrics(call) } }),

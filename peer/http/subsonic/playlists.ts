@@ -5,12 +5,16 @@ import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../l
 import type { WallClock } from '../../../lib/time.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
-import { shownItems } from '../routes/playlists.ts';
+import type { Viewer } from '../../user-data/viewer.ts';
+import { checkVisibilityChange, shownItems } from '../routes/playlists.ts';
+import { songData } from '../routes/shared.ts';
 import { type Content, Refusal } from './answer.ts';
+import { dateShown } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { playlistIdOf, playlistIdShown, songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { coverShown, dateShown, secondsShown, songsShown } from './shown.ts';
+import { coverShown, secondsShown, songsShown } from './shown.ts';
+import { viewerOf } from './viewer.ts';
 
 const SONGS_ASKED_FOR_COVER = 10;
 
@@ -25,7 +29,7 @@ async function entriesOf({ peer }: Call, { id, rules }: Playlist): Promise<reado
     const songs = await songsOf({ peer }, await (await peer.session()).smartLists.songs(id));
     return songs.map((song) => ({ item: undefined, song }));
   }
-  const items = await shownItems(peer, await peer.people(({ playlists }) => playlists.items(id)));
+  const items = await shownItems(peer, await songData(peer, ({ playlists }) => playlists.items(id)));
   return items.flatMap(({ id: item, song }) => (song === null ? [] : [{ item: item as ItemId, song }]));
 }
 
@@ -40,54 +44,63 @@ function changeOf(name: string, latest: WallClock, songs: readonly SongId[]): Wa
 }
 
 async function songIdsOf({ peer }: Pick<Call, 'peer'>, { id, rules }: Playlist): Promise<readonly SongId[]> {
-  if (rules === null) return peer.people(({ playlists }) => playlists.items(id).map(({ song }) => song));
+  if (rules === null) return songData(peer, ({ playlists }) => playlists.items(id).map(({ track }) => track));
   // Rules of a newer version find nothing here.
   return (await peer.session()).smartLists.songs(id).catch(() => []);
 }
 
 /** Cover of the first song that has one. */
 async function coverOf({ peer }: Pick<Call, 'peer'>, songs: readonly SongId[]): Promise<string | null> {
-  const first = await peer.songs(songs.slice(0, SONGS_ASKED_FOR_COVER));
-  return first.find((song) => song?.cover)?.cover ?? null;
+  const [cover = null] = await (await peer.session()).library.coversOf(songs.slice(0, SONGS_ASKED_FOR_COVER), 1);
+  return cover;
 }
 
-export async function coverOfPlaylist(call: Pick<Call, 'peer'>, id: PlaylistId): Promise<string | null> {
-  return coverOf(call, await songIdsOf(call, await call.peer.people(({ playlists }) => playlists.playlist(id))));
+export async function coverOfPlaylist(call: Call, id: PlaylistId): Promise<string | null> {
+  return coverOf(call, await songIdsOf(call, (await viewerOf(call)).playlist(id)));
 }
 
 /** The playlist without its songs. */
-async function headOf(call: Call, playlist: Playlist): Promise<Content> {
+async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<Content> {
   const { peer } = call;
-  const { id, shownName, owner, rules, createdAt } = playlist;
-  const items = await peer.people(({ playlists }) => playlists.items(id));
-  const songs = await songIdsOf(call, playlist);
+  const { id, shownName, owner, rules, createdAt, comment } = playlist;
+  const isPublic = viewer.visibilityOf(playlist) !== 'private';
+  const items = await songData(peer, ({ playlists }) => playlists.items(id));
+  const songs = rules === null ? items.map(({ track }) => track) : await songIdsOf(call, playlist);
   return {
     id: playlistIdShown(id),
     name: shownName,
     owner,
-    public: true,
-    readonly: rules !== null,
+    comment: comment || undefined,
+    public: isPublic,
+    readonly: rules !== null || !viewer.mayEdit(playlist),
     songCount: songs.length,
     duration: secondsShown(await (await peer.session()).library.lengthOf(songs)),
     created: dateShown(createdAt),
-    changed: dateShown(changeOf(shownName, Math.max(createdAt, ...items.map(({ addedAt }) => addedAt)), songs)),
+    changed: dateShown(
+      changeOf(
+        `${shownName}${comment}${isPublic ? '' : ' private'}`,
+        Math.max(createdAt, ...items.map(({ addedAt }) => addedAt)),
+        songs,
+      ),
+    ),
     // Apps keep a picture by its id, so the playlist's own id would keep the cover that it began with.
     coverArt: coverShown(await coverOf(call, songs)),
   };
 }
 
 async function whole(call: Call, id: PlaylistId): Promise<Content> {
-  const playlist = await call.peer.people(({ playlists }) => playlists.playlist(id));
+  const viewer = await viewerOf(call);
+  const playlist = viewer.playlist(id);
   const songs = (await entriesOf(call, playlist)).map(({ song }) => song);
-  const [head, entry] = await Promise.all([headOf(call, playlist), songsShown(call, songs)]);
+  const [head, entry] = await Promise.all([headOf(call, viewer, playlist), songsShown(call, songs)]);
   return { playlist: { ...head, songCount: entry.length, entry } };
 }
 
 /** Songs for a list, without those that nobody has any more: apps send whole lists, which may be a little old. */
 async function songsFor({ peer, parameters }: Call, name: string): Promise<readonly SongId[]> {
   const ids = parameters.texts(name).map(songIdOf);
-  const songs = await peer.songs(ids);
-  return ids.filter((_, i) => songs[i] !== null);
+  const library = await (await peer.session()).catalog.library();
+  return ids.filter((id) => library.song(id) !== undefined);
 }
 
 async function create(call: Call): Promise<Content> {
@@ -95,16 +108,22 @@ async function create(call: Call): Promise<Content> {
   const songs = await songsFor(call, 'songId');
   const known = parameters.maybeText('playlistId');
   const name = parameters.maybeText('name');
+  const viewer = await viewerOf(call);
   if (known) {
     const id = playlistIdOf(known);
-    const entries = await entriesOf(call, await peer.people(({ playlists }) => playlists.playlist(id)));
+    const playlist = viewer.editablePlaylist(id);
+    const entries = await entriesOf(call, playlist);
+    await changeDetails(call, { viewer, playlist, changesMore: true });
     const shown = new Set(entries.flatMap(({ item }) => item ?? []));
     await peer.people(({ playlists }) => playlists.arrange(id, songs, shown));
     if (name) await renamed(call, id, name);
     return whole(call, id);
   }
   if (!name) throw new Refusal('parameterMissing', 'the parameter name is missing');
-  const { id } = await peer.people(({ playlists }) => playlists.create(who, { name, songs }));
+  // Without accounts, the response tells the app that the playlist is public after all.
+  const visibility = viewer.hasAccounts && !parameters.flag('public', true) ? 'private' : undefined;
+  const comment = parameters.texts('comment')[0] || undefined;
+  const { id } = await peer.people(({ playlists }) => playlists.create(who, { name, songs, visibility, comment }));
   return whole(call, id);
 }
 
@@ -116,17 +135,46 @@ async function renamed({ peer }: Call, id: PlaylistId, name: string): Promise<vo
   });
 }
 
+interface Update {
+  readonly viewer: Viewer;
+  readonly playlist: Playlist;
+  /** Whether the call also changes the playlist's name or songs. */
+  readonly changesMore: boolean;
+}
+
+/** Applies `public` and `comment`. Some apps send `public=false` with every edit. So where the playlist can't be made
+ *  private, the call fails only if it asks for nothing else; otherwise the playlist is still reported as public. */
+async function changeDetails(
+  { peer, who, parameters }: Call,
+  { viewer, playlist, changesMore }: Update,
+): Promise<void> {
+  const sent = parameters.texts('comment')[0]?.trim();
+  const comment = sent === playlist.comment ? undefined : sent;
+  const wasPublic = viewer.visibilityOf(playlist) !== 'private';
+  const isPublic = parameters.flag('public', wasPublic);
+  const wanted = isPublic ? 'visible' : 'private';
+  const isAllowed = viewer.hasAccounts && who.profile === playlist.profile;
+  if (isPublic !== wasPublic && !changesMore && comment === undefined)
+    checkVisibilityChange(viewer, playlist, { by: who.profile, visibility: wanted });
+  const visibility = isPublic !== wasPublic && isAllowed ? wanted : undefined;
+  if ((visibility ?? comment) !== undefined)
+    await peer.people(({ playlists }) => playlists.changeDetails(playlist.id, { visibility, comment }));
+}
+
 /** Positions mean the list as it was before the call. */
 async function update(call: Call): Promise<Content> {
   const { peer, parameters } = call;
   const id = playlistIdOf(parameters.text('playlistId'));
-  const playlist = await peer.people(({ playlists }) => playlists.playlist(id));
+  const viewer = await viewerOf(call);
+  const playlist = viewer.editablePlaylist(id);
   const added = await songsFor(call, 'songIdToAdd');
   const positions = parameters.wholes('songIndexToRemove');
   const entries = positions.length === 0 ? [] : await entriesOf(call, playlist);
   const removed = positions.flatMap((position) => entries[position]?.item ?? []);
   if (removed.length < positions.length) throw new Refusal('other', 'the playlist has no song at this position');
   const name = parameters.maybeText('name');
+  const isRenamed = Boolean(name) && name !== playlist.shownName;
+  await changeDetails(call, { viewer, playlist, changesMore: isRenamed || removed.length + added.length > 0 });
   if (name) await renamed(call, id, name);
   if (removed.length > 0) await peer.people(({ playlists }) => playlists.remove(id, removed));
   if (added.length > 0) await peer.people(({ playlists }) => playlists.add(id, { songs: added, by: call.who }));
@@ -136,16 +184,16 @@ async function update(call: Call): Promise<Content> {
 export const playlists: Endpoints = {
   getPlaylists: async (call) => {
     const owner = call.parameters.maybeText('username');
-    const all = await call.peer.people((people) => people.playlists.all());
-    const wanted = all.filter((playlist) => !owner || comparable(playlist.owner) === comparable(owner));
-    return { playlists: { playlist: await Promise.all(wanted.map((playlist) => headOf(call, playlist))) } };
+    const viewer = await viewerOf(call);
+    const wanted = viewer.playlists().filter((playlist) => !owner || comparable(playlist.owner) === comparable(owner));
+    return { playlists: { playlist: await Promise.all(wanted.map((playlist) => headOf(call, viewer, playlist))) } };
   },
   getPlaylist: (call) => whole(call, playlistIdOf(call.parameters.text('id'))),
   createPlaylist: create,
   updatePlaylist: update,
-  deletePlaylist: async ({ peer, parameters }) => {
-    const id = playlistIdOf(parameters.text('id'));
-    await peer.people((people) => people.playlists.delete(id));
+  deletePlaylist: async (call) => {
+    const { id } = (await viewerOf(call)).editablePlaylist(playlistIdOf(call.parameters.text('id')));
+    await call.peer.people((people) => people.playlists.delete(id));
     return {};
   },
 };

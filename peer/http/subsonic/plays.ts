@@ -5,11 +5,14 @@ import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
 import { isFromHere } from '../auth/origins.ts';
+import { songData } from '../routes/shared.ts';
 import { type Content, Refusal } from './answer.ts';
+import { dateShown } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, songIdShown } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { dateShown, songsShown } from './shown.ts';
+import { songsShown } from './shown.ts';
+import { viewerOf } from './viewer.ts';
 
 const A_MINUTE: Millis = 60_000;
 /** A play is half of the song, and never more than this. */
@@ -45,11 +48,11 @@ const STATES: ReadonlySet<string> = new Set(['starting', 'playing', 'paused', 's
 /** An app that reports its position leaves it to the server to count the play. */
 async function reportPlayback(call: Call): Promise<Content> {
   const { peer, parameters } = call;
-  if (parameters.text('mediaType') !== 'song') throw new Refusal('notFound', 'there are only songs here');
+  if (parameters.text('mediaType') !== 'song') throw new Refusal('notFound', 'only songs are supported');
   const song = songIdOf(parameters.text('mediaId'));
   const positionMs = parameters.whole('positionMs');
   const state = parameters.text('state') as PlayerState;
-  if (!STATES.has(state)) throw new Refusal('other', 'this server does not know this state');
+  if (!STATES.has(state)) throw new Refusal('other', 'unknown playback state');
   setPlaying(call, song, { state, positionMs });
   if (state !== 'stopped' || parameters.flag('ignoreScrobble', false)) return {};
   const durationMs = (await peer.song(song))?.durationMs ?? 0;
@@ -59,7 +62,7 @@ async function reportPlayback(call: Call): Promise<Content> {
 
 interface NowPlaying {
   readonly song: SongId;
-  readonly playing: Content;
+  readonly playing: Content & { readonly username: string };
 }
 
 /** Music of apps that told this machine. */
@@ -85,8 +88,10 @@ async function onDevices({ peer }: Call, now: WallClock): Promise<readonly NowPl
 
 async function getNowPlaying(call: Call): Promise<Content> {
   const now = Date.now();
+  const viewer = await viewerOf(call);
   const entry = [];
   for (const { song, playing } of [...onApps(call, now), ...(await onDevices(call, now))]) {
+    if (!viewer.seesListeningOf(playing.username)) continue;
     const [shown] = await songsShown(call, await songsOf(call, [song]));
     if (shown !== undefined) entry.push({ ...shown, ...playing });
   }
@@ -132,7 +137,7 @@ interface ShownQueue {
 /** The queue without songs that nobody has any more. */
 async function queueShown(call: Call): Promise<ShownQueue> {
   const { peer, who } = call;
-  const saved = await peer.people(({ queues }) => queues.of(who.profile).get(APPS));
+  const saved = await songData(peer, ({ queues }) => queues.of(who.profile).get(APPS));
   const songs = await songsOf(call, saved?.songs ?? []);
   const here = new Set<string>(songs.map(({ id }) => id));
   const before = saved?.songs.slice(0, saved.index).filter((id) => here.has(id)).length ?? 0;

@@ -29,9 +29,12 @@ const PREFLIGHT = {
 /** Who asks for what takes no login. */
 const NOBODY: Listener = profileNamed('nobody');
 
-type Context = Pick<RouteContext, 'core' | 'playUrls' | 'running' | 'version'>;
+type Context = Pick<RouteContext, 'core' | 'outsiders' | 'playUrls' | 'running' | 'version'>;
 
-export function registerSubsonic(app: FastifyInstance, { core: peer, playUrls, running, version }: Context): void {
+export function registerSubsonic(
+  app: FastifyInstance,
+  { core: peer, outsiders, playUrls, running, version }: Context,
+): void {
   const answers = new Answers(version);
   const send = (reply: FastifyReply, { type, text }: Written): FastifyReply => reply.code(200).type(type).send(text);
 
@@ -40,7 +43,11 @@ export function registerSubsonic(app: FastifyInstance, { core: peer, playUrls, r
   app.addContentTypeParser('*', { parseAs: 'buffer', bodyLimit: HTTP_APP_BODY_BYTES_MAX }, (_request, body, done) =>
     done(null, body),
   );
-  app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS));
+  app.addHook('onRequest', async (request, reply) => {
+    reply.headers(HEADERS);
+    // Anyone on the home LAN can get an open network's app password, so it counts for nothing elsewhere.
+    if (request.method !== 'OPTIONS') await outsiders.check(request, reply);
+  });
   app.setErrorHandler((error, request, reply) => send(reply, answers.failure(error, formatOf(queryOf(request)))));
 
   app.options('/rest/:call', async (_request, reply) => reply.code(204).headers(PREFLIGHT).send());
@@ -53,7 +60,7 @@ export function registerSubsonic(app: FastifyInstance, { core: peer, playUrls, r
       try {
         const name = (request.params as { readonly call: string }).call.replace(/\.view$/, '');
         const endpoint = Object.hasOwn(ENDPOINTS, name) ? ENDPOINTS[name] : undefined;
-        if (endpoint === undefined) throw new Refusal('other', 'this server does not know this call');
+        if (endpoint === undefined) throw new Refusal('other', 'unknown API method');
         const who = WITHOUT_LOGIN.has(name) ? NOBODY : await logIn(given, peer);
         const { app: login } = who;
         if (login?.account.rank === 'guest' && NOT_FOR_GUESTS.has(name)) throw new Refusal('notAllowed', GUESTS_LISTEN);

@@ -8,21 +8,19 @@ import { NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library
 import type { Profile } from '../../user-data/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Content } from './answer.ts';
+import { dateShown } from './date.ts';
 import type { Call } from './endpoint.ts';
 import { coverIdShown, songIdShown } from './ids.ts';
 import { NO_COVER } from './placeholder.ts';
+import { pathOf, UNKNOWN_ARTIST } from './song-path.ts';
+import { addSongTags } from './song-tags.ts';
 
-const UNKNOWN_ARTIST = 'Unknown artist';
-const YEAR_10000 = Date.UTC(10_000, 0);
-
-/** With the three decimals that some apps insist on. */
-export const dateShown = (ms: number): string => new Date(ms < YEAR_10000 ? ms : 0).toISOString();
 /** Some apps drop a song that takes no time. */
 export const secondsShown = (ms: number): number => (ms > 0 ? Math.max(1, Math.round(ms / 1_000)) : 0);
 
 const some = <T extends number | string>(value: T): T | undefined => (value === 0 || value === '' ? undefined : value);
 export const coverShown = (cover: string | null | undefined): string => (cover ? coverIdShown(cover) : NO_COVER);
-const genresShown = (genres: readonly string[]): Content => ({ genre: genres[0], genres: genres.map((name) => ({ name })) });
+const named = (name: string): Content => ({ name });
 
 /** Person who asks, with what everybody made. */
 interface Asker {
@@ -30,23 +28,21 @@ interface Asker {
   readonly profile: Profile;
 }
 
-function marksOf({ people: { stars, ratings }, profile }: Asker, id: string): Content {
-  const starredAt = stars.at(profile, id);
-  return { starred: starredAt === undefined ? undefined : dateShown(starredAt), userRating: ratings.ratingOf(profile, id) };
+function starredShown({ people, profile }: Asker, id: string): string | undefined {
+  const at = people.stars.at(profile, id);
+  return at === undefined ? undefined : dateShown(at);
 }
 
-/** A file name that is the same on every machine: apps name the files that they save after it. */
-function pathOf({ albumArtists, artist, album, disc, track, title, suffix }: SongJson): string {
-  const place = track === 0 ? '' : `${disc > 1 ? `${disc}-` : ''}${String(track).padStart(2, '0')} - `;
-  const names = [albumArtists?.[0]?.name || artist || UNKNOWN_ARTIST, album || OTHER_SONGS, `${place}${title}`];
-  return `${names.map((name) => name.replaceAll('/', '_')).join('/')}.${suffix ?? 'mp3'}`;
-}
+const ratingShown = ({ people, profile }: Asker, id: string): number | undefined =>
+  people.ratings.ratingOf(profile, id);
+
+// The objects below are written without spread syntax, which would make long lists several times slower.
 
 function songShown(asker: Asker, song: SongJson): Content {
   const { artists = [], albumArtists = [], trackLoudness, albumLoudness } = song;
   const albumId = song.albumId ?? otherSongsIdOf(artists[0]?.id);
   const count = asker.people.plays.countOf(asker.profile, song.id as SongId);
-  return {
+  const shown = {
     id: songIdShown(song.id),
     parent: albumId,
     isDir: false,
@@ -58,7 +54,8 @@ function songShown(asker: Asker, song: SongJson): Content {
     track: some(song.track),
     discNumber: some(song.disc),
     year: some(song.year),
-    ...genresShown(song.genre),
+    genre: song.genre[0],
+    genres: song.genre.map(named),
     coverArt: coverShown(song.cover),
     size: song.sizeBytes,
     contentType: song.contentType,
@@ -73,7 +70,8 @@ function songShown(asker: Asker, song: SongJson): Content {
     type: 'music',
     mediaType: 'song',
     created: dateShown(song.addedAtMs ?? 0),
-    ...marksOf(asker, song.id),
+    starred: starredShown(asker, song.id),
+    userRating: ratingShown(asker, song.id),
     playCount: count?.times,
     played: count && dateShown(count.lastAt),
     artists,
@@ -88,6 +86,8 @@ function songShown(asker: Asker, song: SongJson): Content {
       albumPeak: albumLoudness?.peak || undefined,
     },
   };
+  addSongTags(shown, song);
+  return shown;
 }
 
 function albumShown(asker: Asker, album: AlbumJson): Content {
@@ -102,10 +102,29 @@ function albumShown(asker: Asker, album: AlbumJson): Content {
     duration: secondsShown(album.durationMs),
     created: dateShown(album.addedAtMs),
     year: some(album.year),
-    ...genresShown(album.genres),
+    genre: album.genres[0],
+    genres: album.genres.map(named),
     coverArt: coverShown(album.cover),
-    ...marksOf(asker, album.id),
+    starred: starredShown(asker, album.id),
+    userRating: ratingShown(asker, album.id),
+    sortName: album.sortName,
+    musicBrainzId: album.musicBrainzId,
+    moods: album.moods,
+    explicitStatus: album.explicitStatus,
+    isCompilation: album.isCompilation,
+    version: album.version,
+    releaseDate: datePartsOf(album.releaseDate),
+    originalReleaseDate: datePartsOf(album.originalReleaseDate),
+    releaseTypes: album.releaseTypes,
+    recordLabels: album.recordLabels?.map(named),
+    discTitles: album.discTitles,
   };
+}
+
+function datePartsOf(date: string | undefined): Content | undefined {
+  if (date === undefined) return undefined;
+  const [year, month, day] = date.split('-').map(Number);
+  return { year, month, day };
 }
 
 function artistShown(asker: Asker, artist: ArtistJson): Content {
@@ -114,19 +133,32 @@ function artistShown(asker: Asker, artist: ArtistJson): Content {
     name: artist.name || UNKNOWN_ARTIST,
     albumCount: artist.albums + (artist.otherSongs ? 1 : 0),
     coverArt: coverShown(artist.cover),
-    ...marksOf(asker, artist.id),
+    starred: starredShown(asker, artist.id),
+    userRating: ratingShown(asker, artist.id),
+    sortName: artist.sortName,
+    musicBrainzId: artist.musicBrainzId,
   };
 }
 
+const NOT_IN_FOLDERS = new Set([
+  'name',
+  'songCount',
+  'isCompilation',
+  'version',
+  'releaseDate',
+  'originalReleaseDate',
+  'releaseTypes',
+  'recordLabels',
+  'discTitles',
+]);
+
 /** The album as apps get it that know folders and no albums. */
-const folderOf = ({ name, songCount: _, ...album }: Content): Content => ({
-  ...album,
-  title: name,
-  album: name,
-  parent: album['artistId'],
-  isDir: true,
-  mediaType: 'album',
-});
+function folderOf(album: Content): Content {
+  const folder: Record<string, unknown> = {};
+  for (const field in album) if (album[field] !== undefined && !NOT_IN_FOLDERS.has(field)) folder[field] = album[field];
+  const { name, artistId } = album;
+  return Object.assign(folder, { title: name, album: name, parent: artistId, isDir: true, mediaType: 'album' });
+}
 
 /** Things written between two turns of other requests. */
 const PER_TURN = 500;

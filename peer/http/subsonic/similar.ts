@@ -2,11 +2,13 @@
 import type { SuggestionJson } from '../../../lib/api/recommendations.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, thingOf } from './ids.ts';
 import { songsShown } from './shown.ts';
+import { viewerOf } from './viewer.ts';
 
 const SIMILAR = 50;
 const ALIKE = 10;
@@ -24,14 +26,18 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   const thing = thingOf(parameters.text('id'));
   const limit = countIn(call, SIMILAR);
   if (thing === undefined || limit === 0) return [];
+  const isVisible = async (id: string): Promise<boolean> =>
+    (await viewerOf(call)).playlists().some((one) => one.id === id);
+  if (thing.kind === 'playlist' && !(await isVisible(thing.id))) return [];
   const begin = thing.kind === 'playlist' ? `pl-${thing.id}` : thing.id;
   const query = { from: [begin], heard: [], liked: [], skipped: [], far: FAR, limit: limit + 1, profile: who.profile };
-  const { suggestions } = await peer.session();
+  const { suggestions, catalog } = await peer.session();
   const found = await suggestions.radio(query).catch((error: unknown) => {
     if (codeOf(error) === 'NOT_FOUND') return [];
     throw error;
   });
-  return found.flatMap(({ song }) => (song.id === thing.id ? [] : song)).slice(0, limit);
+  const seed = thing.kind === 'song' ? catalog.recordings.idOf(thing.id as SongId) : undefined;
+  return found.flatMap(({ song }) => ((song.recordingId ?? song.id) === seed ? [] : song)).slice(0, limit);
 }
 
 async function matches(call: Call, suggestions: readonly SuggestionJson[]): Promise<Content> {

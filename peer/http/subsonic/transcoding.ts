@@ -5,6 +5,9 @@ import { Readable } from 'node:stream';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
+import { containerOf, isMatroska } from '../../../storage/scanner/formats/formats.ts';
+import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
+import { audioIdOf } from '../../streaming/cue/format.ts';
 import {
   cut,
   estimatedBytes,
@@ -23,7 +26,7 @@ import { found } from './browsing.ts';
 import { decisionOf, targetDecided } from './decision.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
-import { sendOriginal } from './media.ts';
+import { sendOriginal, streamOfCall } from './media.ts';
 
 /** For an app that only limits the bit rate: all of them play it. */
 const USUAL: FormatName = 'mp3';
@@ -38,27 +41,37 @@ interface Wish {
   readonly kbpsMax: number;
 }
 
-const sendAsItIs = (call: Call, { id }: Pick<SongJson, 'id'>): Promise<null> =>
-  sendOriginal(call, id as SongId, { download: false });
+/** The encoding of a song that is sent. It is chosen first, because its format decides whether to transcode. */
+type Source = SongJson & { readonly audio: SongId };
+
+async function sourceOf({ peer, reply }: Call, id: SongId, stream: StreamRequest): Promise<Source> {
+  const { music } = await peer.session();
+  const encoding = found((await music.encoding(id, { ...stream, signal: goneSignal(reply) })) ?? null, 'song');
+  return { ...found(await peer.song(encoding.id), 'song'), audio: audioIdOf(encoding.shown.description) };
+}
+
+const sendAsItIs = (call: Call, { id }: Source): Promise<null> =>
+  sendOriginal(call, id as SongId, { download: false, exact: true });
 
 /** @param able formats that can be made here @returns undefined when the original is right */
 function targetFor(song: SongJson, { format, kbpsMax }: Wish, able: ReadonlySet<FormatName>): Target | undefined {
   if (format === 'raw') return undefined;
   const wanted = isFormat(format) ? format : USUAL;
-  const isRightFormat = !isFormat(format) || format === song.codec;
+  // An app that asks for Opus or MP3 doesn't expect it inside Matroska.
+  const isRightFormat = !isFormat(format) || (format === song.codec && !isMatroska(containerOf(song.suffix ?? '')));
   const isSmallEnough = kbpsMax === 0 || Math.round(song.bitrate / 1_000) <= kbpsMax;
   return (isRightFormat && isSmallEnough) || !able.has(wanted) ? undefined : targetOf(wanted, kbpsMax);
 }
 
 /** The original as ffmpeg reads it: at a temporary address of this machine. */
-function originalOf({ playUrls, request }: Call, { id, durationMs }: SongJson): Original {
+function originalOf({ playUrls, request }: Call, { id, audio, durationMs }: Source): Original {
   const { address, port } = request.server.server.address() as AddressInfo;
-  const song = id as SongId;
-  const url = (): string => urlOf({ host: address, port }) + playUrls.create({ song, original: false }).url;
-  return { song, durationMs, url };
+  const playable = { song: id as SongId, original: false, exact: true };
+  const url = (): string => urlOf({ host: address, port }) + playUrls.create(playable).url;
+  return { song: audio, durationMs, url };
 }
 
-async function sendTranscoded(call: Call, song: SongJson, target: Target): Promise<null> {
+async function sendTranscoded(call: Call, song: Source, target: Target): Promise<null> {
   const { peer, request, reply } = call;
   const gone = goneSignal(reply);
   const original = originalOf(call, song);
@@ -77,7 +90,7 @@ async function sendTranscoded(call: Call, song: SongJson, target: Target): Promi
 }
 
 /** @param target undefined leaves the sound as it is, if its format allows that */
-async function sendFrom(call: Call, song: SongJson, fromSeconds: number, target?: Target): Promise<null> {
+async function sendFrom(call: Call, song: Source, fromSeconds: number, target?: Target): Promise<null> {
   const transcoder = (await call.peer.session()).music.transcoder;
   const { size } = await transcoder.formats();
   if (size === 0) return sendAsItIs(call, song);
@@ -88,7 +101,7 @@ async function sendFrom(call: Call, song: SongJson, fromSeconds: number, target?
 }
 
 /** @param fromSeconds 0 is the whole song */
-function send(call: Call, song: SongJson, fromSeconds: number, target?: Target): Promise<null> {
+function send(call: Call, song: Source, fromSeconds: number, target?: Target): Promise<null> {
   if (fromSeconds > 0) return sendFrom(call, song, fromSeconds, target);
   return target ? sendTranscoded(call, song, target) : sendAsItIs(call, song);
 }
@@ -98,7 +111,7 @@ type Stream = AsyncGenerator<Uint8Array, unknown, void>;
 /** Sends what has no end yet. @param about.bytes length for an app that asks for an estimate */
 async function sendStream(
   call: Call,
-  song: SongJson,
+  song: Source,
   stream: Stream,
   { output, bytes }: { readonly output: Output; readonly bytes: number | undefined },
 ): Promise<null> {
@@ -142,9 +155,10 @@ async function* ofLength(parts: Stream, bytes: number): AsyncGenerator<Uint8Arra
 }
 
 /** The song that the calls of the extension `transcoding` name. */
-async function mediaOf({ parameters, peer }: Call): Promise<SongJson> {
-  if (parameters.text('mediaType') !== 'song') throw new Refusal('notFound', 'spotify-peer has songs only');
-  return found(await peer.song(songIdOf(parameters.text('mediaId'))), 'song');
+function mediaOf(call: Call, stream: StreamRequest): Promise<Source> {
+  const { parameters } = call;
+  if (parameters.text('mediaType') !== 'song') throw new Refusal('notFound', 'only songs are supported');
+  return sourceOf(call, songIdOf(parameters.text('mediaId')), stream);
 }
 
 export const transcoding: Endpoints = {
@@ -154,8 +168,9 @@ export const transcoding: Endpoints = {
     const format = parameters.maybeText('format')?.toLowerCase() ?? '';
     const kbpsMax = parameters.maybeWhole('maxBitRate') ?? 0;
     const fromSeconds = parameters.maybeWhole('timeOffset') ?? 0;
-    if (['', 'raw'].includes(format) && kbpsMax === 0 && fromSeconds === 0) return sendAsItIs(call, { id });
-    const song = found(await peer.song(id), 'song');
+    if (['', 'raw'].includes(format) && kbpsMax === 0 && fromSeconds === 0)
+      return sendOriginal(call, id, { download: false, exact: false });
+    const song = await sourceOf(call, id, streamOfCall(call));
     const { transcoder } = (await peer.session()).music;
     const able = await transcoder.formats();
     return send(call, song, fromSeconds, targetFor(song, { format, kbpsMax }, able));
@@ -166,11 +181,12 @@ export const transcoding: Endpoints = {
     const { transcoder } = (await peer.session()).music;
     const able = await transcoder.formats();
     const isAble = target !== undefined && able.has(target.format);
-    return send(call, await mediaOf(call), parameters.maybeWhole('offset') ?? 0, isAble ? target : undefined);
+    const song = await mediaOf(call, streamOfCall(call));
+    return send(call, song, parameters.maybeWhole('offset') ?? 0, isAble ? target : undefined);
   },
   getTranscodeDecision: async (call) => {
     const { transcoder } = (await call.peer.session()).music;
     const able = await transcoder.formats();
-    return { transcodeDecision: decisionOf(await mediaOf(call), call.request.body, able) };
+    return { transcodeDecision: decisionOf(await mediaOf(call, {}), call.request.body, able) };
   },
 };

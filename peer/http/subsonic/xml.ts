@@ -1,6 +1,10 @@
 // The XML of an answer, made from the same object as its JSON. Single values are attributes, objects are elements, and
-// a list is one element for each entry. The field `value` is the text of its element.
+// a list is one element for each entry. The field `value` is the text of its element, except in a `cueLine`.
 const NAMESPACE = 'http://subsonic.org/restapi';
+
+/** Fields that only JSON has. DSub and Amperfy read XML, and take every <artist> element for an artist of the library,
+ *  also those inside a song's contributors. */
+const JSON_ONLY = new Set(['contributors']);
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -31,13 +35,14 @@ function addElement(parts: string[], name: string, content: unknown): void {
     parts.push(`<${name}>${escaped(content)}</${name}>`);
     return;
   }
-  const fields = Object.entries(content).filter(([, value]) => value !== undefined);
+  const fields = Object.entries(content).filter(([field, value]) => value !== undefined && !JSON_ONLY.has(field));
+  const textField = name === 'cueLine' ? undefined : 'value';
   parts.push(`<${name}`);
   for (const [field, value] of fields)
-    if (typeof value !== 'object' && field !== 'value') parts.push(` ${field}="${escaped(value)}"`);
+    if (typeof value !== 'object' && field !== textField) parts.push(` ${field}="${escaped(value)}"`);
   parts.push('>');
   for (const [field, value] of fields) {
-    if (field === 'value') parts.push(escaped(value));
+    if (field === textField) parts.push(escaped(value));
     else if (Array.isArray(value)) for (const item of value) addElement(parts, field, item);
     else if (typeof value === 'object') addElement(parts, field, value);
   }

@@ -134,17 +134,19 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
 
   // User data.
   await api('POST /api/stars', { body: { profile, songs, starred: true } });
+  await api('GET /api/stars/ids', { query: { profile } });
   await api('POST /api/ratings', { body: { profile, song, rating: 4 } });
   await api('POST /api/plays', { body: { profile, song, listenedMs: 1_000 } });
   await api('POST /api/skips', { body: { profile, song: other, listenedMs: 10 } });
   await api('POST /api/history', { body: { profile, counts: true } });
+  await api('POST /api/privacy', { body: { profile, privateListening: false } });
   await api('POST /api/hidden', { body: { profile: 'Ben', songs: [song], hidden: true } });
   await api('GET /api/hidden', { query: { profile: 'Ben' } });
   await api('POST /api/corrections', { body: { profile, songs: [song], title: 'Better', year: 1999 } });
   await api('POST /api/playback-sessions', {
     body: { profile, device, queue: songs, index: 0, positionMs: 0, playing: false },
   });
-  for (const name of ['stars', 'ratings', 'plays', 'history', 'playback-sessions'] as const)
+  for (const name of ['stars', 'ratings', 'plays', 'history', 'privacy', 'playback-sessions'] as const)
     await api(`GET /api/${name}`, { query: { profile } });
   await api('GET /api/mixes/:id', {
     ...idOf((await api('GET /api/mixes', { query: { profile } })).mixes),
@@ -159,6 +161,8 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/playlists/:id/move', { params, body: { item: items[0] ?? '', to: 1 } });
   await api('POST /api/playlists/:id/remove', { params, body: { items: items.slice(0, 1) } });
   await api('POST /api/playlists/:id/rename', { params, body: { name: 'Songs' } });
+  await api('POST /api/playlists/:id/comment', { params, body: { comment: 'For the car' } });
+  await api('POST /api/playlists/:id/visibility', { params, body: { profile, visibility: 'collaborative' } });
   await api('GET /api/playlists/:id', { params });
   await api('GET /api/search', { query: { q: 'song', groups: true } });
   await api('POST /api/playlists/:id/delete', { params });
@@ -228,6 +232,10 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await asAnna('POST /api/party/end');
   await asAnna('POST /api/logout');
   await api('POST /api/network/open');
+  // The computer that runs this test may not be on a LAN. test/lab/scenarios/away.ts makes real decisions.
+  t.capture(peer.core.lans, 'decide', async () => {});
+  await api('POST /api/network/untrust');
+  await api('POST /api/network/trust');
   await api('POST /api/network/back');
   await api('POST /api/network/join', { body: { code: code ?? '' } });
 

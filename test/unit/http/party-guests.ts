@@ -78,7 +78,7 @@ t.test('a guest', async (t) => {
     const { browser } = await enter(peer.httpUrl, 'Lea');
     await nora('/guests', { name: 'Lea', songsMax: 0 });
     const add = () => browser.ask('/api/party/songs', { profile: 'Lea', songs: [three] });
-    t.match(await add(), { status: 403, json: { error: { message: /may wait at once/ } } });
+    t.match(await add(), { status: 403, json: { error: { message: /in the queue at a time/ } } });
     await nora('/guests', { name: 'Lea', isOut: true });
     t.equal((await browser.ask('/api/party')).status, 403);
     t.equal((await enter(peer.httpUrl, 'Lea again')).status, 403, 'the old link is over');

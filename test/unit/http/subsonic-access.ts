@@ -1,4 +1,4 @@
-// Who gets in under /rest, as docs/SECURITY.md claims it: music apps with the password, from whatever site and by
+// Who gets in under /rest, as docs/internals/SECURITY.md claims it: music apps with the password, from whatever site and by
 // whatever name; nobody else.
 import { createHash } from 'node:crypto';
 import { request } from 'node:http';

@@ -73,6 +73,8 @@ function treeOfJson(value: any): Tree {
     else if (!Array.isArray(inner) || inner.length > 0) tree[name] = [inner].flat().map(treeOfJson);
   }
   delete tree['value'];
+  // Left out of XML on purpose, see xml.ts.
+  delete tree['contributors'];
   return tree;
 }
 
@@ -224,6 +226,13 @@ t.test('a library with everything answers every call as specified', { skip: noSp
   const comments = [
     ['LYRICS', '[00:00.25]La la\n[00:00.50]La & lo'],
     ['COMPOSER', 'Ida Feld'],
+    ['PERFORMER', 'Kit Arden (piano)'],
+    ['BPM', '95.8'],
+    ['ISRC', 'DEAB11500001'],
+    ['MOOD', 'Calm'],
+    ['ITUNESADVISORY', '2'],
+    ['WORK', 'Sinfonia'],
+    ['MOVEMENTNAME', 'Adagio'],
     ['REPLAYGAIN_TRACK_GAIN', '-6.54 dB'],
   ] as const;
   const files = {

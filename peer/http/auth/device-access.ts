@@ -1,0 +1,39 @@
+// Device ownership, and access to the queue that is playing on a device.
+import type { DeviceId } from '../../../lib/ids.ts';
+import { comparable } from '../../../lib/typed-names.ts';
+import type { Core } from '../../core/core.ts';
+import { speakerIdOf } from '../../playback/open-devices.ts';
+import type { HouseQueue } from '../../playback/remote.ts';
+import type { Profile } from '../../user-data/profile.ts';
+import type { Viewer } from '../../user-data/viewer.ts';
+
+export const OWN_DEVICES_ONLY = 'guests can only play music on their own device';
+
+/** The online devices that a person is logged in on. */
+export async function devicesOf(core: Core, profile: Profile | undefined): Promise<ReadonlySet<DeviceId>> {
+  const online = await core.remote.devices();
+  return new Set(online.filter(({ person }) => comparable(person) === profile).map(({ id }) => id));
+}
+
+/** Whether a device is a speaker, online or not, or is in use by another account. */
+export async function isSomeoneElses(core: Core, device: DeviceId, profile: Profile | undefined): Promise<boolean> {
+  const { replica } = await core.session();
+  if ([core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device)) return true;
+  const online = (await core.remote.devices()).find(({ id }) => id === device);
+  if (online === undefined || comparable(online.person) === profile) return false;
+  return online.person === '' || core.people(({ accounts }) => accounts.named(online.person) !== undefined);
+}
+
+/** The queues that a viewer may see. They include one that its owner has sent to the viewer's device, which has to play it. */
+export async function queuesFor(core: Core, viewer: Viewer): Promise<readonly HouseQueue[]> {
+  const all = await core.remote.queues();
+  const isLent = ({ device, devices }: HouseQueue): boolean => devices.some((id) => id !== device);
+  const mayBeSeen = all.filter((queue) => viewer.seesListeningOf(queue.profile) || isLent(queue));
+  // Listing the devices means asking the other computers, so it is avoided where possible.
+  if (mayBeSeen.every(({ profile }) => viewer.seesListeningOf(profile))) return mayBeSeen;
+  const own = await devicesOf(core, viewer.profile);
+  return mayBeSeen.filter(
+    ({ profile, device, devices }) =>
+      viewer.seesListeningOf(profile) || devices.some((id) => id !== device && own.has(id)),
+  );
+}

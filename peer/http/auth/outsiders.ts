@@ -1,0 +1,51 @@
+// Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, or on the internet.
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { Refused } from '../../../lib/api/session.ts';
+import { COMMAND } from '../../../lib/command.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { Core } from '../../core/core.ts';
+import type { RunningAnswers } from './open-responses.ts';
+import { forwardedAddresses } from './proxy.ts';
+
+const MESSAGES: Readonly<Record<Refused, string>> = {
+  'untrusted-lan': `this computer doesn't trust the local network that it is on; if this is your home, run \`${COMMAND} network trust\` on it`,
+  internet: `an open network can't be used from the internet; make it private with \`${COMMAND} network close\``,
+};
+
+export class Outsiders {
+  readonly #core: Pick<Core, 'open' | 'lans'>;
+  readonly #running: RunningAnswers;
+
+  constructor(core: Pick<Core, 'open' | 'lans'>, running: RunningAnswers) {
+    this.#core = core;
+    this.#running = running;
+  }
+
+  /** Why the network is not open to this client; undefined if it is, or if it is private and asks for a login anyway. */
+  async refusalOf(request: FastifyRequest): Promise<Refused | undefined> {
+    const { open, lans } = this.#core;
+    if (!open || this.#isFromHere(request)) return undefined;
+    const { remoteAddress = '', localAddress } = request.socket;
+    await lans.settled(localAddress);
+    const locations = [
+      lans.locate(remoteAddress, localAddress),
+      ...forwardedAddresses(request).map((address) => lans.locate(address)),
+    ];
+    if (locations.includes('internet') && lans.publicHost === undefined) return 'internet';
+    return locations.includes('untrusted') ? 'untrusted-lan' : undefined;
+  }
+
+  /** Refuses an outsider. The response to anyone else is cut off if they become one while it is still running.
+   *  @throws PeerError FORBIDDEN */
+  async check(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    const refusal = await this.refusalOf(request);
+    if (refusal) throw new PeerError('FORBIDDEN', MESSAGES[refusal]);
+    if (!this.#core.open || this.#isFromHere(request)) return;
+    this.#running.add(reply.raw, { endsAt: 0, counts: async () => (await this.refusalOf(request)) === undefined });
+  }
+
+  #isFromHere(request: FastifyRequest): boolean {
+    const { remoteAddress = '', localAddress } = request.socket;
+    return forwardedAddresses(request).length === 0 && this.#core.lans.locate(remoteAddress, localAddress) === 'here';
+  }
+}

@@ -1,0 +1,44 @@
+// Turns a request's login into a `Viewer`, which decides what private data the response may contain.
+import type { FastifyRequest } from 'fastify';
+import { PeerError } from '../../../lib/errors.ts';
+import type { Core } from '../../core/core.ts';
+import type { Account } from '../../user-data/accounts/account.ts';
+import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import { type Identity, Viewer } from '../../user-data/viewer.ts';
+import type { Access } from './access.ts';
+
+export interface Caller {
+  readonly core: Core;
+  readonly access: Access;
+  readonly request: FastifyRequest;
+}
+
+/** Owners see no more than members do. */
+export const identityOfAccount = ({ rank, profile }: Account): Identity => ({
+  kind: rank === 'guest' ? 'guest' : 'member',
+  profile,
+});
+
+export function identityOfVisitor(visitor: Awaited<ReturnType<Access['visitorOf']>>): Identity {
+  if (visitor.kind === 'person') return identityOfAccount(visitor.account);
+  return visitor.kind === 'machine' ? { kind: 'unrestricted' } : { kind: 'guest', profile: undefined };
+}
+
+export const identityOf = async ({ access, request }: Caller): Promise<Identity> =>
+  identityOfVisitor(await access.visitorOf(request));
+
+export async function viewerOf(caller: Caller): Promise<Viewer> {
+  const identity = await identityOf(caller);
+  return caller.core.people((people) => new Viewer(people, identity));
+}
+
+/** The profile with this name, if the caller may see its listening. @throws PeerError FORBIDDEN */
+export async function readableProfile(caller: Caller, person: string): Promise<Profile> {
+  const { profile, name } = profileNamed(person);
+  const viewer = await viewerOf(caller);
+  if (viewer.seesListeningOf(profile)) return profile;
+  throw new PeerError(
+    'FORBIDDEN',
+    viewer.isGuest ? 'guests can only see their own listening' : `${name}'s listening is private`,
+  );
+}

@@ -1,0 +1,102 @@
+// Events say whose data has changed, and tell each person only about what they may see.
+import t, { type Test } from 'tap';
+import type { ApiEventData, UserDataChange } from '../../../lib/api/events.ts';
+import { type Caller, privateHouse } from '../../fixtures/private-house.ts';
+import { SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+t.setTimeout(240_000);
+
+const { peer, as, songs, secret } = await privateHouse(t);
+const [song] = songs;
+const WATCHERS = ['Anna', 'Ben', 'Gil', 'machine'] as const;
+const MARKER = { kind: 'corrections' } as const;
+
+const eventsIn = (text: string): ApiEventData[] =>
+  [...text.matchAll(/^event: userData\ndata: (.*)\n/gm)].map(([, data]) => JSON.parse(data as string));
+const named = ({ kind, profile, playlist }: UserDataChange): string => [kind, profile ?? playlist].join(' ').trim();
+
+/** What each watcher is told about some actions. A marker that everyone sees shows when all events have arrived. */
+async function told(t: Test, act: () => Promise<unknown>): Promise<Record<(typeof WATCHERS)[number], string[]>> {
+  const streams = await Promise.all(WATCHERS.map((name) => as[name].follow(t, 'GET /api/events')));
+  const marked = async (count: number): Promise<void> => {
+    await peer.core.people(() => peer.core.emit('userData', [MARKER]));
+    for (const stream of streams)
+      await until('the marker arrives', SOON_MS, stream, (text) => text.split(MARKER.kind).length > count);
+  };
+  await marked(1);
+  const seen = streams.map((stream) => eventsIn(stream()).length);
+  await act();
+  await marked(2);
+  const lists = streams.map((stream, i) => {
+    const events = eventsIn(stream()).slice(seen[i]);
+    const all = events.flatMap(({ changes }) => (changes?.length ? changes.map(named) : 'unspecific'));
+    return [WATCHERS[i], [...new Set(all)].filter((name) => name !== MARKER.kind).sort()];
+  });
+  return Object.fromEntries(lists);
+}
+
+async function listen(caller: Caller, profile: string): Promise<void> {
+  await caller.ask('POST /api/plays', { body: { profile, song, listenedMs: 1_000 } });
+  await caller.ask('POST /api/stars', { body: { profile, songs: [song], starred: true } });
+  await caller.ask('POST /api/ratings', { body: { profile, song, rating: 4 } });
+  await caller.ask('POST /api/hidden', { body: { profile, songs: [songs[1]], hidden: true } });
+}
+const listening = (profile: string): string[] => ['hidden', 'plays', 'ratings', 'stars'].map((k) => `${k} ${profile}`);
+
+await listen(as.Ben, 'Ben');
+
+t.test('listening is named with its person, except to guests', async (t) => {
+  const all = listening('ben');
+  t.same(await told(t, () => listen(as.Ben, 'Ben')), { Anna: all, Ben: all, Gil: [], machine: all });
+});
+
+t.test('private listening causes no event for other people', async (t) => {
+  const all = listening('anna');
+  t.same(await told(t, () => listen(as.Anna, 'Anna')), { Anna: all, Ben: [], Gil: [], machine: all });
+});
+
+t.test('a private playlist causes no event for other people, from its creation to its deletion', async (t) => {
+  let id = '';
+  const { Anna, Ben, Gil } = await told(t, async () => {
+    const body = { profile: 'Anna', name: 'Diary', songs, visibility: 'private' };
+    ({ id } = (await as.Anna.ask('POST /api/playlists', { body })).json);
+    await as.Anna.ask('POST /api/playlists/:id/add', { params: { id: secret }, body: { songs } });
+  });
+  t.ok(Anna.includes(`playlists ${id}`) && Anna.includes(`playlists ${secret}`));
+  t.same([Ben, Gil], [[], []]);
+  const deleted = await told(t, () => as.Anna.ask('POST /api/playlists/:id/delete', { params: { id } }));
+  t.ok(deleted.Anna.includes(`playlists ${id}`));
+  t.same([deleted.Ben, deleted.Gil], [[], []]);
+});
+
+t.test('people who could see a playlist are told when it becomes private', async (t) => {
+  const { id } = (await as.Anna.ask('POST /api/playlists', { body: { profile: 'Anna', name: 'Shared', songs } })).json;
+  const body = { profile: 'Anna', visibility: 'private' };
+  const { Ben } = await told(t, () => as.Anna.ask('POST /api/playlists/:id/visibility', { params: { id }, body }));
+  t.same(Ben, [`playlists ${id}`]);
+});
+
+t.test("a smart playlist follows its owner's listening only, and disappears when that becomes private", async (t) => {
+  const rules = { all: [{ field: 'plays', op: 'is', value: 1 }] };
+  const { id } = (await as.Ben.ask('POST /api/playlists', { body: { profile: 'Ben', name: 'Once', rules } })).json;
+  const own = await told(t, () => listen(as.Ben, 'Ben'));
+  t.same(own.Anna, [...listening('ben'), `smartSongs ${id}`].sort());
+  t.same(own.Gil, []);
+  t.same((await told(t, () => listen(as.Anna, 'Anna'))).Anna, listening('anna'));
+  const hide = () => as.Ben.ask('POST /api/privacy', { body: { profile: 'Ben', privateListening: true } });
+  t.ok((await told(t, hide)).Anna.includes(`playlists ${id}`));
+});
+
+t.test('an event without details stays so, even when others are merged into it', async (t) => {
+  const stream = await as.Ben.follow(t, 'GET /api/events');
+  for (const changes of [[MARKER], [MARKER], undefined, [MARKER]]) peer.core.emit('userData', changes);
+  await until('it arrives', SOON_MS, stream, (text) => text.includes('event: userData\ndata: {}\n\n'));
+  t.pass();
+});
+
+t.test('likes come as ids, to those who may see them', async (t) => {
+  const input = { query: { profile: 'Anna' } };
+  t.same((await as.Anna.ask('GET /api/stars/ids', input)).json, { songs: [song], albums: [], artists: [] });
+  t.equal((await as.Ben.ask('GET /api/stars/ids', input)).status, 403);
+});

@@ -1,0 +1,299 @@
+// Calls every API route and every /rest method in every role. A new route or method needs a row in one of the two tables.
+import t from 'tap';
+import { routes } from '../../../lib/api/index.ts';
+import type { AnyInput, RouteName } from '../../../lib/api/request.ts';
+import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
+import type { Values } from '../../fixtures/music-app.ts';
+import { ANNAS_PHONE, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+
+t.setTimeout(240_000);
+
+/** Each role may do everything that the roles before it may do. The value names its caller in the fixture. */
+const ROLES = {
+  anybody: 'nobody',
+  party: 'partyGuest',
+  guest: 'Gil',
+  member: 'Ben',
+  owner: 'Nora',
+  machine: 'machine',
+} as const;
+type Role = keyof typeof ROLES;
+const ORDER = Object.keys(ROLES) as readonly Role[];
+const from = (least: Role): readonly Role[] => ORDER.slice(ORDER.indexOf(least));
+
+/** Sends malformed JSON. The server checks access before it reads a body, so the call is admitted or refused as usual, but
+ *  changes nothing. For routes that would end the logins, the party or the network that the other rows need. */
+const DRY = 'dry';
+
+/** The lowest role that is admitted, and the input. A function receives the caller's profile name. */
+type Row = readonly [least: Role, input?: typeof DRY | AnyInput | ((profile: string) => AnyInput)];
+
+const { peer, songs, secret, as, apps } = await privateHouse(t);
+const [song, other] = songs;
+const { albumId, artists } = (await as.machine.ask('GET /api/songs/:id', { params: { id: song } })).json;
+const ofSong = { params: { id: song } };
+const ofSecret = (body?: object): AnyInput => ({ params: { id: secret }, body });
+const ofArtist = { params: { id: artists?.[0]?.id ?? `ar-${song}` } };
+const ofGenre = { params: { id: `ge-${song}` } };
+const ofDevice = { params: { id: ANNAS_PHONE } };
+const annasQueue = { params: { person: 'Anna', id: ANNAS_PHONE } };
+const own = (profile: string): AnyInput => ({ query: { profile } });
+const by =
+  (body: object) =>
+  (profile: string): AnyInput => ({ body: { profile, ...body } });
+const rules = { all: [{ field: 'playlist', op: 'is', value: 'Anything' }] };
+const item = '0'.repeat(16);
+
+const API: Readonly<Record<string, Row>> = {
+  // Logging in.
+  'GET /healthz': ['anybody'],
+  'GET /login': ['anybody'],
+  'GET /api/session': ['anybody'],
+  'POST /api/login': ['anybody', DRY],
+  'POST /api/logout': ['anybody', DRY],
+  'POST /api/login-link': ['owner'],
+  'GET /api/machines': ['party'],
+
+  // Managing computers and the network.
+  'GET /api/network': ['owner'],
+  'POST /api/network/close': ['owner', DRY],
+  'POST /api/network/open': ['owner', DRY],
+  'POST /api/network/back': ['owner', DRY],
+  'POST /api/network/trust': ['owner', DRY],
+  'POST /api/network/untrust': ['owner', DRY],
+  'POST /api/network/join': ['owner', DRY],
+  'POST /api/network/set': ['owner', DRY],
+  'POST /api/forget': ['owner', DRY],
+  'GET /api/leave': ['owner'],
+  'POST /api/leave': ['owner', DRY],
+  'GET /api/pins': ['owner'],
+  'POST /api/pins': ['owner', DRY],
+  'GET /api/files': ['owner'],
+  'GET /api/playlists/files': ['owner'],
+  'POST /api/songs/paths': ['owner', { body: { songs } }],
+
+  // People. The handlers restrict these further; see web-logins.ts.
+  'GET /api/profiles': ['guest'],
+  'GET /api/users': ['guest'],
+  'POST /api/users/add': ['member', DRY],
+  'POST /api/users/password': ['member', DRY],
+  'POST /api/users/remove': ['member', DRY],
+  'POST /api/users/app-password': ['member', DRY],
+  'POST /api/users/app-remove': ['member', DRY],
+
+  // Status and events.
+  'GET /metrics': ['guest'],
+  'GET /api/status': ['guest'],
+  'GET /api/roles': ['guest'],
+  'GET /api/safe': ['guest'],
+  'GET /api/openapi.json': ['guest'],
+  'GET /api/time': ['guest'],
+  'GET /api/house': ['guest'],
+  'GET /api/house/:id/off': ['guest', { params: { id: peer.core.id } }],
+  'GET /api/events': ['guest'],
+  'GET /api/log': ['guest', { query: { names: true, limit: 1_000 } }],
+  'GET /api/log/follow': ['guest'],
+
+  // The library.
+  'GET /api/search': ['guest', { query: { q: 'surprise', groups: true } }],
+  'GET /api/albums': ['guest'],
+  'GET /api/albums/:id': ['guest', { params: { id: albumId } }],
+  'GET /api/artists': ['guest'],
+  'GET /api/artists/:id': ['guest', ofArtist],
+  'GET /api/artists/:id/songs': ['guest', ofArtist],
+  'GET /api/genres': ['guest'],
+  'GET /api/genres/:id': ['guest', ofGenre],
+  'GET /api/genres/:id/songs': ['guest', ofGenre],
+  'GET /api/songs': ['guest'],
+  'GET /api/songs/letters': ['guest'],
+  'GET /api/songs/:id': ['guest', ofSong],
+  'GET /api/songs/:id/audio': ['guest', ofSong],
+  'GET /api/songs/:id/lyrics': ['guest', ofSong],
+  'GET /api/covers/:id': ['party', ofSong],
+  'GET /api/sample': ['guest'],
+  'POST /api/play': ['guest', { body: { song } }],
+  'GET /play/:key': ['anybody', { params: { key: '0'.repeat(48) } }],
+  'GET /api/corrections': ['guest'],
+  'POST /api/corrections': ['member', DRY],
+  'POST /api/corrections/undo': ['member', DRY],
+
+  // Playlists.
+  'GET /api/playlists': ['guest', { query: { profile: 'Anna', song } }],
+  'POST /api/playlists': ['member', by({ name: 'Mine' })],
+  'POST /api/playlists/import': ['member', by({ path: 'a.m3u', content: btoa('0.wav') })],
+  'POST /api/playlists/preview': ['member', by({ rules })],
+  'GET /api/playlists/:id': ['guest', ofSecret()],
+  'POST /api/playlists/:id/add': ['member', ofSecret({ songs: [song] })],
+  'POST /api/playlists/:id/remove': ['member', ofSecret({ items: [item] })],
+  'POST /api/playlists/:id/move': ['member', ofSecret({ item, to: 0 })],
+  'POST /api/playlists/:id/rename': ['member', ofSecret({ name: SECRET.name })],
+  'POST /api/playlists/:id/comment': ['member', ofSecret({ comment: SECRET.comment })],
+  'POST /api/playlists/:id/rules': ['member', ofSecret({ rules })],
+  'POST /api/playlists/:id/visibility': ['member', (profile) => ofSecret({ profile, visibility: 'private' })],
+  'POST /api/playlists/:id/delete': ['member', DRY],
+
+  // Listening. privacy.ts tests reading other people's.
+  'GET /api/plays': ['guest', own],
+  'POST /api/plays': ['guest', by({ song, listenedMs: 1_000 })],
+  'POST /api/skips': ['guest', by({ song, listenedMs: 1 })],
+  'GET /api/history': ['guest', own],
+  'POST /api/history': ['guest', by({ counts: true })],
+  'POST /api/history/forget': ['guest', by({})],
+  'GET /api/privacy': ['guest', own],
+  'POST /api/privacy': ['guest', by({ privateListening: false })],
+  'GET /api/stars': ['guest', own],
+  'GET /api/stars/ids': ['guest', own],
+  'POST /api/stars': ['member', by({ songs: [song], starred: true })],
+  'GET /api/ratings': ['guest', own],
+  'POST /api/ratings': ['member', by({ song, rating: 3 })],
+  'GET /api/hidden': ['guest', own],
+  'POST /api/hidden': ['member', by({ songs: [song], hidden: false })],
+
+  // Recommendations.
+  'GET /api/songs/:id/similar': ['guest', ofSong],
+  'GET /api/songs/:id/path': ['guest', { ...ofSong, query: { to: other } }],
+  'POST /api/radio': ['guest', { body: { from: [`pl-${secret}`] } }],
+  'GET /api/mixes': ['guest', own],
+  'GET /api/mixes/:id': ['guest', (profile) => ({ params: { id: '0' }, query: { profile } })],
+  'GET /api/charts': ['guest'],
+
+  // Playback.
+  'GET /api/queues': ['guest'],
+  'GET /api/queues/:person/:id': ['guest', annasQueue],
+  'GET /api/queues/:person/:id/songs': ['guest', annasQueue],
+  'POST /api/queues/:person/:id': ['guest', (person) => ({ params: { person, id: other }, body: { songs } })],
+  'GET /api/playback-sessions': ['guest', own],
+  'POST /api/playback-sessions': [
+    'guest',
+    by({ device: other, queue: songs, index: 0, positionMs: 0, playing: false }),
+  ],
+  'POST /api/playing': ['guest', by({ player: 'p', song, state: 'stopped', positionMs: 0 })],
+  'GET /api/devices': ['guest'],
+  'GET /api/devices/:id': ['guest', ofDevice],
+  'POST /api/devices/:id': ['member', { ...ofDevice, body: { volume: 50 } }],
+  'POST /api/devices/:id/step': ['guest', ofDevice],
+
+  // The party.
+  'GET /api/party': ['party'],
+  'GET /api/party/search': ['party', { query: { q: 'surprise' } }],
+  'POST /api/party/songs': ['party', by({ songs: [song] })],
+  'POST /api/party/votes': ['party', by({ song })],
+  'POST /api/party/enter': ['anybody', DRY],
+  'POST /api/party': ['member', DRY],
+  'POST /api/party/remove': ['member', DRY],
+  'POST /api/party/end': ['member', DRY],
+  'POST /api/party/guests': ['owner', DRY],
+};
+
+const each = <T>(row: T, names: string): Readonly<Record<string, T>> =>
+  Object.fromEntries(names.split(/\s+/).map((name) => [name, row]));
+
+/** The lowest role that is admitted, and the parameters. Only accounts have app passwords, so the computer's token and a
+ *  party guest's pass are never admitted. Methods marked 'unsupported' are refused in every role. */
+type Method = readonly [least: Role | 'unsupported', values?: Values];
+const playlist = `pl-${secret}`;
+const id = `so-${song}`;
+
+const REST: Readonly<Record<string, Method>> = {
+  getOpenSubsonicExtensions: ['anybody'],
+  ...each<Method>(['guest'], 'ping getLicense tokenInfo getUser getUsers getScanStatus startScan getMusicFolders'),
+  ...each<Method>(
+    ['guest'],
+    'getArtists getIndexes getGenres getRandomSongs getStarred getStarred2 getLyrics getTopSongs',
+  ),
+  ...each<Method>(['guest'], 'getNowPlaying getPlayQueue getPlayQueueByIndex savePlayQueue savePlayQueueByIndex'),
+  ...each<Method>(['guest', { id: albumId }], 'getAlbum getMusicDirectory getAlbumInfo getAlbumInfo2'),
+  ...each<Method>(['guest', ofArtist.params], 'getArtist getArtistInfo getArtistInfo2'),
+  ...each<Method>(['guest', { id }], 'getSong stream download getLyricsBySongId getSonicSimilarTracks scrobble'),
+  ...each<Method>(['guest', { type: 'frequent' }], 'getAlbumList getAlbumList2'),
+  ...each<Method>(['guest', { query: 'surprise', any: 'surprise' }], 'search search2 search3'),
+  ...each<Method>(['guest', { id: playlist }], 'getPlaylist getCoverArt getSimilarSongs getSimilarSongs2'),
+  ...each<Method>(
+    ['guest', { mediaId: id, mediaType: 'song' }],
+    'getTranscodeDecision getTranscodeStream reportPlayback',
+  ),
+  getSongsByGenre: ['guest', { genre: 'Folk' }],
+  findSonicPath: ['guest', { startSongId: id, endSongId: `so-${other}` }],
+  getPlaylists: ['guest', { username: 'Anna' }],
+  jukeboxControl: ['guest', { action: 'status' }],
+  ...each<Method>(['member', { id, rating: 3 }], 'star unstar setRating'),
+  ...each<Method>(['member', { playlistId: playlist, public: true }], 'createPlaylist updatePlaylist'),
+  deletePlaylist: ['member', { id: playlist }],
+
+  // Features that this program doesn't have.
+  ...each<Method>(['guest'], 'getPodcasts getNewestPodcasts getPodcastEpisode getShares getInternetRadioStations'),
+  ...each<Method>(['guest'], 'getBookmarks getVideos getVideoInfo getCaptions getChatMessages getAvatar'),
+  ...each<Method>(
+    ['unsupported'],
+    `createPodcastChannel deletePodcastChannel deletePodcastEpisode downloadPodcastEpisode refreshPodcasts createShare
+    updateShare deleteShare createInternetRadioStation updateInternetRadioStation deleteInternetRadioStation createBookmark
+    deleteBookmark addChatMessage createUser updateUser deleteUser changePassword hls hls.m3u8`,
+  ),
+};
+
+const leaks = (text: string): boolean => [SECRET.name, SECRET.comment, secret].some((part) => text.includes(part));
+
+t.test('every route and method has a row', async (t) => {
+  t.same(Object.keys(API).sort(), Object.keys(routes).sort());
+  t.same(Object.keys(REST).sort(), Object.keys(ENDPOINTS).sort());
+});
+
+t.test("each route admits only its roles, and only the computer's token sees Anna's private playlist", async (t) => {
+  const streams = await Promise.all(
+    from('guest').map(async (role) => ({
+      role,
+      log: await as[ROLES[role]].follow(t, 'GET /api/log/follow'),
+      events: await as[ROLES[role]].follow(t, 'GET /api/events'),
+    })),
+  );
+  await as.Anna.ask('POST /api/playlists/:id/rename', ofSecret({ name: SECRET.name }));
+  const leaked: string[] = [];
+  for (const [name, [least, input]] of Object.entries(API)) {
+    const admitted: Role[] = [];
+    for (const role of ORDER) {
+      const profile = role === 'machine' ? 'Anna' : role === 'party' ? 'Mia' : ROLES[role];
+      const filled = input === DRY ? ofSecret() : typeof input === 'function' ? input(profile) : input;
+      const { status, text } = await as[ROLES[role]].ask(name as RouteName, filled, input === DRY ? '{' : undefined);
+      if (status >= 500) t.fail(`${name} as ${role}: ${text}`);
+      if (status !== 403) admitted.push(role);
+      if (leaks(text)) leaked.push(`${role} ${name}`);
+    }
+    t.same(admitted, from(least), name);
+  }
+  for (const { role, log, events } of streams) {
+    t.match(log(), /"playlistName":"Mine"/, `${role} follows the log`);
+    if (leaks(log() + events())) leaked.push(`${role} stream`);
+  }
+  t.same(
+    leaked.filter((where) => !where.startsWith('machine ')),
+    [],
+  );
+  for (const where of ['GET /api/playlists', 'GET /api/search', 'GET /api/log', 'stream'])
+    t.ok(leaked.includes(`machine ${where}`), `this test would notice a leak in ${where}`);
+});
+
+t.test("each method admits only its roles, and none shows Anna's private playlist", async (t) => {
+  // Missing login, wrong password, and not authorised.
+  const isRefusal = (role: Role, code: unknown): boolean =>
+    code === 40 || code === 50 || (role === 'anybody' && code === 10);
+  const call = async (name: string, role: Role, values?: Values): Promise<boolean> => {
+    const text = await (await apps[ROLES[role]].send(name, values)).text();
+    if (leaks(text)) t.fail(`${name} as ${role}: ${text}`);
+    return !isRefusal(role, text.startsWith('{') && JSON.parse(text)['subsonic-response'].error?.code);
+  };
+  // The calls run side by side, because each wrong password is answered a second late.
+  await Promise.all(
+    Object.entries(REST).map(async ([name, [least, values]]) => {
+      const admitted: Role[] = [];
+      for (const role of ORDER) if (await call(name, role, values)) admitted.push(role);
+      const expected =
+        least === 'unsupported' ? [] : from(least).filter((role) => least === 'anybody' || role !== 'machine');
+      t.same(admitted, expected, name);
+    }),
+  );
+  t.match(
+    (await apps.Anna.ask('getPlaylist', { id: playlist })).playlist,
+    { ...SECRET, public: false },
+    'Anna still has it',
+  );
+});

@@ -8,7 +8,7 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const [leastMajor = 0, leastMinor = 0] = needed.split('.').map(Number);
 
 if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
-  process.stderr.write(`spotify-peer needs Node ${needed} or newer, and this is ${process.versions.node}; a newer one is at https://nodejs.org\n`);
+  process.stderr.write(`spotify-peer needs Node ${needed} or newer, but this is ${process.versions.node}; download a newer version from https://nodejs.org\n`);
   process.exitCode = 1;
 } else {
   void import('./spotify-peer.ts');

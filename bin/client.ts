@@ -60,7 +60,7 @@ export class Client {
   static async local(dataFolder: string): Promise<Client> {
     const client = await Client.#running(dataFolder);
     if (client) return client;
-    throw new PeerError('NO_PEER', `no spotify-peer runs here; start one with: ${program} start`);
+    throw new PeerError('NO_PEER', `not running on this computer; start it with: ${program} start`);
   }
 
   /** The peer of this data folder, else another one on the LAN, which is named on stderr: good enough to search and to listen.
@@ -71,12 +71,12 @@ export class Client {
     for (const { host, httpPort, name } of await browse()) {
       const found = new Client(`http://${host}:${httpPort}`);
       if (!(await found.#answers())) continue;
-      process.stderr.write(`no spotify-peer runs here; asking ${printable(name) || host}\n`);
+      process.stderr.write(`spotify-peer is not running on this computer. Using ${printable(name) || host} instead.\n`);
       return found;
     }
     throw new PeerError(
       'NO_PEER',
-      `no spotify-peer runs here or was found on this LAN; start one with: ${program} start`,
+      `not running on this computer, and not found on the local network; start it with: ${program} start`,
     );
   }
 
@@ -178,17 +178,20 @@ export class Client {
     try {
       answer = await ask(this.url + path, { method, headers, signal }, body);
     } catch (cause) {
-      throw new PeerError('NO_PEER', `the peer at ${this.url} does not answer`, { cause });
+      throw new PeerError('NO_PEER', `spotify-peer at ${this.url} is not responding`, { cause });
     }
     if (answer.statusCode === 200) return answer;
     const { error } = (await json(answer).catch(() => ({}))) as { error?: { code?: ErrorCode; message?: string } };
     if (error?.code === 'FORBIDDEN' && !this.#login) {
       throw new PeerError(
         'FORBIDDEN',
-        `the peer at ${this.url} does this only for its own machine; start one here with: ${program} start`,
+        `spotify-peer at ${this.url} only accepts this command from its own computer; start it on this one with: ${program} start`,
       );
     }
-    throw new PeerError(error?.code ?? 'NOT_FOUND', error?.message ?? `the peer answered ${answer.statusCode}`);
+    throw new PeerError(
+      error?.code ?? 'NOT_FOUND',
+      error?.message ?? `the request failed with HTTP status ${answer.statusCode}`,
+    );
   }
 }
 

@@ -4,65 +4,66 @@ import { allOptions, collect, examples, filePath } from './shared.ts';
 
 export function declareBegin(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Begin:');
+  program.commandsGroup('Getting started:');
 
   program
     .command('start')
-    .description('share music folders (default: the same as last time, or your music folder) and join the other machines')
-    .argument('[folders...]')
-    .option('--name <nick>', 'name of this machine in lists (default: the last one, or its hostname)')
-    .option('--network <name>', 'network to join (default: the last one, or home)')
+    .description('Share your music and connect to your other computers')
+    .argument('[folders...]', "Music folders to share (default: last used, or your Music folder)")
+    .option('--name <nick>', 'Name of this computer (default: last used, or the hostname)')
+    .option('--network <name>', 'Network to join (default: last used, or home)')
     .option(
       '--network-key <file>',
-      'file with the code or passphrase of a closed network; - reads stdin. SPOTIFY_PEER_NETWORK_KEY can hold the ' +
-        'code itself',
+      `Read a private network's join code or passphrase from a file, or from stdin with "-". You can also set ` +
+        'SPOTIFY_PEER_NETWORK_KEY to the code',
       filePath,
     )
-    .option('--port <n>', 'TCP and UDP port for other machines (default: 17784, or the next free one)')
+    .option('--port <n>', 'TCP and UDP port for other computers to connect to (default: 17784, or the next free port)')
     .option(
       '--http <[host:]port>',
-      'port of the web page and the API (default: 7700, or the next free one). 127.0.0.1:7700 hides them from ' +
-        'other machines',
+      'Port for the web app and API (default: 7700, or the next free port). Use 127.0.0.1:7700 to allow access ' +
+        'from this computer only',
     )
-    .option('--group <addr:port>', 'multicast address and port; all machines need the same', '239.255.83.80:17783')
-    .option('--interface <name>', 'use only this network interface (repeatable)', collect)
-    .option('--join <host[:port]>', 'address of another machine, where multicast is blocked (repeatable)', collect)
+    .option('--group <addr:port>', 'Multicast address and port, which must match on all computers', '239.255.83.80:17783')
+    .option('--interface <name>', 'Use only this network interface (repeatable)', collect)
+    .option('--join <host[:port]>', 'Connect to a computer by address, for networks that block multicast (repeatable)', collect)
     .option(
       '--advertise <host[:port]>',
-      'address under which others reach this machine, behind a router or in a container (repeatable)',
+      'Name or address that others use to reach this computer through NAT, a container or a proxy (repeatable). ' +
+        'A public one lets anyone on the internet use an open network',
       collect,
     )
     .option(
       '--roles <list>',
-      'roles that this machine may take: gateway,users,music,recommendations, or none (default: all)',
+      'Roles this computer may take on: any of gateway,users,music,recommendations, or none (default: all)',
     )
     .option(
       '--cache <size>',
-      'disk space for music of other machines, as 10GB or 5%; 0 keeps none (default: the last size, or 10% of ' +
-        'the free disk, at most 10GB)',
+      'Disk space for songs from other computers, such as 10GB or 5%, or 0 to disable (default: last used, or ' +
+        '10% of free space up to 10GB)',
     )
     .option(
       '--tag-encoding <page>',
-      'code page of old tags that look garbled, as gbk or windows-1251 (default: the last one, or auto)',
+      'Encoding for old tags that look garbled, such as gbk or windows-1251 (default: last used, or auto)',
     )
-    .option('--speaker', 'be a loudspeaker of the house too: play what people send here, with mpv')
-    .option('--no-speaker', 'stop being a speaker')
-    .option('--sound-card <name>', 'sound card for --speaker, as `mpv --audio-device=help` lists it')
-    .option('--cloud-files', 'also share online-only files (OneDrive, iCloud), which downloads them')
-    .option('--no-cloud-files', 'skip online-only files again')
+    .option('--speaker', 'Use this computer as a speaker that other devices can play to (requires mpv)')
+    .option('--no-speaker', 'Stop using this computer as a speaker')
+    .option('--sound-card <name>', 'Audio output for --speaker, as listed by `mpv --audio-device=help`')
+    .option('--cloud-files', 'Download and share online-only files (OneDrive, iCloud)')
+    .option('--no-cloud-files', 'Skip online-only files')
     .option(
       '--reset <setting>',
-      'go back to the default for folders, name, cache, speaker, sound-card, cloud-files or all (repeatable)',
+      'Reset a saved setting: folders, name, cache, speaker, sound-card, cloud-files or all (repeatable)',
       collect,
     )
-    .option('--json', 'log as one JSON object a line')
-    .addHelpText('after', '\nFolders, name, cache size, speaker, sound card and --cloud-files are remembered for the next start.')
+    .option('--json', 'Log as JSON, one object per line')
+    .addHelpText('after', '\nThe folders, name, cache size, speaker, sound card and --cloud-files are saved for next time.')
     .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen', 'start', 'start --reset name'))
     .action(async (folders, options) => (await import('../commands/start.ts')).start(folders, all(options)));
 
   program
     .command('demo')
-    .description('try it at once: three peers on this machine, with made-up music')
+    .description('Try spotify-peer with three simulated computers and sample music')
     .addHelpText('after', examples('demo'))
     .action(async () => (await import('../commands/demo.ts')).demo());
 }

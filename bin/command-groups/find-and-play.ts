@@ -4,18 +4,19 @@ import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareFindAndPlay(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Find and play:');
+  program.commandsGroup('Browse and play:');
 
   program
     .command('search')
-    .description('find songs, and on how many machines each is (ON); without words, list all of them')
-    .argument('[words...]')
-    .option('--limit <n>', 'most songs to show')
-    .option('--json', 'one JSON array')
+    .description('Search for songs, or list them all')
+    .argument('[words...]', 'Search terms (default: all songs)')
+    .option('--limit <n>', 'Maximum number of songs to show')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', '\nThe COPIES column shows how many online computers have each song.')
     .addHelpText('after', examples('search paper lanterns'))
     .action(async (words, options) => (await import('../commands/search.ts')).search(words, all(options)));
 
-  const order = new Option('--order <how>', 'order of the list (default: artist)').choices([
+  const order = new Option('--order <how>', 'Sort order (default: artist)').choices([
     'name',
     'artist',
     'newest',
@@ -23,56 +24,53 @@ export function declareFindAndPlay(program: Command): void {
     'played',
     'random',
   ]);
-  const seed = new Option('--seed <n>', 'number for a random order; the same number gives the same order').implies({
+  const seed = new Option('--seed <n>', 'Sort randomly, in an order that is repeatable with the same seed').implies({
     order: 'random',
   });
   program
     .command('albums')
-    .description('list albums, by words of their name or artist; a single one is shown with its songs')
-    .argument('[words...]')
+    .description('List albums, or show the songs on one album')
+    .argument('[words...]', 'Album or artist name to search for')
     .addOption(order)
     .addOption(seed)
-    .option('--artist <words...>', 'only albums of this artist')
-    .option('--genre <words...>', 'only albums with songs of this genre')
-    .option('--limit <n>', 'most albums to show')
-    .option('--json', 'one JSON array')
-    .addHelpText('after', examples('albums --genre jazz --order year'))
+    .option('--artist <words...>', 'Filter by artist')
+    .option('--genre <words...>', 'Filter by genre')
+    .option('--limit <n>', 'Maximum number of albums to show')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('albums --genre folk --order year'))
     .action(async (words, options) => (await import('../commands/albums.ts')).albums(words, all(options)));
 
   program
     .command('artists')
-    .description('list artists, by words of their name')
-    .argument('[words...]')
-    .option('--limit <n>', 'most artists to show')
-    .option('--json', 'one JSON array')
+    .description('List artists')
+    .argument('[words...]', 'Artist name to search for')
+    .option('--limit <n>', 'Maximum number of artists to show')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('artists'))
     .action(async (words, options) => (await import('../commands/albums.ts')).artists(words, all(options)));
 
   program
     .command('genres')
-    .description('list genres, by words of their name')
-    .argument('[words...]')
-    .option('--limit <n>', 'most genres to show')
-    .option('--json', 'one JSON array')
+    .description('List genres')
+    .argument('[words...]', 'Genre name to search for')
+    .option('--limit <n>', 'Maximum number of genres to show')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('genres'))
     .action(async (words, options) => (await import('../commands/albums.ts')).genres(words, all(options)));
 
   program
     .command('play')
-    .description('play a song, an album or an artist')
-    .argument('[words-or-id...]')
-    .option('--album <words...>', 'play the album of this name')
-    .option('--artist <words...>', 'play all songs of this artist; with --album, only that album')
-    .option('--output <file>', 'save the original file instead of playing it; - is stdout', filePath)
-    .option('--file <id>', 'id of one file, where a song has several')
-    .option('--player <name>', 'mpv, ffplay or mpg123')
-    .option('--shuffle', 'play all songs that the words find, in random order')
-    .option('--on <device...>', 'play on a device of the house; without words, take your music there')
+    .description('Play a song, album or artist')
+    .argument('[words-or-id...]', 'Search terms, or song and album IDs')
+    .option('--album <words...>', 'Play an album')
+    .option('--artist <words...>', 'Play all songs by an artist, or narrow down --album')
+    .option('--output <file>', 'Save the original file instead of playing it (use "-" for stdout)', filePath)
+    .option('--file <id>', 'ID of the file to use, if the song has more than one')
+    .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
+    .option('--shuffle', 'Shuffle all matching songs')
+    .option('--on <device...>', 'Play on another device, or move your current playback there if no song is given')
     .option('--profile <name>', PROFILE)
-    .addHelpText(
-      'after',
-      examples('play first bus home', 'play --album paper lanterns', 'play first bus home --on kitchen'),
-    )
+    .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'))
     .action(async (words, options, command: Command) => {
       const isEmpty = words.length === 0 && !options.album && !options.artist && !options.on;
       if (isEmpty) command.error("error: missing required argument 'words-or-id'");
@@ -81,17 +79,17 @@ export function declareFindAndPlay(program: Command): void {
 
   program
     .command('radio')
-    .description('play songs that fit a song, an album or an artist, without an end')
-    .argument('[words-or-id...]')
-    .option('--album <words...>', 'begin with this album')
-    .option('--artist <words...>', 'begin with this artist')
-    .option('--genre <words...>', 'begin with this genre')
-    .option('--playlist <name...>', 'begin with this playlist')
-    .option('--to <words...>', 'list songs that lead from the first song to this one')
-    .option('--limit <n>', 'list so many songs instead of playing')
-    .option('--json', 'list them as one JSON array, each with the reason')
-    .option('--player <name>', 'mpv, ffplay or mpg123')
+    .description('Play an endless mix of similar songs')
+    .argument('[words-or-id...]', 'Search terms or ID of the song to base the mix on')
+    .option('--album <words...>', 'Base the mix on an album')
+    .option('--artist <words...>', 'Base the mix on an artist')
+    .option('--genre <words...>', 'Base the mix on a genre')
+    .option('--playlist <name...>', 'Base the mix on a playlist')
+    .option('--to <words...>', 'List songs that lead gradually from the first song to this one')
+    .option('--limit <n>', 'List this many songs instead of playing them')
+    .option('--json', 'Output songs and the reason for each as JSON instead of playing them')
+    .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('radio first bus home', 'radio --artist marisol quay --limit 10'))
+    .addHelpText('after', examples('radio please hold', 'radio --artist marisol quay --limit 10'))
     .action(async (words, options) => (await import('../commands/radio.ts')).radio(words, all(options)));
 }

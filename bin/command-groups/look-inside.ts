@@ -2,54 +2,55 @@
 import { type Command, Option } from 'commander';
 import { allOptions, collect, examples, filePath } from './shared.ts';
 
-const GROUP = 'multicast address and port (default: as the peer here, or 239.255.83.80:17783)';
-const INTERFACE = 'use only this network interface (repeatable; default: as the peer here)';
+const GROUP = 'Multicast address and port (default: same as the running spotify-peer, or 239.255.83.80:17783)';
+const INTERFACE = 'Use only this network interface (repeatable; default: same as the running spotify-peer)';
 
 export function declareLookInside(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Look inside:');
+  program.commandsGroup('Status and troubleshooting:');
 
   program
     .command('status')
-    .description('show the machines, the library, and whether all machines are up to date')
-    .option('--files', 'list files here that cannot be shared, and why')
-    .option('--json', 'one JSON document')
+    .description('Show computers, library size and sync status')
+    .option('--files', "List files on this computer that can't be shared, and why")
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('status'))
     .action(async (options) => (await import('../commands/status.ts')).status(all(options)));
 
   program
     .command('roles')
-    .description('show which machine does which job for all')
-    .option('--json', 'one JSON array')
+    .description('Show which computer has each role')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('roles'))
     .action(async (options) => (await import('../commands/roles.ts')).roles(all(options)));
 
   program
     .command('events')
     .description(
-      'show what people and machines did, in one order for all machines; ~ marks events whose place may still change',
+      'Show the activity log for all computers',
     )
-    .option('--follow', 'wait for new events, until Ctrl-C')
-    .option('--limit <n>', 'most events to show (default: 50; with --json, all)')
-    .option('--json', 'one JSON object a line')
+    .option('--follow', 'Keep showing new events until you press Ctrl-C')
+    .option('--limit <n>', 'Maximum number of events to show (default: 50, or all with --json)')
+    .option('--json', 'Output as JSON, one object per line')
+    .addHelpText('after', '\nEvery computer shows events in the same order. A ~ marks an event whose position may still change.')
     .addHelpText('after', examples('events --follow --limit 10'))
     .action(async (options) => (await import('../commands/events.ts')).events(all(options)));
 
   program
     .command('login')
-    .description('print a login link for the web page of this machine')
+    .description("Print a login link for this computer's web app")
     .addHelpText('after', examples('login'))
     .action(async () => (await import('../commands/login.ts')).login(all({})));
 
   program
     .command('monitor')
-    .description('watch what the machines say to each other; sends nothing')
-    .option('--machine <name>', 'only messages of this machine: name, id or address (repeatable)', collect)
-    .option('--in <place>', 'only messages in members, catalog or names (repeatable)', collect)
-    .option('--kind <kind>', 'only this kind of message, such as operations (repeatable)', collect)
-    .option('--json', 'one JSON object a line')
-    .addOption(new Option('--record <file>', 'write what is heard into a file for Wireshark').argParser(filePath).conflicts('replay'))
-    .option('--replay <file>', 'show such a file, or a capture of Wireshark or tcpdump, and no live messages', filePath)
+    .description('Watch traffic between computers without sending anything')
+    .option('--machine <name>', 'Filter by computer name, ID or address (repeatable)', collect)
+    .option('--in <place>', 'Filter by channel: members, catalog or names (repeatable)', collect)
+    .option('--kind <kind>', 'Filter by message type, such as operations (repeatable)', collect)
+    .option('--json', 'Output as JSON, one object per line')
+    .addOption(new Option('--record <file>', 'Save the traffic to a capture file that Wireshark can open').argParser(filePath).conflicts('replay'))
+    .option('--replay <file>', 'Read a capture from --record, Wireshark or tcpdump instead of live traffic', filePath)
     .option('--group <addr:port>', GROUP)
     .option('--interface <name>', INTERFACE, collect)
     .addHelpText(
@@ -60,9 +61,9 @@ export function declareLookInside(program: Command): void {
 
   program
     .command('doctor')
-    .description('find out why machines do not find each other, and what to do')
-    .option('--long', 'also watch for some minutes whether the network forgets this computer')
-    .option('--json', 'one JSON document: findings, and the way to each machine')
+    .description("Diagnose why computers can't find each other")
+    .option('--long', 'Also run a test of several minutes for multicast that stops arriving')
+    .option('--json', 'Output findings and connection details as JSON')
     .option('--group <addr:port>', GROUP)
     .option('--interface <name>', INTERFACE, collect)
     .addHelpText('after', examples('doctor', 'doctor --long'))

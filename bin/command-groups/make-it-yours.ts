@@ -1,79 +1,88 @@
-// Commands for stars, ratings, hidden songs and corrected tags.
-import type { Command } from 'commander';
+// Commands for stars, ratings, hidden songs, private listening and corrected tags.
+import { Argument, type Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareMakeItYours(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Make it yours:');
+  program.commandsGroup('Your library:');
 
   program
     .command('star')
-    .description('star a song')
-    .argument('<words-or-id...>')
+    .description('Like a song')
+    .argument('<words-or-id...>', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText('after', examples('star first bus home'))
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('star please hold'))
     .action(async (words, options) => (await import('../commands/marks.ts')).star(words, all(options)));
 
   program
     .command('unstar')
-    .description('remove the star from a song')
-    .argument('<words-or-id...>')
+    .description('Unlike a song')
+    .argument('<words-or-id...>', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText('after', examples('unstar first bus home'))
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('unstar please hold'))
     .action(async (words, options) => (await import('../commands/marks.ts')).unstar(words, all(options)));
 
   program
     .command('stars')
-    .description('list your starred songs, newest star first')
+    .description('List your liked songs, most recent first')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON array')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('stars'))
     .action(async (options) => (await import('../commands/marks.ts')).stars(all(options)));
 
   program
     .command('rate')
-    .description('rate a song from 1 to 5; 0 takes the rating back. Without words, list your ratings')
-    .argument('[rating]', '1 to 5, or 0')
-    .argument('[song...]', 'words or id')
+    .description('Rate a song, or list your ratings')
+    .argument('[rating]', 'Rating from 1 to 5, or 0 to remove the rating')
+    .argument('[song...]', 'Search terms or song ID')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText('after', examples('rate 4 first bus home'))
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('rate 4 please hold'))
     .action(async (rating, words, options) => (await import('../commands/marks.ts')).rate(rating, words, all(options)));
 
   program
     .command('hide')
-    .description('never play a song or an artist for you; without words, list what you hide')
-    .argument('[words-or-id...]')
-    .option('--artist', 'the words name an artist')
+    .description('Hide a song or artist from your playback, or list what you have hidden')
+    .argument('[words-or-id...]', 'Search terms or ID (omit to list hidden songs and artists)')
+    .option('--artist', 'Hide an artist instead of a song')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText('after', examples('hide first bus home', 'hide --artist paper lanterns'))
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('hide please hold', 'hide --artist paper lanterns'))
     .action(async (words, options) => (await import('../commands/hide.ts')).hide(words, all(options)));
 
   program
     .command('unhide')
-    .description('play a hidden song or artist again')
-    .argument('<words-or-id...>')
+    .description('Unhide a song or artist')
+    .argument('<words-or-id...>', 'Search terms or ID')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText('after', examples('unhide first bus home'))
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('unhide please hold'))
     .action(async (words, options) => (await import('../commands/hide.ts')).unhide(words, all(options)));
 
   program
-    .command('correct')
-    .description('correct tags and covers for everybody, without changing a file; without words, list the corrections')
-    .argument('[words-or-id...]', 'words of a song, or ids of songs and albums')
-    .option('--title <words...>', 'title of one song')
-    .option('--artist <words...>', 'artist of the songs')
-    .option('--album <words...>', 'album of the songs')
-    .option('--track <n>', 'number on the album')
-    .option('--year <n>', 'year of the recording')
-    .option('--cover <file>', 'picture file', filePath)
-    .option('--undo', 'take back your corrections')
+    .command('listening')
+    .description('Show or change whether others can see what you play and like')
+    .addArgument(new Argument('[visibility]', 'New setting; private requires accounts').choices(['private', 'visible']))
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText('after', examples('correct frist bus --title First Bus Home --year 2019', 'correct first bus --undo'))
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('listening private --profile Anna'))
+    .action(async (wanted, options) => (await import('../commands/listening.ts')).listening(wanted, all(options)));
+
+  program
+    .command('correct')
+    .description('Edit song info for everyone without changing the files, or list edits')
+    .argument('[words-or-id...]', 'Search terms, or song and album IDs')
+    .option('--title <words...>', 'Set the title (one song only)')
+    .option('--artist <words...>', 'Set the artist')
+    .option('--album <words...>', 'Set the album')
+    .option('--track <n>', 'Set the track number (one song only)')
+    .option('--year <n>', 'Set the year')
+    .option('--cover <file>', 'Set the cover from an image file', filePath)
+    .option('--undo', 'Undo your edits')
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('correct paper hats --title Party Hats --year 2019', 'correct party hats --undo'))
     .action(async (words, options) => (await import('../commands/correct.ts')).correct(words, all(options)));
 }

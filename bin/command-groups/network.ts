@@ -4,52 +4,67 @@ import { allOptions, examples } from './shared.ts';
 
 export function declareNetwork(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Network:');
+  program.commandsGroup('Network and accounts:');
 
   const network = program
     .command('network')
-    .description('show and change the network of this machine')
+    .description("Manage this computer's network")
     .addHelpText('after', examples('network show'));
   network
     .command('show', { isDefault: true })
-    .description('show the network, the code to join it, and other networks of its name')
-    .option('--json', 'one JSON document')
+    .description('Show the network, its join code and any other networks with the same name')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network show'))
     .action(async (options) => (await import('../commands/network.ts')).show(all(options)));
   network
     .command('close')
-    .description('close the network: who joins needs its code')
-    .option('--new-key', 'change the code; all other machines are out until they join again')
-    .option('--passphrase <words...>', 'words of your own, instead of a code')
-    .option('--json', 'one JSON document')
+    .description('Make the network private, so that computers need a code to join')
+    .option('--new-key', 'Generate a new join code, which disconnects all other computers until they rejoin')
+    .option('--passphrase <words...>', 'Use your own passphrase instead of a generated code')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network close'))
     .action(async (options) => (await import('../commands/network.ts')).close(all(options)));
   network
     .command('open')
-    .description('open the network to everybody on this LAN')
-    .option('--json', 'one JSON document')
+    .description('Open the network to everyone on the local network, including private playlists and listening')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network open'))
     .action(async (options) => (await import('../commands/network.ts')).open(all(options)));
   network
+    .command('trust')
+    .description('Trust the local network that this computer is on, so that other devices on it can use your library')
+    .option('--interface <name>', 'Trust only this connection, such as a VPN')
+    .option('--yes', 'Do not ask for confirmation')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('network trust', 'network trust --interface wg0'))
+    .action(async (options) => (await import('../commands/trust.ts')).trust(all(options)));
+  network
+    .command('untrust')
+    .description('Stop trusting the local network that this computer is on')
+    .option('--interface <name>', 'Stop trusting only this connection, such as a VPN')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('network untrust'))
+    .action(async (options) => (await import('../commands/trust.ts')).untrust(all(options)));
+  network
     .command('back')
-    .description('go back to the network that this machine was in before')
-    .option('--json', 'one JSON document')
+    .description('Switch back to the previous network')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network back'))
     .action(async (options) => (await import('../commands/network.ts')).back(all(options)));
   network
     .command('set')
-    .description('change a setting for all machines: copies, the number of machines that keep each song')
-    .argument('<what>', 'copies')
-    .argument('<value>', '1 to 8; 1 makes no copies')
-    .option('--json', 'one JSON document')
+    .description('Change a setting for all computers')
+    .argument('<what>', 'Setting to change (only copies is supported)')
+    .argument('<value>', 'Number of computers that should keep each song, from 1 (no extra copies) to 8')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('network set copies 3'))
     .action(async (what, value, options) => (await import('../commands/network.ts')).set(what, value, all(options)));
   network
     .command('join')
-    .description('join a closed network by its code, or unite with another open one by its id')
-    .argument('[code-or-id...]', 'code, passphrase, or the start of an id from network show')
-    .option('--bring', 'copy playlists and stars from the former network to this one, for good')
-    .option('--json', 'one JSON document')
+    .description('Join a private network, or merge with another open network')
+    .argument('[code-or-id...]', 'Join code, passphrase, or a network ID prefix from network show')
+    .option('--bring', 'Permanently copy playlists and likes from the previous network to this one')
+    .option('--json', 'Output as JSON')
     .addHelpText(
       'after',
       examples(

@@ -4,16 +4,16 @@ import { allOptions, examples } from './shared.ts';
 
 const commands = () => import('../commands/user.ts');
 
-const AS = 'name of an owner, or your own; asks for the password';
-const FROM_STDIN = 'read passwords from stdin, one on each line: first that of --as, then the new one';
+const AS = 'Log in as an owner or as yourself (prompts for the password)';
+const FROM_STDIN = 'Read passwords from stdin, one per line: the --as password first, then the new one';
 
 export function declarePeople(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Network:');
+  program.commandsGroup('Network and accounts:');
 
   const user = program
     .command('user')
-    .description('show and change who has an account on a closed network')
+    .description('Manage accounts on a private network')
     .addHelpText('after', examples('user add Anna --owner', 'user app-password Anna Phone'));
   /** A command that a person may give. */
   const change = (name: string): Command =>
@@ -21,41 +21,42 @@ export function declarePeople(program: Command): void {
       .command(name)
       .option('--as <name>', AS)
       .option('--password-stdin', FROM_STDIN)
-      .option('--json', 'one JSON document');
+      .option('--json', 'Output as JSON');
   user
     .command('list', { isDefault: true })
-    .description('list people with their music apps')
-    .option('--json', 'one JSON array')
+    .description('List accounts and their music apps')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('user list'))
     .action(async (options) => (await commands()).list(all(options)));
   change('add')
-    .description('give a person a name and a password')
-    .argument('<name>')
-    .option('--owner', 'may also manage people and machines')
-    .addOption(new Option('--guest', 'may only listen').conflicts('owner'))
-    .option('--days <n>', 'days until the account of a guest ends')
+    .description('Create an account')
+    .argument('<name>', 'Username')
+    .option('--owner', 'Make the user an owner, who can manage accounts and computers')
+    .addOption(new Option('--guest', 'Make the user a guest, who can only listen').conflicts('owner'))
+    .option('--days <n>', 'Number of days until a guest account expires')
     .addHelpText('after', examples('user add Anna --owner', 'user add Gil --guest --days 3 --as Anna'))
     .action(async (name, options) => (await commands()).add(name, all(options)));
   change('password')
-    .description('set a new password, which ends all logins; a forgotten one on the machine that made the account')
-    .argument('<name>')
+    .description('Change a password and log the user out everywhere')
+    .argument('<name>', 'Username')
+    .addHelpText('after', '\nTo reset a forgotten password, run this on the computer where the account was created.')
     .addHelpText('after', examples('user password Ben', 'user password Ben --as Ben'))
     .action(async (name, options) => (await commands()).password(name, all(options)));
   change('remove')
-    .description('shut a person out, with all music apps; what the person made stays')
-    .argument('<name>')
+    .description('Remove an account and revoke its app passwords, but keep its playlists and likes')
+    .argument('<name>', 'Username')
     .addHelpText('after', examples('user remove Ben --as Anna'))
     .action(async (name, options) => (await commands()).remove(name, all(options)));
   change('app-password')
-    .description('make a password for one music app')
-    .argument('<name>')
-    .argument('<label>', 'name of the app or device')
+    .description('Create an app password for a music app')
+    .argument('<name>', 'Username')
+    .argument('<label>', 'Name of the app or device')
     .addHelpText('after', examples('user app-password Ben Phone --as Ben'))
     .action(async (name, label, options) => (await commands()).appPassword(name, label, all(options)));
   change('app-remove')
-    .description('take the password from a music app')
-    .argument('<name>')
-    .argument('<label-or-id>')
+    .description('Revoke an app password')
+    .argument('<name>', 'Username')
+    .argument('<label-or-id>', 'Label or ID of the app password')
     .addHelpText('after', examples('user app-remove Ben Phone --as Ben'))
     .action(async (name, app, options) => (await commands()).appRemove(name, app, all(options)));
 }

@@ -1,5 +1,5 @@
 // The command `playlist` and those below it.
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import { allOptions, collect, examples, filePath, PROFILE } from './shared.ts';
 
 const commands = () => import('../commands/playlist.ts');
@@ -7,125 +7,156 @@ const fileCommands = () => import('../commands/playlist-files.ts');
 
 export function declarePlaylists(program: Command): void {
   const all = allOptions(program);
-  program.commandsGroup('Make it yours:');
+  program.commandsGroup('Your library:');
 
   const playlist = program
     .command('playlist')
-    .description('show and edit playlists, which all machines share')
+    .description('Manage and play playlists')
     .addHelpText(
       'after',
-      examples('playlist create Road trip', 'playlist add Road trip first bus home', 'playlist show Road trip'),
+      examples('playlist create Road trip', 'playlist add Road trip please hold', 'playlist show Road trip'),
     );
   playlist
     .command('list', { isDefault: true })
-    .description('list your playlists')
-    .option('--all', 'playlists of everybody')
+    .description('List your playlists')
+    .option('--all', "Include everyone's playlists")
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON array')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist list --all'))
     .action(async (options) => (await commands()).list(all(options)));
   playlist
     .command('show')
-    .description('show the songs of a playlist')
-    .argument('<name-or-id...>')
+    .description('Show the songs in a playlist')
+    .argument('<name-or-id...>', 'Playlist name or ID')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist show Road trip'))
     .action(async (playlist, options) => (await commands()).show(playlist, all(options)));
   playlist
     .command('play')
-    .description('play the songs of a playlist in their order')
-    .argument('<name-or-id...>')
-    .option('--shuffle', 'in random order')
-    .option('--player <name>', 'mpv, ffplay or mpg123')
+    .description('Play a playlist')
+    .argument('<name-or-id...>', 'Playlist name or ID')
+    .option('--shuffle', 'Shuffle the songs')
+    .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist play Road trip'))
     .action(async (playlist, options) => (await commands()).play(playlist, all(options)));
   playlist
     .command('create')
-    .description('make a playlist; with rules it fills itself')
-    .argument('<name...>')
+    .description('Create a playlist, or a smart playlist with --rule')
+    .argument('<name...>', 'Playlist name')
     .option(
       '--rule <words>',
-      "songs that fit, as 'genre is jazz', 'starred' or 'not heard for 60 days' (repeatable)",
+      "Include songs that match a rule, such as 'genre is jazz', 'starred' or 'not heard for 60 days' (repeatable)",
       collect,
     )
-    .option('--any', 'one fitting rule is enough')
-    .option('--order <words>', "order of the songs, as 'most played', 'random' or 'year'")
-    .option('--limit <n>', 'most songs in the playlist')
+    .option('--private', 'Hide the playlist from other people (requires accounts)')
+    .option('--any', 'Match any rule instead of all rules')
+    .option('--order <words>', "Sort order, such as 'most played', 'random' or 'year'")
+    .option('--limit <n>', 'Maximum number of songs in the smart playlist')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
+    .option('--json', 'Output as JSON')
     .addHelpText(
       'after',
-      examples('playlist create Road trip', "playlist create Old loves --rule starred --rule 'not heard for 60 days'"),
+      examples(
+        'playlist create Road trip',
+        "playlist create Old favourites --rule starred --rule 'not heard for 60 days'",
+      ),
     )
     .action(async (words, options) => (await commands()).create(words, all(options)));
   playlist
     .command('import')
-    .description('import M3U, PLS, XSPF and NSP files; without a file, list those in your music folders')
-    .argument('[file...]', '', (file, files?: string[]) => collect(filePath(file), files))
-    .option('--name <name...>', 'name of the playlist (default: as in the file)')
+    .description('Import M3U, PLS, XSPF or NSP playlists')
+    .argument('[file...]', 'Playlist files (omit to list those in your music folders)', (file, files?: string[]) =>
+      collect(filePath(file), files),
+    )
+    .option('--name <name...>', 'Playlist name (default: taken from the file)')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON array')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist import ~/Music/road.m3u'))
     .action(async (files, options) => (await fileCommands()).importFiles(files, all(options)));
   playlist
     .command('export')
-    .description('export a playlist as M3U8, which most players read')
-    .argument('<name-or-id...>')
-    .option('--output <file>', 'file to write (default: stdout); FILE.nsp gets the rules of a smart playlist', filePath)
+    .description('Export a playlist as M3U8 for other players')
+    .argument('<name-or-id...>', 'Playlist name or ID')
+    .option(
+      '--output <file>',
+      "File to write (default: stdout). Use the .nsp extension to export a smart playlist's rules",
+      filePath,
+    )
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('playlist export Road trip --output road.m3u8'))
     .action(async (playlist, options) => (await fileCommands()).exportFile(playlist, all(options)));
   playlist
     .command('add')
-    .description('add songs to the end of a playlist')
-    .argument('<name-or-id>')
-    .argument('[words-or-ids...]')
-    .option('--album <words...>', 'add the album of this name')
-    .option('--artist <words...>', 'add all songs of this artist; with --album, only that album')
-    .option('--all', 'add all songs that the words find')
+    .description('Add songs to the end of a playlist')
+    .argument('<name-or-id>', 'Playlist name or ID')
+    .argument('[words-or-ids...]', 'Search terms, or song and album IDs')
+    .option('--album <words...>', 'Add an album')
+    .option('--artist <words...>', 'Add all songs by an artist, or narrow down --album')
+    .option('--all', 'Add all matching songs')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
-    .addHelpText(
-      'after',
-      examples('playlist add Road trip first bus home', 'playlist add Road trip --album paper lanterns'),
-    )
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('playlist add Road trip please hold', 'playlist add Road trip --album salt roads'))
     .action(async (playlist, words, options) => (await commands()).add([playlist, ...words], all(options)));
   playlist
     .command('remove')
-    .description('remove songs from a playlist, by their numbers')
-    .argument('<name-or-id>')
-    .argument('<number...>')
+    .description('Remove songs from a playlist')
+    .argument('<name-or-id>', 'Playlist name or ID')
+    .argument('<number...>', 'Positions of the songs, as shown by playlist show')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist remove 'Road trip' 3 5"))
     .action(async (playlist, numbers, options) => (await commands()).remove(playlist, numbers, all(options)));
   playlist
     .command('move')
-    .description('move a song within a playlist')
-    .argument('<name-or-id>')
-    .argument('<from>', 'number of the song now')
-    .argument('<to>', 'number it gets')
+    .description('Move a song within a playlist')
+    .argument('<name-or-id>', 'Playlist name or ID')
+    .argument('<from>', 'Current position of the song')
+    .argument('<to>', 'New position')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist move 'Road trip' 7 1"))
     .action(async (playlist, from, to, options) => (await commands()).move(playlist, from, to, all(options)));
   playlist
     .command('rename')
-    .description('rename a playlist')
-    .argument('<name-or-id>')
-    .argument('<new-name...>')
+    .description('Rename a playlist')
+    .argument('<name-or-id>', 'Playlist name or ID')
+    .argument('<new-name...>', 'New name')
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples("playlist rename 'Road trip' Autumn drive"))
     .action(async (playlist, words, options) => (await commands()).rename(playlist, words, all(options)));
   playlist
-    .command('delete')
-    .description('delete a playlist for everybody; the songs stay')
-    .argument('<name-or-id...>')
+    .command('visibility')
+    .description('Choose who can see and edit one of your playlists (requires accounts)')
+    .argument('<name-or-id>', 'Playlist name or ID')
+    .addArgument(
+      new Argument('<visibility>', 'Only you see it, only you edit it, or every member edits it').choices([
+        'private',
+        'visible',
+        'collaborative',
+      ]),
+    )
     .option('--profile <name>', PROFILE)
-    .option('--json', 'one JSON document')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples("playlist visibility 'Road trip' private"))
+    .action(async (playlist, wanted, options) => (await commands()).setVisibility(playlist, wanted, all(options)));
+  playlist
+    .command('describe')
+    .description("Set a playlist's description")
+    .argument('<name-or-id>', 'Playlist name or ID')
+    .argument('[text...]', 'Description (omit to remove it)')
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples("playlist describe 'Road trip' For long drives"))
+    .action(async (playlist, words, options) => (await commands()).describe(playlist, words, all(options)));
+  playlist
+    .command('delete')
+    .description('Delete a playlist for everyone, but keep its songs in the library')
+    .argument('<name-or-id...>', 'Playlist name or ID')
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist delete Road trip'))
     .action(async (playlist, options) => (await commands()).deletePlaylist(playlist, all(options)));
 }

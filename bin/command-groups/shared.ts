@@ -3,7 +3,7 @@ import type { Command, OptionValues } from 'commander';
 import { expandHome } from '../../lib/home-path.ts';
 import { program as name } from '../program.ts';
 
-export const PROFILE = 'name of the listener (default: your login name)';
+export const PROFILE = 'Profile to use (default: your username on this computer)';
 
 /** Gathers the values of an option that may be given several times. */
 export const collect = (value: string, all: readonly string[] = []): string[] => [...all, value];

@@ -77,7 +77,7 @@ function show<Kind extends keyof Lists>(
 ): void {
   if (json) process.stdout.write(`${JSON.stringify(found.items)}\n`);
   if (found.items.length === 0) {
-    throw new PeerError('NOT_FOUND', asked ? printable(`no ${ONE_OF[kind]} matches '${asked}'`) : `there are no such ${kind}`);
+    throw new PeerError('NOT_FOUND', asked ? printable(`no ${ONE_OF[kind]} matches '${asked}'`) : `no ${kind} found`);
   }
   if (!json) process.stdout.write(`${tableOf(found, lookOf(process.stdout))}\n`);
 }

@@ -36,15 +36,15 @@ function onlyOne(
 ): NamedDevice {
   const playing = devices.filter((device) => queueOn(device)?.playing);
   const [device, another] = playing.length > 0 ? playing : devices.filter((one) => queueOn(one) !== undefined);
-  if (device === undefined) throw new PeerError('NOT_FOUND', `no device has music; see: ${program} play --help`);
+  if (device === undefined) throw new PeerError('NOT_FOUND', `nothing is playing on any device; see: ${program} play --help`);
   if (another)
-    throw new PeerError('BAD_USAGE', `several devices have music; name one with --on, see: ${program} devices`);
+    throw new PeerError('BAD_USAGE', `more than one device is in use; choose one with --on (to list them, run: ${program} devices)`);
   return device;
 }
 
 async function change(options: ControlOptions, wish: (queue: WholeQueueJson) => QueueUpdate): Promise<void> {
   const { client, device, queue } = await find(options);
-  if (queue === undefined) throw new PeerError('NOT_FOUND', printable(`${device.called} has no music yet`));
+  if (queue === undefined) throw new PeerError('NOT_FOUND', printable(`nothing is queued on ${device.called}`));
   const whole = await client.api('GET /api/queues/:person/:id', { params: queue });
   await client.api('POST /api/queues/:person/:id', { params: queue, body: wish(whole) });
 }
@@ -57,7 +57,7 @@ export const goOn = (options: ControlOptions): Promise<void> =>
 export const next = (options: ControlOptions): Promise<void> =>
   change(options, ({ index, songs, repeat }): QueueUpdate => {
     if (index + 1 < songs.length) return { index: index + 1, playing: true };
-    if (repeat === 'off') throw new PeerError('NOT_FOUND', 'no song follows');
+    if (repeat === 'off') throw new PeerError('NOT_FOUND', 'there is no next song in the queue');
     return { index: 0, playing: true };
   });
 
@@ -67,14 +67,14 @@ export const previous = (options: ControlOptions): Promise<void> =>
 /** @param time seconds, or minutes and seconds as in 1:30 */
 export async function seek(time: string, options: ControlOptions): Promise<void> {
   const [, minutes = '0', seconds = ''] = /^(?:(\d{1,4}):)?(\d{1,5})$/.exec(time) ?? [];
-  if (seconds === '') throw new PeerError('BAD_USAGE', 'give the time in seconds, or as in 1:30');
+  if (seconds === '') throw new PeerError('BAD_USAGE', 'invalid time; use seconds (90) or minutes and seconds (1:30)');
   await change(options, (): QueueUpdate => ({ positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 }));
 }
 
 /** @param percent 0 to 100 */
 export async function volume(percent: string, options: ControlOptions): Promise<void> {
   const level = wholeNumber('the volume', percent, 0);
-  if (level > 100) throw new PeerError('BAD_USAGE', 'the volume is between 0 and 100');
+  if (level > 100) throw new PeerError('BAD_USAGE', 'the volume must be between 0 and 100');
   const { client, device } = await find(options);
   await client.api('POST /api/devices/:id', { params: { id: device.id }, body: { volume: level } });
 }

@@ -35,24 +35,24 @@ export async function correct(words: readonly string[], { title, artist, album, 
   const given = Object.entries(fields).filter(([, value]) => value !== undefined);
   const client = await Client.any(dataFolder(options));
   const isEmpty = given.length === 0;
-  if (words.length === 0 && (undo || !isEmpty)) throw new PeerError('BAD_USAGE', `say which song first, as in: ${program} correct WORDS ${undo ? '--undo' : '--title …'}`);
+  if (words.length === 0 && (undo || !isEmpty)) throw new PeerError('BAD_USAGE', `specify a song, for example: ${program} correct SONG ${undo ? '--undo' : '--title …'}`);
   if (words.length === 0) return list(client, options);
-  if (undo !== isEmpty) throw new PeerError('BAD_USAGE', undo ? '--undo takes everything back, and goes with no other option' : `say what is right, as in: ${program} correct ${words.join(' ')} --title …`);
+  if (undo !== isEmpty) throw new PeerError('BAD_USAGE', undo ? "--undo reverts all your edits and can't be combined with new ones" : `specify what to change, for example: ${program} correct ${words.join(' ')} --title …`);
   const songs = await songsMeant(client, { words, album: undefined, artist: undefined, all: false });
-  if (songs.length > HTTP_SONGS_MAX) throw new PeerError('BAD_USAGE', `at most ${HTTP_SONGS_MAX} songs at once, and these are ${songs.length}`);
-  if (songs.length > 1 && (title || track !== undefined)) throw new PeerError('BAD_USAGE', `these are ${songs.length} songs, and each has its own ${title ? 'title' : 'number'}; say more words, or give an id`);
+  if (songs.length > HTTP_SONGS_MAX) throw new PeerError('BAD_USAGE', `you can edit up to ${HTTP_SONGS_MAX} songs at once, but ${songs.length} were selected`);
+  if (songs.length > 1 && (title || track !== undefined)) throw new PeerError('BAD_USAGE', `${songs.length} songs were selected, but the ${title ? 'title' : 'track number'} can only be set for one; use more search terms or a song ID`);
   const ids = songs.map(({ id }) => id);
   if (undo) {
     const undone = await client.api('POST /api/corrections/undo', {
       body: { profile: profileOf(options), songs: ids },
     });
-    return tellWritten(options, undone, `took back ${plural(undone.undone, 'correction')} of ${named(songs)}`);
+    return tellWritten(options, undone, `Undid ${plural(undone.undone, 'edit')} to ${named(songs)}`);
   }
   const written = await client.api('POST /api/corrections', {
     body: { profile: profileOf(options), songs: ids, ...fields },
   });
-  const what = given.map(([field, value]) => (field === 'cover' ? 'another cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`)));
-  tellWritten(options, { ...written, songs: ids }, `${named(songs)}: ${what.join(', ')}, for everybody; undo it with: ${program} correct ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`);
+  const what = given.map(([field, value]) => (field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`)));
+  tellWritten(options, { ...written, songs: ids }, `Updated ${named(songs)} for everyone: ${what.join(', ')}. To undo, run: ${program} correct ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`);
 }
 
 const named = (songs: readonly SongJson[]): string => (songs.length === 1 ? titleOf(songs[0] as SongJson) : plural(songs.length, 'song'));
@@ -69,7 +69,7 @@ async function pictureIn(path: string): Promise<string> {
 async function list(client: Client, { json }: ProfileOptions): Promise<void> {
   const { total, corrections } = await client.api('GET /api/corrections');
   if (json) return void process.stdout.write(`${JSON.stringify(corrections)}\n`);
-  if (total === 0) return void process.stdout.write(`nobody corrected a song yet; do it with: ${program} correct WORDS --title …\n`);
+  if (total === 0) return void process.stdout.write(`No songs have been edited yet. To edit one, run: ${program} correct SONG --title …\n`);
   for (const { songId, fields, song } of corrections) {
     const what = fields.map(({ field, value }) => (field === 'cover' ? 'cover' : `${field} ${value}`)).join(', ');
     process.stdout.write(`${printable(`${titleOrId(song, songId)}: ${what}`)}\n`);

@@ -31,7 +31,7 @@ export async function demo(): Promise<void> {
   const children: ChildProcess[] = [];
   const ended = new Promise<void>(onStopSignal);
   try {
-    process.stdout.write(`three peers with ${plural(DEMO_SONGS.length, 'generated song')}, in ${folder}\n`);
+    process.stdout.write(`Starting three simulated computers with ${plural(DEMO_SONGS.length, 'sample song')} in ${folder}\n`);
     const network = `demo-${process.pid}`;
     const startedAt = performance.now();
     // One machine starts while the music of the next one is made.
@@ -50,17 +50,16 @@ export async function demo(): Promise<void> {
     const songs = await everySong(client);
     const seconds = ((performance.now() - startedAt) / 1_000).toFixed(1);
     process.stdout.write(
-      `after ${seconds} s ${first.name} has found all ${plural(songs, 'song')}, its own ` +
-        `${songsAt(first.name).length} and those of the others\n`,
+      `After ${seconds} s, ${first.name} has found all ${plural(songs, 'song')}: ` +
+        `${songsAt(first.name).length} of its own and the rest on the other computers.\n`,
     );
     await livenUp(client);
     process.stdout.write(
-      `they are ${plural(DEMO_ALBUMS.length, 'album')}, and ${listOf(PEOPLE.map(({ name }) => name))} have made ` +
-        `playlists of them\n\n` +
-        `  listen:  ${first.http}\n` +
+      `The library has ${plural(DEMO_ALBUMS.length, 'album')}, plus playlists by ${listOf(PEOPLE.map(({ name }) => name))}.\n\n` +
+        `  web app: ${first.http}\n` +
         `  search:  ${program} --data ${first.data} search rain\n` +
         `  play:    ${program} --data ${first.data} play rain\n\n` +
-        `Ctrl-C ends the demo and removes its folder\n`,
+        'Press Ctrl-C to stop the demo and delete its files.\n',
     );
     await ended;
   } finally {
@@ -96,7 +95,7 @@ async function startPeer(name: Machine, { folder, music, network, children }: St
     child.stdout?.resume();
     return { name, data, http: event.http, child };
   }
-  throw new PeerError('NO_PEER', `the peer ${name} did not start`);
+  throw new PeerError('NO_PEER', `the demo computer '${name}' failed to start`);
 }
 
 /** @returns how many songs the peer has found once they are all there */

@@ -22,13 +22,13 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
     return;
   }
   if (devices.length === 0) {
-    process.stdout.write('no device is on: open the web page somewhere, or run start --speaker\n');
+    process.stdout.write('No devices are online. Open the web app, or start spotify-peer with --speaker.\n');
     return;
   }
   const columns = [
     { name: 'DEVICE', share: 2 },
-    { name: 'PLAYS', share: 3 },
-    { name: 'FOR', share: 1 },
+    { name: 'PLAYING', share: 3 },
+    { name: 'LISTENER', share: 1 },
     { name: 'VOLUME', share: 0, align: 'right' },
     { name: 'ID', share: 0 },
   ] as const;
@@ -43,5 +43,5 @@ export async function nameDevice(device: string, name: readonly string[], option
   const client = await Client.any(dataFolder(options));
   const { id, called } = findDevice(await devicesHere(client), device);
   await client.api('POST /api/devices/:id', { params: { id }, body: { name: name.join(' ') } });
-  process.stdout.write(`${called} is called ${name.join(' ')} now\n`);
+  process.stdout.write(`Renamed ${called} to ${name.join(' ')}\n`);
 }

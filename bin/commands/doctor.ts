@@ -1,12 +1,15 @@
 // Examines the network: names the cause when machines do not find each other, and what to do. Works with or without a
 // peer running on this machine, and writes nothing.
 import { parseAddress } from '../../discovery/address.ts';
+import { LanWatcher } from '../../discovery/lan-watcher.ts';
+import type { LanJson } from '../../lib/api/network.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
 import { examine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
 import type { KnownMachine } from '../../peer/transport/known-peers.ts';
 import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
+import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, settingsHere } from '../options/network.ts';
@@ -22,24 +25,24 @@ export interface DoctorOptions extends DataOptions, ListenOptions {
 
 export async function doctor({ json, long, ...options }: DoctorOptions): Promise<void> {
   const folder = dataFolder(options);
-  const { group, interfaces } = await listeningOf(folder, options);
+  const { group, names, interfaces } = await listeningOf(folder, options);
   const settings = await settingsHere(folder);
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
   const self = settings?.identity.peer ?? randomId<PeerId>();
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
-  say('looking at the network ...');
+  say('Checking the network...');
   const { findings, mesh } = await examine({
     network,
     self,
     group,
     interfaces: interfaces.filter(({ loopback }) => !loopback),
+    untrusted:
+      network.open && interfaces.some(({ loopback }) => !loopback) ? await lansIfAway(settings?.lans, names) : [],
     known: await knownMachines(folder, network, self),
     ports: [settings?.port ?? PEER_PORT_DEFAULT],
     ...(long && {
       long: (leftMs) =>
-        say(
-          `watching whether the network forgets this computer: ${plural(Math.ceil(leftMs / 60_000), 'minute')} left ...`,
-        ),
+        say(`Checking whether multicast keeps arriving (${plural(Math.ceil(leftMs / 60_000), 'minute')} left)...`),
     }),
   }).finally(() => say(''));
   const [first] = findings;
@@ -51,7 +54,7 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   const verdict = first ? findingLines(findings, look) : [look.colors.green(healthLine(mesh))];
-  const lines = [`network ${network.name}${where && `, by ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
+  const lines = [`Network ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 
@@ -63,4 +66,17 @@ async function knownMachines(folder: string, network: Network, self: PeerId): Pr
   return members.flatMap(({ id, name, address }) =>
     address ? [{ peer: id as PeerId, name, address: parseAddress(address, PEER_PORT_DEFAULT) }] : [],
   );
+}
+
+/** The current LANs if none of them is trusted. Nothing is saved. */
+async function lansIfAway(
+  stored: readonly StoredLan[] | undefined,
+  interfaces: readonly string[],
+): Promise<readonly LanJson[]> {
+  const discard = async (): Promise<void> => undefined;
+  const store = { lans: stored, saveLans: discard, recordLans: discard };
+  const lans = new TrustedLans({ watcher: new LanWatcher(interfaces), store, interfaces, advertised: [] });
+  await lans.start();
+  await lans.stop();
+  return lans.isAway ? lans.all.filter(({ vpn }) => !vpn) : [];
 }

@@ -32,14 +32,14 @@ export async function events({ follow, json, limit, ...options }: EventsOptions)
     if (coming) printed.add(nameOf(event));
   }
   if (!coming) {
-    if (!json && !(await anyEvent(client))) process.stdout.write('nothing has happened yet\n');
+    if (!json && !(await anyEvent(client))) process.stdout.write('No events yet\n');
     return;
   }
   for await (const text of coming) {
     const event = JSON.parse(text) as EventJson;
     if (!printed.delete(nameOf(event))) await print(event);
   }
-  if (!stop.signal.aborted) throw new PeerError('NO_PEER', `the peer at ${client.url} has ended, or went to another network`);
+  if (!stop.signal.aborted) throw new PeerError('NO_PEER', `spotify-peer at ${client.url} stopped or switched networks`);
 }
 
 const nameOf = ({ origin, epoch, seq }: EventJson): string => `${origin}${epoch}${seq}`;

@@ -9,11 +9,16 @@ import { printable } from '../output/text.ts';
 export async function forget(words: readonly string[], options: DataOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const asked = words.join(' ');
-  const { members } = await client.status();
+  const status = await client.status();
+  const notJoined = (status.network.joining ?? [])
+    .filter(({ peer, state }) => state !== 'joined' && !status.members.some(({ id }) => id === peer))
+    .map(({ peer, name }) => ({ id: peer, name, state: 'dead' as const }));
+  const members = [...status.members, ...notJoined];
   const gone = members.filter((member) => member.state !== 'alive' && isMeant(member, asked));
   const member = findPeer(gone.length > 0 ? gone : members, asked);
   const name = printable(member.name) || member.id;
-  if (member.state === 'alive') throw new PeerError('BAD_USAGE', `${name} is running; stop it there first`);
+  if (member.state === 'alive')
+    throw new PeerError('BAD_USAGE', `${name} is still online; stop spotify-peer on that computer first`);
   await client.api('POST /api/forget', { body: { peer: member.id } });
-  process.stdout.write(`the songs that only ${name} had are dropped; if it returns, so do they\n`);
+  process.stdout.write(`Removed the songs that only ${name} had. They will reappear if it comes back online.\n`);
 }

@@ -25,7 +25,7 @@ export async function hide(words: readonly string[], { artist = false, ...option
     ? await findOne(client, 'artists', words.join(' ')).then(({ id, name }) => ({ ids: { artists: [id] }, name: printable(name) }))
     : await chooseSongs(client, words, { all: false }).then((songs) => ({ ids: { songs: songs.map(({ id }) => id) }, name: songs.map(titleOf).join(', ') }));
   const hidden = await client.api('POST /api/hidden', { body: { profile, ...found.ids, hidden: true } });
-  tellWritten(options, { ...hidden, ...found.ids }, `${found.name} is no longer played for ${profile}`);
+  tellWritten(options, { ...hidden, ...found.ids }, `Hid ${found.name} for ${profile}`);
 }
 
 export async function unhide(words: readonly string[], options: ProfileOptions): Promise<void> {
@@ -34,11 +34,11 @@ export async function unhide(words: readonly string[], options: ProfileOptions):
   const asked = words.join(' ');
   const things = meant(await hiddenBy(client, profile), asked);
   const [one, ...others] = things;
-  if (!one) throw new PeerError('NOT_FOUND', printable(`${profile} hides nothing that matches '${asked}'; see: ${program} hide`));
-  if (others.length > 0) throw new PeerError('BAD_USAGE', printable(`'${asked}' fits ${things.map(nameOf).join(', ')}; say more, or give an id`));
+  if (!one) throw new PeerError('NOT_FOUND', printable(`${profile} has no hidden song or artist matching '${asked}'; see: ${program} hide`));
+  if (others.length > 0) throw new PeerError('BAD_USAGE', printable(`'${asked}' matches ${things.map(nameOf).join(', ')}; use more search terms or an ID`));
   const ids: Ids = one.what === 'song' ? { songs: [one.id] } : { artists: [one.id] };
   const shown = await client.api('POST /api/hidden', { body: { profile, ...ids, hidden: false } });
-  tellWritten(options, { ...shown, ...ids }, `${nameOf(one)} is played for ${profile} again`);
+  tellWritten(options, { ...shown, ...ids }, `Unhid ${nameOf(one)} for ${profile}`);
 }
 
 /** By the start of an id, by the very name, or by words of it. */
@@ -63,9 +63,9 @@ const nameOf = ({ what, id, name, song }: Hidden): string => (song ? titleOf(son
 async function list(client: Client, profile: string, { json }: ProfileOptions): Promise<void> {
   const hidden = await hiddenBy(client, profile);
   if (json) return void process.stdout.write(`${JSON.stringify(hidden)}\n`);
-  if (hidden.length === 0) return void process.stdout.write(`${profile} hides nothing; hide a song with: ${program} hide WORDS\n`);
+  if (hidden.length === 0) return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, run: ${program} hide SONG\n`);
   const look = lookOf(process.stdout);
-  const columns = [{ name: 'HIDDEN', share: 3, paint: look.colors.bold }, { name: 'WHAT', share: 0 }, { name: 'ID', share: 0, paint: look.colors.dim }];
+  const columns = [{ name: 'HIDDEN', share: 3, paint: look.colors.bold }, { name: 'TYPE', share: 0 }, { name: 'ID', share: 0, paint: look.colors.dim }];
   const rows = hidden.map((thing) => [nameOf(thing), thing.what, thing.what === 'song' ? shortId(thing.id) : thing.id.slice(0, 11)]);
   process.stdout.write(`${table(columns, rows, look).join('\n')}\n`);
 }

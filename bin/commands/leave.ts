@@ -21,7 +21,7 @@ const REST_FACTOR = 5;
 export async function leave({ cancel, json, ...options }: LeaveOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   const say = (leaving: LeavingJson, text: string): void => void process.stdout.write(`${json ? JSON.stringify(leaving) : text}\n`);
-  if (cancel) return say(await client.api('POST /api/leave', { body: { leaving: false } }), 'this machine stays');
+  if (cancel) return say(await client.api('POST /api/leave', { body: { leaving: false } }), 'Cancelled. This computer is staying in the network.');
   const stop = new AbortController();
   onStopSignal(() => stop.abort());
   const network = async (): Promise<string> => {
@@ -39,7 +39,7 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
     if (how !== 'waiting' || stop.signal.aborted) process.exitCode = FAILED;
     if (how === 'withdrawn') return say(leaving, withdrawnText({ elsewhere: (await network()) !== left }));
     if (how === 'stuck') return say(leaving, stuckText(leaving));
-    if (stop.signal.aborted) return say(leaving, `${leavingText(leaving)}\nno longer waiting; this machine still says that it leaves. It stays with: ${program} leave --cancel`);
+    if (stop.signal.aborted) return say(leaving, `${leavingText(leaving)}\nStopped waiting, but this computer is still marked as leaving. To cancel, run: ${program} leave --cancel`);
     const text = leavingText(leaving);
     if (text !== told && !json) process.stdout.write(`${text}\n`);
     told = text;

@@ -10,7 +10,7 @@ import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
+import { chooseSongs, looksLikeSongId, songById, songNamed } from '../resolve/songs.ts';
 
 const RATING = /^[0-5]$/;
 /** Ratings by the digit that was typed. 0 removes the rating. */
@@ -22,7 +22,7 @@ export async function star(words: readonly string[], options: ProfileOptions): P
   const found = await chooseSongs(client, words, { all: false });
   const songs = found.map(({ id }) => id);
   const starred = await client.api('POST /api/stars', { body: { profile, songs, starred: true } });
-  tellWritten(options, { ...starred, songs }, `starred ${found.map(titleOf).join(', ')}`);
+  tellWritten(options, { ...starred, songs }, `Liked ${found.map(titleOf).join(', ')}`);
 }
 
 /** Removes stars. Words are looked for among the starred songs. */
@@ -33,12 +33,12 @@ export async function unstar(words: readonly string[], options: ProfileOptions):
   if (gone.length === 0) {
     throw new PeerError(
       'NOT_FOUND',
-      printable(`no starred song of ${profile} matches '${words.join(' ')}'; see: ${program} stars`),
+      printable(`${profile} has no liked song matching '${words.join(' ')}'; see: ${program} stars`),
     );
   }
   const songs = gone.map(({ songId }) => songId);
   const unstarred = await client.api('POST /api/stars', { body: { profile, songs, starred: false } });
-  tellWritten(options, { ...unstarred, songs }, `removed the star from ${titlesOf(gone)}`);
+  tellWritten(options, { ...unstarred, songs }, `Unliked ${titlesOf(gone)}`);
 }
 
 export async function stars(options: ProfileOptions): Promise<void> {
@@ -46,7 +46,7 @@ export async function stars(options: ProfileOptions): Promise<void> {
   const all = await readStars(await Client.any(dataFolder(options)), profile);
   if (options.json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
-    process.stdout.write(`${profile} has no starred song yet; star one with: ${program} star WORDS\n`);
+    process.stdout.write(`${profile} has no liked songs yet. To like one, run: ${program} star SONG\n`);
   else process.stdout.write(`${starTable(all, lookOf(process.stdout))}\n`);
 }
 
@@ -62,7 +62,7 @@ export async function rate(
   if (!RATING.test(typed) || words.length === 0) {
     throw new PeerError(
       'BAD_USAGE',
-      `give a rating from 1 to 5 and then the song, as in: ${program} rate 4 first bus home; 0 takes it back`,
+      `specify a rating from 1 to 5 (or 0 to remove it) and a song, for example: ${program} rate 4 please hold`,
     );
   }
   const rating = RATINGS[Number(typed)] ?? null;
@@ -74,7 +74,7 @@ export async function rate(
   if (found.length === 0) {
     throw new PeerError(
       'NOT_FOUND',
-      printable(`no rated song of ${profile} matches '${words.join(' ')}'; see: ${program} rate`),
+      printable(`${profile} has no rated song matching '${words.join(' ')}'; see: ${program} rate`),
     );
   }
   const songs = found.map(({ songId }) => songId);
@@ -84,7 +84,7 @@ export async function rate(
     if (rated.acknowledged === 'local only') acknowledged = 'local only';
   }
   const line =
-    rating === null ? `took back the rating of ${titlesOf(found)}` : `rated ${titlesOf(found)} ${rating} of 5`;
+    rating === null ? `Removed the rating from ${titlesOf(found)}` : `Rated ${titlesOf(found)} ${rating} out of 5`;
   tellWritten(options, { acknowledged, songs, rating }, line);
 }
 
@@ -92,12 +92,12 @@ async function listRatings(client: Client, profile: string, { json }: ProfileOpt
   const all = await readRatings(client, profile);
   if (json) process.stdout.write(`${JSON.stringify(all)}\n`);
   else if (all.length === 0)
-    process.stdout.write(`${profile} has no rated song yet; rate one with: ${program} rate 4 WORDS\n`);
+    process.stdout.write(`${profile} hasn't rated any songs yet. To rate one, run: ${program} rate 4 SONG\n`);
   else process.stdout.write(`${ratingTable(all, lookOf(process.stdout))}\n`);
 }
 
-const titlesOf = (marks: readonly Pick<StarJson, 'song' | 'songId'>[]): string =>
-  marks.map(({ song, songId }) => titleOrId(song, songId)).join(', ');
+const titlesOf = (marks: readonly Pick<StarJson, 'song' | 'songId' | 'missing'>[]): string =>
+  marks.map(({ song, songId, missing }) => titleOrId(song ?? missing, songId)).join(', ');
 
 /** Finds the marks of the songs that somebody names. Ids are compared first, because a song that no machine has any more
  *  has no title. */
@@ -107,11 +107,18 @@ async function findMarked<Mark extends StarJson | RatingJson>(
   marks: readonly Mark[],
 ): Promise<readonly Mark[]> {
   if (words.every(looksLikeSongId)) {
-    const byId = words.map((word) => marks.filter(({ songId }) => songId.startsWith(word)));
+    const byId = await Promise.all(
+      words.map(async (word) => {
+        const listed = marks.filter(({ songId }) => songId.startsWith(word));
+        if (listed.length > 0) return listed;
+        const song = await songById(client, word);
+        return marks.filter(({ songId }) => songId === song?.recordingId);
+      }),
+    );
     if (byId.every((found) => found.length === 1)) return byId.flat();
   }
   const song = await songNamed(client, words.join(' '), new Set(marks.map(({ songId }) => songId)));
-  return marks.filter(({ songId }) => songId === song?.id);
+  return marks.filter(({ songId }) => songId === (song?.recordingId ?? song?.id));
 }
 
 /** Reads all stars of a profile, page by page. */

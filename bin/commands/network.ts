@@ -7,6 +7,7 @@ import { COPIES_MAX } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { profileOf } from '../options/profile.ts';
+import { exposureNotices } from '../output/exposure.ts';
 import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
@@ -30,7 +31,7 @@ export async function close({ newKey = false, passphrase, ...options }: NetworkO
     others = await machinesHere(client);
     return client.api('POST /api/network/close', { body: { newKey, passphrase: passphrase?.join(' ') } });
   };
-  await print(options, ask, (network) => `${others.length > 0 ? `not in it until they join: ${others.join(', ')}\n` : ''}${cameLine(network)}`);
+  await print(options, ask, (network) => `${others.length > 0 && !network.joining?.length ? `These computers need to join with the code: ${others.join(', ')}\n` : ''}${cameLine(network)}`);
   if (!options.json) await makeFirstOwner({ ...options, profile: profileOf(options) });
 }
 
@@ -41,27 +42,27 @@ export async function open(options: NetworkOptions): Promise<void> {
     if (!(await client.api('GET /api/network')).open) others = await machinesHere(client);
     return client.api('POST /api/network/open');
   };
-  const outside = (): string => (others.length > 0 ? `still in the closed network: ${others.join(', ')}; on each, type: ${program} network open\n` : '');
-  await print(options, ask, (network) => outside() + cameLine(network) + stayedLine(network));
+  const outside = (): string => (others.length > 0 ? `Still in the private network: ${others.join(', ')}. On each of them, run: ${program} network open\n` : '');
+  await print(options, ask, (network) => outside() + exposedLine(network) + cameLine(network) + stayedLine(network));
 }
 
-export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('POST /api/network/back'), (network) => cameLine(network) + stayedLine(network));
+export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('POST /api/network/back'), (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
 
 /** `copies N`: on how many machines each song is to be. */
 export async function set(what: string, value: string, { json, ...options }: NetworkOptions): Promise<void> {
-  if (what !== 'copies') throw new PeerError('BAD_USAGE', `a network has no setting '${what}', only copies`);
+  if (what !== 'copies') throw new PeerError('BAD_USAGE', `unknown network setting '${what}'; the only setting is copies`);
   const copies = /^\d$/.test(value) ? Number(value) : 0;
-  if (copies < 1 || copies > COPIES_MAX) throw new PeerError('BAD_USAGE', `copies is a whole number from 1 to ${COPIES_MAX}, and not '${value}'`);
+  if (copies < 1 || copies > COPIES_MAX) throw new PeerError('BAD_USAGE', `copies must be a whole number from 1 to ${COPIES_MAX}, not '${value}'`);
   const client = await Client.local(dataFolder(options));
   const set = await client.api('POST /api/network/set', { body: { copies } });
-  const text = copies === 1 ? 'no copies are made from now on; those that there are stay until their room is needed' : `each song is to be on ${copies} machines`;
+  const text = copies === 1 ? 'Songs will no longer be copied. Existing copies are kept until the space is needed.' : `Each song will be kept on ${copies} computers`;
   tellWritten({ ...(json && { json }) }, set, text);
 }
 
 /** Words may come as one argument or as many. */
 export async function join(code: readonly string[], { json, bring = false, ...options }: NetworkOptions & { readonly bring?: boolean }): Promise<void> {
   const asked = code.join(' ').trim();
-  if (!asked && !bring) throw new PeerError('BAD_USAGE', `a code is missing: ${program} network join CODE`);
+  if (!asked && !bring) throw new PeerError('BAD_USAGE', `specify a join code: ${program} network join CODE`);
   warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
   const network = await client.api('POST /api/network/join', {
@@ -72,19 +73,19 @@ export async function join(code: readonly string[], { json, bring = false, ...op
     return;
   }
   if (network.united) {
-    process.stdout.write('the two networks are now one: all machines share everything\n');
+    process.stdout.write('Merged the two networks. All computers now share everything.\n');
     return;
   }
   if (!asked) {
-    process.stdout.write(cameLine(network) || 'there was nothing to bring\n');
+    process.stdout.write(cameLine(network) || 'Nothing to copy from the previous network\n');
     return;
   }
-  process.stdout.write(`in network ${network.name} now, ${network.open ? 'open' : 'closed'}\n`);
+  process.stdout.write(`Joined the ${network.open ? 'open' : 'private'} network ${network.name}\n`);
   const met = await meet(client);
   process.stdout.write(
     met.length > 0
-      ? `here with ${met.join(', ')}\n`
-      : `nobody with this key was heard yet: are the others running? A passphrase has to be the very same; to go back: ${program} network back\n`,
+      ? `Connected to ${met.join(', ')}\n`
+      : `No computers with this code found yet. Check that they are online and that any passphrase matches exactly. To switch back, run: ${program} network back\n`,
   );
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
@@ -96,12 +97,15 @@ function warnAboutPassphrase(text: string): void {
   if (warning !== undefined) process.stderr.write(`warning: ${warning}\n`);
 }
 
-const cameLine = ({ came }: NetworkJson): string => (came ? `${madeText(came)} came along\n` : '');
+const exposedLine = ({ open: isOpen, came }: NetworkJson): string =>
+  isOpen && came ? `Private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
+
+const cameLine = ({ came }: NetworkJson): string => (came ? `Copied ${madeText(came)} from the previous network\n` : '');
 
 const stayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   if (!stayed) return '';
-  const who = isOpen ? 'everybody on this LAN' : 'all machines here';
-  return `${madeText(stayed)} stay in the network before, where '${program} network back' leads; to show them to ${who} for good: ${program} network join --bring\n`;
+  const who = isOpen ? 'everyone on the local network' : 'all computers in this network';
+  return `Left behind in the previous network: ${madeText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;
 };
 
 const machinesHere = async (client: Client): Promise<string[]> =>
@@ -126,23 +130,24 @@ async function print({ json, ...options }: NetworkOptions, ask: (client: Client)
 function describe(network: NetworkJson): string {
   const apart = network.apart.map(
     ({ id, peer, name }) =>
-      `\nanother network of this name is here (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}); both hold playlists or stars of their own\nto make them one, with everything of both: ${program} network join ${id.slice(0, 8)}\n`,
+      `\nFound another network with the same name (${id.slice(0, 8)}, with ${printable(name || shortId(peer))}). Each has its own playlists or likes.\nTo merge them and keep everything, run: ${program} network join ${id.slice(0, 8)}\n`,
   );
   const { copies } = network;
-  const copiesLine = copies === undefined ? '' : `each song is to be on ${plural(copies, 'machine')}; change it with: ${program} network set copies N\n`;
-  return describeCode(network) + copiesLine + apart.join('');
+  const copiesLine = copies === undefined ? '' : `Target: each song on ${plural(copies, 'computer')}. To change this, run: ${program} network set copies N\n`;
+  return describeCode(network) + copiesLine + apart.join('') + exposureNotices(network).map((lines) => `\n${lines.join('\n')}\n`).join('');
 }
 
-function describeCode({ name, open, code }: NetworkJson): string {
-  if (open || code === null) return `network ${name} is open: everybody on this LAN can take part\nclose it with: ${program} network close\n`;
+function describeCode({ name, open, code, away }: NetworkJson): string {
+  if (away) return `Network ${name} is open, but only at home.\n`;
+  if (open || code === null) return `Network ${name} is open: anyone on the local network can join.\nTo make it private, run: ${program} network close\n`;
   const lines = [
-    `network ${name} is closed; whoever has this code is in, and may do everything:`,
+    `Network ${name} is private. Anyone with this join code has full access:`,
     '',
     `  ${code}`,
     '',
-    'to start another machine with it, type this there, and then the code:',
+    'To add a computer, run this on it and enter the code:',
     `  ${startLine('--network-key -')}`,
-    'where spotify-peer runs already:',
+    'Or, if spotify-peer is already running on it:',
     `  ${program} network join ${code}`,
   ];
   return `${[...lines, ...(process.stdout.isTTY ? ['', renderUnicodeCompact(code)] : [])].join('\n')}\n`;

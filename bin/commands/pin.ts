@@ -16,11 +16,11 @@ export interface PinOptions extends DataOptions {
 }
 
 const STATES = {
-  own: 'is in a music folder of this machine, and stays without a pin',
-  here: 'is here, and stays',
-  coming: 'is on its way, and stays when it is here',
-  waiting: 'could not be fetched yet, is tried again, and stays when it is here',
-  gone: 'was deleted by whoever had the file, and nobody can play it any more',
+  own: 'It is already in a music folder on this computer.',
+  here: 'It is stored on this computer.',
+  coming: 'It is being downloaded.',
+  waiting: "It couldn't be downloaded yet, so spotify-peer will try again.",
+  gone: 'It is no longer available because the original file was deleted.',
 } as const;
 
 export async function pin(words: readonly string[], { json, ...options }: PinOptions): Promise<void> {
@@ -28,7 +28,7 @@ export async function pin(words: readonly string[], { json, ...options }: PinOpt
   if (words.length === 0) return list(client, json);
   const [song] = (await chooseSongs(client, [words.join(' ')], { all: false })) as [SongJson];
   const pinned = await client.api('POST /api/pins', { body: { song: song.id, pinned: true } });
-  process.stdout.write(json ? `${JSON.stringify({ song: song.id, ...pinned })}\n` : `${titleOf(song)} ${STATES[pinned.state ?? 'coming']}\n`);
+  process.stdout.write(json ? `${JSON.stringify({ song: song.id, ...pinned })}\n` : `Pinned ${titleOf(song)}. ${STATES[pinned.state ?? 'coming']}\n`);
 }
 
 /** A song that is on no machine now is known by its id alone. */
@@ -36,16 +36,18 @@ export async function unpin(words: readonly string[], { json, ...options }: PinO
   const client = await Client.local(dataFolder(options));
   const pins = await client.api('GET /api/pins');
   const asked = words.join(' ');
-  const song = pins.find(({ songId }) => looksLikeSongId(asked) && songId.startsWith(asked))?.songId ?? (await songNamed(client, asked, new Set(pins.map(({ songId }) => songId))))?.id;
-  const pin = pins.find(({ songId }) => songId === song);
+  const bySong = new Map(pins.flatMap((each) => [each.songId, ...(each.tracks ?? [])].map((id) => [id, each] as const)));
+  const pin =
+    pins.find(({ songId }) => looksLikeSongId(asked) && songId.startsWith(asked)) ??
+    bySong.get((await songNamed(client, asked, new Set(bySong.keys())))?.id ?? '');
   if (!pin) throw new PeerError('NOT_FOUND', printable(`no pinned song matches '${asked}'; see: ${program} pin`));
   const unpinned = await client.api('POST /api/pins', { body: { song: pin.songId, pinned: false } });
-  process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `${printable(pin.title) || shortId(pin.songId)} is no longer pinned\n`);
+  process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `Unpinned ${printable(pin.title) || shortId(pin.songId)}\n`);
 }
 
 async function list(client: Client, json: boolean | undefined): Promise<void> {
   const pins = await client.api('GET /api/pins');
   if (json) process.stdout.write(`${JSON.stringify(pins)}\n`);
-  else if (pins.length === 0) process.stdout.write(`no song is pinned here; pin one with: ${program} pin WORDS\n`);
+  else if (pins.length === 0) process.stdout.write(`No songs are pinned on this computer. To pin one, run: ${program} pin SONG\n`);
   else process.stdout.write(`${pinsText(pins, lookOf(process.stdout))}\n`);
 }

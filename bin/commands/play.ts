@@ -32,16 +32,16 @@ export async function play(
   const device = on?.join(' ');
   if (device !== undefined) {
     if (output ?? options.file ?? options.player)
-      throw new PeerError('BAD_USAGE', '--on plays on another device, without --output, --file and --player');
+      throw new PeerError('BAD_USAGE', "--on can't be combined with --output, --file or --player");
     if (words.length === 0 && !album && !artist) return takeTo(client, { on: device, profile });
   }
   const names = { album: album?.join(' '), artist: artist?.join(' ') };
   const songs = await songsMeant(client, { words, ...names, all: shuffle && output === undefined });
   const [first, another] = songs;
-  if (!first) throw new PeerError('NOT_FOUND', 'there is no song to play');
+  if (!first) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (another && (output ?? options.file) !== undefined) {
-    const what = output === undefined ? '--file is a file of' : '--output writes';
-    throw new PeerError('BAD_USAGE', `${what} one song, and these are ${songs.length}`);
+    const what = output === undefined ? '--file' : '--output';
+    throw new PeerError('BAD_USAGE', `${what} works with only one song, but ${songs.length} were selected`);
   }
   if (device !== undefined) return playOn(client, songs, { on: device, profile, shuffle });
   if (output !== undefined) return write(client, first, output, options.file);
@@ -61,7 +61,7 @@ async function write(client: Client, song: SongJson, output: string, file: strin
     else await writeOutput(output, { open, suggest: async () => fileNameOf(await open()) });
   } catch (cause) {
     if (cause instanceof PeerError && cause.code !== 'SONG_UNAVAILABLE') throw cause;
-    const why = cause instanceof PeerError ? cause.message : `it broke off, and ${NO_MACHINE_HAS_IT}`;
+    const why = cause instanceof PeerError ? cause.message : `the download was interrupted; ${NO_MACHINE_HAS_IT}`;
     throw new PeerError('SONG_UNAVAILABLE', `${titleOf(song)}: ${why}`, { cause });
   }
 }

@@ -24,9 +24,9 @@ const NAMED_MAX = 10;
 export async function importFiles(paths: readonly string[], { name, ...options }: ProfileOptions & { readonly name?: readonly string[] }): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  if (paths.length === 0 && name) throw new PeerError('BAD_USAGE', `say which file first, as in: ${program} playlist import FILE --name …`);
+  if (paths.length === 0 && name) throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
   if (paths.length === 0) return offer(client, options);
-  if (name && paths.length > 1) throw new PeerError('BAD_USAGE', '--name names one playlist, and these are several files');
+  if (name && paths.length > 1) throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
   const imported: ImportedJson[] = [];
   for (const path of paths) {
     try {
@@ -48,25 +48,25 @@ export async function importFiles(paths: readonly string[], { name, ...options }
 function whyOf(error: unknown, path: string): string {
   switch (codeOf(error)) {
     case 'EXISTS':
-      return `${path}: ${messageOf(error)}, with --name`;
+      return `${path}: ${messageOf(error)} (use --name)`;
     case 'EISDIR':
-      return `${path} is a folder, and no playlist file`;
+      return `${path} is a folder, not a playlist file`;
     case 'ENOENT':
-      return `there is no file ${path}`;
+      return `file not found: ${path}`;
     default:
       return messageOf(error);
   }
 }
 
 function describe({ name, songs, missing, streams }: ImportedJson): string {
-  const lines = [`made ${name} with ${plural(songs, 'song')}`];
+  const lines = [`Imported ${name} with ${plural(songs, 'song')}`];
   if (missing.length > 0) {
-    const many = missing.length === songs ? 'any' : missing.length;
-    lines.push(missing.length === 1 ? 'nobody has one of them now: it keeps its place, and plays when somebody has it' : `nobody has ${many} of them now: they keep their places, and play when somebody has them`);
+    const many = missing.length === songs ? 'All' : missing.length;
+    lines.push(missing.length === 1 ? '1 song is unavailable. It stays in the playlist and will play once a computer has it:' : `${many} songs are unavailable. They stay in the playlist and will play once a computer has them:`);
     lines.push(...missing.slice(0, NAMED_MAX).map((song) => `  ${song}`));
     if (missing.length > NAMED_MAX) lines.push(`  and ${missing.length - NAMED_MAX} more`);
   }
-  if (streams > 0) lines.push(`left out ${plural(streams, 'web address', 'web addresses')}`);
+  if (streams > 0) lines.push(`Skipped ${plural(streams, 'URL')}`);
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
@@ -74,18 +74,18 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
 async function offer(client: Client, { json }: ProfileOptions): Promise<void> {
   const paths = await client.api('GET /api/playlists/files');
   if (json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
-  if (paths.length === 0) return void process.stdout.write(`no playlist file lies in the music folders; name one: ${program} playlist import FILE\n`);
+  if (paths.length === 0) return void process.stdout.write(`No playlist files found in your music folders. To import one from elsewhere, run: ${program} playlist import FILE\n`);
   for (const path of paths) process.stdout.write(`${printable(path)}\n`);
-  process.stdout.write(`make playlists of them with: ${program} playlist import FILE…\n`);
+  process.stdout.write(`To import them, run: ${program} playlist import FILE…\n`);
 }
 
 export async function exportFile(name: readonly string[], { output, ...options }: ProfileOptions & { readonly output?: string }): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const playlist = await readPlaylist(client, (await findPlaylist(client, name.join(' '), profileOf(options))).id);
   const paths = await pathsOf(client, playlist.items.map(({ songId }) => songId));
-  const entries = playlist.items.map(({ songId, song, called }): PlaylistEntry => {
+  const entries = playlist.items.map(({ songId, song, called, missing }): PlaylistEntry => {
     const path = paths.get(songId);
-    const { title = '', artist = '', album = '', durationMs = 0 } = song ?? called ?? {};
+    const { title = '', artist = '', album = '', durationMs = 0 } = song ?? called ?? missing ?? {};
     return { title, artist, album, durationMs, ...(path !== undefined && { path }) };
   });
   const isSmart = playlist.rules !== undefined && output?.toLowerCase().endsWith('.nsp');
@@ -93,10 +93,10 @@ export async function exportFile(name: readonly string[], { output, ...options }
   if (output === undefined || output === '-') return void process.stdout.write(text);
   const suggest = async (): Promise<string> => `${playlist.name.replaceAll('/', '_')}.m3u8`;
   if (!(await writeOutput(output, { open: async () => Readable.from([text]), suggest }))) return;
-  if (isSmart) return void process.stdout.write(`${printable(`wrote the rules of ${playlist.name} to ${output}`)}\n`);
+  if (isSmart) return void process.stdout.write(`${printable(`Exported the rules for ${playlist.name} to ${output}`)}\n`);
   const elsewhere = entries.length - entries.filter(({ path }) => path !== undefined).length;
-  const note = elsewhere > 0 ? `; ${plural(elsewhere, 'song')} not on this machine, which other players leave out` : '';
-  process.stdout.write(`${printable(`wrote ${plural(entries.length, 'song')} to ${output}${note}`)}\n`);
+  const note = elsewhere > 0 ? `. Other players will skip ${plural(elsewhere, 'song')} not stored on this computer.` : '';
+  process.stdout.write(`${printable(`Exported ${plural(entries.length, 'song')} to ${output}${note}`)}\n`);
 }
 
 /** None from a peer that is not on this machine: its paths are nobody else's business. */

@@ -1,5 +1,6 @@
 // Playlists: made, shown, played and edited.
 import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { Visibility } from '../../lib/api/playlists.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
@@ -7,6 +8,7 @@ import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
 import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { privacyNotice } from '../output/privacy.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable, quoted } from '../output/text.ts';
 import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
@@ -22,11 +24,11 @@ export async function list(options: ProfileOptions & All): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const playlists = await client.api('GET /api/playlists', { query: { profile: options.all ? undefined : profile } });
   if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
-  const none = options.all ? 'nobody has a playlist' : `${profile} has no playlist`;
+  const none = options.all ? 'There are no playlists' : `${profile} has no playlists`;
   const text =
     playlists.length > 0
       ? playlistTable(playlists, { ...lookOf(process.stdout), owners: Boolean(options.all) })
-      : `${none} yet; make one with: ${program} playlist create NAME`;
+      : `${none} yet. To create one, run: ${program} playlist create NAME`;
   process.stdout.write(`${text}\n`);
 }
 
@@ -39,20 +41,32 @@ export async function show(name: readonly string[], options: ProfileOptions): Pr
   );
 }
 
+/** A further line about the limits of a private playlist; empty for other playlists. */
+async function noticeFor(client: Client, profile: string, visibility: Visibility | undefined): Promise<string> {
+  return visibility === 'private'
+    ? `\n${privacyNotice(await client.api('GET /api/privacy', { query: { profile } }))}`
+    : '';
+}
+
 export async function create(
   words: readonly string[],
-  { rule, any, order, limit, ...options }: ProfileOptions & RuleOptions,
+  { rule, any, order, limit, ...options }: ProfileOptions & RuleOptions & { readonly private?: boolean },
 ): Promise<void> {
   const profile = profileOf(options);
   const name = playlistName(words.join(' '));
   const rules = rulesFrom({ rule, any, order, limit });
   const client = await Client.any(dataFolder(options));
-  const created = await client.api('POST /api/playlists', { body: { profile, name, rules } });
+  const visibility = options.private ? 'private' : undefined;
+  const created = await client.api('POST /api/playlists', { body: { profile, name, rules, visibility } });
   const called = printable(quoted(name));
   const next = rules
-    ? `see its songs with: ${program} playlist show ${called}`
-    : `put songs into it with: ${program} playlist add ${called} WORDS`;
-  tellWritten(options, created, `made ${nameAndId({ name, id: created.id })}; ${next}`);
+    ? `To see its songs, run: ${program} playlist show ${called}`
+    : `To add songs, run: ${program} playlist add ${called} SONG`;
+  tellWritten(
+    options,
+    created,
+    `Created ${nameAndId({ name, id: created.id })}. ${next}${await noticeFor(client, profile, visibility)}`,
+  );
 }
 
 export interface AddOptions extends ProfileOptions, All {
@@ -86,7 +100,7 @@ export async function add(
   }
   const [only, another] = songs;
   const what = only && !another ? titleOf(only) : plural(songs.length, 'song');
-  tellWritten(options, { id: playlist.id, items, acknowledged }, `added ${what} to ${printable(playlist.name)}`);
+  tellWritten(options, { id: playlist.id, items, acknowledged }, `Added ${what} to ${printable(playlist.name)}`);
 }
 
 /** Plays a playlist in its order, or shuffled. */
@@ -102,9 +116,9 @@ export async function play(
   if (songs.length === 0)
     throw new PeerError(
       'NOT_FOUND',
-      printable(missing > 0 ? `no machine has a song of ${playlist.name} now` : `${playlist.name} is empty`),
+      printable(missing > 0 ? `none of the songs in ${playlist.name} are available` : `${playlist.name} is empty`),
     );
-  if (missing > 0) process.stderr.write(`left out ${plural(missing, 'song')} that no machine has now\n`);
+  if (missing > 0) process.stderr.write(`Skipping ${plural(missing, 'unavailable song')}\n`);
   await listen(client, songs, { profile, shuffle, player });
 }
 
@@ -115,14 +129,17 @@ export async function remove(name: string, numbers: readonly string[], options: 
   const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options))).id);
   const items = [...new Set(numbers.map((number) => itemAt(playlist, number)))];
   if (items.length > HTTP_SONGS_MAX)
-    throw new PeerError('BAD_USAGE', `at most ${HTTP_SONGS_MAX} at once; to remove all, delete the playlist`);
+    throw new PeerError(
+      'BAD_USAGE',
+      `you can remove up to ${HTTP_SONGS_MAX} songs at once; to remove them all, delete the playlist`,
+    );
   const removed = await client.api('POST /api/playlists/:id/remove', {
     params: { id: playlist.id },
     body: { items: items.map(({ id }) => id) },
   });
   const [only, another] = items;
-  const what = only && !another ? titleOrId(only.song, only.songId) : plural(removed.removed, 'song');
-  tellWritten(options, removed, `removed ${what} from ${printable(playlist.name)}`);
+  const what = only && !another ? titleOrId(only.song ?? only.missing, only.songId) : plural(removed.removed, 'song');
+  tellWritten(options, removed, `Removed ${what} from ${printable(playlist.name)}`);
 }
 
 export async function move(name: string, from: string, to: string, options: ProfileOptions): Promise<void> {
@@ -133,7 +150,9 @@ export async function move(name: string, from: string, to: string, options: Prof
   if (target > playlist.items.length) {
     throw new PeerError(
       'BAD_USAGE',
-      printable(`${playlist.name} has ${plural(playlist.items.length, 'song')}, so none can become number ${target}`),
+      printable(
+        `can't move to position ${target} because ${playlist.name} has only ${plural(playlist.items.length, 'song')}`,
+      ),
     );
   }
   const moved = await client.api('POST /api/playlists/:id/move', {
@@ -143,7 +162,7 @@ export async function move(name: string, from: string, to: string, options: Prof
   tellWritten(
     options,
     moved,
-    `${titleOrId(item.song, item.songId)} is now number ${target} of ${printable(playlist.name)}`,
+    `Moved ${titleOrId(item.song ?? item.missing, item.songId)} to position ${target} in ${printable(playlist.name)}`,
   );
 }
 
@@ -155,7 +174,36 @@ export async function rename(name: string, words: readonly string[], options: Pr
     params: { id: playlist.id },
     body: { name: newName },
   });
-  tellWritten(options, renamed, `${printable(playlist.name)} is now called ${printable(newName)}`);
+  tellWritten(options, renamed, `Renamed ${printable(playlist.name)} to ${printable(newName)}`);
+}
+
+export async function setVisibility(name: string, visibility: Visibility, options: ProfileOptions): Promise<void> {
+  const profile = profileOf(options);
+  const client = await Client.any(dataFolder(options));
+  const playlist = await findPlaylist(client, name, profile);
+  const changed = await client.api('POST /api/playlists/:id/visibility', {
+    params: { id: playlist.id },
+    body: { profile, visibility },
+  });
+  tellWritten(
+    options,
+    changed,
+    `${printable(playlist.name)} is now ${visibility}.${await noticeFor(client, profile, visibility)}`,
+  );
+}
+
+export async function describe(name: string, words: readonly string[], options: ProfileOptions): Promise<void> {
+  const client = await Client.any(dataFolder(options));
+  const playlist = await findPlaylist(client, name, profileOf(options));
+  const changed = await client.api('POST /api/playlists/:id/comment', {
+    params: { id: playlist.id },
+    body: { comment: words.join(' ') },
+  });
+  tellWritten(
+    options,
+    changed,
+    `${words.length > 0 ? 'Changed' : 'Removed'} the description of ${printable(playlist.name)}`,
+  );
 }
 
 /** The command `playlist delete`. JavaScript reserves the shorter name. */
@@ -163,5 +211,5 @@ export async function deletePlaylist(name: readonly string[], options: ProfileOp
   const client = await Client.any(dataFolder(options));
   const playlist = await findPlaylist(client, name.join(' '), profileOf(options));
   const deleted = await client.api('POST /api/playlists/:id/delete', { params: { id: playlist.id } });
-  tellWritten(options, deleted, `deleted ${nameAndId(playlist)}, on every machine`);
+  tellWritten(options, deleted, `Deleted ${nameAndId(playlist)} for everyone`);
 }

@@ -59,7 +59,7 @@ async function beginning(
   const named = { albums: album, artists: artist, genres: genre } as const;
   const kinds = (Object.keys(named) as (keyof typeof named)[]).filter((kind) => named[kind] !== undefined);
   if (kinds.length + Number(playlist !== undefined) + Number(words.length > 0) !== 1)
-    throw new PeerError('BAD_USAGE', 'name one song, or one --album, --artist, --genre or --playlist');
+    throw new PeerError('BAD_USAGE', 'specify either a song or one of --album, --artist, --genre or --playlist');
   if (playlist !== undefined) return `pl-${(await findPlaylist(client, playlist.join(' '), profile)).id}`;
   const [kind] = kinds;
   if (kind !== undefined) return (await findOne(client, kind, (named[kind] ?? []).join(' '))).id;
@@ -83,7 +83,7 @@ async function pathTo(
   }: { readonly from: string; readonly to: string; readonly count: number; readonly profile: string },
 ): Promise<readonly SuggestionJson[]> {
   if (from.includes('-'))
-    throw new PeerError('BAD_USAGE', '--to leads from one song to another; name the first one by words');
+    throw new PeerError('BAD_USAGE', '--to needs a song to start from, not an album, artist, genre or playlist');
   return client.api('GET /api/songs/:id/path', {
     params: { id: from },
     query: { to: await oneSong(client, [to]), limit: count, profile },
@@ -102,7 +102,7 @@ async function playRadio(
       const next = await client.api('POST /api/radio', {
         body: { from: [from], profile, limit: AHEAD, heard: heard.slice(-HEARD_MAX), skipped: skipped.slice(-HEARD_MAX) },
       });
-      if (next.length === 0) throw new PeerError('SONG_UNAVAILABLE', 'no song that fits is on a machine that is on');
+      if (next.length === 0) throw new PeerError('SONG_UNAVAILABLE', 'no similar songs are available right now');
       for (const { song } of next) {
         heard.push(song.id);
         yield song;

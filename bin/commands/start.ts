@@ -20,6 +20,7 @@ import { version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
+import { onExposure } from '../start/exposure.ts';
 import { musicFolder } from '../start/music-folder.ts';
 import { RESET_WORDS } from '../start/plan-lines.ts';
 import { onStopSignal } from '../stop-signals.ts';
@@ -60,8 +61,12 @@ export async function start(folders: readonly string[], options: StartOptions): 
   console.ready(peer, hostName(peer.core.id));
   for (const what of peer.plan.warnings) log('trouble', { what });
   onAppPassword(peer.core, (password) => console.apps(peer, password));
+  onExposure(peer.core, (exposure) => console.exposure(exposure));
   const endSpeaker = peer.plan.settings.speaker ? await runSpeaker(peer, { data: parsed.data, log }) : undefined;
-  preferSize();
+  void peer.core
+    .session()
+    .then(({ catalog }) => catalog.loaded)
+    .then(preferSize, preferSize);
 
   await stopRequested;
   console.stopping();
@@ -82,7 +87,7 @@ async function runSpeaker(
   { data, log }: { readonly data: string; readonly log: Log },
 ): Promise<(() => Promise<void>) | undefined> {
   const { findMpv, startSpeaker } = await import('../speaker/start-speaker.ts');
-  const onTrouble = (why: string): void => log('trouble', { what: 'the speaker', why });
+  const onTrouble = (why: string): void => log('trouble', { what: 'speaker', why });
   try {
     return await startSpeaker(peer, {
       data,
@@ -141,7 +146,7 @@ function parseTagEncoding(text: string): CodePage | 'auto' {
   if (page === undefined)
     throw new PeerError(
       'BAD_USAGE',
-      `no code page is called ${text}; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`,
+      `unknown tag encoding '${text}'; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`,
     );
   return page;
 }
@@ -151,7 +156,7 @@ async function networkKey(file: string | undefined): Promise<string | Uint8Array
   try {
     return file === '-' ? await fromStdin() : await readFile(file);
   } catch (cause) {
-    throw new PeerError('BAD_USAGE', `cannot read the network's key from ${file}`, { cause });
+    throw new PeerError('BAD_USAGE', `cannot read the join code from ${file}`, { cause });
   }
 }
 
@@ -159,7 +164,7 @@ async function networkKey(file: string | undefined): Promise<string | Uint8Array
 async function fromStdin(): Promise<string | Uint8Array> {
   if (!process.stdin.isTTY) return readAll(process.stdin);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const line = await terminal.question('code of the network: ');
+  const line = await terminal.question('Join code: ');
   terminal.close();
   return line;
 }
@@ -172,7 +177,7 @@ async function freeBytes(folder: string): Promise<number> {
       return bavail * bsize;
     } catch (cause) {
       if (at === resolve(at, '..'))
-        throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot look at the disk of ${folder}`, { cause });
+        throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot check the free disk space for ${folder}`, { cause });
     }
   }
 }

@@ -14,7 +14,7 @@ export async function status({ files, json, ...options }: StatusOptions): Promis
   if (files) {
     const problems = await (await Client.local(folder)).api('GET /api/files');
     const lines = json ? [JSON.stringify(problems)] : problems.map(({ path, reason }) => printable(`${path}: ${reason}`));
-    process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'every music file here can be shared\n');
+    process.stdout.write(lines.length > 0 ? `${lines.join('\n')}\n` : 'All music files on this computer can be shared\n');
     return;
   }
   const current = await (await Client.any(folder)).status();

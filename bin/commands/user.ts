@@ -1,6 +1,7 @@
 // People of a closed network: their accounts, and the passwords of their music apps.
 import type { UserJson } from '../../lib/api/users.ts';
 import { PeerError } from '../../lib/errors.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { Passwords } from '../options/passwords.ts';
@@ -45,18 +46,18 @@ export async function list({ json, ...options }: UserOptions): Promise<void> {
   else if (users.length > 0) process.stdout.write(`${userTable(users)}\n`);
   else if ((await client.api('GET /api/session')).open) {
     process.stdout.write(
-      `this network is open, and nobody needs an account; close it with: ${program} network close\n`,
+      `This network is open, so no accounts are needed. To make it private, run: ${program} network close\n`,
     );
-  } else process.stdout.write(`nobody has an account yet; make the first one with: ${program} user add NAME --owner\n`);
+  } else process.stdout.write(`No accounts yet. To create the first one, run: ${program} user add NAME --owner\n`);
 }
 
 function userTable(users: readonly UserJson[]): string {
   const { width, colors } = lookOf(process.stdout);
   const columns = [
     { name: 'NAME', share: 1, paint: colors.bold },
-    { name: 'RANK', share: 0 },
-    { name: 'UNTIL', share: 0 },
-    { name: 'APPS, WITH THEIR LAST USE', share: 3 },
+    { name: 'TYPE', share: 0 },
+    { name: 'EXPIRES', share: 0 },
+    { name: 'APPS (LAST USED)', share: 3 },
   ];
   const rows = users.map(({ name, wanted, rank, endsAtMs, apps = [] }) => [
     wanted === undefined ? name : `${name} (also logs in as ${wanted})`,
@@ -69,34 +70,54 @@ function userTable(users: readonly UserJson[]): string {
 
 export async function add(name: string, { json, owner, guest, days, ...options }: AddOptions): Promise<void> {
   if (days !== undefined && !WHOLE.test(days))
-    throw new PeerError('BAD_USAGE', `--days is a whole number, and not '${days}'`);
+    throw new PeerError('BAD_USAGE', `--days must be a whole number from 1 to 9999, not '${days}'`);
   const rank = owner ? 'owner' : guest ? 'guest' : 'member';
-  const made = await asked(options, async (client, passwords) =>
-    client.api('POST /api/users/add', {
+  const made = await asked(options, async (client, passwords) => {
+    await warnIfReused(client, name);
+    return client.api('POST /api/users/add', {
       body: {
         name,
         rank,
         password: await passwords.fresh(name),
         days: days ? Number(days) : undefined,
       },
-    }),
-  );
+    });
+  });
   process.stdout.write(json ? `${JSON.stringify(made)}\n` : madeLine(made));
 }
 
+/** Runs before the password prompt, where there is still time to cancel. */
+async function warnIfReused(client: Client, name: string): Promise<void> {
+  const former = (await client.api('GET /api/profiles')).find(
+    ({ id, formerAccount }) => formerAccount && id === comparable(folded(name)),
+  );
+  if (former === undefined) return;
+  process.stderr.write(
+    `Warning: ${printable(former.name)} had an account before. The new account gets their playlists, likes and listening history, including private ones. For a different person, choose another name.\n`,
+  );
+}
+
 const madeLine = ({ name, rank }: UserJson): string =>
-  `${printable(name)} is ${rank === 'owner' ? 'an' : 'a'} ${rank} now, and logs in on the web page of every machine\n`;
+  `Added ${printable(name)} as ${rank === 'owner' ? 'an' : 'a'} ${rank}. They can log in to the web app on any computer.\n`;
 
 export async function password(name: string, options: UserOptions): Promise<void> {
   const written = await asked(options, async (client, passwords) =>
     client.api('POST /api/users/password', { body: { user: name, password: await passwords.fresh(name) } }),
   );
-  tellWritten(options, written, printable(`${name} has a new password; whoever used the old one has to log in again`));
+  tellWritten(
+    options,
+    written,
+    printable(`Changed the password for ${name}. Anyone who used the old one must log in again.`),
+  );
 }
 
 export async function remove(name: string, options: UserOptions): Promise<void> {
   const written = await asked(options, (client) => client.api('POST /api/users/remove', { body: { user: name } }));
-  tellWritten(options, written, printable(`${name} is out, with all music apps; playlists and stars stay`));
+  tellWritten(
+    options,
+    written,
+    printable(`Removed ${name} and revoked their app passwords. Their playlists and likes were kept.`),
+  );
 }
 
 export async function appPassword(name: string, label: string, options: UserOptions): Promise<void> {
@@ -104,9 +125,9 @@ export async function appPassword(name: string, label: string, options: UserOpti
     client.api('POST /api/users/app-password', { body: { user: name, label } }),
   );
   const lines = [
-    `name      ${printable(made.user)}`,
-    `password  ${made.password}`,
-    `only ${printable(made.label)} needs it, and it is not shown again`,
+    `Username  ${printable(made.user)}`,
+    `Password  ${made.password}`,
+    `Enter this password in ${printable(made.label)} now. It won't be shown again.`,
   ];
   process.stdout.write(options.json ? `${JSON.stringify(made)}\n` : `${lines.join('\n')}\n`);
 }
@@ -115,7 +136,7 @@ export async function appRemove(name: string, app: string, options: UserOptions)
   const written = await asked(options, (client) =>
     client.api('POST /api/users/app-remove', { body: { user: name, app } }),
   );
-  tellWritten(options, written, printable(`${app} of ${name} is out`));
+  tellWritten(options, written, printable(`Revoked app password ${app} for ${name}`));
 }
 
 /** Asks whoever closed a network for the name and password of its first owner. Scripts are only told the command. */
@@ -123,19 +144,18 @@ export async function makeFirstOwner(options: DataOptions & { readonly profile: 
   const client = await Client.local(dataFolder(options));
   const users = await client.api('GET /api/users');
   if (users.some(({ rank }) => rank === 'owner')) return;
-  const later = `to give people names and passwords: ${program} user add NAME --owner\n`;
+  const later = `To set up accounts, run: ${program} user add NAME --owner\n`;
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
     process.stdout.write(later);
     return;
   }
   process.stdout.write(
-    printable(
-      `people can log in by name now, you as the first owner; as ${options.profile} you keep your playlists and stars`,
-    ) + '\n',
+    printable(`Create the first owner account. Use the name ${options.profile} to keep your playlists and likes.`) +
+      '\n',
   );
   const passwords = new Passwords({ fromStdin: false });
   try {
-    const name = (await passwords.text('Your name (empty for later): ')).trim();
+    const name = (await passwords.text('Your name (leave blank to skip): ')).trim();
     if (name === '') {
       process.stdout.write(later);
       return;

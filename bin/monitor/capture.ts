@@ -39,7 +39,7 @@ export function* packetsOf(file: FileBytes): Generator<Packet> {
     const ticks = magic && PCAP_TICKS.get(numbers.u32(magic, 0));
     if (ticks) return yield* pcap(file, numbers, ticks);
   }
-  throw new PeerError('BAD_FILE', 'it is no capture; monitor --record, Wireshark and tcpdump write such files');
+  throw new PeerError('BAD_FILE', 'not a capture file; use one from monitor --record, Wireshark or tcpdump');
 }
 
 /** Magic number of pcap, and ticks of its clock in a millisecond. */
@@ -99,7 +99,7 @@ function checkedLength(length: number, file: FileBytes): number {
 }
 
 function damaged(file: FileBytes): never {
-  throw new PeerError('BAD_FILE', `it is damaged at byte ${file.offset.toLocaleString('en')}`);
+  throw new PeerError('BAD_FILE', `the file is corrupt at byte ${file.offset.toLocaleString('en')}`);
 }
 
 const RESOLUTION = 9;

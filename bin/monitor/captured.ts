@@ -36,7 +36,7 @@ export function* readCapture(path: string): Generator<Datagram> {
     if (count > 0 || strange.size === 0) return;
     throw new PeerError(
       'BAD_FILE',
-      `it was recorded on an interface of type ${[...strange].join(', ')}; record on Ethernet or Wi-Fi`,
+      `unsupported link type ${[...strange].join(', ')}; capture on Ethernet or Wi-Fi instead`,
     );
   } catch (cause) {
     if (codeOf(cause) === undefined) throw cause;

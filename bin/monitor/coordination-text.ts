@@ -11,12 +11,12 @@ export type NameOf = (peer: string) => string;
 /** The wire tells no more than 655 s, which mean never. */
 const NEVER_MS = 655_000;
 
-const heardText = (ageMs: number): string => (ageMs >= NEVER_MS ? 'not heard lately' : `heard ${ageMs} ms ago`);
+const heardText = (ageMs: number): string => (ageMs >= NEVER_MS ? 'not seen recently' : `seen ${ageMs} ms ago`);
 
 function followsText({ coordinator, term, ageMs, lone }: Pulse, sender: PeerId, nameOf: NameOf): string {
-  if (coordinator === null) return 'knows of no coordinator';
-  if (coordinator === sender) return `coordinates in term ${term}${lone ? ', and hears nobody' : ''}`;
-  return `follows ${nameOf(coordinator)} in term ${term}, ${heardText(ageMs)}`;
+  if (coordinator === null) return 'no known coordinator';
+  if (coordinator === sender) return `coordinator for term ${term}${lone ? ', no other computers seen' : ''}`;
+  return `following ${nameOf(coordinator)} in term ${term}, ${heardText(ageMs)}`;
 }
 
 /** The grant's number is that of the coordinator whom the pulse names. */
@@ -29,10 +29,10 @@ export function pulseText(pulse: Pulse, sender: PeerId, nameOf: NameOf): string 
   const parts = [
     followsText(pulse, sender, nameOf),
     ...(claims.length > 0 ? [`holds ${listed(claims.map(claimText))}`] : []),
-    ...(renewals.length > 0 ? [`renews ${listed(renewed)}`] : []),
-    ...(asks ? ['asks for renewals'] : []),
+    ...(renewals.length > 0 ? [`renewing ${listed(renewed)}`] : []),
+    ...(asks ? ['requesting renewals'] : []),
   ];
-  return `pulse ${number} of rank ${rank}: ${parts.join('; ')}`;
+  return `pulse ${number}, rank ${rank}: ${parts.join('; ')}`;
 }
 
 /** @returns undefined for other messages */
@@ -41,30 +41,30 @@ export function coordinationText(message: Message, sender: PeerId, nameOf: NameO
     case 'pulse':
       return pulseText(message.pulse, sender, nameOf);
     case 'election':
-      return `election: would coordinate with rank ${message.rank}; knows of term ${message.term}`;
+      return `election: candidate with rank ${message.rank}, latest known term ${message.term}`;
     case 'answer':
-      return `answer: ${nameOf(message.higher)} lives and is higher than ${nameOf(message.candidate)}`;
+      return `answer: ${nameOf(message.higher)} is online and outranks ${nameOf(message.candidate)}`;
     case 'coordinator':
-      return `coordinator: coordinates in term ${message.term}`;
+      return `coordinator: elected for term ${message.term}`;
     case 'suspect':
-      return `suspect: ${nameOf(message.coordinator)}, coordinator of term ${message.term}, seems to be dead`;
+      return `suspect: ${nameOf(message.coordinator)}, coordinator for term ${message.term}, appears to be offline`;
     case 'promised':
-      return `promised: term ${message.term} has been claimed; claim a greater one`;
+      return `promised: term ${message.term} is already taken, a higher term is needed`;
     case 'grant': {
       const { role, term, number, boot, echo } = message;
       const token = tokenText({ term, coordinator: sender, number });
-      return `grant: hold ${role} by ${token}, boot ${boot.slice(0, 8)} as of pulse ${echo}`;
+      return `grant: ${role} role with token ${token}, boot ${boot.slice(0, 8)} as of pulse ${echo}`;
     }
     case 'revoke':
-      return `revoke: let go of ${message.role}, term ${message.term}`;
+      return `revoke: give up the ${message.role} role, term ${message.term}`;
     case 'release':
-      return `release: holds ${message.role} no more (${message.why}), grant ${message.number} of term ${message.term}`;
+      return `release: gave up the ${message.role} role (${message.why}), grant ${message.number} of term ${message.term}`;
     case 'relay':
-      return `relay: is ${nameOf(message.peer)} alive?`;
+      return `relay: is ${nameOf(message.peer)} online?`;
     case 'relayed':
-      return `relayed: ${nameOf(message.peer)} is alive`;
+      return `relayed: ${nameOf(message.peer)} is online`;
     case 'died':
-      return `died: the process of ${nameOf(message.peer)} has ended, boot ${message.boot.slice(0, 8)}`;
+      return `died: the process on ${nameOf(message.peer)} exited, boot ${message.boot.slice(0, 8)}`;
     default:
       return undefined;
   }

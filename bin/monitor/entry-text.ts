@@ -10,7 +10,7 @@ import type { Said } from './reading.ts';
 import { whyUnread } from './troubles.ts';
 
 export function newsText(news: News, nameOf: NameOf): string {
-  if (news.kind === 'coordinates') return `${nameOf(news.peer)} coordinates now, term ${news.term}`;
+  if (news.kind === 'coordinates') return `${nameOf(news.peer)} is now the coordinator, term ${news.term}`;
   return passedWords([news.role], { from: news.from && nameOf(news.from), to: nameOf(news.peer) });
 }
 
@@ -21,7 +21,7 @@ export const whoOf = ({ said, from }: Entry, nameOf: NameOf): string =>
 export function entryText({ said, overtaken }: Entry, nameOf: NameOf): string {
   if (said.kind === 'names') return namesText(said.packet);
   if (said.kind !== 'message') return whyUnread(said) as string;
-  const late = overtaken > 0 ? ` (arrived after ${plural(overtaken, 'later one')})` : '';
+  const late = overtaken > 0 ? ` (arrived after ${plural(overtaken, 'newer operation')})` : '';
   return textOf(said.message, said.sender.peer, nameOf) + late;
 }
 

@@ -27,7 +27,8 @@ const KINDS: Readonly<
 
 function checkWords(option: string, words: readonly string[], known: readonly string[]): void {
   const wrong = words.find((word) => !known.includes(word));
-  if (wrong !== undefined) throw new PeerError('BAD_USAGE', `${option} knows no '${wrong}', only ${known.join(', ')}`);
+  if (wrong !== undefined)
+    throw new PeerError('BAD_USAGE', `invalid value '${wrong}' for ${option}; choose from ${known.join(', ')}`);
 }
 
 /** Records of mDNS have no sealed sender, and name machines in their text. */

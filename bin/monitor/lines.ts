@@ -26,7 +26,7 @@ export const linesFor =
     if (!copies && missed === 0 && isCopy(entry.said)) return '';
     const time = clockText(entry.at);
     const lines = [
-      ...(missed > 0 ? [`* this monitor was too slow and missed ${plural(missed, 'datagram')}`] : []),
+      ...(missed > 0 ? [`* the monitor fell behind and missed ${plural(missed, 'datagram')}`] : []),
       ...entry.news.map((news) => `* ${newsText(news, nameOf)}`),
       `${entry.place.padEnd(PLACE_COLUMNS)} ${whoOf(entry, nameOf).padEnd(WHO_COLUMNS)} ${entryText(entry, nameOf)}`,
     ];

@@ -39,15 +39,15 @@ export function listLines(view: View, options: ListOptions): readonly string[] {
 }
 
 const EMPTY = {
-  messages: 'nothing but beats and pulses until now; a shows them',
-  order: 'no operation was heard yet: they come when people or scanners change something',
-  elections: 'no election and no hand-over was heard yet',
-  trouble: 'no foreign or damaged datagram was heard',
+  messages: 'Only beats and pulses so far. Press a to show them.',
+  order: 'No operations yet. They appear when someone makes a change or a scan finds one.',
+  elections: 'No elections or role handovers yet',
+  trouble: 'No unrecognised or corrupt datagrams',
 } as const;
 
 function emptyLines({ tab, find, all }: View, { width, colors }: Look): readonly string[] {
-  const text = tab === 'messages' && all ? 'nothing that you asked for was heard yet' : EMPTY[tab];
-  return wrap(find ? `nothing here has '${find}'` : text, { width, most: 3 }).map(colors.dim);
+  const text = tab === 'messages' && all ? 'No matching messages yet' : EMPTY[tab];
+  return wrap(find ? `No matches for '${find}'` : text, { width, most: 3 }).map(colors.dim);
 }
 
 function window(lines: readonly string[], view: View, rows: number): readonly string[] {
@@ -95,7 +95,7 @@ function orderLines(view: View, { heard: { names }, look }: ListOptions): readon
   const columns = [
     { name: 'STAMP', share: 0, align: 'right' as const },
     { name: 'ARRIVED', share: 0, align: 'right' as const, paint },
-    { name: 'MACHINE', share: 1, paint: colors.bold },
+    { name: 'COMPUTER', share: 1, paint: colors.bold },
     { name: 'OPERATION', share: 3 },
   ];
   return table(columns, rows, look);
@@ -109,8 +109,8 @@ function troubleLines(view: View, { look }: ListOptions): readonly string[] {
   const columns = [
     { name: 'LAST', share: 0 },
     { name: 'FROM', share: 0 },
-    { name: 'TIMES', share: 0, align: 'right' as const },
-    { name: 'WHY', share: 1, paint: look.colors.yellow },
+    { name: 'COUNT', share: 0, align: 'right' as const },
+    { name: 'REASON', share: 1, paint: look.colors.yellow },
   ];
   return table(columns, rows, look);
 }

@@ -62,7 +62,7 @@ export async function listen({
       const deaf = all.filter(({ socket }) => !socket.listening);
       return [
         watcher.interfaces.map(({ name }) => name).join(', ') || 'no interface',
-        ...deaf.map(({ to, toPort, socket }) => `cannot hear ${to}:${toPort} (${socket.counters.lastError})`),
+        ...deaf.map(({ to, toPort, socket }) => `cannot listen on ${to}:${toPort} (${socket.counters.lastError})`),
       ].join('; ');
     },
     close: async () => {

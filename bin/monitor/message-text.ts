@@ -45,20 +45,20 @@ export function textOf(message: Message, sender: PeerId, nameOf: NameOf = shortI
     case 'beat':
       return beatText(message, sender, nameOf);
     case 'goodbye':
-      return 'goodbye: leaves';
+      return 'goodbye: shutting down';
     case 'ping':
     case 'pong':
       return `${message.kind} ${message.nonce}`;
     case 'operations':
       return operationsText(message.operations, sender, nameOf);
     case 'challenge':
-      return 'challenge: prove that you live';
+      return 'challenge: requesting proof of liveness';
     case 'proof':
-      return `proof: lives, and has sent ${message.counter} datagrams`;
+      return `proof: online, ${message.counter} datagrams sent`;
     case 'probe':
-      return `probe ${message.number}: who hears this? answer to ${message.answer}`;
+      return `probe ${message.number}: requesting replies to ${message.answer}`;
     case 'probed':
-      return `probed: heard probe ${message.number}, and ${message.heard} by multicast so far`;
+      return `probed: received probe ${message.number}, ${message.heard} by multicast so far`;
     default:
       return coordinationText(message, sender, nameOf) ?? message.kind;
   }
@@ -69,8 +69,8 @@ function beatText({ pulse, lamport, head, root, heard, asks }: Beat, sender: Pee
     `time ${lamport}`,
     `root ${shortId(hexOf(root))}`,
     ...(head ? [`log ${shortId(head.epoch)}:${head.seq}`] : []),
-    `hears ${heard.length > 0 ? listed(heard.map(nameOf)) : 'nobody'}`,
-    ...(asks ? ['asks for unicast'] : []),
+    `sees ${heard.length > 0 ? listed(heard.map(nameOf)) : 'no one'}`,
+    ...(asks ? ['requesting unicast'] : []),
   ];
   return `beat: ${pulseText(pulse, sender, nameOf)}; ${parts.join('; ')}`;
 }
@@ -80,7 +80,7 @@ const NAMED_MAX = 4;
 
 function operationsText(operations: readonly Operation[], sender: PeerId, nameOf: NameOf): string {
   const origin = operations[0]?.origin;
-  const whose = origin === undefined || origin === sender ? '' : ` of ${nameOf(origin)}`;
+  const whose = origin === undefined || origin === sender ? '' : ` from ${nameOf(origin)}`;
   const named = operations
     .slice(0, NAMED_MAX)
     .map((operation) => `at ${operation.lamport}: ${operationText(operation, nameOf)}`);
@@ -101,7 +101,7 @@ export function operationText({ key, value }: Pick<Operation, 'key' | 'value'>, 
   try {
     return coordinationEvent(kindOf(key), value, nameOf) ?? `${short} (${valueText({ key, value })})`;
   } catch {
-    return `${short} (${value.byteLength} bytes, of another version)`;
+    return `${short} (${value.byteLength} bytes, from another version)`;
   }
 }
 
@@ -124,7 +124,7 @@ function coordinationEvent(kind: string, value: Uint8Array, nameOf: NameOf): str
   if (kind === 'election') {
     const { coordinator, before, term, reason } = decodeElection(value);
     const why = electionWords(reason, before === null ? undefined : nameOf(before));
-    return `${nameOf(coordinator)} coordinates now, term ${term}: ${why}`;
+    return `${nameOf(coordinator)} is now the coordinator, term ${term}: ${why}`;
   }
   if (kind !== 'handover') return undefined;
   const { role, from: holder, to, why } = decodeHandover(value);

@@ -31,7 +31,7 @@ export interface NamesPacket {
 
 /** @throws Error if the bytes are no DNS */
 export function decodeNames(bytes: Uint8Array): NamesPacket {
-  if (bytes.byteLength > BYTES_MAX) throw new Error(`${bytes.byteLength} bytes are too long for mDNS`);
+  if (bytes.byteLength > BYTES_MAX) throw new Error(`packet too large for mDNS (${bytes.byteLength} bytes)`);
   const packet: Packet = decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
   const { questions = [], answers = [], authorities = [], additionals = [] } = packet;
   const isQuery = packet.type === 'query';
@@ -78,12 +78,12 @@ const asked = ({ type, name }: Pick<NamesRecord, 'type' | 'name'>): string =>
   type === 'PTR' ? `who offers ${short(name)}?` : `where is ${short(name)}?`;
 
 function told({ type, name, ttl, data }: NamesRecord): string {
-  const end = ttl === 0 ? ' no more' : '';
-  if (name.startsWith('_services.')) return `somebody offers ${short(data)}${end}`;
+  const end = ttl === 0 ? ' (withdrawn)' : '';
+  if (name.startsWith('_services.')) return `service available: ${short(data)}${end}`;
   if (type === 'PTR') return `${labelOf(short(data))} offers ${short(name)}${end}`;
   if (type === 'SRV') return `${labelOf(name)} is at ${short(data)}${end}`;
   if (type === 'A' || type === 'AAAA') return `${short(name)} is ${data}${end}`;
-  return type === 'TXT' ? `${labelOf(name)} says ${data}${end}` : `${type} of ${short(name)}`;
+  return type === 'TXT' ? `${labelOf(name)} has TXT ${data}${end}` : `${type} of ${short(name)}`;
 }
 
 export function namesText({ kind, questions, records, more }: NamesPacket): string {
@@ -92,5 +92,5 @@ export function namesText({ kind, questions, records, more }: NamesPacket): stri
   const parts = [...(kind === 'query' ? questions.map(asked) : []), ...(main.length > 0 ? main : records).map(told)];
   const left = parts.length - NAMED_MAX + more;
   const named = [...parts.slice(0, NAMED_MAX), ...(left > 0 ? [`${left} more`] : [])].join('; ');
-  return kind === 'query' && records.length > 0 ? `is this taken? ${named}` : named || 'nothing';
+  return kind === 'query' && records.length > 0 ? `checking for name conflicts: ${named}` : named || 'nothing';
 }

@@ -31,7 +31,7 @@ export async function replay({ heard, view, json, toLines, path }: ReplayOptions
       if (process.stdout.writableNeedDrain) await once(process.stdout, 'drain');
     }
   } else if (!(await onScreen(path, heard, view))) return;
-  if (heard.count === 0) throw new PeerError('NOT_FOUND', `${path} has no message of a spotify-peer`);
+  if (heard.count === 0) throw new PeerError('NOT_FOUND', `no spotify-peer messages found in ${path}`);
 }
 
 /** A damaged recording stays on the screen with all that came before the damage.
@@ -51,10 +51,10 @@ async function onScreen(path: string, heard: Heard, view: View): Promise<boolean
       if (count % AT_ONCE === 0) await setImmediate();
       if (hasQuit) break;
     }
-    state = 'at its end';
+    state = 'end of file';
   } catch (error) {
     failure = error;
-    state = 'damaged';
+    state = 'corrupt';
   }
   const isWhole = !hasQuit;
   if (heard.count > 0) await screen.quit;

@@ -54,13 +54,13 @@ function machineLines(heard: Heard, { width, height, colors, now }: ScreenOption
   const most = machinesMax(height);
   const shown = all.length > most ? all.slice(0, most - 1) : all;
   const columns: Column[] = [
-    { name: 'MACHINE', share: 2, paint: colors.bold },
+    { name: 'COMPUTER', share: 2, paint: colors.bold },
     ...(isWide ? [{ name: 'ADDRESS', share: 0 }] : []),
     { name: 'BEAT', share: 0, align: 'right' },
     { name: 'LOSS', share: 0, align: 'right', paint: (text) => (/[1-9]/.test(text) ? colors.yellow(text) : text) },
     ...(isWide ? [{ name: 'JITTER', share: 0, align: 'right' as const }] : []),
     {
-      name: 'DOES',
+      name: 'ROLES',
       share: 3,
       paint: (text) => (/^(silent|left)/.test(text) ? colors.yellow(text) : colors.green(text)),
     },
@@ -75,8 +75,8 @@ function machineLines(heard: Heard, { width, height, colors, now }: ScreenOption
   ]);
   const more = all.length - shown.length;
   return [
-    ...(all.length > 0 ? table(columns, rows, { width, colors }) : [colors.dim('no machine was heard yet')]),
-    ...(more > 0 ? [colors.dim(`and ${plural(more, 'more machine')}`)] : []),
+    ...(all.length > 0 ? table(columns, rows, { width, colors }) : [colors.dim('No computers seen yet')]),
+    ...(more > 0 ? [colors.dim(`and ${plural(more, 'more computer')}`)] : []),
   ];
 }
 
@@ -89,7 +89,7 @@ function dutiesText(machine: Machine, now: WallClock): string {
   if (machine.hasLeft) return 'left';
   const silentMs = now - machine.heardAt;
   if (machine.periodMs > 0 && silentMs > SILENT_PERIODS * machine.periodMs) return `silent for ${formatAge(silentMs)}`;
-  return [...(machine.coordinates ? ['coordinates'] : []), ...machine.roles].join(', ');
+  return [...(machine.coordinates ? ['coordinator'] : []), ...machine.roles].join(', ');
 }
 
 function tabLine({ tab, frozen, all, find, lists }: View, { width, colors }: ScreenOptions): string {
@@ -104,7 +104,7 @@ function tabLine({ tab, frozen, all, find, lists }: View, { width, colors }: Scr
   const notes = [
     ...(frozen ? ['paused'] : []),
     ...(all && tab === 'messages' ? ['all'] : []),
-    ...(find ? [`with '${find}'`] : []),
+    ...(find ? [`matching '${find}'`] : []),
   ];
   const used = widthOf(texts.join(gap)) + gap.length;
   const note = notes.join(', ');
@@ -112,9 +112,13 @@ function tabLine({ tab, frozen, all, find, lists }: View, { width, colors }: Scr
 }
 
 function keyLine({ isTyping, find, frozen, all }: View, { width, colors }: ScreenOptions): string {
-  if (isTyping) return fit(`find: ${find}_   Enter keeps it, Esc ends it`, width).trimEnd();
-  const text = [`q quit`, frozen ? 'space go on' : 'space pause', all ? 'a less' : 'a all', '/ find', '↑↓ scroll'].join(
-    '  ',
-  );
+  if (isTyping) return fit(`Find: ${find}_   Enter to apply, Esc to clear`, width).trimEnd();
+  const text = [
+    `q quit`,
+    frozen ? 'space resume' : 'space pause',
+    all ? 'a less' : 'a all',
+    '/ find',
+    '↑↓ scroll',
+  ].join('  ');
   return colors.dim(fit(text, width).trimEnd());
 }

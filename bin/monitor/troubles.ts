@@ -15,22 +15,22 @@ export interface Trouble {
 }
 
 const REASONS: Readonly<Record<DropReason, string>> = {
-  foreign: 'not from a spotify-peer',
-  version: 'another version of the protocol',
-  oversized: 'longer than any of ours',
-  cut: 'cut short',
-  forged: 'altered, or written without the key',
-  replayed: 'a copy: came by another interface, or was sent again',
-  own: 'our own',
+  foreign: 'not from spotify-peer',
+  version: 'different protocol version',
+  oversized: 'too large',
+  cut: 'truncated',
+  forged: 'tampered with, or sent without the network key',
+  replayed: 'duplicate: received on another interface, or resent',
+  own: 'sent by this computer',
 };
 
 /** @returns undefined for what can be read */
 export function whyUnread(said: Said): string | undefined {
   if (said.kind === 'malformed') return `malformed: ${said.why}`;
-  if (said.kind === 'unknown') return 'a message of another version';
+  if (said.kind === 'unknown') return 'message from another version';
   if (said.kind !== 'dropped') return undefined;
   const { reason, version, elsewhere } = said;
-  if (elsewhere) return `from another network (${elsewhere.networkHash}), by machine ${shortId(elsewhere.peer)}`;
+  if (elsewhere) return `from another network (${elsewhere.networkHash}), computer ${shortId(elsewhere.peer)}`;
   return version === undefined ? REASONS[reason] : `${REASONS[reason]}: ${version}`;
 }
 

@@ -51,7 +51,8 @@ export async function watch({
       lines?.missed(count);
     },
   });
-  if (lines && !json) process.stdout.write(`watching network ${network} on ${listening.where()}; Ctrl-C ends\n`);
+  if (lines && !json)
+    process.stdout.write(`Monitoring network ${network} on ${listening.where()}. Press Ctrl-C to stop.\n`);
   const status = (rate: number): string => {
     const notes = [
       ...(missed > 0 ? [`missed ${missed.toLocaleString('en')}`] : []),
@@ -59,7 +60,7 @@ export async function watch({
     ];
     return [...notes, `${rate.toLocaleString('en')}/s`, clockText(Date.now(), 0)].join('  ');
   };
-  const title = (): string => `network ${network} on ${listening.where()}`;
+  const title = (): string => `Network ${network} on ${listening.where()}`;
   const screen = lines ? undefined : new FullScreen({ heard, view, title, status, now: Date.now });
   const ended = screen?.quit ?? new Promise<void>(onStopSignal);
   try {
@@ -70,8 +71,8 @@ export async function watch({
   }
   await recording?.close();
   const lost = lines?.missedInAll ?? missed;
-  if (lost > 0) process.stderr.write(`this monitor was too slow and missed ${plural(lost, 'datagram')}\n`);
+  if (lost > 0) process.stderr.write(`The monitor fell behind and missed ${plural(lost, 'datagram')}\n`);
   if (!recording) return;
-  const slow = recording.missed > 0 ? `; the disk was too slow for ${recording.missed} more` : '';
-  process.stderr.write(`recorded ${plural(recording.count, 'datagram')} in ${printable(record as string)}${slow}\n`);
+  const slow = recording.missed > 0 ? ` (${recording.missed} more dropped because the disk was too slow)` : '';
+  process.stderr.write(`Recorded ${plural(recording.count, 'datagram')} to ${printable(record as string)}${slow}\n`);
 }

@@ -18,6 +18,7 @@ export function wrap(
     const isLast = lines.length === most - 1;
     if (line === '' || isLast) return [...lines, fit([line, ...words.slice(i)].join(' ').trimStart(), width)];
     lines.push(line);
+    if (widthOf(word) > width) return [...lines, fit(words.slice(i).join(' '), width)];
     line = word;
   }
   return [...lines, line];

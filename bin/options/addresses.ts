@@ -17,6 +17,6 @@ export const parsePeer = (text: string): Address => parseAddress(text, PEER_PORT
 /** @throws PeerError BAD_USAGE */
 export function parsePort(text: string): number {
   const port = Number(text);
-  if (!Number.isInteger(port) || port < 0 || port > 65_535) throw new PeerError('BAD_USAGE', `'${text}' is not a port: 0 to 65535`);
+  if (!Number.isInteger(port) || port < 0 || port > 65_535) throw new PeerError('BAD_USAGE', `invalid port '${text}'; use a number from 0 to 65535`);
   return port;
 }

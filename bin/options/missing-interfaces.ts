@@ -6,5 +6,5 @@ import { networkInterfaces } from 'node:os';
 export function missingInterfaces(named: readonly string[], here: readonly string[] = Object.keys(networkInterfaces())): string | undefined {
   const missing = named.filter((name) => !here.includes(name));
   if (missing.length === 0) return undefined;
-  return `no network interface is called ${missing.join(' or ')} now; waiting for it. There ${here.length === 1 ? 'is' : 'are'}: ${here.join(', ') || 'none'}`;
+  return `waiting for network interface ${missing.join(' or ')}, which was not found (available: ${here.join(', ') || 'none'})`;
 }

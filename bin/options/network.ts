@@ -29,7 +29,7 @@ export async function listeningOf(
   const names = chosen ?? running.interfaces ?? [];
   const interfaces = listInterfaces(names);
   if (chosen && interfaces.length === 0) {
-    throw new PeerError('BAD_USAGE', `no interface here is called ${names.join(' or ')} and has an IPv4 address`);
+    throw new PeerError('BAD_USAGE', `no network interface named ${names.join(' or ')} has an IPv4 address`);
   }
   return { group: parseGroup(group ?? running.group ?? `${GROUP_BASE}:${GROUP_PORT}`), names, interfaces };
 }

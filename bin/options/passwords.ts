@@ -27,18 +27,18 @@ export class Passwords {
 
   /** A password that somebody has already. */
   async known(name: string): Promise<string> {
-    return this.#fromStdin ? this.#next() : this.#ask(`Password of ${printable(name)}: `, { isHidden: true });
+    return this.#fromStdin ? this.#next() : this.#ask(`Password for ${printable(name)}: `, { isHidden: true });
   }
 
   /** A new password, which people type twice. */
   async fresh(name: string): Promise<string> {
     if (this.#fromStdin) return this.#next();
     for (;;) {
-      const password = await this.#ask(`New password of ${printable(name)}: `, { isHidden: true });
+      const password = await this.#ask(`New password for ${printable(name)}: `, { isHidden: true });
       if (password.length < PASSWORD_CHARACTERS_MIN)
-        process.stderr.write(`a password has at least ${PASSWORD_CHARACTERS_MIN} characters\n`);
-      else if ((await this.#ask('The same again: ', { isHidden: true })) === password) return password;
-      else process.stderr.write('these were two different passwords\n');
+        process.stderr.write(`The password must be at least ${PASSWORD_CHARACTERS_MIN} characters long.\n`);
+      else if ((await this.#ask('Confirm password: ', { isHidden: true })) === password) return password;
+      else process.stderr.write("The passwords don't match. Try again.\n");
     }
   }
 
@@ -53,7 +53,7 @@ export class Passwords {
 
   async #ask(question: string, { isHidden }: { readonly isHidden: boolean }): Promise<string> {
     if (!process.stdin.isTTY)
-      throw new PeerError('BAD_USAGE', 'a password is typed in a terminal; scripts add --password-stdin');
+      throw new PeerError('BAD_USAGE', "can't prompt for a password without a terminal; use --password-stdin");
     const { terminal } = this.#open();
     terminal.setPrompt(question);
     terminal.prompt();
@@ -68,7 +68,7 @@ export class Passwords {
 
   async #next(): Promise<string> {
     const { value, done } = await this.#open().lines.next();
-    if (done) throw new PeerError('BAD_USAGE', 'a password is missing');
+    if (done) throw new PeerError('BAD_USAGE', 'no password was provided');
     return value;
   }
 

@@ -16,7 +16,7 @@ export interface RuleOptions {
  *  @throws PeerError BAD_USAGE */
 export function rulesFrom({ rule, any = false, order, limit }: RuleOptions): Rules | undefined {
   if (rule === undefined) {
-    if (any || order !== undefined || limit !== undefined) throw new PeerError('BAD_USAGE', '--any, --order and --limit go with --rule');
+    if (any || order !== undefined || limit !== undefined) throw new PeerError('BAD_USAGE', '--any, --order and --limit require --rule');
     return undefined;
   }
   return decodeRules({
@@ -34,7 +34,7 @@ export function rulesLine(value: unknown): string {
     const most = limit === null ? [] : [`at most ${'songs' in limit ? `${limit.songs} songs` : `${limit.percent}%`}`];
     return [ruleWords(rules), orderWords(rules.order), ...most].join('; ');
   } catch {
-    return 'rules of a newer version, which this one cannot follow';
+    return 'These rules need a newer version of spotify-peer';
   }
 }
 

@@ -10,6 +10,6 @@ export function parseRoles(text: string): readonly Role[] {
   if (words.length === 1 && word === 'all') return ROLES;
   if (words.length === 1 && word === 'none') return [];
   const strange = words.find((word) => !isRole(word));
-  if (strange !== undefined) throw new PeerError('BAD_USAGE', `--roles takes ${ROLES.join(', ')} with commas between them, or all, or none; and not '${text.trim()}'`);
+  if (strange !== undefined) throw new PeerError('BAD_USAGE', `invalid value '${text.trim()}' for --roles; use all, none or a comma-separated list of ${ROLES.join(', ')}`);
   return ROLES.filter((role) => words.includes(role));
 }

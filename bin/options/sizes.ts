@@ -15,7 +15,7 @@ export function parseSize(text: string, whole: number): number {
   const unit = match?.[2]?.toLowerCase() ?? '';
   const bytes = unit === '%' ? (number / 100) * whole : number * (UNITS[unit] ?? Number.NaN);
   if (!Number.isFinite(bytes) || (unit === '%' && number > 100) || bytes > Number.MAX_SAFE_INTEGER) {
-    throw new PeerError('BAD_USAGE', `'${text}' is no size; 10GB, 500M and 10% are`);
+    throw new PeerError('BAD_USAGE', `invalid size '${text}'; use a value such as 10GB, 500M or 10%`);
   }
   return Math.floor(bytes);
 }

@@ -6,5 +6,5 @@ import { PeerError } from '../../lib/errors.ts';
 export function wholeNumber(option: string, typed: string, least: number): number {
   const number = typed.trim() === '' ? Number.NaN : Number(typed);
   if (Number.isSafeInteger(number) && number >= least) return number;
-  throw new PeerError('BAD_USAGE', `${option} is a whole number from ${least}, and not '${typed}'`);
+  throw new PeerError('BAD_USAGE', `${option} must be a whole number of at least ${least}, not '${typed}'`);
 }

@@ -16,3 +16,6 @@ async function peersHere(client: Pick<Client, 'status'>): Promise<ReadonlySet<st
   const here = members.filter(({ state }) => state === 'alive' || state === 'suspect');
   return new Set([peer.id, ...here.map(({ id }) => id)]);
 }
+
+/** How a computer's state is shown to people. JSON keeps the protocol's names. */
+export const STATE_LABELS = { alive: 'online', suspect: 'unresponsive', dead: 'offline', left: 'left' } as const;

@@ -5,48 +5,48 @@ import type { HandOverReason } from '../../peer/coordination/grants.ts';
 
 /** @param before name of the former coordinator */
 const ELECTION: Readonly<Record<ElectionReason, (before: string) => string>> = {
-  first: () => 'nobody else did',
-  died: (before) => `${before}'s process has ended`,
-  silent: (before) => `${before} did not answer any more`,
-  left: (before) => `${before} has left`,
-  deaf: (before) => `${before} heard nobody any more`,
-  'stepped-down': (before) => `${before} did no longer`,
-  greater: (before) => `it met ${before}, and has the greater term`,
-  promised: () => 'a greater term than its last had been claimed',
-  slept: () => 'after a sleep',
+  first: () => 'there was no coordinator',
+  died: (before) => `the process on ${before} exited`,
+  silent: (before) => `${before} stopped responding`,
+  left: (before) => `${before} left`,
+  deaf: (before) => `${before} lost contact with the others`,
+  'stepped-down': (before) => `${before} stepped down`,
+  greater: (before) => `it has a higher term than ${before}`,
+  promised: () => 'a higher term had already been claimed',
+  slept: () => 'after waking from sleep',
 };
 
 /** @param holder name of the former holder */
 const HAND_OVER: Readonly<Record<HandOverReason, (holder: string) => string>> = {
-  first: () => 'nobody held it',
-  died: (holder) => `${holder}'s process has ended`,
-  left: (holder) => `${holder} has left`,
-  silent: (holder) => `${holder} did not answer any more`,
-  unheard: (holder) => `${holder} was not heard to hold it`,
-  balance: () => 'so that the work is shared',
+  first: () => 'it was unassigned',
+  died: (holder) => `the process on ${holder} exited`,
+  left: (holder) => `${holder} left`,
+  silent: (holder) => `${holder} stopped responding`,
+  unheard: (holder) => `${holder} did not confirm the role`,
+  balance: () => 'to balance the load',
   apps: (holder) => `music apps cannot log in on ${holder}`,
-  revoked: (holder) => `it was taken back from ${holder}`,
+  revoked: (holder) => `it was revoked from ${holder}`,
   leaving: (holder) => `${holder} is leaving`,
-  failed: (holder) => `it failed again and again on ${holder}`,
-  expired: (holder) => `the lease of ${holder} had run out`,
-  unable: (holder) => `${holder} may not hold it any more`,
-  superseded: () => 'it was granted anew meanwhile',
+  failed: (holder) => `it kept failing on ${holder}`,
+  expired: (holder) => `the lease expired on ${holder}`,
+  unable: (holder) => `${holder} is no longer eligible`,
+  superseded: () => 'it had been reassigned',
 };
 
 const wordsOf = (table: Readonly<Record<string, (name: string) => string>>, reason: string, name: string): string =>
   Object.hasOwn(table, reason) ? (table[reason] as (name: string) => string)(name) : reason;
 
 /** The reason after `kitchen coordinates now: `. */
-export const electionWords = (reason: string, before: string | undefined): string => wordsOf(ELECTION, reason, before ?? 'the one before');
+export const electionWords = (reason: string, before: string | undefined): string => wordsOf(ELECTION, reason, before ?? 'the previous coordinator');
 
 /** The reason after `users passed from study to attic: `. */
-export const handOverWords = (why: string, holder: string | undefined): string => wordsOf(HAND_OVER, why, holder ?? 'its holder');
+export const handOverWords = (why: string, holder: string | undefined): string => wordsOf(HAND_OVER, why, holder ?? 'the previous holder');
 
 /** 'users passed from study to attic', 'users and music went to attic', 'users went to attic again'. */
 export function passedWords(roles: readonly string[], { from, to, again = false }: { readonly from: string | undefined; readonly to: string; readonly again?: boolean }): string {
   const what = listed(roles);
-  if (again) return `${what} went to ${to} again`;
-  return from === undefined ? `${what} went to ${to}` : `${what} passed from ${from} to ${to}`;
+  if (again) return `${what} reassigned to ${to}`;
+  return from === undefined ? `${what} assigned to ${to}` : `${what} moved from ${from} to ${to}`;
 }
 
 /** 'gateway', 'gateway and users', 'gateway, users and music'. */

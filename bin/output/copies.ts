@@ -12,7 +12,7 @@ const SONGS_SHOWN = 20;
 
 type Counted = NonNullable<StatusJson['copies']>;
 
-const machines = (count: number): string => plural(count, 'machine');
+const machines = (count: number): string => plural(count, 'computer');
 
 /** '180 songs on 2 machines, 20 on 1' */
 function songsByMachines({ songs }: Pick<Counted, 'songs'>): string {
@@ -30,7 +30,7 @@ export function copiesLines({ wanted, songs, toDo, missing }: Counted, colors: C
   const more = enough.some(({ machines }) => machines > wanted) ? ' or more' : '';
   const left = [
     ...(toDo > 0 ? [colors.cyan(`${toDo.toLocaleString('en')} to copy`)] : []),
-    ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} on no machine that is here`)] : []),
+    ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
   return [
     on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
@@ -51,25 +51,25 @@ function songLines({ songs, total }: { readonly songs: readonly Song[]; readonly
   return total > shown.length ? [...shown, `  … and ${(total - shown.length).toLocaleString('en')} more`] : shown;
 }
 
-const BEFORE_IT_GOES = `others may still drop what they have of it: before it is switched off for good, run there: ${program} leave`;
+const BEFORE_IT_GOES = `Other computers may still delete their copies. Before you retire it, run this on it: ${program} leave`;
 
-const unread = (whose: string): string => `the music folders of ${whose} are still being read: what was not read yet is not counted`;
+const unread = (whose: string): string => `The music folders on ${whose} are still being scanned, so some songs may not be counted yet.`;
 
 /** What is not counted of this machine. */
-const unreadHere = ({ scanning }: { readonly scanning: boolean }): string[] => (scanning ? [unread('this machine')] : []);
+const unreadHere = ({ scanning }: { readonly scanning: boolean }): string[] => (scanning ? [unread('this computer')] : []);
 
 function foldersOf(some: LeavingJson['foldersMissing']): string {
   const names = some.map(({ id, name }) => printable(name) || shortId(id)).join(', ');
-  return some.length === 1 ? `a music folder of ${names} is missing` : `music folders of ${names} are missing`;
+  return some.length === 1 ? `A music folder on ${names} is missing` : `Music folders on ${names} are missing`;
 }
 
 /** What is counted, and cannot be played. */
-const outOfReach = ({ foldersMissing }: SafeJson): string[] => (foldersMissing.length === 0 ? [] : [`${foldersOf(foldersMissing)}: what is there nobody can play`]);
+const outOfReach = ({ foldersMissing }: SafeJson): string[] => (foldersMissing.length === 0 ? [] : [`${foldersOf(foldersMissing)}, so the songs stored there can't be played.`]);
 
 /** What is not counted of the machine that was asked about. */
 function unreadThere({ scanning }: NonNullable<SafeJson['vanishing']>, name: string): string[] {
   if (scanning === false) return [];
-  return [scanning ? unread(name) : `${name} does not say whether it has read all of its music folders: what it has not read yet is not counted`];
+  return [scanning ? unread(name) : `${name} doesn't report whether its scan has finished, so some songs may not be counted yet.`];
 }
 
 /** Does nothing vanish with the machine that was asked about, by what is known now and as far as it has told all that it has? Nobody has promised
@@ -82,13 +82,13 @@ export function safeText(safe: SafeJson, name?: string): string {
   if (vanishing && name !== undefined) {
     const shown = printable(name);
     const rest = [...unreadThere(vanishing, shown), ...outOfReach(safe)];
-    if (vanishing.total === 0) return [`by what is known now nothing would vanish with ${shown}`, ...rest, BEFORE_IT_GOES].join('\n');
-    return [`with ${shown} ${plural(vanishing.total, 'song')} would vanish (${formatBytes(vanishing.bytes)}):`, ...songLines(vanishing), ...rest].join('\n');
+    if (vanishing.total === 0) return [`Right now, no songs would be lost without ${shown}.`, ...rest, BEFORE_IT_GOES].join('\n');
+    return [`Without ${shown}, ${plural(vanishing.total, 'song')} would be lost (${formatBytes(vanishing.bytes)}):`, ...songLines(vanishing), ...rest].join('\n');
   }
   const lines = [
     songsByMachines(safe),
-    `wanted: each on ${machines(wanted)}${wanted === 1 ? ', so none is copied' : toDo > 0 ? `; ${toDo.toLocaleString('en')} still to copy` : ', as far as there are machines'}`,
-    ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} on no machine that is here, and cannot be played whole`] : []),
+    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : ', if there are enough computers'}`,
+    ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
     ...outOfReach(safe),
   ];
@@ -96,45 +96,45 @@ export function safeText(safe: SafeJson, name?: string): string {
 }
 
 /** Why others that are here are not relied on. */
-const unreliable = ({ foldersMissing }: LeavingJson): string => (foldersMissing.length === 0 ? '' : `; ${foldersOf(foldersMissing)}, and who cannot read its music confirms nothing`);
+const unreliable = ({ foldersMissing }: LeavingJson): string => (foldersMissing.length === 0 ? '' : `. ${foldersOf(foldersMissing)}, and a computer that can't read its music can't confirm copies`);
 
 /** What is left to be done before a machine can be switched off. */
 export function leavingText(leaving: LeavingJson): string {
   const { total, bytes, unconfirmed, others, localOnly, underWay, scanning } = leaving;
-  if (isDone(leaving)) return 'everything that this machine has is on others too: it can be switched off';
-  const only = `${plural(total, 'song')} (${formatBytes(bytes)}) ${total === 1 ? 'is' : 'are'} still only here`;
-  if (others === 0) return `no other machine is here, to which anything could go${total > 0 ? `; ${only}` : ''}`;
+  if (isDone(leaving)) return 'Everything on this computer is also on another one. It is safe to switch it off.';
+  const only = `${plural(total, 'song')} (${formatBytes(bytes)}) ${total === 1 ? 'is' : 'are'} still only on this computer`;
+  if (others === 0) return `No other computers are online to copy to${total > 0 ? `. ${only}` : ''}`;
   const why = unreliable(leaving);
-  if (total > 0) return `${only}${underWay > 0 ? `; others are fetching ${underWay.toLocaleString('en')}` : ''}${why}`;
-  if (scanning) return `the music folders here are still being read: what was not read yet may be only here${why}`;
-  if (unconfirmed > 0) return `others have ${plural(unconfirmed, 'song')} of this machine, and have to confirm that they keep ${unconfirmed === 1 ? 'it' : 'them'}${why}`;
-  return `no other machine has all yet that is written here${localOnly > 0 ? `; ${plural(localOnly, 'change')} that people made had reached none at once` : ''}${why}`;
+  if (total > 0) return `${only}${underWay > 0 ? `, ${underWay.toLocaleString('en')} being copied` : ''}${why}`;
+  if (scanning) return `Still scanning the music folders, which may contain songs that are only on this computer${why}`;
+  if (unconfirmed > 0) return `Waiting for other computers to confirm that they will keep ${plural(unconfirmed, 'song')}${why}`;
+  return `Waiting for another computer to sync all changes from this one${localOnly > 0 ? ` (${plural(localOnly, 'change')} initially saved on this computer only)` : ''}${why}`;
 }
 
 /** Why nobody is to wait any longer. @param elsewhere whether it is in another network now */
 export const withdrawnText = ({ elsewhere }: { readonly elsewhere: boolean }): string =>
   elsewhere
-    ? `this machine has gone to another network meanwhile, where it has not said that it leaves; before it is switched off for good, run again: ${program} leave`
-    : `this machine does not say any more that it leaves: somebody ran ${program} leave --cancel, or it was started anew`;
+    ? `This computer has switched to another network, where it is not marked as leaving. Before you retire it, run this again: ${program} leave`
+    : `This computer is no longer marked as leaving. Either it was restarted or someone ran: ${program} leave --cancel`;
 
 /** Why it does not go on. */
 export function stuckText(leaving: LeavingJson): string {
   const why = whyStuck(leaving);
-  return leaving.total > 0 ? [`${why}${unreliable(leaving)}; with this machine would vanish:`, ...songLines(leaving)].join('\n') : why;
+  return leaving.total > 0 ? [`${why}${unreliable(leaving)}. These songs would be lost without this computer:`, ...songLines(leaving)].join('\n') : why;
 }
 
 function whyStuck(leaving: LeavingJson): string {
   const { total, others, silent, busy, underWay, room } = leaving;
-  if (others === 0) return 'no other machine is here';
-  if (silent === others) return `no other machine answers (${others.toLocaleString('en')} ${others === 1 ? 'is' : 'are'} here)`;
-  if (total === 0) return `${leavingText(leaving)}${silent > 0 ? ` (${plural(silent, 'machine')} ${silent === 1 ? 'does' : 'do'} not answer)` : ''}`;
-  if (busy > 0 && busy + silent === others) return 'the other machines play music, and fetch nothing meanwhile';
-  if (!room) return `no other machine${silent + busy > 0 ? ' that answers and does not play music' : ''} has room for more (start one with a larger --cache)`;
-  if (underWay > 0) return 'others are fetching, and none of these songs has come for a while';
-  return 'others have room, and could not fetch these songs (their log says why)';
+  if (others === 0) return 'No other computers are online';
+  if (silent === others) return `No other computers are responding (${others.toLocaleString('en')} online)`;
+  if (total === 0) return `${leavingText(leaving)}${silent > 0 ? ` (${plural(silent, 'computer')} not responding)` : ''}`;
+  if (busy > 0 && busy + silent === others) return "The other computers don't copy songs while they are playing music";
+  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (restart one with a larger --cache)`;
+  if (underWay > 0) return 'Other computers are copying these songs, but none has finished for a while';
+  return "Other computers have space but couldn't copy these songs (check their logs)";
 }
 
-const STATES = { own: 'own file', here: 'here', coming: 'coming', waiting: 'waiting', gone: 'gone' } as const;
+const STATES = { own: 'local file', here: 'downloaded', coming: 'downloading', waiting: 'waiting', gone: 'deleted' } as const;
 
 export function pinsText(pins: readonly PinJson[], { width, colors }: { readonly width: number; readonly colors: Colors }): string {
   const columns: Column[] = [
@@ -143,6 +143,6 @@ export function pinsText(pins: readonly PinJson[], { width, colors }: { readonly
     { name: 'STATE', share: 0 },
     { name: 'ID', share: 0, paint: colors.dim },
   ];
-  const rows = pins.map(({ songId, title, artist, state, reason }) => [title || 'on no machine now', artist || '-', reason ? `${STATES[state]}: ${reason}` : STATES[state], shortId(songId)]);
+  const rows = pins.map(({ songId, title, artist, state, reason }) => [title || '(unavailable)', artist || '-', reason ? `${STATES[state]}: ${reason}` : STATES[state], shortId(songId)]);
   return table(columns, rows, { width, colors }).join('\n');
 }

@@ -13,14 +13,14 @@ export function meshTable(mesh: readonly MeshJson[], look: Look): string[] {
   if (mesh.length === 0) return [];
   const isWide = look.width >= 80;
   const columns = [
-    { name: 'MACHINE', share: 1, paint: look.colors.bold },
+    { name: 'COMPUTER', share: 1, paint: look.colors.bold },
     { name: 'ADDRESS', share: 0 },
-    { name: 'ANSWER', share: 0, align: 'right' as const },
-    { name: 'LOST', share: 0, align: 'right' as const },
+    { name: 'REPLY', share: 0, align: 'right' as const },
+    { name: 'LOSS', share: 0, align: 'right' as const },
     ...(isWide
       ? [
-          { name: 'MULTICAST LOST: THERE', share: 0, align: 'right' as const },
-          { name: 'HERE', share: 0, align: 'right' as const },
+          { name: 'MULTICAST LOSS: OUT', share: 0, align: 'right' as const },
+          { name: 'IN', share: 0, align: 'right' as const },
         ]
       : []),
   ];
@@ -42,20 +42,20 @@ const WIDTH_MAX = 100;
 /** The line where no cause was found. */
 export function healthLine(mesh: readonly MeshJson[]): string {
   const silent = mesh.filter(({ answers }) => !answers).map(({ id, name }) => printable(name || shortId(id)));
-  if (silent.length === 0) return 'Nothing is wrong: all machines hear each other.';
-  const they = silent.length === 1 ? `${silent[0]} does not answer` : `${silent.join(', ')} do not answer`;
-  return `The network is well. ${they}: switched off, or without spotify-peer running.`;
+  if (silent.length === 0) return 'No problems found. All computers can reach each other.';
+  const they = silent.length === 1 ? `${silent[0]} is not responding` : `${silent.join(', ')} are not responding`;
+  return `No network problems found. ${they} (switched off, or not running spotify-peer).`;
 }
 
 /** Each cause with its evidence and what to do, the first to mend in front. */
 export function findingLines(findings: readonly Finding[], { width, colors }: Look): string[] {
   const columns = Math.min(width, WIDTH_MAX);
   return findings.flatMap(({ id, cause, evidence, advice }, i) => [
-    ...(i === 1 ? ['Also:', ''] : []),
+    ...(i === 1 ? ['Other findings:', ''] : []),
     ...wrapped(cause, columns).map((line) => colors.yellow(line)),
     ...wrapped(evidence, columns - INDENT).map((line) => `  ${colors.dim(line)}`),
     ...wrapped(advice, columns - INDENT).map((line) => `  ${line}`),
-    `  ${colors.dim(`more: docs/TROUBLESHOOTING.md#${id}`)}`,
+    `  ${colors.dim(`Learn more: docs/reference/doctor.md#${id}`)}`,
     ...(i < findings.length - 1 ? [''] : []),
   ]);
 }

@@ -9,15 +9,15 @@ import { REGISTERS } from '../../peer/user-data/kinds.ts';
 import { isMaking } from '../../peer/user-data/playlists/playlist.ts';
 import { electionWords, handOverWords, passedWords } from './coordination-words.ts';
 import type { Colors } from './table.ts';
-import { fit, plural, printable } from './text.ts';
+import { fit, printable } from './text.ts';
 
 /** What machines did, and what people decided for a whole network. What people made says its sentence itself. */
 const OF_MACHINES: Readonly<Record<string, Sentence>> = {
-  forget: { needs: ['peer'], words: ({ peer = '' }, { deleted, names }) => `${deleted ? 'remembered' : 'forgot'} ${names.peer(peer)}` },
+  forget: { needs: ['peer'], words: ({ peer = '' }, { deleted, names }) => `${deleted ? 'restored' : 'removed'} the songs from ${names.peer(peer)}` },
   election: {
     needs: ['coordinator', 'reason'],
     words: ({ coordinator = '', reason = '' }, { event, names }) =>
-      `${names.peer(coordinator)} coordinates now, term ${String(event['term'])}: ${electionWords(reason, peerIn(event, 'before', names))}`,
+      `${names.peer(coordinator)} is now the coordinator, term ${String(event['term'])}: ${electionWords(reason, peerIn(event, 'before', names))}`,
   },
   handover: {
     needs: ['role', 'to', 'why'],
@@ -28,7 +28,7 @@ const OF_MACHINES: Readonly<Record<string, Sentence>> = {
   },
   setting: {
     needs: ['setting'],
-    words: (_parts, { event, deleted }) => (deleted ? 'took back how many copies are made' : `wants each song on ${plural(Number(event['copies']), 'machine')}`),
+    words: (_parts, { event, deleted }) => (deleted ? 'reset the number of copies' : `set the number of copies to ${Number(event['copies'])}`),
   },
 };
 

@@ -39,7 +39,7 @@ export async function writeOutput(path: string, { open, suggest }: OutputOptions
     const body = await open();
     await pipeline(body, createWriteStream(aside ?? target), { signal: stop.signal });
     if (aside) await rename(aside, target);
-    if (process.stderr.isTTY) process.stderr.write(`saved ${printable(path)}\n`);
+    if (process.stderr.isTTY) process.stderr.write(`Saved ${printable(path)}\n`);
     return true;
   } catch (cause) {
     if (aside) await unlink(aside).catch(() => undefined);
@@ -60,9 +60,9 @@ const isFolder = (path: string): Promise<boolean> => stat(path).then((found) => 
  *  @throws PeerError BAD_USAGE */
 export async function mayWrite(path: string, suggest: () => Promise<string>): Promise<boolean> {
   const before = await stat(path).catch(() => undefined);
-  if (before?.isDirectory()) throw new PeerError('BAD_USAGE', `${path} is a folder; name a file in it, as ${join(path, await suggest())}`);
+  if (before?.isDirectory()) throw new PeerError('BAD_USAGE', `${path} is a folder; specify a file name, such as ${join(path, await suggest())}`);
   const folder = path.endsWith('/') ? path : dirname(path);
-  if (!before && !(await isFolder(folder))) throw new PeerError('BAD_USAGE', `there is no folder ${folder}; make it first, or name another file`);
+  if (!before && !(await isFolder(folder))) throw new PeerError('BAD_USAGE', `the folder ${folder} does not exist; create it or choose another path`);
   return !before?.isFile() || mayOverwrite(path);
 }
 
@@ -72,11 +72,11 @@ async function mayOverwrite(path: string): Promise<boolean> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const answer = await new Promise<string>((resolve) => {
     terminal.once('close', () => resolve(''));
-    terminal.question(`${path} exists; overwrite it? (y/N) `, resolve);
+    terminal.question(`${path} already exists. Overwrite? (y/N) `, resolve);
   });
   terminal.close();
   if (/^y(es)?$/i.test(answer.trim())) return true;
-  process.stderr.write('nothing was written\n');
+  process.stderr.write('Cancelled. The file was not changed.\n');
   process.exitCode = FAILED;
   return false;
 }

@@ -10,7 +10,7 @@ export function suggestionTable(
   const columns: Column[] = [
     { name: 'TITLE', share: 3, paint: colors.bold },
     { name: 'ARTIST', share: 2 },
-    { name: 'WHY', share: 4 },
+    { name: 'REASON', share: 4 },
     { name: 'ID', share: 0, paint: colors.dim },
   ];
   const rows = suggestions.map(({ song, why }) => [song.title, song.artist, why, shortId(song.id)]);

@@ -1,40 +1,50 @@
 // What status and roles look like in a terminal.
-import { HTTP_PORT_DEFAULT } from '../../lib/api/route.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
 import type { OtherVersionJson, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
 import { program } from '../program.ts';
+import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
+import { exposureNotices } from './exposure.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
-  multicast: 'over multicast',
-  names: 'over names only: multicast does not arrive here',
-  unicast: 'over known addresses only: neither multicast nor names arrive here',
+  multicast: 'using multicast',
+  names: 'using mDNS only (multicast is not getting through)',
+  unicast: 'using known addresses only (multicast and mDNS are not getting through)',
 };
 
 /** One line for a person, in `start` and in `status`. @param own the version that this peer speaks */
 export function otherVersionText({ name, address, version }: Omit<OtherVersionJson, 'peer'>, own: number): string {
   const who = printable(name ? `${name} (${address})` : address);
-  if (version === null) return `${who} speaks another version of the protocol; update the older of the two`;
-  return `${who} speaks version ${version} of the protocol; update ${version < own ? 'it' : `this one, which speaks version ${own}`}`;
+  if (version === null) return `${who} uses a different protocol version; update whichever computer is older`;
+  return `${who} uses protocol version ${version}; update ${version < own ? 'that computer' : `this computer, which uses version ${own}`}`;
 }
 
 /** How far what is here is everywhere: what a person wants to know before switching a machine off. */
 function replicationText({ members, replication }: StatusJson): string {
   const here = members.filter(({ state, apart }) => state === 'alive' && apart == null);
   const inSync = here.filter((member) => member.inSync).length;
-  const coming = replication.behind > 0 ? `; ${plural(replication.behind, 'change')} still to come` : '';
-  if (here.length === 0) return `nobody else of this network is here${coming}`;
-  if (inSync === here.length && coming === '') return `in sync with everybody here (${here.length})`;
-  return `in sync with ${inSync} of ${plural(here.length, 'machine')}${coming}`;
+  const coming = replication.behind > 0 ? `; ${plural(replication.behind, 'change')} pending` : '';
+  if (here.length === 0) return `no other computers online${coming}`;
+  if (inSync === here.length && coming === '') return `in sync with all online computers (${here.length})`;
+  return `in sync with ${inSync} of ${plural(here.length, 'computer')}${coming}`;
 }
+
+/** The progress of a large sync, in `start` and in `status`. */
+export function transferText({ stage, done, total }: NonNullable<StatusJson['replication']['transfer']>): string {
+  const percent = Math.floor((100 * done) / Math.max(1, total));
+  return `${stage} ${done.toLocaleString('en')} of ${plural(total, 'change')} (${percent}%)`;
+}
+
+const whenText = (inMs: number): string => (inMs < 1_000 ? 'now' : `in ${formatAge(inMs)}`);
 
 /** Whoever is in sync has them by now. */
 function localOnlyText({ members, replication: { localOnly = 0 } }: StatusJson): string {
   const spread = members.some(({ state, apart, inSync }) => state === 'alive' && apart == null && inSync);
-  return `${plural(localOnly, 'change')} since the start reached no other machine at once${spread ? '; by now others have them' : ''}`;
+  return `${plural(localOnly, 'change')} since startup initially saved on this computer only${spread ? '; now synced' : ''}`;
 }
 
 /** What listening was like here, and where the music came from. */
@@ -42,18 +52,18 @@ function playbackLines({ playback }: StatusJson, { width, colors }: Pick<Printed
   if (!playback || playback.plays + playback.failures === 0) return [];
   const { plays, failures, firstByteMs: { p50, p99 }, stalls, stalledMs, bytes, wrongChunks, providers } = playback;
   const bad = [
-    ...(stalls > 0 ? [`${plural(stalls, 'stall')} of ${formatSpan(stalledMs)} in sum`] : []),
+    ...(stalls > 0 ? [`${plural(stalls, 'stall')} (${formatSpan(stalledMs)} total)`] : []),
     ...(failures > 0 ? [`${failures.toLocaleString('en')} failed`] : []),
-    ...(wrongChunks > 0 ? [`${plural(wrongChunks, 'wrong chunk')} refused`] : []),
+    ...(wrongChunks > 0 ? [`${plural(wrongChunks, 'corrupt chunk')} rejected`] : []),
   ];
-  const began = p50 === null || p99 === null ? '' : `, sound after ${formatSpan(p50)} (99% within ${formatSpan(p99)})`;
+  const began = p50 === null || p99 === null ? '' : `, median start ${formatSpan(p50)} (99% within ${formatSpan(p99)})`;
   const sum = bytes.own + bytes.cache + bytes.peers;
   const share = (part: number): string => `${Math.round((100 * part) / sum)}%`;
-  const from = `${formatBytes(sum)}: ${share(bytes.own)} own, ${share(bytes.cache)} cached, ${share(bytes.peers)} from others`;
+  const from = `${formatBytes(sum)}: ${share(bytes.own)} local, ${share(bytes.cache)} cached, ${share(bytes.peers)} from others`;
   const rates = providers.map(({ id, name, bytesPerSecond }) => `${shortened(printable(name || shortId(id)), PROVIDER_COLUMNS)} ${formatBytes(bytesPerSecond)}/s`);
   const columns = width - LABEL_COLUMNS - widthOf(from) - 2;
   return [
-    ...(plays === 0 ? [] : [`${plural(plays, 'request')} of players${began}${stalls === 0 ? ', no stalls' : ''}`]),
+    ...(plays === 0 ? [] : [`${plural(plays, 'stream request')}${began}${stalls === 0 ? ', no stalls' : ''}`]),
     ...(bad.length === 0 ? [] : [colors.yellow(bad.join(', '))]),
     ...(sum === 0 ? [] : [rates.length > 0 && columns >= RATES_COLUMNS_LEAST ? `${from}; ${namesThatFit(rates, columns)}` : from]),
   ];
@@ -70,11 +80,11 @@ const NAME_COLUMNS_LEAST = 8;
 const PROVIDER_COLUMNS = 16;
 /** One of these with its rate, and how many more there are. */
 const RATES_COLUMNS_LEAST = 40;
-const NOBODY = 'nobody';
-const WELL = 'well';
+const NOBODY = 'none';
+const WELL = 'healthy';
 /** Beats are three a second: with a younger one all is well, and its age says nothing. */
 const AGE_TOLD_MS = 1_000;
-const NOBODY_COORDINATES: Readonly<Record<string, string>> = { listening: 'nobody is known yet', electing: 'nobody now: one is being elected' };
+const NOBODY_COORDINATES: Readonly<Record<string, string>> = { listening: 'not known yet', electing: 'election in progress' };
 
 interface Printed {
   readonly width: number;
@@ -105,7 +115,7 @@ function roleLines({ coordinator, leases }: StatusJson, { width, colors, nameOf 
 /** With the age of what is said, where that is worth a word. */
 function heard(text: string, ageMs: number, { columns, colors }: { readonly columns: number; readonly colors: Colors }): string {
   if (ageMs <= AGE_TOLD_MS) return shortened(text, columns);
-  return colors.yellow(shortened(`${text}, heard ${formatAge(ageMs)} ago`, columns));
+  return colors.yellow(shortened(`${text}, seen ${formatAge(ageMs)} ago`, columns));
 }
 
 const shortened = (text: string, columns: number): string => (widthOf(text) <= columns ? text : fit(text, columns).trimEnd());
@@ -125,7 +135,7 @@ export function roleTable(roles: readonly RoleJson[], { width, colors }: { reado
   const columns: Column[] = [
     { name: 'ROLE', share: 0 },
     { name: 'HOLDER', share: 1, paint: (text) => (text.trim() === NOBODY ? colors.yellow(text) : colors.bold(text)) },
-    { name: 'SINCE', share: 0 },
+    { name: 'AGE', share: 0 },
     { name: 'SERVICE', share: width >= 60 ? 2 : 1, paint: (text) => (text.trim() === WELL ? colors.green(text) : text.trim() === '-' ? text : colors.red(text)) },
     ...(width >= 80 ? [{ name: 'TOKEN', share: 0, paint: colors.dim }] : []),
   ];
@@ -133,10 +143,10 @@ export function roleTable(roles: readonly RoleJson[], { width, colors }: { reado
     role,
     holder === null ? NOBODY : name || shortId(holder),
     heldMs === null ? '-' : formatAge(heldMs),
-    healthy ? WELL : (why ?? (healthy === null ? '-' : 'not well')),
+    healthy ? WELL : (why ?? (healthy === null ? '-' : 'unhealthy')),
     ...(width >= 80 ? [token ?? '-'] : []),
   ]);
-  const urls = roles.flatMap(({ url }) => (url === undefined ? [] : [`the web page of this network: ${colors.cyan(printable(url))}`]));
+  const urls = roles.flatMap(({ url }) => (url === undefined ? [] : [`Web app: ${colors.cyan(printable(url))}`]));
   return [...table(columns, rows, { width, colors }), ...(urls.length > 0 ? ['', ...urls] : [])].join('\n');
 }
 
@@ -149,36 +159,42 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   const printed: Printed = { width, colors, nameOf };
   const behind = members.filter(({ state, apart, inSync }) => state === 'alive' && apart == null && !inSync).map(({ id }) => nameOf(id));
   const lines = [
-    shown('peer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
-    ...(peer.leaving ? [shown('', colors.yellow(`says that it leaves, and what it has counts no more; it stays with: ${program} leave --cancel`))] : []),
-    shown('network', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('closed')}, ${MODES[network.mode]}`),
-    ...(network.finding ? [shown('', colors.yellow(printable(network.finding.cause))), shown('', `to see what to do: ${program} doctor`)] : []),
+    shown('computer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
+    ...(peer.leaving ? [shown('', colors.yellow(`leaving, so its copies no longer count; to cancel, run: ${program} leave --cancel`))] : []),
+    shown('network', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
+    ...exposureNotices(network).flatMap((notice) => notice.map((line, i) => shown('', i === 0 ? colors.yellow(line) : line))),
+    ...(network.finding ? [shown('', colors.yellow(printable(network.finding.cause))), shown('', `for help, run: ${program} doctor`)] : []),
     shown('coordinator', coordinatorText(status, printed)),
     ...roleLines(status, printed).map((line, i) => shown(i === 0 ? 'roles' : '', line)),
-    ...(gatewayName === null ? [] : [shown('web page', colors.cyan(webAddress(printable(gatewayName))))]),
-    ...(network.appPassword ? [shown('apps', `any name, password ${printable(network.appPassword)}`)] : []),
+    ...(gatewayName === null ? [] : [shown('web app', colors.cyan(webAddress(printable(gatewayName))))]),
+    ...(network.appPassword ? [shown('apps', `any username, password ${printable(network.appPassword)}`)] : []),
     ...(network.appPassword === null && !network.open ? [shown('apps', `${program} user app-password NAME LABEL`)] : []),
-    shown('music', `${plural(catalog.songs, 'song')}, ${plural(catalog.albums, 'album')}, ${plural(catalog.artists, 'artist')}; ${catalog.ownSongs.toLocaleString('en')} from here${catalog.scanning ? colors.cyan(` (${scan})`) : ''}`),
-    ...(catalog.rereading ? [shown('', `reading the tags of ${plural(catalog.rereading, 'known song')} again`)] : []),
-    ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} cannot be shared; status --files says why`)] : []),
-    ...soundLines(status).map((line) => shown('sounds', line)),
+    shown('music', catalog.indexingPercent != null ? colors.cyan(`indexing the library, ${catalog.indexingPercent}%`) : `${plural(catalog.songs, 'song')}, ${plural(catalog.albums, 'album')}, ${plural(catalog.artists, 'artist')}; ${catalog.ownSongs.toLocaleString('en')} local${catalog.scanning ? colors.cyan(` (${scan})`) : ''}`),
+    ...(catalog.rereading ? [shown('', `rereading tags for ${plural(catalog.rereading, 'song')}`)] : []),
+    ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
+    ...soundLines(status).map((line) => shown('analysis', line)),
     ...(status.copies ? copiesLines(status.copies, colors) : status.copies === null ? ['not counted yet'] : []).map((line, i) => shown(i === 0 ? 'copies' : '', line)),
     shown('cache', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)}, ${plural(cache.songs, 'song')}`),
-    ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'played' : '', line)),
-    shown('changes', replicationText(status)),
+    ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'playback' : '', line)),
+    shown('sync', replicationText(status)),
+    ...(replication.transfer ? [shown('', colors.cyan(transferText(replication.transfer)))] : []),
+    ...(replication.failures ?? []).flatMap(({ peer: from, why, attempts, retryInMs }) => [
+      shown('', colors.yellow(`can't sync with ${nameOf(from)}: ${printable(why)}`)),
+      shown('', `${plural(attempts, 'failed attempt')}; retrying ${whenText(retryInMs)}`),
+    ]),
     ...(behind.length === 0 ? [] : [shown('behind', colors.yellow(namesThatFit(behind, width - LABEL_COLUMNS)))]),
     ...(replication.localOnly ? [shown('', localOnlyText(status))] : []),
     ...(network.apart ?? []).map(({ id, peer: with_, name }) =>
-      shown('', colors.yellow(`another network of this name is here (${shortId(id)}, with ${printable(name || shortId(with_))}); to make them one: ${program} network join ${shortId(id)}`)),
+      shown('', colors.yellow(`found another network with the same name (${shortId(id)}, with ${printable(name || shortId(with_))}); to merge them, run: ${program} network join ${shortId(id)}`)),
     ),
     ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
     '',
   ];
-  if (members.length === 0) return [...lines, 'no other peer is known yet'].join('\n');
-  const states = { alive: colors.green, suspect: colors.yellow, dead: colors.red, left: colors.dim };
-  const rows = members.map((member) => [member.name, member.state, member.address, member.roles.join(', ') || '-', conditionOf(member), shortId(member.id)]);
+  if (members.length === 0) return [...lines, 'No other computers found yet'].join('\n');
+  const states = { online: colors.green, unresponsive: colors.yellow, offline: colors.red, left: colors.dim };
+  const rows = members.map((member) => [member.name, STATE_LABELS[member.state], member.address, member.roles.join(', ') || '-', conditionOf(member), shortId(member.id)]);
   const columns: Column[] = [
-    { name: 'PEER', share: 4, paint: colors.bold },
+    { name: 'COMPUTER', share: 4, paint: colors.bold },
     { name: 'STATE', share: 0, paint: (text) => (states[text.trim() as keyof typeof states])(text) },
     { name: 'ADDRESS', share: 5 },
     { name: 'ROLES', share: 2 },
@@ -189,21 +205,21 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
 }
 
 const RESTING = {
-  music: 'waits while music plays',
-  busy: 'waits until this machine is less busy',
-  battery: 'waits until this machine is plugged in',
+  music: 'paused while music is playing',
+  busy: 'paused while this computer is busy',
+  battery: 'paused while on battery',
 } as const;
 
 /** Share of the music whose sound is described. Says nothing once all is. */
 function soundLines({ sounds, catalog }: StatusJson): string[] {
   if (sounds === undefined || (!sounds.working && sounds.described >= catalog.songs)) return [];
-  const missing = sounds.unsupported > 0 ? `; install ffmpeg for ${plural(sounds.unsupported, 'other')}` : '';
-  const doing = sounds.working ? (sounds.resting === null ? ', working' : `, ${RESTING[sounds.resting]}`) : '';
-  return [`${sounds.described.toLocaleString('en')} of ${plural(catalog.songs, 'song')} described${doing}${missing}`];
+  const missing = sounds.unsupported > 0 ? `; install ffmpeg to analyse ${sounds.unsupported.toLocaleString('en')} more` : '';
+  const doing = sounds.working ? (sounds.resting === null ? ', in progress' : `, ${RESTING[sounds.resting]}`) : '';
+  return [`${sounds.described.toLocaleString('en')} of ${plural(catalog.songs, 'song')} analysed${doing}${missing}`];
 }
 
 function conditionOf({ state, apart, inSync, leaving, lastHeardMs }: StatusJson['members'][number]): string {
-  if (state !== 'alive') return `heard ${formatAge(lastHeardMs)} ago`;
+  if (state !== 'alive') return `seen ${formatAge(lastHeardMs)} ago`;
   if (apart != null) return `in network ${shortId(apart)}`;
-  return `${inSync ? 'in sync' : 'catching up'}${leaving ? ', leaves' : ''}`;
+  return `${inSync ? 'in sync' : 'syncing'}${leaving ? ', leaving' : ''}`;
 }

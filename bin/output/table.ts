@@ -78,7 +78,7 @@ export function table(
 
 /** Last line of a list that was cut. */
 export const moreLine = (more: number, one: string, colors: Colors): readonly string[] =>
-  more > 0 ? [colors.dim(`and ${plural(more, `more ${one}`)}; --limit shows more`)] : [];
+  more > 0 ? [colors.dim(`and ${plural(more, `more ${one}`)} (raise --limit)`)] : [];
 
 export interface SongTableOptions extends Look {
   /** Number of songs that match, with those that are not shown. Null if unknown. */
@@ -88,16 +88,21 @@ export interface SongTableOptions extends Look {
 }
 
 /** Stands in the column ON for a song whose machines are all switched off. */
-const OFF = 'off';
+const OFF = 'offline';
 
 export function songTable(songs: readonly SongJson[], { width, colors, total, machines }: SongTableOptions): string {
-  if (songs.length === 0) return 'no song matches';
+  if (songs.length === 0) return 'No songs found';
   const columns: Column[] = [
     { name: 'TITLE', share: 4, paint: colors.bold },
     { name: 'ARTIST', share: 3 },
     ...(width >= 70 ? [{ name: 'ALBUM', share: 3 }] : []),
     { name: 'TIME', share: 0, align: 'right' as const },
-    { name: 'ON', share: 0, align: 'right' as const, paint: (text) => (text.trim() === OFF ? colors.dim(text) : text) },
+    {
+      name: 'COPIES',
+      share: 0,
+      align: 'right' as const,
+      paint: (text) => (text.trim() === OFF ? colors.dim(text) : text),
+    },
     { name: 'ID', share: 0, paint: colors.dim },
   ];
   const rows = songs.map((song, i) => [

@@ -2,7 +2,7 @@
 import type { WrittenJson } from '../../lib/api/fields.ts';
 import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
 import type { RatingJson } from '../../lib/api/ratings.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
+import type { MissingJson, SongJson } from '../../lib/api/songs.ts';
 import type { StarJson } from '../../lib/api/stars.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -13,8 +13,9 @@ import { plural, printable } from './text.ts';
 export const titleOf = ({ artist, title }: Pick<SongJson, 'artist' | 'title'>): string =>
   printable(artist ? `${artist} - ${title}` : title);
 
-/** Title of a song, or its id if no machine has it any more. */
-export const titleOrId = (song: SongJson | null, id: string): string => (song ? titleOf(song) : `song ${shortId(id)}`);
+/** Title of a song, or its id if its tags are unknown. */
+export const titleOrId = (song: Pick<SongJson, 'artist' | 'title'> | null | undefined, id: string): string =>
+  song ? titleOf(song) : `song ${shortId(id)}`;
 
 /** Tells that a change is written: one JSON document for programs, one line for people. A second line warns if no other
  *  machine has the change yet. */
@@ -23,7 +24,8 @@ export function tellWritten<T extends WrittenJson>(
   answer: T,
   line: string,
 ): void {
-  const where = answer.acknowledged === 'local only' ? '(saved on this machine only; no other is reachable)\n' : '';
+  const where =
+    answer.acknowledged === 'local only' ? '(saved on this computer only, because no others are reachable)\n' : '';
   process.stdout.write(json ? `${JSON.stringify(answer)}\n` : `${line}\n${where}`);
 }
 
@@ -31,24 +33,32 @@ export function playlistTable(
   playlists: readonly PlaylistJson[],
   { width, colors, owners }: Look & { readonly owners: boolean },
 ): string {
+  const someRestricted = playlists.some(({ visibility = 'collaborative' }) => visibility !== 'collaborative');
   const columns: Column[] = [
     { name: 'PLAYLIST', share: 3, paint: colors.bold },
     ...(owners ? [{ name: 'OWNER', share: 2 }] : []),
+    ...(someRestricted ? [{ name: 'VISIBILITY', share: 0 }] : []),
     { name: 'SONGS', share: 0, align: 'right' },
     { name: 'ID', share: 0, paint: colors.dim },
   ];
-  const rows = playlists.map(({ id, name, owner, songs }) => [
+  const rows = playlists.map(({ id, name, owner, songs, visibility = '' }) => [
     name,
     ...(owners ? [owner] : []),
+    ...(someRestricted ? [visibility] : []),
     songs.toLocaleString('en'),
     shortId(id),
   ]);
   return table(columns, rows, { width, colors }).join('\n');
 }
 
-export function playlistText({ name, owner, items, rules }: PlaylistPageJson, { width, colors }: Look): string {
-  const title = `${colors.bold(printable(name))}, ${plural(items.length, 'song')}, by ${printable(owner)}`;
-  const head = rules ? `${title}\n${colors.dim(printable(rulesLine(rules)))}` : title;
+export function playlistText(
+  { name, owner, items, rules, comment, visibility = 'collaborative' }: PlaylistPageJson,
+  { width, colors }: Look,
+): string {
+  const restriction = visibility === 'collaborative' ? '' : ` (${visibility})`;
+  const title = `${colors.bold(printable(name))}, ${plural(items.length, 'song')}, by ${printable(owner)}${restriction}`;
+  const notes = [...(comment ? [comment] : []), ...(rules ? [rulesLine(rules)] : [])];
+  const head = [title, ...notes.map((note) => colors.dim(printable(note)))].join('\n');
   return items.length === 0 ? head : [head, numberedSongs(items, { width, colors })].join('\n');
 }
 
@@ -57,11 +67,16 @@ export const starTable = (stars: readonly StarJson[], look: Look): string => num
 export const ratingTable = (ratings: readonly RatingJson[], look: Look): string =>
   numberedSongs(ratings, look, { name: 'RATING', cells: ratings.map(({ rating }) => String(rating)) });
 
-/** Stands for the title of a song that nobody has now. An imported playlist knows the title, which follows MISSING. */
-const GONE = 'not on any machine now';
-const MISSING = 'nobody has';
+/** Stands for the title of a song that nobody has now. Where the title is known, it follows MISSING. */
+const GONE = '(unavailable)';
+const MISSING = '(missing)';
 
-type Place = { readonly songId: string; readonly song: SongJson | null; readonly called?: ItemJson['called'] };
+type Place = {
+  readonly songId: string;
+  readonly song: SongJson | null;
+  readonly called?: ItemJson['called'];
+  readonly missing?: MissingJson;
+};
 
 /** @param first column before the titles. Default: place in the list */
 function numberedSongs(
@@ -83,11 +98,11 @@ function numberedSongs(
     { name: 'TIME', share: 0, align: 'right' },
     { name: 'ID', share: 0, paint: colors.dim },
   ];
-  const rows = places.map(({ songId, song, called }, i) => [
+  const rows = places.map(({ songId, song, missing, called = missing }, i) => [
     first.cells[i] as string,
     song ? song.title : called ? `${MISSING} ${called.title}` : GONE,
     song?.artist || called?.artist || '-',
-    ...(wide ? [song?.album || '-'] : []),
+    ...(wide ? [song?.album || called?.album || '-'] : []),
     song ? formatDuration(song.durationMs) : '-',
     shortId(songId),
   ]);

@@ -39,12 +39,12 @@ export async function heardSongs(
   const wanted = songs.filter(({ id }) => !hidden.has(id));
   const left = songs.length - wanted.length;
   const [only] = songs;
-  if (!only) throw new PeerError('NOT_FOUND', 'there is no song to play');
+  if (!only) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (wanted.length === 0) {
     const what = songs.length === 1 ? titleOf(only) : 'all of these songs';
-    throw new PeerError('NOT_FOUND', printable(`${profile} hides ${what}, or the artist; see: ${program} hide --profile ${profile}`));
+    throw new PeerError('NOT_FOUND', printable(`${profile} has hidden ${what}, or the artist; see: ${program} hide --profile ${profile}`));
   }
-  if (left > 0) process.stderr.write(printable(`left out ${plural(left, 'song')} that ${profile} hides`).concat('\n'));
+  if (left > 0) process.stderr.write(printable(`Skipping ${plural(left, 'song')} hidden by ${profile}`).concat('\n'));
   return shuffle ? shuffled(wanted) : wanted;
 }
 

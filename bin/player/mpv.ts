@@ -6,9 +6,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createConnection, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
+import { type FindNext, MpvPlaylist } from './mpv-playlist.ts';
+import { MpvSocket } from './mpv-socket.ts';
 import type { Listening } from './play-time.ts';
 
 /** Hides mpv's lines about tags and sound cards. Our own line says what is played. */
@@ -19,7 +20,7 @@ export function clearProgress(): void {
   if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
 }
 
-export interface MpvSocket {
+export interface SocketPlace {
   readonly path: string;
   remove(): Promise<void>;
 }
@@ -31,7 +32,7 @@ const RETRIES_MAX = 100;
 
 /** Makes a folder for mpv's socket. The folder is private, since the socket lets anybody run programs through mpv.
  *  @returns undefined if no folder can be made. The song plays all the same. */
-export async function placeForSocket(): Promise<MpvSocket | undefined> {
+export async function placeForSocket(): Promise<SocketPlace | undefined> {
   if (process.platform === 'win32')
     return { path: `\\\\.\\pipe\\spotify-peer-${randomUUID()}`, remove: async () => undefined };
   try {
@@ -43,35 +44,33 @@ export async function placeForSocket(): Promise<MpvSocket | undefined> {
 }
 
 /** Tells `listening` what mpv does, until mpv closes the socket.
- *  @param ended aborts when mpv has ended, which may never have opened its socket */
+ *  @param ended aborts when mpv has ended, which may never have opened its socket
+ *  @param findNext supplies the songs that mpv plays after its first one */
 export async function followMpv(
   path: string,
   listening: Pick<Listening, 'playsAt' | 'ended'>,
   ended: AbortSignal,
+  findNext?: FindNext,
 ): Promise<void> {
   const socket = await connectToMpv(path, ended);
   if (!socket) return;
   socket.unref(); // our process may end before the socket closes
   socket.on('error', () => undefined); // mpv may close the socket before it has read everything
-  ['core-idle', 'speed'].forEach((name, id) =>
-    socket.write(`${JSON.stringify({ command: ['observe_property', id + 1, name] })}\n`),
-  );
   let isIdle = true;
   let speed = 1;
-  for await (const line of createInterface(socket)) {
-    const { event, name, data, reason } = JSON.parse(line) as {
-      event?: string;
-      name?: string;
-      data?: unknown;
-      reason?: string;
-    };
+  const mpv = new MpvSocket(socket, (news) => {
+    const { event, name, data, reason } = news;
+    playlist?.follow(news);
     if (event === 'end-file' && reason !== 'quit' && reason !== 'stop') listening.ended();
-    if (event !== 'property-change') continue;
+    if (event !== 'property-change') return;
     // mpv is idle in a pause, while it seeks, and while it waits for the network
     if (name === 'core-idle') isIdle = data === true;
     else speed = Number(data);
     listening.playsAt(isIdle ? 0 : speed);
-  }
+  });
+  ['core-idle', 'speed'].forEach((name, id) => mpv.send(['observe_property', id + 1, name]));
+  const playlist = findNext && new MpvPlaylist(mpv, findNext);
+  await new Promise((resolve) => socket.once('close', resolve));
 }
 
 /** Waits for mpv to open its socket. @returns undefined if it never does */

@@ -27,7 +27,7 @@ export async function playOn(
     body: { songs: wanted.map(({ id }) => id), index: 0, positionMs: 0, playing: true, devices: [device.id] },
   });
   const what = wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song');
-  process.stdout.write(printable(`${device.called} plays ${what}`).concat('\n'));
+  process.stdout.write(printable(`Playing ${what} on ${device.called}`).concat('\n'));
 }
 
 /** Takes the music that a person heard last to a device. It goes on at the same second.
@@ -37,7 +37,8 @@ export async function takeTo(client: Client, { on, profile }: Omit<PlayOnOptions
   const queues = await client.api('GET /api/queues');
   const own = queues.filter(({ person, song }) => person.toLowerCase() === profile.toLowerCase() && song !== null);
   const queue = own.find(({ playing }) => playing) ?? own[0];
-  if (!queue?.song) throw new PeerError('NOT_FOUND', printable(`${profile} has not played anything yet; name a song`));
+  if (!queue?.song)
+    throw new PeerError('NOT_FOUND', printable(`${profile} hasn't played anything yet; specify a song`));
   await client.api('POST /api/queues/:person/:id', { params: queue, body: { playing: true, devices: [device.id] } });
-  process.stdout.write(printable(`${device.called} plays ${titleOf(queue.song)}`).concat('\n'));
+  process.stdout.write(printable(`Playing ${titleOf(queue.song)} on ${device.called}`).concat('\n'));
 }

@@ -1,4 +1,5 @@
 // Plays songs one after the other. The peer is told which one comes next, so that it is here before this one ends.
+// One mpv plays as many songs in a row as it can, without gaps. Other players are started once for each song.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
 import { systemClock } from '../../lib/time.ts';
@@ -6,9 +7,10 @@ import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { machinesHere } from '../output/availability.ts';
 import { titleOf } from '../output/user-data.ts';
-import { Listening } from './play-time.ts';
+import type { FindNext } from './mpv-playlist.ts';
 import { choosePlayer, play } from './player.ts';
-import type { PlayRecorder } from './record-plays.ts';
+import { type Recorder, SongInPlayer } from './song-in-player.ts';
+import { Upcoming } from './upcoming.ts';
 
 export interface PlaySongsOptions {
   /** Name of the player. */
@@ -16,7 +18,7 @@ export interface PlaySongsOptions {
   /** One file of a single song. */
   readonly file?: string | undefined;
   /** Is told what was played and skipped. */
-  readonly recorder: Pick<PlayRecorder, 'record' | 'tell'>;
+  readonly recorder: Recorder;
 }
 
 /** Failures in a row after which the next song would fail too. */
@@ -35,63 +37,78 @@ export async function playSongs(
     process.stderr.write(`spotify-peer: ${titleOf(song)}: ${why}\n`);
     process.exitCode = FAILED;
   };
-  for await (const [song, next] of withNext(songs)) {
-    if (!(await isHere(client, song))) {
-      leaveOut(song, NO_MACHINE_HAS_IT);
+  const addressOf = async (song: SongJson, next: SongJson | undefined) => {
+    const body = { song: song.id, file: file || undefined, next: next?.id };
+    const { url, expiresMs } = await client.api('POST /api/play', { body });
+    return { url: new URL(url, client.url).href, title: titleOf(song), expiresAt: systemClock.wall() + expiresMs };
+  };
+  const upcoming = new Upcoming(songs);
+  for await (const first of upcoming) {
+    if (!(await isHere(client, first))) {
+      leaveOut(first, NO_MACHINE_HAS_IT);
       continue;
     }
-    const { url } = await client.api('POST /api/play', {
-      body: { song: song.id, file: file || undefined, next: next?.id },
-    });
-    const player = await choosePlayer({ asked, codec: song.codec });
-    process.stdout.write(`playing ${titleOf(song)}\n`);
-    const listening = new Listening({
-      durationMs: song.durationMs,
-      clock: systemClock,
-      record: (kind, listened) => recorder.record(kind, song.id, listened),
-    });
-    recorder.tell(song.id, 'playing');
+    const second = await upcoming.peek(0);
+    let address;
     try {
-      const code = await play(player, { url: new URL(url, client.url).href, title: titleOf(song) }, listening);
+      address = await addressOf(first, second);
+    } catch (error) {
+      if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
+      leaveOut(first, messageOf(error));
+      continue;
+    }
+    const player = await choosePlayer({ asked, codec: first.codec });
+    const current = new SongInPlayer(first, recorder);
+    let hadExpired = false;
+    // A song that cannot be queued gets its own turn in this loop, which tries again and reports why it fails.
+    const findNext: FindNext = async () => {
+      try {
+        const [song, next] = await Promise.all([upcoming.peek(0), upcoming.peek(1)]);
+        if (!song || !(await isHere(client, song))) return undefined;
+        const { url, title, expiresAt } = await addressOf(song, next);
+        const onStart = (): void => {
+          upcoming.skip();
+          current.moveOn(song);
+          hadExpired = systemClock.wall() >= expiresAt;
+          failures = 0;
+          hasPlayed = true;
+        };
+        return { url, title, onStart };
+      } catch {
+        return undefined;
+      }
+    };
+    try {
+      const code = await play(player, address, current, findNext);
       if (code !== 0) {
         process.exitCode = code;
         return;
       }
-      if (next) listening.leave();
+      if (await upcoming.peek(0)) current.leave();
       failures = 0;
       hasPlayed = true;
     } catch (error) {
       if (codeOf(error) !== 'SONG_UNAVAILABLE') throw error;
+      const { song } = current;
+      // After a very long pause, the URL of the queued song is to blame.
+      if (hadExpired) {
+        upcoming.putBack(song);
+        continue;
+      }
       if (!(await isHere(client, song))) {
         leaveOut(song, NO_MACHINE_HAS_IT);
         continue;
       }
       failures += 1;
-      const isLast = failures === FAILURES_MAX || (next === undefined && !hasPlayed);
+      const isLast = failures === FAILURES_MAX || (!hasPlayed && (await upcoming.peek(0)) === undefined);
       const isPlayerToBlame = await isReadable(client, song);
       if (isLast && isPlayerToBlame) throw error;
       leaveOut(song, isPlayerToBlame ? messageOf(error) : NO_MACHINE_HAS_IT);
       if (isLast) return;
     } finally {
-      recorder.tell(song.id, 'stopped');
+      recorder.tell(current.song.id, 'stopped');
     }
   }
-}
-
-/** Each song with the one after it. If that one cannot be had, the last song still plays before the error is told. */
-async function* withNext<T>(songs: Iterable<T> | AsyncIterable<T>): AsyncGenerator<readonly [T, T | undefined]> {
-  let current: T | undefined;
-  let failure: unknown;
-  try {
-    for await (const next of songs) {
-      if (current !== undefined) yield [current, next];
-      current = next;
-    }
-  } catch (error) {
-    failure = error;
-  }
-  if (current !== undefined) yield [current, undefined];
-  if (failure !== undefined) throw failure;
 }
 
 async function isHere(client: Client, { id }: SongJson): Promise<boolean> {
@@ -107,10 +124,10 @@ async function isHere(client: Client, { id }: SongJson): Promise<boolean> {
 /** Tells whether any machine gives the first bytes. A machine still lists the songs of a disk that was unplugged. */
 async function isReadable(client: Client, { id }: SongJson): Promise<boolean> {
   try {
-    (await client.download('GET /api/songs/:id/audio', { params: { id }, query: { original: true } })).destroy();
+    (await client.download('GET /api/songs/:id/audio', { params: { id } })).destroy();
     return true;
   } catch (error) {
-    if (codeOf(error) === 'SONG_UNAVAILABLE') return false;
+    if (['SONG_UNAVAILABLE', 'FILE_CHANGED'].includes(codeOf(error) ?? '')) return false;
     throw error;
   }
 }

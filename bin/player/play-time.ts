@@ -17,6 +17,9 @@ export const TICK_MS: Millis = 1_000;
 /** After a longer time without a tick this process was stopped (Ctrl-Z) or the machine slept, and so did the player. */
 const GAP_MS_MAX: Millis = 5 * TICK_MS;
 
+/** Receives a player's reports while it runs. */
+export type Progress = Pick<Listening, 'playsAt' | 'ended' | 'tick'>;
+
 /** One song in one player. Begins with the player, whose clock counts until the player tells more. */
 export class Listening {
   readonly #durationMs: Millis;

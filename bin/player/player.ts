@@ -8,10 +8,11 @@ import { PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { hasFfplayFailed } from './ffplay.ts';
 import { followPlayer } from './follow-player.ts';
-import type { Listening } from './play-time.ts';
+import type { Progress } from './play-time.ts';
 import { type PlayerName, PLAYERS } from './player-names.ts';
 import { clearProgress, QUIET } from './mpv.ts';
 import { supportedOptions } from './mpv-options.ts';
+import type { FindNext } from './mpv-playlist.ts';
 import { findProgram, installLine, type System, thisSystem } from '../../lib/programs.ts';
 import { printable } from '../output/text.ts';
 
@@ -39,18 +40,18 @@ export async function choosePlayer(
   system: System = thisSystem,
 ): Promise<Player> {
   if (asked !== undefined && !PLAYERS.includes(asked as PlayerName))
-    throw new PeerError('BAD_USAGE', `--player knows ${PLAYERS.join(', ')}`);
+    throw new PeerError('BAD_USAGE', `--player must be one of ${PLAYERS.join(', ')}`);
   if (asked === 'mpg123' && codec !== 'mp3')
-    throw new PeerError('NO_PLAYER', `mpg123 plays MP3 only, and this song is ${codec}; choose mpv or ffplay`);
+    throw new PeerError('NO_PLAYER', `mpg123 only plays MP3, but this song is ${codec}; use mpv or ffplay`);
   for (const name of asked === undefined ? PLAYERS : [asked as PlayerName]) {
     if (name === 'mpg123' && codec !== 'mp3') continue;
     const program = await findProgram(name, system);
     if (program !== undefined) return name === 'mpv' ? mpvAt(program) : { name, program };
   }
   const line = await installLine(system);
-  const missing = asked === undefined ? 'no player found' : `${asked} is not installed`;
+  const missing = asked === undefined ? 'no audio player found' : `${asked} is not installed`;
   const install = line === undefined ? 'install mpv, ffplay (ffmpeg) or mpg123' : `install one with: ${line}`;
-  throw new PeerError('NO_PLAYER', `${missing}; ${install}, or open the web page, or write the song with --output`);
+  throw new PeerError('NO_PLAYER', `${missing}; ${install} (or use the web app, or save the song with --output)`);
 }
 
 export interface PlayerOrder {
@@ -84,10 +85,16 @@ export const playerEnvironment = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
 const SIGNAL_MS: Millis = 50;
 
 /** Plays to the end, while `listening` measures how long.
+ *  @param findNext supplies further songs, if the player is an mpv that we can control. The result is the last one's.
  *  @returns what our process should exit with: 0 played or quit by key, 130 after Ctrl-C
  *  @throws PeerError NO_PLAYER when it cannot run, SONG_UNAVAILABLE when it says that it failed */
-export async function play(player: Player, song: Omit<PlayerOrder, 'socket'>, listening: Listening): Promise<number> {
-  const following = await followPlayer(player.name, listening);
+export async function play(
+  player: Player,
+  song: Omit<PlayerOrder, 'socket'>,
+  listening: Progress,
+  findNext?: FindNext,
+): Promise<number> {
+  const following = await followPlayer(player.name, listening, findNext);
   let child: ChildProcess | undefined;
   let stoppedBy: NodeJS.Signals | undefined;
   // A terminal sends Ctrl-C to both processes. This one stays until the player has put the terminal back in order.
@@ -118,13 +125,13 @@ export async function play(player: Player, song: Omit<PlayerOrder, 'socket'>, li
     if (code !== 0)
       throw new PeerError(
         'SONG_UNAVAILABLE',
-        `${player.name} could not play this (it ended with ${code ?? 'a signal'}); \`spotify-peer play --output FILE\` saves a song instead`,
+        `${player.name} couldn't play this song (${code === null ? 'killed by a signal' : `exit code ${code}`}); to save it instead, use play --output FILE`,
       );
-    if (await failed) throw new PeerError('SONG_UNAVAILABLE', `${player.name} could not play this, or not to its end`);
+    if (await failed) throw new PeerError('SONG_UNAVAILABLE', `${player.name} couldn't play this song to the end`);
     return 0;
   } catch (cause) {
     if (cause instanceof PeerError) throw cause;
-    throw new PeerError('NO_PLAYER', `${player.program} does not run`, { cause });
+    throw new PeerError('NO_PLAYER', `cannot start ${player.program}`, { cause });
   } finally {
     if (player.name === 'mpv') clearProgress();
     await following.end();

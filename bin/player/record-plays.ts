@@ -42,6 +42,6 @@ export class PlayRecorder {
   /** Waits for the last answers. */
   async end(): Promise<void> {
     await Promise.all(this.#asked);
-    if (this.#failure) process.stderr.write(`spotify-peer: not everything that you heard was recorded: ${messageOf(this.#failure)}\n`);
+    if (this.#failure) process.stderr.write(`spotify-peer: some plays couldn't be saved to your listening history: ${messageOf(this.#failure)}\n`);
   }
 }

@@ -82,14 +82,14 @@ export async function findOne<Kind extends keyof Lists>(
 ): Promise<Lists[Kind]> {
   const one = ONE_OF[kind];
   if (isIdOf(kind, words)) return READERS[kind].byId(client, words);
-  if (words.trim() === '') throw new PeerError('BAD_USAGE', `the name of the ${one} is empty`);
+  if (words.trim() === '') throw new PeerError('BAD_USAGE', `the ${one} name is empty`);
   const { best, others } = bestNamed((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
   if (best === undefined) throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'`));
   if (others.length > 0) {
     const named = others.slice(0, OTHERS_NAMED).map(nameAndArtist);
     const more = others.length > named.length ? ` and ${others.length - named.length} more` : '';
     process.stderr.write(
-      `${printable(`took ${nameAndArtist(best)}; '${words}' also fits ${named.join(', ')}${more}`)}\n`,
+      `${printable(`Using ${nameAndArtist(best)}. '${words}' also matches ${named.join(', ')}${more}`)}\n`,
     );
   }
   return best;

@@ -36,10 +36,10 @@ export function findDevice(devices: readonly NamedDevice[], asked: string): Name
   const found = named.length > 0 ? named : devices.filter(isMeant);
   const [device, another] = found;
   if (device === undefined)
-    throw new PeerError('NOT_FOUND', printable(`no device called '${asked}' is on; see: ${program} devices`));
+    throw new PeerError('NOT_FOUND', printable(`no online device is named '${asked}'; see: ${program} devices`));
   if (another) {
     const ids = found.map(({ id }) => shortId(id)).join(', ');
-    throw new PeerError('BAD_USAGE', printable(`several devices are called '${asked}'; give an id instead: ${ids}`));
+    throw new PeerError('BAD_USAGE', printable(`more than one device is named '${asked}'; use an ID instead: ${ids}`));
   }
   return device;
 }

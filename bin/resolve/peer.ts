@@ -3,6 +3,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
+import { STATE_LABELS } from '../output/availability.ts';
 import { printable } from '../output/text.ts';
 
 type Found = Pick<StatusJson['members'][number], 'id' | 'name' | 'state'>;
@@ -15,10 +16,10 @@ const ID_CHARACTERS_LEAST = 4;
 export function findPeer<Peer extends Found>(peers: readonly Peer[], asked: string): Peer {
   const found = peers.filter((peer) => isMeant(peer, asked));
   const [peer, another] = found;
-  if (!peer) throw new PeerError('NOT_FOUND', printable(`no machine is called '${asked}'; status lists them`));
+  if (!peer) throw new PeerError('NOT_FOUND', printable(`no computer is named '${asked}'; use the status command to list them`));
   if (another) {
-    const each = found.map(({ id, name, state }) => `${shortId(id)} (${name}, ${state})`);
-    throw new PeerError('BAD_USAGE', printable(`several machines are called '${asked}'; give an id instead: ${each.join(', ')}`));
+    const each = found.map(({ id, name, state }) => `${shortId(id)} (${name}, ${STATE_LABELS[state]})`);
+    throw new PeerError('BAD_USAGE', printable(`more than one computer is named '${asked}'; use an ID instead: ${each.join(', ')}`));
   }
   return peer;
 }

@@ -29,12 +29,13 @@ export function partPlaylistName(
   const [first, ...others] = named.filter(({ words }) => words.length > 0);
   if (!first) {
     const [whole] = named;
-    if (whole) throw new PeerError('BAD_USAGE', `say which song, as in: ${lineFor({ ...whole, words: ['WORDS'] })}`);
+    if (whole)
+      throw new PeerError('BAD_USAGE', `specify a song, for example: ${lineFor({ ...whole, words: ['SONG'] })}`);
     return undefined;
   }
   if (others.length === 0 || (!isTerminal && first === parted[0])) return first;
   const lines = [first, ...others].map(lineFor);
-  throw new PeerError('BAD_USAGE', `this fits ${lines.length} playlists; type one of: ${lines.join(', or ')}`);
+  throw new PeerError('BAD_USAGE', `this matches ${lines.length} playlists; run one of: ${lines.join(', or ')}`);
 }
 
 const lineFor = ({ name, words }: Parted): string =>

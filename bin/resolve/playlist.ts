@@ -39,22 +39,22 @@ export async function findPlaylistAndWords(
 const readPlaylists = (client: Client): Promise<readonly PlaylistJson[]> => client.api('GET /api/playlists');
 
 function choosePlaylist(all: readonly PlaylistJson[], asked: string, profile: string): PlaylistJson {
-  typedName(asked, { what: "a playlist's name", charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
+  typedName(asked, { what: 'a playlist name', charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
   const fitting = fittingPlaylists(all, asked, profile);
   const [playlist, another] = fitting;
   if (another) {
     const candidates = fitting.map(({ name, owner, id }) => `${name} (${owner}, ${id.slice(0, 12)})`);
     throw new PeerError(
       'BAD_USAGE',
-      printable(`'${asked}' fits several playlists: ${candidates.join(', ')}; give more of an id`),
+      printable(`'${asked}' matches more than one playlist: ${candidates.join(', ')}; use an ID that matches only one`),
     );
   }
   if (playlist) return playlist;
   const ofOthers = all.find((one) => isNamed(one, asked));
   const hint = ofOthers
-    ? `${ofOthers.owner} has one: add --profile '${ofOthers.owner}'`
+    ? `to use ${ofOthers.owner}'s, add --profile '${ofOthers.owner}'`
     : `see: ${program} playlist list (names with spaces need quotes)`;
-  throw new PeerError('NOT_FOUND', printable(`${profile} has no playlist '${asked}'; ${hint}`));
+  throw new PeerError('NOT_FOUND', printable(`${profile} has no playlist named '${asked}'; ${hint}`));
 }
 
 function fittingPlaylists(all: readonly PlaylistJson[], asked: string, profile: string): readonly PlaylistJson[] {
@@ -83,14 +83,14 @@ export function itemAt({ name, items }: PlaylistPageJson, asked: string): ItemJs
   if (item) return item;
   throw new PeerError(
     'NOT_FOUND',
-    printable(`there is no number ${asked} in ${name}, which has ${plural(items.length, 'song')}`),
+    printable(`there is no song at position ${asked} in ${name}, which has ${plural(items.length, 'song')}`),
   );
 }
 
 /** @throws PeerError BAD_USAGE */
 export function numberIn(asked: string): number {
   if (NUMBER.test(asked) && Number(asked) > 0) return Number(asked);
-  throw new PeerError('BAD_USAGE', `'${asked}' is no number in a playlist: 1 is the first song`);
+  throw new PeerError('BAD_USAGE', `invalid position '${asked}'; the first song in a playlist is 1`);
 }
 
 export const nameAndId = ({ name, id }: Pick<PlaylistJson, 'name' | 'id'>): string =>

@@ -20,7 +20,7 @@ export interface Wish {
 export async function songsMeant(client: Client, { words, album, artist, all }: Wish): Promise<readonly SongJson[]> {
   if (album === undefined && artist === undefined) return songsOfWords(client, words, { all });
   if (words.length > 0)
-    throw new PeerError('BAD_USAGE', 'name songs by words or ids, or with --album and --artist, and not both ways');
+    throw new PeerError('BAD_USAGE', "search terms and IDs can't be combined with --album or --artist");
   const person = artist === undefined ? undefined : await findOne(client, 'artists', artist);
   if (album === undefined) return songsOfArtist(client, person as ArtistJson);
   const { id } = await findOne(client, 'albums', album, person ? { artist: person.id } : {});

@@ -27,22 +27,22 @@ export async function chooseSongs(client: Client, words: readonly string[], { al
     const songs = await Promise.all(words.map((word) => songById(client, word)));
     const missing = words.filter((_, i) => songs[i] === undefined);
     if (missing.length === 0) return songs as SongJson[];
-    if (missing.length < words.length) throw new PeerError('NOT_FOUND', `no song, or more than one, has the id ${missing.join(', ')}`);
+    if (missing.length < words.length) throw new PeerError('NOT_FOUND', `song ID not found or ambiguous: ${missing.join(', ')}`);
   }
   const asked = words.join(' ');
   const song = (await songById(client, asked)) ?? (all ? undefined : await songNamed(client, asked));
   const songs = song ? [song] : all ? (await client.search(asked, SONGS_MAX)).songs : [];
-  if (songs.length === 0) throw new PeerError('NOT_FOUND', printable(`no song matches '${asked}'; all songs: ${program} search`));
+  if (songs.length === 0) throw new PeerError('NOT_FOUND', printable(`no song matches '${asked}'; to list all songs, run: ${program} search`));
   return songs;
 }
 
 /** Song that the words name. Other hits are listed on stderr, where no script reads them.
- *  @param among ids of the songs that count. Default: all
+ *  @param among ids of the songs or recordings that count. Default: all
  *  @throws PeerError BAD_USAGE without words, since a search for nothing finds everything */
 export async function songNamed(client: Client, words: string, among?: ReadonlySet<string>): Promise<SongJson | undefined> {
-  if (words.trim() === '') throw new PeerError('BAD_USAGE', 'say words of the song, or its id');
+  if (words.trim() === '') throw new PeerError('BAD_USAGE', 'specify search terms or a song ID');
   const { songs, total } = await client.search(words, among ? SONGS_MAX : CANDIDATES);
-  const found = among ? songs.filter(({ id }) => among.has(id)) : songs;
+  const found = among ? songs.filter(({ id, recordingId = id }) => among.has(id) || among.has(recordingId)) : songs;
   const { best, others, isExact } = bestSong(found, words);
   if (!best) return undefined;
   const count = among || isExact ? others.length : Math.max(others.length, (total ?? 0) - 1);
@@ -62,7 +62,7 @@ function othersText(best: SongJson, others: readonly SongJson[], { words, count 
   const listed = others.slice(0, OTHERS_LISTED);
   const more = count - listed.length;
   const lines = [
-    `took ${titleAndAlbum(best)}; '${words}' also finds:`,
+    `Using ${titleAndAlbum(best)}. '${words}' also matches:`,
     ...listed.map((song) => `  ${shortId(song.id)}  ${titleAndAlbum(song)}`),
     ...(more > 0 ? [`  and ${more.toLocaleString('en')} more`] : []),
   ];
@@ -72,7 +72,7 @@ function othersText(best: SongJson, others: readonly SongJson[], { words, count 
 const titleAndAlbum = (song: SongJson): string => (song.album ? `${titleOf(song)} (${song.album})` : titleOf(song));
 
 /** @returns undefined when it is none, which eight letters from a to f may also be */
-async function songById(client: Client, word: string): Promise<SongJson | undefined> {
+export async function songById(client: Client, word: string): Promise<SongJson | undefined> {
   if (!looksLikeSongId(word)) return undefined;
   try {
     return await client.song(word);

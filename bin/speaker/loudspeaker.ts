@@ -40,6 +40,10 @@ const STEP_MS: Millis = 200;
 const TOLD_STEP_MS: Millis = 2_000;
 /** Time that a device has to tell the house of a new song, before the next one does. */
 const TURN_MS: Millis = 2_000;
+/** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
+const CUT_OFF_SECONDS = 3;
+/** mpv fails on this at once, so the queue moves on as it does after any song that cannot be played. */
+const UNPLAYABLE = 'null://';
 
 type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
@@ -51,6 +55,8 @@ interface Playing {
   readonly next: SongJson | undefined;
   readonly listening: Listening;
   readonly step: KeepInStep;
+  /** How often it was started again after being cut off. */
+  readonly restarts: number;
 }
 
 export class Loudspeaker {
@@ -140,7 +146,7 @@ export class Loudspeaker {
   }
 
   /** Drops news of a song if somebody has chosen another one meanwhile. */
-  #enqueueNews(work: () => Promise<void>): void {
+  #enqueueNews(work: () => Promise<unknown>): void {
     const choice = this.#choices;
     this.#enqueue(async () => {
       if (this.#choices === choice) await work();
@@ -221,8 +227,15 @@ export class Loudspeaker {
 
   async #trackOf(song: SongJson, neighbour?: SongJson): Promise<Track> {
     const { client } = this.#options;
-    const { url } = await client.api('POST /api/play', { body: { song: song.id } });
-    return { url: new URL(url, client.url).href, gainDb: gainOf(song, neighbour) };
+    const gainDb = gainOf(song, neighbour);
+    try {
+      const { url } = await client.api('POST /api/play', { body: { song: song.id } });
+      return { url: new URL(url, client.url).href, gainDb };
+    } catch (error) {
+      if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
+      this.#options.onTrouble(`${song.title}: ${messageOf(error)}`);
+      return { url: UNPLAYABLE, gainDb };
+    }
   }
 
   #begin(queue: WholeQueueJson, index: number, song: SongJson): void {
@@ -239,7 +252,7 @@ export class Loudspeaker {
           .catch(() => undefined);
       },
     });
-    this.#playing = { queue, index, song, next: undefined, listening, step: new KeepInStep() };
+    this.#playing = { queue, index, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
   }
 
   /** Has mpv go on to the next song without a gap. */
@@ -258,12 +271,12 @@ export class Loudspeaker {
 
   #hear(event: MpvEvent): void {
     if (event.kind === 'playing') this.#enqueue(() => this.#tellStart());
-    else if (event.kind === 'next') this.#enqueueNews(() => this.#goOn());
-    else if (event.kind === 'ended') this.#enqueueNews(() => this.#end());
+    else if (event.kind === 'next') this.#enqueueNews(async () => (await this.#restart()) || this.#goOn());
+    else if (event.kind === 'ended') this.#enqueueNews(async () => (await this.#restart()) || this.#end());
     else if (event.kind === 'trouble')
       this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`);
     else if (event.kind === 'mute') {
-      this.#options.onTrouble('mpv finds no sound card; see --sound-card');
+      this.#options.onTrouble('mpv found no audio output; choose one with --sound-card');
       this.#enqueue(async () => {
         await this.#endAlone();
         this.#playing = undefined;
@@ -295,6 +308,22 @@ export class Loudspeaker {
     // The position is a whole number. The rest of it is in the time.
     const placeAtMs = this.#options.now() - (systemClock.now() - atMs) + positionMs - seconds * 1_000 + this.#lateMs;
     return { positionMs, placeAtMs };
+  }
+
+  /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
+   *  new stream gets another one. @returns whether the song plays on */
+  async #restart(): Promise<boolean> {
+    const playing = this.#playing;
+    if (!playing || playing.queue.index !== playing.index) return false;
+    const { queue, song, restarts } = playing;
+    const isCutOff = this.#secondsOf(queue) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
+    if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
+    const track = await this.#trackOf(song);
+    this.#choices += 1;
+    this.#mpv?.play(track, { atSeconds: this.#secondsOf(queue), paused: this.#isPaused });
+    this.#playing = { ...playing, next: undefined, restarts: restarts + 1 };
+    await this.#prepareNext();
+    return true;
   }
 
   async #goOn(): Promise<void> {

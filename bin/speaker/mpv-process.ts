@@ -8,7 +8,7 @@ import { messageOf, PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import { connectToMpv, placeForSocket } from '../player/mpv.ts';
 import { printable } from '../output/text.ts';
-import { type MpvNews, MpvSocket } from './mpv-socket.ts';
+import { type MpvNews, MpvSocket } from '../player/mpv-socket.ts';
 
 /** Print errors and nothing else. With `--no-terminal`, mpv would fail without saying why. */
 const ERRORS_ONLY = ['--msg-level=all=error', '--input-terminal=no'];
@@ -107,7 +107,7 @@ function reasonForExit(child: ChildProcess): Promise<string> {
   return new Promise((resolve) => {
     child.on('error', (error) => resolve(messageOf(error)));
     // Earlier errors do not explain a signal. After a normal exit, wait until all output has been read.
-    child.once('exit', (_code, signal) => signal && resolve(`mpv was ended by ${signal}`));
+    child.once('exit', (_code, signal) => signal && resolve(`mpv was killed by ${signal}`));
     child.once('close', (code) =>
       resolve(`mpv exited with code ${code}${errors.length > 0 ? ` (${errors.join(' ')})` : ''}`),
     );

@@ -1,8 +1,8 @@
 // Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
 import { type Millis, systemClock } from '../../lib/time.ts';
 import { supportedOptions } from '../player/mpv-options.ts';
+import type { MpvNews, MpvSocket } from '../player/mpv-socket.ts';
 import { type MpvProcess, startMpv } from './mpv-process.ts';
-import type { MpvNews, MpvSocket } from './mpv-socket.ts';
 
 export interface Track {
   /** Address at this peer, for any format. */
@@ -207,7 +207,7 @@ export class Mpv {
       this.#set('pause', this.#isPaused);
     } else if (event === 'end-file') {
       this.#over = entry;
-      if (reason === 'error') this.#fail(entry, why ?? 'mpv cannot play it');
+      if (reason === 'error') this.#fail(entry, why ?? "mpv couldn't play it");
     }
   }
 

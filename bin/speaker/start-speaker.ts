@@ -1,7 +1,7 @@
 // Starts the loudspeaker of this machine, beside its peer.
-import { contentId, type DeviceId } from '../../lib/ids.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { Peer } from '../../peer/peer.ts';
+import { speakerIdOf } from '../../peer/playback/open-devices.ts';
 import { Client } from '../client.ts';
 import { findProgram, installLine } from '../../lib/programs.ts';
 import { Loudspeaker } from './loudspeaker.ts';
@@ -33,7 +33,7 @@ export async function startSpeaker(
 ): Promise<() => Promise<void>> {
   const speaker = new Loudspeaker({
     client: await Client.local(data),
-    device: contentId<DeviceId>('device', 'loudspeaker', peer.core.id),
+    device: speakerIdOf(peer.core.id),
     program,
     ...(soundCard !== undefined && { arguments: [`--audio-device=${soundCard}`] }),
     now: () => peer.core.house.time.now(),

@@ -13,7 +13,9 @@ export const passwordForLogs = ({ open }: Pick<Core, 'open'>, password: string):
 
 export const appLogin = (peer: Pick<Core, 'open'>, password: string): string => {
   const shown = passwordForLogs(peer, password);
-  return shown === null ? `any name; the password: ${program} status` : `any name, password ${shown}`;
+  return shown === null
+    ? `any username; to see the password, run: ${program} status`
+    : `any username, password ${shown}`;
 };
 
 /** Tells the password, and each later one, as soon as it lasts. */

@@ -7,7 +7,8 @@ import type { Finding } from '../../peer/doctor/findings.ts';
 import { firewallAdvice } from '../../peer/doctor/firewall.ts';
 import type { Peer } from '../../peer/peer.ts';
 import type { ScanProgress } from '../../storage/scanner/scanner.ts';
-import { otherVersionText } from '../output/status.ts';
+import { type Exposure, exposureNotices } from '../output/exposure.ts';
+import { otherVersionText, transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
@@ -29,6 +30,8 @@ export interface Console {
   ready(peer: Peer, hostName: string): void;
   /** Music apps take this password from now on. */
   apps(peer: Peer, password: string): void;
+  /** Reports a change in the network's exposure, including any that it has at the start. */
+  exposure(exposure: Exposure): void;
   stopping(): void;
 }
 
@@ -38,10 +41,13 @@ const BAR_CHARACTERS = 24;
 const REPEAT_AFTER_MS = 60_000;
 const MDNS_PORT = 5_353;
 
+/** Whether other devices on the current LAN can open the web app. */
+const isShared = ({ isLocalOnly, core }: Peer): boolean => !isLocalOnly && !(core.open && core.lans.isAway);
+
 /** Address of the web page that others on the LAN can open, else one that works here. */
 const lanUrl = (peer: Peer): string => {
   const [address] = peer.addresses;
-  return address && !peer.isLocalOnly ? `http://${address}:${peer.httpPort}` : peer.httpUrl;
+  return address && isShared(peer) ? `http://${address}:${peer.httpPort}` : peer.httpUrl;
 };
 
 export function jsonConsole(): Console {
@@ -50,6 +56,7 @@ export function jsonConsole(): Console {
     log: (event, facts) => print({ event, ...facts }),
     ready: (peer) => print({ event: 'ready', peer: peer.core.id, name: peer.core.name, port: peer.port, http: peer.httpUrl, login: peer.loginLink(), folders: peer.plan.folders, reused: peer.plan.reused }),
     apps: (peer, password) => print({ event: 'apps', appPassword: passwordForLogs(peer.core, password) }),
+    exposure: (exposure) => print({ event: 'exposure', ...exposure }),
     stopping: () => print({ event: 'stopping' }),
   };
 }
@@ -80,29 +87,32 @@ export async function peopleConsole(): Promise<Console> {
   };
   const duties = new DutyLines((lines) => {
     for (const line of lines.handOvers) print(`  ${line}`);
-    if (lines.duties !== undefined) label('duties', lines.duties);
+    if (lines.duties !== undefined) label('roles', lines.duties);
     for (const line of lines.troubles) warn(line);
   });
   const members = new MemberLines(({ sign, text }) => print(`  ${sign === '+' ? colors.green(sign) : colors.dim(sign)} ${text}`));
+  let lastExposure: Exposure = { open: false };
   let met = false;
   let isReady: (peer: Peer) => void;
   const ready = new Promise<Peer>((resolve) => (isReady = resolve));
   let toldScanAt = Number.NEGATIVE_INFINITY;
 
-  const scan = (progress: ScanProgress): void => {
-    if (!progress.scanning) return;
-    if (live) live(`  ${progressBar(progress)}`);
+  const showProgress = (line: string): void => {
+    if (live) live(`  ${line}`);
     else if (performance.now() - toldScanAt > SCAN_LINE_MS) {
       toldScanAt = performance.now();
-      print(`  ${progressBar(progress)}`);
+      print(`  ${line}`);
     }
   };
+  const scan = (progress: ScanProgress): void => void (progress.scanning && showProgress(progressBar(progress)));
 
   return {
     log(event, facts) {
       switch (event) {
         case 'scan':
           return scan(facts as unknown as ScanProgress);
+        case 'indexing':
+          return facts.percent === null ? live?.clear() : showProgress(`indexing the library, ${facts.percent as number}%`);
         case 'scanned':
           live?.clear();
           if (facts.songs === 0) void ready.then((peer) => musicOfOthers(peer.core, { folders: peer.plan.folders, tell: (text) => label('music', text) }));
@@ -122,37 +132,37 @@ export async function peopleConsole(): Promise<Console> {
           void ready.then((peer) => alone(peer, facts.finding as Finding | null));
           return;
         case 'network':
-          label('network', `now in ${facts.name as string}, ${facts.open ? 'open' : 'closed'}`);
+          label('network', `switched to ${facts.name as string} (${facts.open ? 'open' : 'private'})`);
           return;
         case 'cloned':
-          print(`  another machine runs with a copy of this one's data folder; ${facts.yields ? 'this one' : 'the other'} gets a new identity, and nothing is lost`);
+          print(`  Another computer is using a copy of this data folder. ${facts.yields ? 'This' : 'That'} computer will get a new identity, and no data will be lost.`);
           return;
         case 'apart':
-          print(`  another network of this name is here (${(facts.network as string).slice(0, 8)}); both hold playlists or stars of their own, so nothing passes between them; to make them one: ${program} network join ${(facts.network as string).slice(0, 8)}`);
+          print(`  Found another network with the same name (${(facts.network as string).slice(0, 8)}). The two aren't syncing because each has its own playlists or likes. To merge them, run: ${program} network join ${(facts.network as string).slice(0, 8)}`);
           return;
         case 'adopted':
-          print('  this machine has become part of the network that was here before it');
+          print('  This computer joined the existing network.');
           return;
         case 'returned':
-          print(`  ${plural(facts.operations as number, 'change')} that this machine had made, and its data folder no longer had, came back from the others`);
+          print(`  Recovered ${plural(facts.operations as number, 'change')} from other computers that had gone missing from this data folder.`);
           return;
         case 'store-salvaged':
-          print(`  ${colors.yellow('!')} the disk had lost ${plural(facts.commits as number, 'saved change')}; ${plural(facts.kept as number, 'entry', 'entries')} were kept, and what the others hold comes back`);
+          print(`  ${colors.yellow('!')} ${plural(facts.commits as number, 'saved change')} lost on disk, ${plural(facts.kept as number, 'entry', 'entries')} kept; anything that other computers have will be restored`);
           return;
         case 'came-along':
-          print(`  ${madeText(facts as unknown as Parameters<typeof madeText>[0])} came along from the former network`);
+          print(`  Copied ${madeText(facts as unknown as Parameters<typeof madeText>[0])} from the previous network.`);
           return;
         case 'leap':
-          print(`  ${(facts.origin as string).slice(0, 8)} has a clock that is far ahead of all others; its changes are kept`);
+          print(`  The clock on ${(facts.origin as string).slice(0, 8)} is far ahead of the others. Its changes were kept.`);
           return;
         case 'version':
           print(`  ${colors.yellow('!')} ${otherVersionText(facts as unknown as OtherVersionJson, facts.own as number)}`);
           return;
         case 'liar':
-          print(`  ${(facts.peer as string).slice(0, 8)} sent bytes that are not what they should be; they were fetched elsewhere`);
+          print(`  ${(facts.peer as string).slice(0, 8)} sent corrupt data, which was downloaded from elsewhere instead.`);
           return;
         case 'damaged':
-          warn(`this disk had damaged a cached song (${(facts.payload as string).slice(0, 8)}); the damaged part is fetched again from others`);
+          warn(`a cached song (${(facts.payload as string).slice(0, 8)}) was corrupted on disk; downloading the damaged part again`);
           return;
         case 'trouble':
           warn([facts.what, facts.why].filter(Boolean).join(': '));
@@ -170,17 +180,20 @@ export async function peopleConsole(): Promise<Console> {
           duties.gatewayName(facts as GatewayNameFacts);
           return;
         case 'service':
-          warn(`${facts.reason as string}; ${facts.gaveUp ? 'this machine gives the role back' : 'its service was started anew'}`);
+          warn(`${facts.reason as string}; ${facts.gaveUp ? 'this computer is giving up the role' : 'the service was restarted'}`);
           return;
         case 'insane-term':
-          warn(facts.self ? 'this machine remembered an impossible election; it follows the others now' : `${(facts.name as string) || (facts.peer as string).slice(0, 8)} claims an impossible election; nobody follows it`);
+          warn(facts.self ? 'this computer had saved an invalid election term and is now following the others' : `ignoring an invalid election term from ${(facts.name as string) || (facts.peer as string).slice(0, 8)}`);
           return;
         case 'slept':
-          warn('this machine was asleep; others may have taken over its roles');
+          warn('this computer was asleep; others may have taken over its roles');
           return;
         case 'copy-failed':
           // other copies are tried again in silence, but a person waits for a pinned song
-          if (facts.why === 'pin') warn(`the pinned song ${(facts.song as string).slice(0, 8)} could not be fetched (${facts.reason as string}); it is tried again when another machine comes`);
+          if (facts.why === 'pin') warn(`couldn't download pinned song ${(facts.song as string).slice(0, 8)} (${facts.reason as string}); will retry when another computer comes online`);
+          return;
+        case 'syncing':
+          label('sync', transferText(facts as unknown as Parameters<typeof transferText>[0]));
           return;
         case 'file-changed':
         case 'synced':
@@ -193,19 +206,29 @@ export async function peopleConsole(): Promise<Console> {
       const url = lanUrl(peer);
       print(`${colors.bold('spotify-peer')} ${version} on ${colors.bold(printable(peer.core.name))}`);
       for (const [heading, text] of planLines(peer.plan)) label(heading, text);
-      if (peer.core.open) label('network', `${peer.networkName}, ${colors.yellow('open')}: everybody on this LAN can take part; to close it: ${program} network close`);
-      else label('network', `${peer.networkName}, ${colors.green('closed')}; its code: ${program} network show`);
-      const isOnLan = !peer.isLocalOnly && peer.addresses.length > 0;
-      label('listen', `${colors.cyan(url)}${isOnLan ? ` or http://${hostName}:${peer.httpPort}` : ''}`);
-      if (peer.addresses.length === 0) label('', 'this machine has no network now; the others are found when it has one');
+      if (peer.core.open) label('network', `${peer.networkName} (${colors.yellow('open')} to anyone on ${peer.core.lans.isAway ? 'your home' : 'the local'} network); to make it private, run: ${program} network close`);
+      else label('network', `${peer.networkName} (${colors.green('private')}); to see the join code, run: ${program} network show`);
+      const isOnLan = isShared(peer) && peer.addresses.length > 0;
+      label('web app', `${colors.cyan(url)}${isOnLan ? ` or http://${hostName}:${peer.httpPort}` : ''}`);
+      if (peer.addresses.length === 0) label('', 'no network connection; other computers will be found once this one is connected');
       const where = peer.core.open ? (peer.networkName === 'home' ? '' : `--network ${peer.networkName}`) : '--network-key -';
-      label('next', `on the next machine${isClone ? ', in its clone' : ''}: ${startLine(where)}`);
+      label('next', `to add a computer, run this ${isClone ? 'in its clone of the repository' : 'on it'}: ${startLine(where)}`);
       if (terminal && isOnLan) print(`\n${terminal[1].renderUnicodeCompact(url)}\n`);
       for (const line of before) print(line);
       isReady(peer);
     },
     apps: (peer, password) => label('apps', appLogin(peer.core, password)),
-    stopping: () => print('  saying goodbye'),
+    exposure(exposure) {
+      const before = new Set(exposureNotices(lastExposure).map(String));
+      for (const [first, ...rest] of exposureNotices(exposure).filter((notice) => !before.has(String(notice)))) {
+        print(`  ${colors.yellow('!')} ${first}`);
+        for (const line of rest) print(`    ${line}`);
+      }
+      const isHome = exposure.lans?.some(({ trusted, vpn }) => trusted && !vpn);
+      if (lastExposure.away && isHome) label('network', 'on a trusted local network; other devices can connect');
+      lastExposure = exposure;
+    },
+    stopping: () => print('  Shutting down...'),
   };
 
   async function alone(peer: Peer, finding: Finding | null): Promise<void> {
@@ -216,9 +239,9 @@ export async function peopleConsole(): Promise<Console> {
     }
     if (met || peer.addresses.length === 0) return;
     const advice = await firewallAdvice({ tcp: [peer.port, peer.httpPort], udp: [peer.groupPort, peer.port, MDNS_PORT] });
-    print('  nobody else was found yet: start another machine on this LAN');
-    if (advice) print(`  if one runs already, let it through the firewall of both:\n    ${advice.line}`);
-    else print(`  if one runs already, this tells why it is not found: ${program} doctor`);
+    print('  No other computers found yet. Start spotify-peer on another computer on this network.');
+    if (advice) print(`  If it is already running, allow it through the firewall on both computers:\n    ${advice.line}`);
+    else print(`  If it is already running, find out what's wrong with: ${program} doctor`);
   }
 }
 
@@ -229,5 +252,5 @@ function progressBar({ filesDone, filesTotal, filesPerSecond, secondsLeft }: Sca
 }
 
 function describeScan({ songs, problems }: { readonly songs: number; readonly problems: number }): string {
-  return `${plural(songs, 'song')} shared${problems > 0 ? `; ${plural(problems, 'file')} could not be (${program} status --files)` : ''}`;
+  return `${plural(songs, 'song')} shared${problems > 0 ? `; ${plural(problems, 'file')} skipped (for details, run: ${program} status --files)` : ''}`;
 }

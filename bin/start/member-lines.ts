@@ -44,20 +44,20 @@ export class MemberLines {
     if (state === 'suspect' || reason === 'refuted') return;
     const wasLeaving = this.#stay(peer);
     const who = nameOf({ peer, name });
-    if (state === 'left') return this.#leave(peer, `${who} has left`);
+    if (state === 'left') return this.#leave(peer, `${who} left`);
     if (state === 'alive') {
-      if (!wasLeaving) this.#greet(peer, `${who} is ${reason === 'joined' ? 'here' : 'back'}`);
+      if (!wasLeaving) this.#greet(peer, `${who} is ${reason === 'joined' ? 'online' : 'back online'}`);
       return;
     }
     this.#greeted.delete(peer);
-    this.#say({ sign: '-', text: `${who} is gone` });
+    this.#say({ sign: '-', text: `${who} is offline` });
   }
 
   moved({ peer, name, open }: MovedFacts): void {
     this.#stay(peer);
     const where = open ? 'the open network' : 'another network';
-    const command = open ? 'open' : `join CODE, with the code that '${program} network show' prints there`;
-    const text = `${nameOf({ peer, name })} belongs to ${where} now; to follow: ${program} network ${command}`;
+    const command = open ? 'open' : `join CODE (get the code from '${program} network show' on that computer)`;
+    const text = `${nameOf({ peer, name })} switched to ${where}; to follow it, run: ${program} network ${command}`;
     this.#say({ sign: '-', text });
   }
 
@@ -85,4 +85,4 @@ export class MemberLines {
 }
 
 const nameOf = ({ peer, name }: Pick<MemberFacts, 'peer' | 'name'>): string =>
-  printable(name || `a peer (${shortId(peer)})`);
+  printable(name || `computer ${shortId(peer)}`);

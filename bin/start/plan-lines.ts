@@ -22,9 +22,12 @@ export function planLines({
   reused,
   settings,
 }: StartPlan): (readonly [heading: string, text: string])[] {
-  const lines: (readonly [string, string])[] = [['shares', folderList(folders)]];
+  const lines: (readonly [string, string])[] = [['sharing', folderList(folders)]];
   if (folderSource === 'inferred') {
-    lines.push(['', `found from the songs you shared before the upgrade; to change them: ${program} start FOLDER...`]);
+    lines.push([
+      '',
+      `detected from the songs you shared before upgrading; to change them, run: ${program} start FOLDER...`,
+    ]);
   }
   if (reused.length > 0) {
     const described: Record<SettingName, string> = {
@@ -38,14 +41,14 @@ export function planLines({
     lines.push(['reusing', `${reused.map((name) => described[name]).join(', ')} (from last time)`]);
     lines.push([
       '',
-      `to clear a setting: ${program} start --reset SETTING (${reused.map((name) => RESET_WORDS[name]).join(', ')})`,
+      `to clear a setting, run: ${program} start --reset SETTING (${reused.map((name) => RESET_WORDS[name]).join(', ')})`,
     ]);
   }
   return lines;
 }
 
 function folderList(folders: readonly string[]): string {
-  if (folders.length === 0) return `no music folder; to share one, press Ctrl-C and type: ${program} start FOLDER`;
+  if (folders.length === 0) return `no music folder; to share one, press Ctrl-C and run: ${program} start FOLDER`;
   const shown = folders.slice(0, FOLDERS_SHOWN_MAX).map((folder) => printable(pathShown(folder)));
   return `${shown.join(', ')}${folders.length > shown.length ? ` and ${folders.length - shown.length} more` : ''}`;
 }

@@ -63,7 +63,7 @@ export const after: After = (ms, then) => {
 const REST_MS = 1_000;
 /** Longer than most vacancies. */
 const VACANT_MS = 5_000;
-const SELF = 'this machine';
+const SELF = 'this computer';
 
 export class DutyLines {
   readonly #say: (lines: Lines) => void;
@@ -115,8 +115,8 @@ export class DutyLines {
   gatewayName({ name, before, foreigner }: GatewayNameFacts): void {
     this.#address = name ? webAddress(name) : undefined;
     if (foreigner !== undefined) {
-      if (!name) this.#troubles.push(`every name that the web page could have is somebody else's here, as of ${foreigner}`);
-      else this.#troubles.push(before ? `${foreigner} is called ${before} too, so the web page has another name` : `${foreigner} has the name that the web page would have otherwise`);
+      if (!name) this.#troubles.push(`no hostname is available for the web app; other devices, such as ${foreigner}, are using them all`);
+      else this.#troubles.push(before ? `${foreigner} is also named ${before}, so the web app has switched to another hostname` : `${foreigner} is already using the web app's usual hostname`);
     }
     this.#arm();
   }
@@ -151,11 +151,11 @@ export class DutyLines {
     const subject = who?.startsWith(SELF) ? 'it' : SELF;
     const parts = [
       ...(who === undefined ? [] : [who]),
-      ...(gained.length === 0 ? [] : [`${subject} holds ${gained.length === ROLES.length ? 'all roles' : listed(gained)}`]),
+      ...(gained.length === 0 ? [] : [`${subject} has ${gained.length === ROLES.length ? 'all roles' : `the ${listed(gained)} ${gained.length === 1 ? 'role' : 'roles'}`}`]),
       ...[...new Set(lost.map((role) => this.#whyDropped.get(role) ?? ''))].map(
-        (why) => `${subject} holds ${listed(lost.filter((role) => this.#whyDropped.get(role) === why))} no more${why ? ` (${handOverWords(why, SELF)})` : ''}`,
+        (why) => `${subject} gave up ${listed(lost.filter((role) => this.#whyDropped.get(role) === why))}${why ? ` (${handOverWords(why, SELF)})` : ''}`,
       ),
-      ...(this.#address === undefined || this.#address === this.#toldAddress ? [] : [`the web page of all is ${this.#address}`]),
+      ...(this.#address === undefined || this.#address === this.#toldAddress ? [] : [`the shared web app address is ${this.#address}`]),
     ];
     return parts.length === 0 ? undefined : printable(parts.join('; '));
   }
@@ -163,10 +163,10 @@ export class DutyLines {
   #coordinatorWords(): string | undefined {
     const [now, before] = [this.#coordinator, this.#told];
     if (now === undefined || now.peer === before?.peer) return undefined;
-    if (now.peer === null) return before ? 'nobody coordinates now' : undefined;
+    if (now.peer === null) return before ? 'there is currently no coordinator' : undefined;
     const nameOf = ({ peer, self, name }: Coordinator): string | undefined => (self ? SELF : peer === null ? undefined : name || shortId(peer));
     const who = nameOf(now) as string;
-    return before && !this.#hasEntered ? `${who} coordinates now (${electionWords(now.reason, nameOf(before))})` : `${who} coordinates`;
+    return before && !this.#hasEntered ? `${who} is now the coordinator (${electionWords(now.reason, nameOf(before))})` : `${who} is the coordinator`;
   }
 
   /** Hand-overs that somebody may want to know of: a role has left the machine that had it. */

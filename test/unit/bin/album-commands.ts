@@ -51,7 +51,7 @@ t.test('lists fit their terminal, and a pipe gets whole names', async (t) => {
   }
   const whole = albumTable(found, lookOf({}));
   t.ok(whole.includes('雨の街'.repeat(20)));
-  t.match(whole, /\nand 2 more albums; --limit shows more$/);
+  t.match(whole, /\nand 2 more albums \(raise --limit\)$/);
   const numbers = (...tracks: TrackJson[]): string[] => albumText({ album: ALBUM, tracks }, { width: 80, colors }).split('\n').slice(2).map((line) => line.trim().split(' ')[0] as string);
   t.same(numbers(track(0, 1), track(1, 0)), ['1', '-']);
   t.same(numbers(track(1, 1), track(2, 1)), ['1-1', '2-1']);
@@ -108,13 +108,13 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   t.match(await does('artists'), /^ARTIST +ALBUMS +SONGS\nBen Arlt +1 +2\nNora Feld +2 +6\n$/);
   t.same((await json('genres')).map(({ name, songs }) => [name, songs]), [['Folk', 2], ['Jazz', 5]]);
 
-  t.match(await does('search', 'gone'), /\nGone .* off  [0-9a-f]{8}\n$/, 'a song whose machine is off');
+  t.match(await does('search', 'gone'), /\nGone .* offline  [0-9a-f]{8}\n$/, 'a song whose machine is off');
   t.match(await does('search', 'encore'), /\nEncore .* 1  [0-9a-f]{8}\n$/);
 
-  const played = (stdout: string): string[] => [...stdout.matchAll(/^playing .* - (.*)$/gm)].map(([, title]) => title as string);
+  const played = (stdout: string): string[] => [...stdout.matchAll(/^Playing .* - (.*)$/gm)].map(([, title]) => title as string);
   const album = await run('play', '--album', 'blue', 'hour', '--data', here.data);
   t.same(played(album.stdout), ['First', 'Second', 'Encore', 'Coda']);
-  t.equal(album.stderr, 'spotify-peer: Nora Feld - Gone: no machine that has it is here now\n');
+  t.equal(album.stderr, 'spotify-peer: Nora Feld - Gone: no computer that has it is online\n');
   t.equal(album.code, 1, 'since one song was left out');
   const asked: (SongId | undefined)[] = [];
   const audio = peer.core.audio.bind(peer.core);
@@ -130,7 +130,7 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   const broken = await run('play', '--album', 'blue', 'hour', '--data', here.data);
   delete process.env['BROKEN'];
   t.same(played(broken.stdout), ['First', 'Second', 'Encore'], 'a player that fails thrice is given no more songs');
-  t.match(broken.stderr, /First: mpv could not play this.*\n.*Second: mpv .*\n.*Gone: no machine.*\nspotify-peer: mpv could not play this \(it ended with 2\); .*--output FILE.*\n$/);
+  t.match(broken.stderr, /First: mpv couldn't play this song.*\n.*Second: mpv .*\n.*Gone: no computer.*\nspotify-peer: mpv couldn't play this song \(exit code 2\); .*--output FILE.*\n$/);
 
   const albums = (await (await peer.core.session()).library.albums({ words: 'hits', order: 'artist', seed: 0, limit: 2, offset: 0 })).albums;
   const [hitsOfBen, hitsOfNora] = albums.map(({ id }) => id) as [string, string];
@@ -143,22 +143,22 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   await does('playlist', 'add', 'road trip', second, old, first);
   t.same(played(await does('playlist', 'play', 'Road', 'trip')), ['Second', 'Old', 'First'], 'a playlist in its order');
   await does('playlist', 'create', 'Whole', 'albums');
-  t.match(await does('playlist', 'add', 'whole', 'albums', '--album', 'hits', '--artist', 'ben', 'arlt'), /^added Ben Arlt - Old to Whole albums\n/);
-  t.match(await does('playlist', 'add', 'Whole albums', '--album', 'blue', 'hour'), /^added 5 songs to Whole albums\n/);
+  t.match(await does('playlist', 'add', 'whole', 'albums', '--album', 'hits', '--artist', 'ben', 'arlt'), /^Added Ben Arlt - Old to Whole albums\n/);
+  t.match(await does('playlist', 'add', 'Whole albums', '--album', 'blue', 'hour'), /^Added 5 songs to Whole albums\n/);
   const added = JSON.parse(await does('playlist', 'show', 'whole', 'albums', '--json')).items.map(({ song }: { song: TrackJson }) => song.title);
   t.same(added, ['Old', 'First', 'Second', 'Gone', 'Encore', 'Coda'], 'albums in their order');
-  t.match(await does('hide', '--artist', 'ben'), /^Ben Arlt is no longer played for /);
+  t.match(await does('hide', '--artist', 'ben'), /^Hid Ben Arlt for /);
   const without = await run('playlist', 'play', 'road trip', '--shuffle', '--data', here.data);
   t.same(played(without.stdout).sort(), ['First', 'Second'], 'nor in any order what its listener hides');
-  t.match(without.stderr, /^left out 1 song that .* hides\n$/);
+  t.match(without.stderr, /^Skipping 1 song hidden by .*\n$/);
   const hidden = await run('play', old, '--data', here.data);
   t.equal(hidden.code, 4);
-  t.match(hidden.stderr, /hides Ben Arlt - Old, or the artist; see: .* hide --profile .*\n$/);
+  t.match(hidden.stderr, /has hidden Ben Arlt - Old, or the artist; see: .* hide --profile .*\n$/);
   await does('unhide', 'ben', 'arlt');
   t.same(played(await does('play', old)), ['Old']);
 
   const either = await run('play', '--album', 'hits', '--data', here.data);
-  t.match(either.stderr, /^took Hits \(Ben Arlt\); 'hits' also fits Hits \(Nora Feld\)\n$/);
+  t.match(either.stderr, /^Using Hits \(Ben Arlt\)\. 'hits' also matches Hits \(Nora Feld\)\n$/);
 
   const endless = spawn(process.execPath, [PROGRAM, 'play', hitsOfNora, old, '--data', here.data], { detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
   let said = '';
@@ -169,17 +169,17 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   t.same(played(said), ['Endless'], 'Ctrl-C ends all');
 
   const cases: readonly [what: string, code: number, says: RegExp, ...args: string[]][] = [
-    ['a song that no machine here has', 1, /^spotify-peer: Nora Feld - Gone: no machine that has it is here now$/m, 'play', 'gone'],
-    ['the same song as a file', 1, /^spotify-peer: Nora Feld - Gone: no machine that has it is here now$/m, 'play', 'gone', '--output', join(here.data, 'gone.flac')],
+    ['a song that no machine here has', 1, /^spotify-peer: Nora Feld - Gone: no computer that has it is online$/m, 'play', 'gone'],
+    ['the same song as a file', 1, /^spotify-peer: Nora Feld - Gone: no computer that has it is online$/m, 'play', 'gone', '--output', join(here.data, 'gone.flac')],
     ['albums that are not there', 4, /no album matches 'zzz'/, 'albums', 'zzz'],
     ['an artist who is not there', 4, /no artist matches 'zzz'/, 'albums', '--artist', 'zzz'],
     ['an order that is none', 2, /Allowed choices are name, artist, newest, year, played, random/, 'albums', '--order', 'loud'],
-    ['a limit that is none', 2, /--limit is a whole number from 1, and not 'all'/, 'genres', '--limit', 'all'],
-    ['an album without a name', 2, /the name of the album is empty/, 'play', '--album', ''],
+    ['a limit that is none', 2, /--limit must be a whole number of at least 1, not 'all'/, 'genres', '--limit', 'all'],
+    ['an album without a name', 2, /the album name is empty/, 'play', '--album', ''],
     ['nothing to play', 2, /missing required argument 'words-or-id'/, 'play'],
-    ['a song and an album', 2, /words or ids, or with --album and --artist/, 'play', 'first', '--album', 'hits'],
-    ['no song for a playlist', 2, /say which song, as in: .* playlist add 'road trip' WORDS$/m, 'playlist', 'add', 'road', 'trip'],
-    ['an album as one file', 2, /--output writes one song, and these are 5/, 'play', '--album', 'blue hour', '--output', 'x'],
+    ['a song and an album', 2, /IDs can't be combined with --album or --artist/, 'play', 'first', '--album', 'hits'],
+    ['no song for a playlist', 2, /specify a song, for example: .* playlist add 'road trip' SONG$/m, 'playlist', 'add', 'road', 'trip'],
+    ['an album as one file', 2, /--output works with only one song, but 5 were selected/, 'play', '--album', 'blue hour', '--output', 'x'],
   ];
   for (const [what, code, says, ...args] of cases) {
     const result = await (args.includes('play') ? run : quickly)(...args, '--data', here.data);
@@ -192,6 +192,6 @@ t.test('albums, artists and genres are listed, and played in their order', { ski
   process.env['BROKEN'] = 'yes';
   const unplugged = await run('play', old, '--data', here.data);
   delete process.env['BROKEN'];
-  t.equal(unplugged.stderr, 'spotify-peer: Ben Arlt - Old: no machine that has it is here now\n', 'no player is to blame');
+  t.equal(unplugged.stderr, 'spotify-peer: Ben Arlt - Old: no computer that has it is online\n', 'no player is to blame');
   t.equal(unplugged.code, 1);
 });

@@ -22,17 +22,17 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
     return stdout;
   };
   const json = async (...args: string[]): Promise<any> => JSON.parse(await does(...args, '--json'));
-  t.match(await does('playlist', 'list'), /^Nora has no playlist yet/);
+  t.match(await does('playlist', 'list'), /^Nora has no playlists yet/);
   const { id, acknowledged } = await json('playlist', 'create', 'Road', 'trip');
   t.match(acknowledged, /^(replicated|local only)$/);
-  t.match(await does('playlist', 'add', 'road TRIP', 'beta'), /^added Somebody - Beta to Road trip$/m);
+  t.match(await does('playlist', 'add', 'road TRIP', 'beta'), /^Added Somebody - Beta to Road trip$/m);
   t.equal((await json('playlist', 'add', id.slice(0, 8), 'somebody', '--all')).items.length, 3);
   t.match(await json('playlist', 'list'), [{ id, name: 'Road trip', owner: 'Nora', songs: 4 }]);
   const titlesOf = async (): Promise<string[]> => (await json('playlist', 'show', 'Road trip')).items.map(({ song }: any) => song.title);
   t.same(await titlesOf(), ['Beta', 'Alpha', 'Beta', 'Gamma']);
   await does('playlist', 'move', 'Road trip', '4', '1');
   t.same(await titlesOf(), ['Gamma', 'Beta', 'Alpha', 'Beta']);
-  t.match(await does('playlist', 'remove', 'Road trip', '2', '4', '2'), /^removed 2 songs/);
+  t.match(await does('playlist', 'remove', 'Road trip', '2', '4', '2'), /^Removed 2 songs/);
   t.same(await titlesOf(), ['Gamma', 'Alpha']);
   t.match(await does('playlist', 'show', 'Road', 'trip'), /^Road trip, 2 songs, by Nora\n#.*\n1 +Gamma .*\n2 +Alpha /);
   await does('playlist', 'rename', 'Road trip', 'Home');
@@ -42,31 +42,31 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
   await does('star', 'alpha');
   await does('star', songs[2] as string);
   t.same((await json('stars')).map(({ song }: any) => song.title), ['Gamma', 'Alpha']);
-  t.match(await does('unstar', 'somebody', 'alpha'), /^removed the star from Somebody - Alpha$/m);
+  t.match(await does('unstar', 'somebody', 'alpha'), /^Unliked Somebody - Alpha$/m);
   t.match(await does('stars'), /^1 +Gamma/m);
-  t.match(await does('rate', '3', 'alpha'), /^rated Somebody - Alpha 3 of 5$/m);
+  t.match(await does('rate', '3', 'alpha'), /^Rated Somebody - Alpha 3 out of 5$/m);
   t.match(await json('rate', '5', 'gamma'), { rating: 5, songs: [songs[2]] });
   t.match(await does('rate'), /^RATING +TITLE .*\n +5 +Gamma .*\n +3 +Alpha /);
-  t.match(await does('rate', '0', 'alpha'), /^took back the rating of Somebody - Alpha$/m);
+  t.match(await does('rate', '0', 'alpha'), /^Removed the rating from Somebody - Alpha$/m);
   t.same((await json('rate')).map(({ rating, song }: any) => [rating, song.title]), [[5, 'Gamma']]);
   await json('playlist', 'create', id.slice(0, 6));
   const cases: readonly [what: string, code: number, says: RegExp, ...args: string[]][] = [
-    ['a name that is taken', 1, /has a playlist Home already/, 'playlist', 'create', 'HOME'],
-    ['a playlist that is not there', 4, /no playlist 'Away'/, 'playlist', 'show', 'Away'],
-    ['what fits two', 2, /fits several playlists: .*Home \(Nora, /, 'playlist', 'show', id.slice(0, 6)],
-    ['a number that is none', 2, /'two' is no number/, 'playlist', 'remove', 'home', 'two'],
-    ['a number beyond the end', 4, /no number 9 in Home, which has 5 songs/, 'playlist', 'remove', 'home', '9'],
-    ['a place beyond the end', 2, /none can become number 9/, 'playlist', 'move', 'home', '1', '9'],
+    ['a name that is taken', 1, /already has a playlist named Home/, 'playlist', 'create', 'HOME'],
+    ['a playlist that is not there', 4, /no playlist named 'Away'/, 'playlist', 'show', 'Away'],
+    ['what fits two', 2, /matches more than one playlist: .*Home \(Nora, /, 'playlist', 'show', id.slice(0, 6)],
+    ['a number that is none', 2, /invalid position 'two'/, 'playlist', 'remove', 'home', 'two'],
+    ['a number beyond the end', 4, /no song at position 9 in Home, which has 5 songs/, 'playlist', 'remove', 'home', '9'],
+    ['a place beyond the end', 2, /can't move to position 9/, 'playlist', 'move', 'home', '1', '9'],
     ['a song that is not there', 4, /no song matches/, 'playlist', 'add', 'home', 'zzzz'],
-    ['a star that is not there', 4, /no starred song of nora/, 'unstar', 'beta'],
-    ['a rating that is none', 2, /a rating from 1 to 5 and then the song, as in: .* rate 4 first bus home/, 'rate', '6', 'beta'],
-    ['a rating of no song', 2, /a rating from 1 to 5 and then the song/, 'rate', '4'],
-    ['a rating that is not there', 4, /no rated song of nora matches 'beta'/, 'rate', '0', 'beta'],
-    ['a command that is none', 2, /^spotify-peer: 'playlist' knows no 'sing', only list, show, .*; see: .*playlist --help$/m, 'playlist', 'sing'],
+    ['a star that is not there', 4, /nora has no liked song/, 'unstar', 'beta'],
+    ['a rating that is none', 2, /a rating from 1 to 5 .* and a song, for example: .* rate 4 please hold/, 'rate', '6', 'beta'],
+    ['a rating of no song', 2, /a rating from 1 to 5 .* and a song/, 'rate', '4'],
+    ['a rating that is not there', 4, /nora has no rated song matching 'beta'/, 'rate', '0', 'beta'],
+    ['a command that is none', 2, /^spotify-peer: unknown command 'sing' for 'playlist'; choose from list, show, .*; see: .*playlist --help$/m, 'playlist', 'sing'],
     ['an argument too many', 2, /too many arguments for 'list'.*; see: .*playlist list --help$/m, 'playlist', 'list', 'all'],
     ['an option typed wrong', 2, /unknown option '--al'; did you mean --all\?$/m, 'playlist', '--al'],
-    ['a name that is empty', 2, /a playlist's name is empty/, 'playlist', 'create', ' '],
-    ['a new name that is empty', 2, /a playlist's name is empty/, 'playlist', 'rename', 'home', ''],
+    ['a name that is empty', 2, /a playlist name is empty/, 'playlist', 'create', ' '],
+    ['a new name that is empty', 2, /a playlist name is empty/, 'playlist', 'rename', 'home', ''],
   ];
   for (const [what, code, says, ...args] of cases) {
     const result = await quickly(...args, '--data', data, '--profile', 'nora');
@@ -74,7 +74,7 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
     t.match(result.stderr, says, what);
     t.equal(result.stderr.trim().split('\n').length, 1, `${what}: one line`);
   }
-  t.match((await quickly('playlist', 'show', 'home', '--data', data, '--profile', 'Ben')).stderr, /Nora has one: add --profile 'Nora'/);
+  t.match((await quickly('playlist', 'show', 'home', '--data', data, '--profile', 'Ben')).stderr, /to use Nora's, add --profile 'Nora'/);
   await does('playlist', 'delete', 'home');
   t.same((await json('playlist', 'list')).length, 1);
 });
@@ -90,24 +90,24 @@ t.test('what cannot work is said in one line, with the code for scripts', async 
   await writeFile(file, '');
   const other = join(music, '../other');
   const cases: readonly [what: string, code: number, says: RegExp, ...args: string[]][] = [
-    ['a second peer on one data folder', 1, /already runs/, 'start', '--data', data],
+    ['a second peer on one data folder', 1, /is already running/, 'start', '--data', data],
     ['a data folder that is a file', 1, /choose another folder with --data/, 'start', '--data', file],
     ['a data folder where no folder can be', 1, /choose another folder with --data/, 'start', '--data', '/proc/self/nowhere'],
-    ['a taken port', 1, /port \d+ is taken.*--port/, 'start', '--data', other, '--port', String(port)],
+    ['a taken port', 1, /port \d+ is in use.*--port/, 'start', '--data', other, '--port', String(port)],
     ['a taken web port', 1, /--http/, 'start', '--data', other, '--http', `0.0.0.0:${port}`],
-    ['a port that is none', 2, /'many' is not a port/, 'start', '--data', other, '--port', 'many'],
+    ['a port that is none', 2, /invalid port 'many'/, 'start', '--data', other, '--port', 'many'],
     ['a group that is no multicast address', 2, /multicast/, 'start', '--data', other, '--group', '10.0.0.1'],
-    ['a cache of no size', 2, /no size/, 'start', '--data', other, '--cache', 'large'],
-    ['a network with an odd name', 2, /a network's name/, 'start', '--data', other, '--network', 'my home!'],
+    ['a cache of no size', 2, /invalid size/, 'start', '--data', other, '--cache', 'large'],
+    ['a network with an odd name', 2, /a network name/, 'start', '--data', other, '--network', 'my home!'],
     ['an unknown command', 2, /unknown command/, 'sing'],
     ['a song that is not there', 4, /no song matches/, 'play', 'nothing', '--data', data],
-    ['a machine that was never here', 4, /no machine/, 'forget', 'nobody', '--data', data],
+    ['a machine that was never here', 4, /no computer is named/, 'forget', 'nobody', '--data', data],
     ['a limit that is none', 2, /--limit/, 'search', '--limit', '0', '--data', data],
     ['a limit of events that is none', 2, /--limit/, 'events', '--limit', 'all', '--data', data],
-    ['a network command that is none', 2, /'network' knows no 'sho', only show, close, open, back, set, join; see/, 'network', 'sho'],
-    ['a network that is not here', 4, /no other network whose id begins with deadbeef/, 'network', 'join', 'deadbeef', '--data', data],
+    ['a network command that is none', 2, /unknown command 'sho' for 'network'; choose from show, close, open, trust, untrust, back, set, join; see/, 'network', 'sho'],
+    ['a network that is not here', 4, /no other network has an ID starting with deadbeef/, 'network', 'join', 'deadbeef', '--data', data],
     ['a wrong code', 2, /code/, 'network', 'join', 'lusab-babad', '--data', data],
-    ['no peer here', 3, /no spotify-peer runs here/, 'login', '--data', other],
+    ['no peer here', 3, /not running on this computer/, 'login', '--data', other],
   ];
   for (const [what, code, says, ...args] of cases) {
     const result = await (args[0] === 'start' ? run : quickly)(...args);

@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { Loudspeaker } from '../../../bin/speaker/loudspeaker.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import type { Wish } from '../../../peer/user-data/queue.ts';
-import { wav } from '../../fixtures/audio.ts';
+import { mp3, wav } from '../../fixtures/audio.ts';
 import { writeScript } from '../../fixtures/mpv.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -20,7 +21,7 @@ const KITCHEN = contentId<DeviceId>('kitchen');
 const PHONE = contentId<DeviceId>('phone');
 const anna = profileNamed('Anna');
 
-t.setTimeout(60_000);
+t.setTimeout(120_000);
 t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, async (t) => {
   const { music, data } = await home(t);
   for (const [i, title] of ['One', 'Two'].entries())
@@ -83,6 +84,45 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   end.abort();
   await ended;
   t.match((await queue()).place, { playing: false }, 'music that nobody hears any more waits');
+});
+
+t.test('a speaker continues with another encoding', { skip: program === '' && 'mpv is not installed' }, async (t) => {
+  const [owned, own] = [await home(t), await home(t)];
+  const song = { seconds: 600, tags: { ...tags('Rain'), track: 1 } };
+  // The WAV is larger than mpv's buffer, so its end cannot have been read when its computer goes offline.
+  await writeFile(join(owned.music, 'rain.wav'), wav(song));
+  await writeFile(join(own.music, 'rain.mp3'), await mp3(song));
+  const owner = await startPeerOf(t, owned);
+  const peer = await startPeerOf(t, own, { cacheBytes: 0 });
+  const isMerged = ([first]: readonly SongJson[]): boolean => first?.versions?.length === 1;
+  const { value: songs } = await until('the song is listed once', SOON_MS, () => songsOf(peer), isMerged);
+  const log = join(own.data, 'mpv.log');
+  const end = new AbortController();
+  const ended = new Loudspeaker({
+    client: await Client.local(own.data),
+    device: KITCHEN,
+    program,
+    // Without a buffer or retries, mpv notices at once that its stream has broken off.
+    arguments: ['--ao=null', `--log-file=${log}`, '--cache=no', '--stream-lavf-o=reconnect=0'],
+    now: () => peer.core.house.time.now(),
+    onTrouble: () => undefined,
+  }).run(end.signal);
+  t.teardown(() => end.abort());
+  const isOn = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
+  await until('the speaker is on', SOON_MS, isOn, Boolean);
+  const wish = (one: Wish): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
+  const decodes = (codec: RegExp) =>
+    until(`${codec}`, SOON_MS, () => readFile(log, 'utf8'), (text) => codec.test(text));
+
+  await wish({ songs: songs.map(({ id }) => id as SongId), playing: true, devices: [KITCHEN] });
+  await decodes(/Selected (codec|decoder): pcm/);
+  await owner.stop();
+  await wish({ positionMs: 500_000 });
+  const { value: logged } = await decodes(/Selected (codec|decoder): mp3/);
+  t.match(logged, /start=5\d\d\./, 'at the same position');
+  t.match((await peer.core.remote.queues())[0], { place: { playing: true } });
+  end.abort();
+  await ended;
 });
 
 t.test('a speaker is listed only while its mpv can run', { skip: program === '' && 'mpv is not installed' }, async (t) => {

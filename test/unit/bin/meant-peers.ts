@@ -17,7 +17,7 @@ t.test('without a peer here a command says which other one it asks', async (t) =
   const h3 = { host: '127.0.0.1', httpPort: kitchen.httpPort, name: 'h3' };
   const client = await Client.any('/nowhere', async () => [{ ...h3, httpPort: 1 }, h3]);
   t.equal((await client.status()).peer.name, 'kitchen');
-  t.same(said().map(({ args }) => args[0]), ['no spotify-peer runs here; asking h3\n']);
+  t.same(said().map(({ args }) => args[0]), ['spotify-peer is not running on this computer. Using h3 instead.\n']);
 });
 
 t.test('of two machines with one name forget takes the one that is gone', async (t) => {
@@ -27,12 +27,12 @@ t.test('of two machines with one name forget takes the one that is gone', async 
   const forgotten: string[] = [];
   replace(t, core, 'status', async () => ({ ...STATUS, members }));
   replace(t, core, 'forget', async (id) => void forgotten.push(id));
-  t.match(await quickly('forget', 'studio', '--data', data), { code: 0, stdout: /^the songs that only studio had are dropped/ });
+  t.match(await quickly('forget', 'studio', '--data', data), { code: 0, stdout: /^Removed the songs that only studio had/ });
   t.same(forgotten, [gone]);
   const other = 'beef5678'.repeat(4);
   members.push({ ...studio, id: other, state: 'left' });
   const both = await quickly('forget', 'studio', '--data', data);
-  t.match(both, { code: 2, stderr: /several machines are called 'studio'; give an id instead: abcd1234 \(studio, dead\), beef5678 \(studio, left\)\n$/ });
+  t.match(both, { code: 2, stderr: /more than one computer is named 'studio'; use an ID instead: abcd1234 \(studio, offline\), beef5678 \(studio, left\)\n$/ });
   const shown = (await quickly('status', '--data', data)).stdout;
   t.match(shown, /studio +left .* beef5678$/m, 'status shows the ids');
   t.match(await quickly('forget', 'beef5678', '--data', data), { code: 0 });

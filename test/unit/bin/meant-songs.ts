@@ -41,16 +41,16 @@ t.test('every command takes the same song, and lists the other hits on stderr', 
   const does = (...args: string[]): ReturnType<typeof quickly> => quickly(...args, '--data', data, '--profile', 'Eva');
   for (const command of ['star', 'hide']) {
     const exact = await does(command, 'rain');
-    t.match(exact, { code: 0, stdout: /Nora - Rain( is |\n)/, stderr: '' }, `${command}: nothing to choose`);
+    t.match(exact, { code: 0, stdout: /Nora - Rain( for |\n)/, stderr: '' }, `${command}: nothing to choose`);
     const { code, stdout, stderr } = await does(command, 'rain ', '--json');
     t.same([code, stderr, JSON.parse(stdout).songs], [0, '', [exactly]], `${command}: the title in full, though it is the last hit`);
     const best = await does(command, 'ra', '--json');
     t.equal(best.code, 0);
     t.same(JSON.parse(best.stdout).songs, [first]);
-    t.match(best.stderr, /^took Nora - Rain dance \(Blue Hour\); 'ra' also finds:\n  [0-9a-f]{8}  Nora - Rain song \(Blue Hour\)\n  [0-9a-f]{8}  Nora - Rain \(Blue Hour\)\n$/);
+    t.match(best.stderr, /^Using Nora - Rain dance \(Blue Hour\)\. 'ra' also matches:\n  [0-9a-f]{8}  Nora - Rain song \(Blue Hour\)\n  [0-9a-f]{8}  Nora - Rain \(Blue Hour\)\n$/);
     t.match(await does(command, 'nothing'), { code: 4, stderr: /no song matches 'nothing'/ });
   }
-  t.match(await does('star', ''), { code: 2, stderr: /say words of the song, or its id/ }, 'a search for nothing finds everything');
-  t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Nora - Rain is / });
-  t.match(await does('unstar', 'ra'), { code: 0, stdout: /^removed the star from / });
+  t.match(await does('star', ''), { code: 2, stderr: /specify search terms or a song ID/ }, 'a search for nothing finds everything');
+  t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Pinned Nora - Rain\. / });
+  t.match(await does('unstar', 'ra'), { code: 0, stdout: /^Unliked / });
 });

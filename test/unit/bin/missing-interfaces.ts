@@ -12,8 +12,8 @@ import { until } from '../../lab/until.ts';
 t.setTimeout(100_000);
 
 t.test('a missing interface is named beside those that there are', async (t) => {
-  t.equal(missingInterfaces(['wlan9'], ['lo', 'eth0']), 'no network interface is called wlan9 now; waiting for it. There are: lo, eth0');
-  t.equal(missingInterfaces(['eth0', 'wlan9'], ['lo', 'eth0']), 'no network interface is called wlan9 now; waiting for it. There are: lo, eth0');
+  t.equal(missingInterfaces(['wlan9'], ['lo', 'eth0']), 'waiting for network interface wlan9, which was not found (available: lo, eth0)');
+  t.equal(missingInterfaces(['eth0', 'wlan9'], ['lo', 'eth0']), 'waiting for network interface wlan9, which was not found (available: lo, eth0)');
   t.equal(missingInterfaces(['eth0'], ['lo', 'eth0']), undefined);
   t.equal(missingInterfaces([], ['lo']), undefined);
 });
@@ -31,7 +31,7 @@ t.test('start says that it waits for a missing interface', async (t) => {
     if (event === 'ready') child.kill('SIGTERM');
   }
   await ended;
-  t.match(troubles, [/^no network interface is called wlan9 now; waiting for it\. There (is|are): /]);
+  t.match(troubles, [/^waiting for network interface wlan9, which was not found \(available: /]);
 });
 
 t.test('a peer whose interface is missing uses no other one, however long its start takes', async (t) => {

@@ -118,8 +118,8 @@ t.test('captures of Wireshark and tcpdump are read, of both byte orders and all 
 t.test('any other file gets one clear line', async (t) => {
   const path = join(t.testdir({ text: 'a text\n', empty: '' }), 'text');
   const reads = (file: string) => (): unknown => [...readCapture(file)];
-  t.throws(reads(path), { code: 'BAD_FILE', message: /cannot replay .*: it is no capture/ });
-  t.throws(reads(join(path, '../empty')), { code: 'BAD_FILE', message: /no capture/ });
+  t.throws(reads(path), { code: 'BAD_FILE', message: /cannot replay .*: not a capture file/ });
+  t.throws(reads(join(path, '../empty')), { code: 'BAD_FILE', message: /not a capture file/ });
   t.throws(reads(join(path, '../none')), { code: 'BAD_FILE', message: /ENOENT/ });
   const { code, stdout, stderr } = await run('monitor', '--replay', path, '--data', t.testdirName);
   t.match({ code, stdout, lines: stderr.split('\n').length }, { code: 1, stdout: '', lines: 2 });
@@ -206,7 +206,10 @@ t.test('no file ends the monitor but with one clear line', async (t) => {
         try {
           return [...readCapture(path)].length <= 3;
         } catch (error) {
-          return codeOf(error) === 'BAD_FILE' && /no capture|damaged at byte|interface of type/.test(String(error));
+          return (
+            codeOf(error) === 'BAD_FILE' &&
+            /not a capture file|corrupt at byte|unsupported link type/.test(String(error))
+          );
         }
       },
     ),

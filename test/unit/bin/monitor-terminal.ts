@@ -51,7 +51,7 @@ async function inTerminal(
   let acted = false;
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     shown += text;
-    if (acted || !shown.includes('at its end')) return;
+    if (acted || !shown.includes('end of file')) return;
     acted = true;
     act(child.stdin, Number(/<(\d+)>/.exec(shown)?.[1]));
   });

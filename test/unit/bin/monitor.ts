@@ -84,8 +84,8 @@ t.test('an election and a hand-over are news once, and not for who has just begu
   ]);
   t.same(newsOf(second.beat({ coordinator: study, term: 5, claims })), []);
   const screen = paint(heard, new View(heard, { all: false })).join('\n');
-  t.match(screen, /study coordinates now, term 5; music passed from kitchen\s+to study/);
-  t.match(screen, /study .* coordinates, music/);
+  t.match(screen, /study is now the coordinator, term 5; music\s+moved\s+from\s+kitchen\s+to\s+study/);
+  t.match(screen, /study .* coordinator, music/);
 });
 
 t.test('operations stand in the order of all machines, and a late one says so', async (t) => {
@@ -128,11 +128,11 @@ t.test('what cannot be read is told with reason and sender', async (t) => {
   heard.hear(datagram(Buffer.from('no dns'), 0, 'names'));
   const why = heard.troubles.all.map(({ from, why }) => `${from} ${why}`).toReversed();
   t.match(why, [
-    '10.99.0.1 altered, or written without the key',
-    /^10\.99\.0\.1 from another network \([0-9a-f]{8}\), by machine [0-9a-f]{8}$/,
-    '10.99.0.1 not from a spotify-peer',
-    '10.99.0.1 another version of the protocol: 9',
-    '10.99.0.1 longer than any of ours',
+    '10.99.0.1 tampered with, or sent without the network key',
+    /^10\.99\.0\.1 from another network \([0-9a-f]{8}\), computer [0-9a-f]{8}$/,
+    '10.99.0.1 not from spotify-peer',
+    '10.99.0.1 different protocol version: 9',
+    '10.99.0.1 too large',
     /malformed/,
   ]);
   t.equal(why.length, 6, 'a copy by another interface is no trouble');
@@ -155,7 +155,7 @@ t.test('names of machines come from mDNS, and its records are told in words', as
   const line = linesFor(heard.names.of)(entry as NonNullable<typeof entry>, 0);
   t.match(
     line,
-    /attic-cccccccc offers _spotify-peer\._tcp; attic-cccccccc is at sp-cccccccc:17784; sp-cccccccc is 10\.99\.0\.3 no more\n$/,
+    /attic-cccccccc offers _spotify-peer\._tcp; attic-cccccccc is at sp-cccccccc:17784; sp-cccccccc is 10\.99\.0\.3 \(withdrawn\)\n$/,
   );
 });
 
@@ -206,7 +206,10 @@ t.test('messages are chosen by machine, place and kind', async (t) => {
     t.ok(shows(options), JSON.stringify(options));
   for (const options of [{ machine: ['study'] }, { in: ['names'] }, { in: ['members'], kind: ['pulse'] }])
     t.notOk(shows(options), JSON.stringify(options));
-  t.throws(() => filterOf({ kind: ['beet'] }, names()), { code: 'BAD_USAGE', message: /'beet', only beat, pulse/ });
+  t.throws(() => filterOf({ kind: ['beet'] }, names()), {
+    code: 'BAD_USAGE',
+    message: /'beet' for --kind; choose from beat, pulse/,
+  });
   t.throws(() => filterOf({ in: ['member'] }, names()), { code: 'BAD_USAGE' });
   t.throws(() => filterOf({ in: ['unicast'] }, names()), { code: 'BAD_USAGE' }, 'live, nobody else is heard there');
   t.doesNotThrow(() => filterOf({ in: ['unicast'], replay: 'evening.pcapng' }, names()));
@@ -301,7 +304,7 @@ t.test('keys pause, scroll, search and turn pages', async (t) => {
   for (const sequence of '/number7q') view.press({ sequence, name: sequence }, 10);
   view.press({ name: 'backspace' }, 10);
   view.press({ name: 'return' }, 10);
-  t.match(shown(), /with 'number7'[^]*number7\./);
+  t.match(shown(), /matching 'number7'[^]*number7\./);
   t.notMatch(shown(), /number8\./);
   view.press({ name: 'escape' }, 10);
   t.match(shown(), /number51\./);
@@ -310,6 +313,7 @@ t.test('keys pause, scroll, search and turn pages', async (t) => {
 t.test('text is broken between words, and never wider than its place', async (t) => {
   t.same(wrap('one two three', { width: 8, most: 3 }), ['one two', 'three']);
   t.same(wrap('one two three four', { width: 8, most: 2 }), ['one two', 'three f…']);
+  t.same(wrap('one extraordinary', { width: 8, most: 3 }), ['one', 'extraor…'], 'a word wider than the line is cut');
   fc.assert(
     fc.property(
       fc.string({ unit: 'grapheme', maxLength: 60 }),

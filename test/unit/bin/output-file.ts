@@ -23,10 +23,10 @@ t.test('an output that is a folder is explained, and scripts overwrite files wit
   const folder = t.testdir();
   await core.people(({ playlists }) => playlists.create(profileNamed('Anna'), { name: 'Road trip', songs: ids }));
   const writes = (path: string): ReturnType<typeof run> => run('play', ids[0] as string, '--data', data, '--output', path);
-  t.match(await writes(folder), { code: 2, stderr: `spotify-peer: ${folder} is a folder; name a file in it, as ${join(folder, 'Sigur Rós – "Svefn-g-englar".mp3')}\n` });
-  t.match(await writes(join(folder, 'nowhere', 'x.mp3')), { code: 2, stderr: /there is no folder .*nowhere; make it first/ });
-  t.match(await writes(`${folder}/new/`), { code: 2, stderr: /there is no folder .*\/new\/; make it first/ });
-  t.match(await run('playlist', 'export', 'Road trip', '--profile', 'Anna', '--data', data, '--output', folder), { code: 2, stderr: /is a folder; name a file in it, as .*\.m3u8\n$/ });
+  t.match(await writes(folder), { code: 2, stderr: `spotify-peer: ${folder} is a folder; specify a file name, such as ${join(folder, 'Sigur Rós – "Svefn-g-englar".mp3')}\n` });
+  t.match(await writes(join(folder, 'nowhere', 'x.mp3')), { code: 2, stderr: /the folder .*nowhere does not exist; create it/ });
+  t.match(await writes(`${folder}/new/`), { code: 2, stderr: /the folder .*\/new\/ does not exist; create it/ });
+  t.match(await run('playlist', 'export', 'Road trip', '--profile', 'Anna', '--data', data, '--output', folder), { code: 2, stderr: /is a folder; specify a file name, such as .*\.m3u8\n$/ });
   await writeFile(join(folder, 'old'), 'old');
   await symlink('old', join(folder, 'link'));
   t.match(await writes(join(folder, 'link')), { code: 0, stdout: '', stderr: '' });
@@ -61,7 +61,7 @@ t.test('in a terminal a file is overwritten only by a yes', { skip: (script === 
   const answers = async (answer: string): Promise<number> => {
     const command = [process.execPath, PROGRAM, 'play', ids[0], '--data', data, '--output', output].map((word) => `'${word}'`).join(' ');
     const child = spawn(script as string, ['-qec', command, '/dev/null'], { stdio: ['pipe', 'pipe', 'inherit'] });
-    for await (const text of child.stdout) if (String(text).includes('exists; overwrite it?')) child.stdin.write(answer);
+    for await (const text of child.stdout) if (String(text).includes('already exists. Overwrite?')) child.stdin.write(answer);
     if (child.exitCode === null) await once(child, 'exit');
     return child.exitCode as number;
   };

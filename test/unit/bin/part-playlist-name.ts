@@ -25,11 +25,11 @@ t.test('a person is told what to type if several playlists fit, and a script get
       return (error as Error).message.replaceAll(/(npx(\.cmd)? )?spotify-peer(\.cmd)? playlist /g, '');
     }
   };
-  t.equal(says('Sunday|morning|first|bus'), "this fits 2 playlists; type one of: add Sunday 'morning first bus', or add 'Sunday morning' 'first bus'");
+  t.equal(says('Sunday|morning|first|bus'), "this matches 2 playlists; run one of: add Sunday 'morning first bus', or add 'Sunday morning' 'first bus'");
   t.same(part('Sunday|morning first bus'), ['Sunday', 'morning first bus'], 'each of them is understood');
   t.same(part('Sunday morning|first bus'), ['Sunday morning', 'first bus']);
   t.same(part('Sunday|morning|first|bus', { isTerminal: false }), ['Sunday', 'morning', 'first', 'bus']);
-  t.match(says('Road|trip|home|bus'), /^this fits 2 playlists/);
+  t.match(says('Road|trip|home|bus'), /^this matches 2 playlists/);
   t.throws(() => part('Road|trip|home|bus', { isTerminal: false }), { code: 'BAD_USAGE' }, 'no released version took two words');
-  t.equal(says("Ben's|mix"), "say which song, as in: add 'Ben'\\''s mix' WORDS");
+  t.equal(says("Ben's|mix"), "specify a song, for example: add 'Ben'\\''s mix' SONG");
 });

@@ -35,22 +35,22 @@ t.test('a playlist of another computer is imported in its order; a song that nob
 
   t.match(await does('playlist', 'import'), new RegExp(`^${file}\n`), 'what lies in a music folder is offered');
   t.same(JSON.parse(await does('playlist', 'list', '--json')), [], 'and not swallowed');
-  t.match(await does('playlist', 'import', file), /^made Évening with 3 songs\nnobody has one of them now: .*\n {2}Nora Feld - Third\nleft out 1 web address\n$/);
+  t.match(await does('playlist', 'import', file), /^Imported Évening with 3 songs\n1 song is unavailable\. .*\n {2}Nora Feld - Third\nSkipped 1 URL\n$/);
   const titles = async (playlist = 'évening'): Promise<readonly string[]> => [...(await does('playlist', 'show', playlist)).matchAll(/^\d +(.*?) {2,}Nora Feld/gm)].map(([, title]) => title as string);
-  t.same(await titles(), ['nobody has Third', 'Second', 'First']);
+  t.same(await titles(), ['(missing) Third', 'Second', 'First']);
 
   await put('03 Third.flac', 'Third', 380);
   await until('the third song has come', SOON_MS, () => songsOf(peer), ({ length }) => length === 3);
   t.same(await titles(), ['Third', 'Second', 'First']);
 
   const written = join(here.data, 'out.m3u8');
-  t.match(await does('playlist', 'export', 'Évening', '--output', written), /^wrote 3 songs to /);
+  t.match(await does('playlist', 'export', 'Évening', '--output', written), /^Exported 3 songs to /);
   t.same((await readFile(written, 'utf8')).split('\n').filter((line) => line.startsWith('/')), ['03 Third', '02 Second', '01 First'].map((name) => join(here.music, 'Nora Feld', 'Blue Hour', `${name}.flac`)));
   await does('playlist', 'import', written, '--name', 'Again');
   const [again] = JSON.parse(await does('playlist', 'list', '--json'));
   t.match(again, { name: 'Again', songs: 3 });
 
-  t.match(await does('playlist', 'create', 'Unheard', '--rule', 'never played', '--order', 'title', '--limit', '2'), /^made Unheard /);
+  t.match(await does('playlist', 'create', 'Unheard', '--rule', 'never played', '--order', 'title', '--limit', '2'), /^Created Unheard /);
   t.same(await titles('unheard'), ['First', 'Second']);
   const first = (await songsOf(peer)).find(({ title }) => title === 'First')?.id as SongId;
   const me = (await peer.core.people(({ profiles }) => profiles.all()))[0] as NamedProfile;
@@ -62,11 +62,11 @@ t.test('a playlist of another computer is imported in its order; a song that nob
   t.same(await titles('unheard'), ['Second', 'Third'], 'a preview changes nothing');
   const rules = join(here.data, 'unheard.nsp');
   await does('playlist', 'export', 'unheard', '--output', rules);
-  t.match(await does('playlist', 'import', rules, '--name', 'Unheard too'), /^made Unheard too with 2 songs\n$/);
+  t.match(await does('playlist', 'import', rules, '--name', 'Unheard too'), /^Imported Unheard too with 2 songs\n$/);
   t.same(await titles('unheard too'), ['Second', 'Third']);
-  t.match(await quickly('playlist', 'add', 'unheard', 'first', '--data', here.data), { code: 2, stderr: /follows its rules/ });
+  t.match(await quickly('playlist', 'add', 'unheard', 'first', '--data', here.data), { code: 2, stderr: /is a smart playlist, so songs cannot be/ });
 
   const wrong = await quickly('playlist', 'import', written, join(here.data, 'nothing.m3u'), join(here.music, 'Nora Feld', 'Blue Hour', '01 First.flac'), '--data', here.data);
   t.equal(wrong.code, 1);
-  t.match(wrong.stderr, /already; choose another name, with --name\n.*there is no file .*nothing\.m3u\n.*01 First\.flac is no playlist.*\n$/, 'each in one line');
+  t.match(wrong.stderr, /already has a playlist named .*; choose another name \(use --name\)\n.*file not found: .*nothing\.m3u\n.*01 First\.flac is not a playlist.*\n$/, 'each in one line');
 });

@@ -98,19 +98,19 @@ t.test('a table of songs fits its terminal, and says how many more there are', a
     for (const line of songTable(songs, { width, colors: plain, total: 75, machines }).split('\n')) t.ok(widthOf(line) <= width, `${width}: ${line}`);
   }
   const text = songTable(songs.slice(30, 40), { width: 100, colors: plain, total: 1_210, machines });
-  t.match(text, /^TITLE +ARTIST +ALBUM +TIME +ON +ID\n/);
+  t.match(text, /^TITLE +ARTIST +ALBUM +TIME +COPIES +ID\n/);
   t.match(text, /雨の街/);
-  t.match(text, /and 1,200 more songs; --limit shows more$/);
-  t.equal(songTable([], { width: 80, colors: plain, total: 0, machines: [] }), 'no song matches');
+  t.match(text, /and 1,200 more songs \(raise --limit\)$/);
+  t.equal(songTable([], { width: 80, colors: plain, total: 0, machines: [] }), 'No songs found');
 });
 
 t.test('status names the peers by name, and what is wrong', async (t) => {
   const text = statusText(STATUS, { width: 90, colors: plain });
-  for (const part of [/kitchen/, /open/, /over multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +nobody$/m, /^web page +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files/, /2 files cannot be shared/, /1.6 GB of 10.7 GB/, /studio +alive +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +dead .* heard 2 min ago/]) {
+  for (const part of [/kitchen/, /open/, /using multicast/, /coordinator +kitchen, term 3/, /roles +gateway +studio for 2 h\n/, /^ {12}users +kitchen for 12 min\n/m, /^ {12}recommendations +none$/m, /^web app +http:\/\/spotify-peer\.local:7700\n/m, /60 songs, 8 albums, 8 artists/, /scanning, 840 of 2,000 files/, /2 files can't be shared/, /1.6 GB of 10.7 GB/, /studio +online +192\.168\.1\.20:17784 +gateway +in sync/, /Nora's laptop +offline .* seen 2 min ago/]) {
     t.match(text, part);
   }
   for (const line of text.split('\n')) t.ok(widthOf(line) <= 90, line);
-  t.match(statusText({ ...STATUS, members: [] }, { width: 90, colors: plain }), /no other peer/);
+  t.match(statusText({ ...STATUS, members: [] }, { width: 90, colors: plain }), /No other computers/);
 });
 
 t.test('status tells how music apps log in, unless the machine has no server for them', async (t) => {
@@ -119,7 +119,7 @@ t.test('status tells how music apps log in, unless the machine has no server for
     const network = { ...status.network, appPassword } as StatusJson['network'];
     return statusText({ ...status, network }, { width: 90, colors: plain });
   };
-  t.match(textOf('lusab-babad'), /^apps +any name, password lusab-babad$/m);
+  t.match(textOf('lusab-babad'), /^apps +any username, password lusab-babad$/m);
   for (const none of [null, undefined]) t.notMatch(textOf(none), /^apps/m);
   const closed = { ...status, network: { ...status.network, open: false, appPassword: null } };
   t.match(statusText(closed, { width: 90, colors: plain }), /^apps +.*user app-password NAME LABEL$/m, 'people have accounts');
@@ -154,8 +154,8 @@ t.test('start tells a password for music apps once it has lasted for three secon
 });
 
 t.test('the password of a closed network stays out of the lines of start', async (t) => {
-  t.equal(appLogin({ open: true }, 'lusab-babad'), 'any name, password lusab-babad');
-  t.match(appLogin({ open: false }, 'lusab-babad'), /^any name; the password: .*spotify-peer.* status$/);
+  t.equal(appLogin({ open: true }, 'lusab-babad'), 'any username, password lusab-babad');
+  t.match(appLogin({ open: false }, 'lusab-babad'), /^any username; to see the password, run: .*spotify-peer.* status$/);
   t.equal(passwordForLogs({ open: false }, 'lusab-babad'), null);
 });
 
@@ -164,11 +164,11 @@ t.test('status tells whose beats are late, who is behind, and who coordinates wh
   const [studio, laptop] = status.members as [StatusJson['members'][number], StatusJson['members'][number]];
   const textOf = (change: Partial<StatusJson>, width = 100): string => statusText({ ...status, ...change }, { width, colors: plain });
   t.match(textOf({}), /^coordinator kitchen, term 3$/m, 'a beat of the last second says nothing');
-  t.match(textOf({ coordinator: { id: studio.id, term: 4, ageMs: 2_600 } }), /^coordinator studio, term 4, heard 3 s ago$/m);
-  t.match(textOf({ leases: { ...status.leases, users: { peer: laptop.id, token: null, heldMs: 90_000, heardMs: 125_000 } } }), /^ +users +Nora's laptop for 90 s, heard 2 min ago$/m);
+  t.match(textOf({ coordinator: { id: studio.id, term: 4, ageMs: 2_600 } }), /^coordinator studio, term 4, seen 3 s ago$/m);
+  t.match(textOf({ leases: { ...status.leases, users: { peer: laptop.id, token: null, heldMs: 90_000, heardMs: 125_000 } } }), /^ +users +Nora's laptop for 90 s, seen 2 min ago$/m);
   const none = { gateway: null, users: null, music: null, recommendations: null };
-  t.match(textOf({ coordinator: null, election: 'electing', leases: none, gatewayName: null }), /^coordinator nobody now: one is being elected\napps .+\nmusic /m, 'without a coordinator nobody can hold a role');
-  t.match(textOf({ coordinator: null, election: 'listening', leases: { ...none, music: status.leases.music } }), /^coordinator nobody is known yet\nroles +gateway +nobody\n/m, 'a lease outlives its coordinator');
+  t.match(textOf({ coordinator: null, election: 'electing', leases: none, gatewayName: null }), /^coordinator election in progress\napps .+\nmusic /m, 'without a coordinator nobody can hold a role');
+  t.match(textOf({ coordinator: null, election: 'listening', leases: { ...none, music: status.leases.music } }), /^coordinator not known yet\nroles +gateway +none\n/m, 'a lease outlives its coordinator');
   t.notMatch(textOf({}), /^behind/m);
   const late = Array.from({ length: 9 }, (_, i) => ({ ...studio, id: String(i).repeat(32), name: `machine-${i}`, inSync: false }));
   t.match(textOf({ members: [{ ...laptop, inSync: false }, { ...studio, apart: laptop.id, inSync: false }, ...late.slice(0, 2)] }), /^behind +machine-0, machine-1$/m, 'who is away, or in another network, is not behind');
@@ -186,11 +186,11 @@ t.test('status says what listening was like, once somebody has listened', async 
   const playback = { plays: 1_234, failures: 0, firstByteMs: { p50: 3.2, p99: 61 }, stalls: 0, stalledMs: 0, bytes: { own: 6e8, cache: 5e8, peers: 1e8 }, hedges: 2, wrongChunks: 0, providers: [] };
   const playedOf = (change: Partial<typeof playback> | { readonly providers: readonly { id: string; name: string; bytesPerSecond: number }[] }, width = 100): string => {
     const text = statusText({ ...status, playback: { ...playback, ...change } as StatusJson['playback'] }, { width, colors: plain });
-    for (const line of text.split('\nplayed ')[1]?.split('\nchanges')[0]?.split('\n') ?? []) t.ok(widthOf(line) <= width, line);
-    return /^played +([^]*?)\nchanges/m.exec(text)?.[1]?.replaceAll(/\n +/g, '\n') ?? '';
+    for (const line of text.split('\nplayback ')[1]?.split('\nsync')[0]?.split('\n') ?? []) t.ok(widthOf(line) <= width, line);
+    return /^playback +([^]*?)\nsync/m.exec(text)?.[1]?.replaceAll(/\n +/g, '\n') ?? '';
   };
-  t.equal(playedOf({}), '1,234 requests of players, sound after 3.2 ms (99% within 61 ms), no stalls\n1.2 GB: 50% own, 42% cached, 8% from others');
-  t.equal(playedOf({ stalls: 2, stalledMs: 1_312, failures: 3, wrongChunks: 1 }), '1,234 requests of players, sound after 3.2 ms (99% within 61 ms)\n2 stalls of 1.3 s in sum, 3 failed, 1 wrong chunk refused\n1.2 GB: 50% own, 42% cached, 8% from others');
+  t.equal(playedOf({}), '1,234 stream requests, median start 3.2 ms (99% within 61 ms), no stalls\n1.2 GB: 50% local, 42% cached, 8% from others');
+  t.equal(playedOf({ stalls: 2, stalledMs: 1_312, failures: 3, wrongChunks: 1 }), '1,234 stream requests, median start 3.2 ms (99% within 61 ms)\n2 stalls (1.3 s total), 3 failed, 1 corrupt chunk rejected\n1.2 GB: 50% local, 42% cached, 8% from others');
   const providers = [{ id: 'a'.repeat(32), name: 'attic', bytesPerSecond: 11.2e6 }, { id: 'b'.repeat(32), name: '', bytesPerSecond: 9e5 }, { id: 'c'.repeat(32), name: '\x1b[2J雨'.repeat(9), bytesPerSecond: 5 }];
   t.match(playedOf({ providers: providers.slice(0, 2) }, 120), /8% from others; attic 11\.2 MB\/s, bbbbbbbb 900 kB\/s$/);
   t.match(playedOf({ providers }), /8% from others; attic 11\.2 MB\/s and 2 more$/);
@@ -198,17 +198,17 @@ t.test('status says what listening was like, once somebody has listened', async 
   for (const name of ['\x1b[2J', '\x1b[2J雨'.repeat(9)]) t.notMatch(playedOf({ providers: [{ id: 'c'.repeat(32), name, bytesPerSecond: 5 }] }, 133), /[\x00-\x09\x0b-\x1f]/);
   t.equal(playedOf({ plays: 0, failures: 1, firstByteMs: { p50: null, p99: null } as never, bytes: { own: 0, cache: 0, peers: 0 } }), '1 failed');
   t.equal(playedOf({ plays: 0 }), '', 'nothing was ever played');
-  t.notMatch(statusText(status, { width: 100, colors: plain }), /^played/m, 'nor does a peer of an older version say');
+  t.notMatch(statusText(status, { width: 100, colors: plain }), /^playback/m, 'nor does a peer of an older version say');
 });
 
 t.test('the table of roles says what is wrong with a service, and names the gateway by its address', async (t) => {
   const roles = ROLE_HOLDERS;
   const lines = roleTable(roles, { width: 100, colors: plain }).split('\n');
-  t.match(lines[0], /^ROLE +HOLDER +SINCE +SERVICE +TOKEN$/);
-  t.match(lines[1], /^gateway +studio +2 h +well +3\.1a2b3c4d\.1$/);
+  t.match(lines[0], /^ROLE +HOLDER +AGE +SERVICE +TOKEN$/);
+  t.match(lines[1], /^gateway +studio +2 h +healthy +3\.1a2b3c4d\.1$/);
   t.match(lines[3], /^music +kitchen +2 s +did not answer for 2 s +-$/);
-  t.match(lines[4], /^recommendations +nobody +- +- +-$/);
-  t.match(lines.at(-1), /^the web page of this network: http:\/\/spotify-peer\.local:7700\/$/);
+  t.match(lines[4], /^recommendations +none +- +- +-$/);
+  t.match(lines.at(-1), /^Web app: http:\/\/spotify-peer\.local:7700\/$/);
   const hostile = roles.map((one) => ({ ...one, name: '\x1b[2J雨の街角'.repeat(5), why: 'x\n'.repeat(60), healthy: null }));
   for (const width of [40, 79, 80, 133]) {
     for (const line of roleTable(hostile, { width, colors: plain }).split('\n').slice(0, -1)) t.ok(widthOf(line) <= width && !/[\x00-\x1f]/.test(line), `${width}: ${line}`);
@@ -219,7 +219,7 @@ t.test('the table of roles says what is wrong with a service, and names the gate
 t.test('--roles is understood as typed, and what is no role is refused with those that are', async (t) => {
   for (const [text, roles] of [['users', ['users']], [' Users,GATEWAY ', ['gateway', 'users']], ['music, music', ['music']], ['All', ROLES], [' none', []]] as const) t.same(parseRoles(text), roles, text);
   for (const text of ['', 'leader', 'users,', 'all,users', 'none,users', 'gateway users', '__proto__']) {
-    t.throws(() => parseRoles(text), { code: 'BAD_USAGE', message: `--roles takes gateway, users, music, recommendations with commas between them, or all, or none; and not '${text}'` }, text);
+    t.throws(() => parseRoles(text), { code: 'BAD_USAGE', message: `invalid value '${text}' for --roles; use all, none or a comma-separated list of gateway, users, music, recommendations` }, text);
   }
 });
 
@@ -233,26 +233,33 @@ t.test('status says in words how far all have the same', async (t) => {
   const status = STATUS;
   const [studio, laptop] = status.members as [StatusJson['members'][number], StatusJson['members'][number]];
   const id = 'e6fd8869'.repeat(4);
+  const peer = status.peer.id as PeerId;
+  const transfer = { origin: peer, stage: 'receiving', done: 250_000, total: 1_000_000 } as const;
+  const failures = [{ peer, why: 'its disk fails', attempts: 3, retryInMs: 0 }];
+  const replication = { ...status.replication, transfer, failures };
+  const syncing = statusText({ ...status, replication }, { width: 100, colors: plain });
+  t.match(syncing, 'receiving 250,000 of 1,000,000 changes (25%)');
+  t.match(syncing, /can't sync with .+: its disk fails\n +3 failed attempts; retrying now/);
   const changesOf = (change: { readonly members?: StatusJson['members']; readonly behind?: number; readonly localOnly?: number; readonly network?: Partial<StatusJson['network']> }): string => {
     const { members = status.members, behind = 0, localOnly = 0, network = {} } = change;
     const text = statusText({ ...status, members, network: { ...status.network, ...network }, replication: { ...status.replication, behind, localOnly } }, { width: 100, colors: plain });
-    return (/^changes +([^]*?)\n\n/m.exec(text)?.[1] ?? text).replaceAll(/\n +/g, '\n');
+    return (/^sync +([^]*?)\n\n/m.exec(text)?.[1] ?? text).replaceAll(/\n +/g, '\n');
   };
-  t.equal(changesOf({}), 'in sync with everybody here (1)', 'who is dead is not here');
-  t.equal(changesOf({ behind: 1 }), 'in sync with 1 of 1 machine; 1 change still to come');
-  t.equal(changesOf({ members: [studio, { ...laptop, state: 'alive', inSync: false }], behind: 12 }), "in sync with 1 of 2 machines; 12 changes still to come\nbehind      Nora's laptop");
-  t.equal(changesOf({ members: [] }), 'nobody else of this network is here');
-  t.match(changesOf({ localOnly: 2 }), /\n2 changes since the start reached no other machine at once; by now others have them$/);
+  t.equal(changesOf({}), 'in sync with all online computers (1)', 'who is dead is not here');
+  t.equal(changesOf({ behind: 1 }), 'in sync with 1 of 1 computer; 1 change pending');
+  t.equal(changesOf({ members: [studio, { ...laptop, state: 'alive', inSync: false }], behind: 12 }), "in sync with 1 of 2 computers; 12 changes pending\nbehind      Nora's laptop");
+  t.equal(changesOf({ members: [] }), 'no other computers online');
+  t.match(changesOf({ localOnly: 2 }), /\n2 changes since startup initially saved on this computer only; now synced$/);
   const elsewhere = { ...studio, inSync: false, apart: id };
-  t.match(changesOf({ members: [elsewhere], localOnly: 1 }), /^nobody else of this network is here\n1 change since the start reached no other machine at once$/);
-  t.match(changesOf({ members: [elsewhere], network: { apart: [{ id, peer: studio.id, name: 'studio' }] } }), /\nanother network of this name is here \(e6fd8869, with studio\); to make them one: .*spotify-peer network join e6fd8869$/);
+  t.match(changesOf({ members: [elsewhere], localOnly: 1 }), /^no other computers online\n1 change since startup initially saved on this computer only$/);
+  t.match(changesOf({ members: [elsewhere], network: { apart: [{ id, peer: studio.id, name: 'studio' }] } }), /\nfound another network with the same name \(e6fd8869, with studio\); to merge them, run: .*spotify-peer network join e6fd8869$/);
   const leaves = statusText({ ...status, peer: { ...status.peer, leaving: true }, members: [{ ...elsewhere, apart: null, inSync: true, leaving: true }] }, { width: 100, colors: plain });
-  t.match(leaves, /studio +alive .* in sync, leaves +[0-9a-f]{8}$/m);
-  t.match(leaves, /^ +says that it leaves, and .*leave --cancel$/m);
-  t.match(statusText({ ...status, members: [elsewhere] }, { width: 100, colors: plain }), /studio +alive .* in network e6fd8869 +[0-9a-f]{8}$/m);
+  t.match(leaves, /studio +online .* in sync, leaving +[0-9a-f]{8}$/m);
+  t.match(leaves, /^ +leaving, so .*leave --cancel$/m);
+  t.match(statusText({ ...status, members: [elsewhere] }, { width: 100, colors: plain }), /studio +online .* in network e6fd8869 +[0-9a-f]{8}$/m);
   const other = { peer: null, name: 'attic', address: '10.0.0.7:17784', version: 1 };
   t.match(changesOf({ network: { version: 2, otherVersions: [other, { ...other, name: '\x1b[2J', version: 3 }, { ...other, name: '', version: null }] } }), new RegExp(
-    ['', 'attic (10.0.0.7:17784) speaks version 1 of the protocol; update it', '[2J (10.0.0.7:17784) speaks version 3 of the protocol; update this one, which speaks version 2', '10.0.0.7:17784 speaks another version of the protocol; update the older of the two'].join('\n').replaceAll(/[()[\].]/g, '\\$&'),
+    ['', 'attic (10.0.0.7:17784) uses protocol version 1; update that computer', '[2J (10.0.0.7:17784) uses protocol version 3; update this computer, which uses version 2', '10.0.0.7:17784 uses a different protocol version; update whichever computer is older'].join('\n').replaceAll(/[()[\].]/g, '\\$&'),
   ));
 });
 
@@ -262,15 +269,15 @@ t.test('an event says in words what was done where, and one of a newer version s
   const lineOfKey = (key: string, { deleted = false, ...facts }: { readonly deleted?: boolean; readonly [fact: string]: unknown } = {}): Promise<string> =>
     lineOf({ ...describeEvent({ key, value: deleted ? null : new Uint8Array(1) }), ...facts });
   for (const [key, said, unsaid] of [
-    [`forget/${id}`, 'forgot peer 0f', 'remembered peer 0f'],
-    ['profile/nora', 'made profile nora', 'deleted profile nora'],
-    [`playlist/${id}`, 'wrote playlist 0f0f0f0f', 'deleted playlist 0f0f0f0f'],
-    [`item/${id}/${half}`, 'put a song into list 0f', 'took a song out of list 0f'],
-    [`star/nora b/song/${id}`, 'nora b starred song 0f', 'nora b unstarred song 0f'],
-    [`rating/nora/song/${id}`, 'nora rated song 0f', 'nora took back the rating of song 0f'],
-    [`play/nora/${id}/${half}`, 'nora played song 0f', 'nora took back having played song 0f'],
+    [`forget/${id}`, 'removed the songs from peer 0f', 'restored the songs from peer 0f'],
+    ['profile/nora', 'created profile nora', 'deleted profile nora'],
+    [`playlist/${id}`, 'updated playlist 0f0f0f0f', 'deleted playlist 0f0f0f0f'],
+    [`item/${id}/${half}`, 'added a song to list 0f', 'removed a song from list 0f'],
+    [`star/nora b/song/${id}`, 'nora b liked song 0f', 'nora b unliked song 0f'],
+    [`rating/nora/song/${id}`, 'nora rated song 0f', 'nora removed the rating from song 0f'],
+    [`play/nora/${id}/${half}`, 'nora played song 0f', 'nora removed a play of song 0f'],
     [`session/nora/${id}`, 'nora changed the queue on device 0f0f0f0f', 'nora ended the queue on device 0f0f0f0f'],
-    [`star/nora/album/al-${id}`, 'nora starred album al-0f0f0f0f', 'nora unstarred album al-0f0f0f0f'],
+    [`star/nora/album/al-${id}`, 'nora liked album al-0f0f0f0f', 'nora unliked album al-0f0f0f0f'],
     ['star/nora/album/7', 'wrote star/nora/album/7', 'deleted star/nora/album/7'],
     ['constructor/x', 'wrote constructor/x', 'deleted constructor/x'],
   ] as const) {
@@ -291,23 +298,23 @@ t.test('an event names the song, the playlist and the time of what was done, and
   const value = encodePassword({ hash: new Uint8Array(PASSWORD_HASH_BYTES), name: 'Nora' });
   const passwordOfNora = describeEvent({ key: `password/${'1'.repeat(16)}`, value });
   for (const [event, before, said, dated] of [
-    [playlist, undefined, 'nora made playlist Road trip', true],
+    [playlist, undefined, 'nora created playlist Road trip', true],
     [{ ...playlist, lamport: 14 }, undefined, 'named playlist Road trip', false],
     [{ ...playlist, lamport: 14, playlistName: 'Autumn' }, playlist, 'renamed playlist Road trip to Autumn', false],
     [{ ...playlist, lamport: 14 }, playlist, 'changed the rules of playlist Road trip', false],
     [{ ...playlist, lamport: 14, playlistName: undefined, deleted: true }, playlist, 'deleted playlist Road trip', false],
-    [item, undefined, 'put song cc into list aa', true],
+    [item, undefined, 'added song cc to list aa', true],
     [item, item, 'moved song cc in list aa', false],
-    [{ ...item, song: undefined, deleted: true }, item, 'took song cc out of list aa', false],
-    [item, { ...item, deleted: true }, 'put song cc into list aa', true],
-    [{ ...marked, kind: 'rating', key: 'r', rating: 4 }, undefined, 'nora rated song cc 4 of 5', false],
-    [{ ...marked, kind: 'star', key: 's', what: 'album', album: 'Kind of Blue', at }, undefined, 'nora starred album Kind of Blue', true],
+    [{ ...item, song: undefined, deleted: true }, item, 'removed song cc from list aa', false],
+    [item, { ...item, deleted: true }, 'added song cc to list aa', true],
+    [{ ...marked, kind: 'rating', key: 'r', rating: 4 }, undefined, 'nora rated song cc 4 out of 5', false],
+    [{ ...marked, kind: 'star', key: 's', what: 'album', album: 'Kind of Blue', at }, undefined, 'nora liked album Kind of Blue', true],
     [{ ...marked, kind: 'play', key: 'p', listenedMs: 61_000, at }, undefined, 'nora played song cc', true],
-    [{ ...marked, kind: 'session', key: 's', songs: 2, playing: true, at }, undefined, 'nora plays song cc on device ddeeff00', true],
+    [{ ...marked, kind: 'session', key: 's', songs: 2, playing: true, at }, undefined, 'nora was playing song cc on device ddeeff00', true],
     [{ ...marked, kind: 'session', key: 's', songs: 2, playing: false, at }, undefined, 'nora paused song cc on device ddeeff00', true],
-    [{ ...marked, kind: 'session', key: 's', song: null, songs: 0, playing: false, at }, undefined, 'nora emptied the queue on device ddeeff00', true],
-    [{ kind: 'profile', key: 'profile/nora', profile: 'nora', profileName: 'Nora' }, undefined, 'made profile Nora', false],
-    [passwordOfNora, undefined, 'set the password of Nora', false],
+    [{ ...marked, kind: 'session', key: 's', song: null, songs: 0, playing: false, at }, undefined, 'nora cleared the queue on device ddeeff00', true],
+    [{ kind: 'profile', key: 'profile/nora', profile: 'nora', profileName: 'Nora' }, undefined, 'created profile Nora', false],
+    [passwordOfNora, undefined, 'set the password for Nora', false],
   ] as const) {
     const line = await lineOf(event as Partial<EventJson>, before);
     t.equal(line.split('kitchen         ')[1], said);
@@ -319,40 +326,40 @@ t.test('every election and hand-over stands in the event log as a sentence with 
   const [kitchen, study, attic] = ['aa', 'bb', 'cc'].map((byte) => byte.repeat(16) as PeerId) as [PeerId, PeerId, PeerId];
   const said = async (key: string, value: Uint8Array): Promise<string | undefined> => (await lineOf(describeEvent({ key, value }))).split('kitchen         ')[1];
   const electionReasons: Readonly<Record<ElectionReason, string>> = {
-    first: 'nobody else did',
-    died: "peer bb's process has ended",
-    silent: 'peer bb did not answer any more',
-    left: 'peer bb has left',
-    deaf: 'peer bb heard nobody any more',
-    'stepped-down': 'peer bb did no longer',
-    greater: 'it met peer bb, and has the greater term',
-    promised: 'a greater term than its last had been claimed',
-    slept: 'after a sleep',
+    first: 'there was no coordinator',
+    died: "the process on peer bb exited",
+    silent: 'peer bb stopped responding',
+    left: 'peer bb left',
+    deaf: 'peer bb lost contact with the others',
+    'stepped-down': 'peer bb stepped down',
+    greater: 'it has a higher term than peer bb',
+    promised: 'a higher term had already been claimed',
+    slept: 'after waking from sleep',
   };
   for (const [reason, words] of Object.entries(electionReasons)) {
-    t.equal(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: study, term: 7, reason, at: 1_000 })), `peer aa coordinates now, term 7: ${words}`);
+    t.equal(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: study, term: 7, reason, at: 1_000 })), `peer aa is now the coordinator, term 7: ${words}`);
   }
-  t.match(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: null, term: 7, reason: 'silent', at: 1_000 })), /: the one before did not answer any more$/);
+  t.match(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: null, term: 7, reason: 'silent', at: 1_000 })), /: the previous coordinator stopped responding$/);
   t.match(await said(electionKey(3), encodeElection({ coordinator: kitchen, before: null, term: 7, reason: 'constructor', at: 1_000 })), /: constructor$/, 'a reason of a newer version is shown as it is');
   const handOverReasons: Readonly<Record<HandOverReason, string>> = {
-    first: 'nobody held it',
-    died: "peer bb's process has ended",
-    left: 'peer bb has left',
-    silent: 'peer bb did not answer any more',
-    unheard: 'peer bb was not heard to hold it',
-    balance: 'so that the work is shared',
+    first: 'it was unassigned',
+    died: "the process on peer bb exited",
+    left: 'peer bb left',
+    silent: 'peer bb stopped responding',
+    unheard: 'peer bb did not confirm the role',
+    balance: 'to balance the load',
     apps: 'music apps cannot log in on peer bb',
-    revoked: 'it was taken back from peer bb',
+    revoked: 'it was revoked from peer bb',
     leaving: 'peer bb is leaving',
-    failed: 'it failed again and again on peer bb',
-    expired: 'the lease of peer bb had run out',
-    unable: 'peer bb may not hold it any more',
-    superseded: 'it was granted anew meanwhile',
+    failed: 'it kept failing on peer bb',
+    expired: 'the lease expired on peer bb',
+    unable: 'peer bb is no longer eligible',
+    superseded: 'it had been reassigned',
   };
   const handover = { role: 'users', from: study, to: attic, token: { term: 7, coordinator: kitchen, number: 2 }, at: 1_000 } as const;
-  for (const [why, words] of Object.entries(handOverReasons)) t.equal(await said(handoverKey(3), encodeHandover({ ...handover, why })), `users passed from peer bb to peer cc: ${words}`);
-  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: null, why: 'first' })), 'users went to peer cc: nobody held it');
-  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: attic, why: 'expired' })), 'users went to peer cc again: the lease of peer cc had run out');
+  for (const [why, words] of Object.entries(handOverReasons)) t.equal(await said(handoverKey(3), encodeHandover({ ...handover, why })), `users moved from peer bb to peer cc: ${words}`);
+  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: null, why: 'first' })), 'users assigned to peer cc: it was unassigned');
+  t.equal(await said(handoverKey(3), encodeHandover({ ...handover, from: attic, why: 'expired' })), 'users reassigned to peer cc: the lease expired on peer cc');
   t.equal(await said(handoverKey(3), new Uint8Array(1)), 'wrote handover/03', 'a form of a newer version');
 });
 
@@ -404,36 +411,36 @@ t.test('the monitor shows every message without a byte to read', async (t) => {
 t.test('the monitor says in words what is said about coordination', async (t) => {
   const [sender, other, third] = ['aa', 'bb', 'cc'].map((byte) => byte.repeat(16) as PeerId) as [PeerId, PeerId, PeerId];
   const pulse = (facts: Partial<Pulse>): string => textOf({ kind: 'pulse', pulse: { ...NO_PULSE, ...facts } }, sender);
-  t.equal(pulse({ number: 5 }), 'pulse 5 of rank 0: knows of no coordinator');
+  t.equal(pulse({ number: 5 }), 'pulse 5, rank 0: no known coordinator');
   t.equal(
     pulse({ coordinator: other, term: 7, ageMs: 40, rank: 1, claims: [{ role: 'gateway', number: 3 }, { role: 'music', number: 0 }], asks: true }),
-    'pulse 1 of rank 1: follows bbbbbbbb in term 7, heard 40 ms ago; holds gateway (grant 3) and music (an earlier grant); asks for renewals',
+    'pulse 1, rank 1: following bbbbbbbb in term 7, seen 40 ms ago; holds gateway (grant 3) and music (an earlier grant); requesting renewals',
   );
-  t.equal(pulse({ coordinator: other, term: 7, ageMs: 655_350 }), 'pulse 1 of rank 0: follows bbbbbbbb in term 7, not heard lately');
+  t.equal(pulse({ coordinator: other, term: 7, ageMs: 655_350 }), 'pulse 1, rank 0: following bbbbbbbb in term 7, not seen recently');
   t.equal(
     pulse({ coordinator: sender, term: 7, rank: 2, lone: true, renewals: [{ number: 3, echo: 40 }, { number: 4, echo: 41 }] }),
-    'pulse 1 of rank 2: coordinates in term 7, and hears nobody; renews grant 3 as of pulse 40 and grant 4 as of pulse 41',
+    'pulse 1, rank 2: coordinator for term 7, no other computers seen; renewing grant 3 as of pulse 40 and grant 4 as of pulse 41',
   );
   const boot = 'dd'.repeat(16) as BootId;
   for (const [message, said] of [
-    [{ kind: 'election', rank: 1, term: 7 }, 'election: would coordinate with rank 1; knows of term 7'],
-    [{ kind: 'answer', candidate: other, higher: third }, 'answer: cccccccc lives and is higher than bbbbbbbb'],
-    [{ kind: 'coordinator', term: 8 }, 'coordinator: coordinates in term 8'],
-    [{ kind: 'suspect', coordinator: other, term: 7 }, 'suspect: bbbbbbbb, coordinator of term 7, seems to be dead'],
-    [{ kind: 'promised', term: 9 }, 'promised: term 9 has been claimed; claim a greater one'],
-    [{ kind: 'grant', role: 'users', term: 7, number: 2, boot, echo: 44 }, 'grant: hold users by 7.aaaaaaaa.2, boot dddddddd as of pulse 44'],
-    [{ kind: 'revoke', role: 'users', term: 7 }, 'revoke: let go of users, term 7'],
-    [{ kind: 'release', role: 'users', term: 7, number: 2, why: 'leaving' }, 'release: holds users no more (leaving), grant 2 of term 7'],
-    [{ kind: 'relay', peer: other }, 'relay: is bbbbbbbb alive?'],
-    [{ kind: 'relayed', peer: other, boot }, 'relayed: bbbbbbbb is alive'],
-    [{ kind: 'died', peer: other, boot }, 'died: the process of bbbbbbbb has ended, boot dddddddd'],
+    [{ kind: 'election', rank: 1, term: 7 }, 'election: candidate with rank 1, latest known term 7'],
+    [{ kind: 'answer', candidate: other, higher: third }, 'answer: cccccccc is online and outranks bbbbbbbb'],
+    [{ kind: 'coordinator', term: 8 }, 'coordinator: elected for term 8'],
+    [{ kind: 'suspect', coordinator: other, term: 7 }, 'suspect: bbbbbbbb, coordinator for term 7, appears to be offline'],
+    [{ kind: 'promised', term: 9 }, 'promised: term 9 is already taken, a higher term is needed'],
+    [{ kind: 'grant', role: 'users', term: 7, number: 2, boot, echo: 44 }, 'grant: users role with token 7.aaaaaaaa.2, boot dddddddd as of pulse 44'],
+    [{ kind: 'revoke', role: 'users', term: 7 }, 'revoke: give up the users role, term 7'],
+    [{ kind: 'release', role: 'users', term: 7, number: 2, why: 'leaving' }, 'release: gave up the users role (leaving), grant 2 of term 7'],
+    [{ kind: 'relay', peer: other }, 'relay: is bbbbbbbb online?'],
+    [{ kind: 'relayed', peer: other, boot }, 'relayed: bbbbbbbb is online'],
+    [{ kind: 'died', peer: other, boot }, 'died: the process on bbbbbbbb exited, boot dddddddd'],
   ] as const satisfies readonly (readonly [Message, string])[]) {
     t.equal(textOf(message, sender), said);
     t.same(factsOf(message), message, 'and programs get it as it is');
   }
   t.equal(textOf({ kind: 'ping', nonce: 3 }, sender), 'ping 3');
   const beat = { kind: 'beat', port: 1, periodMs: 1_000, lamport: 3, root: new Uint8Array(8), head: null, heard: [], asks: false, network: null, user: true, pulse: { ...NO_PULSE, coordinator: sender, term: 7 }, offer: NO_OFFER } as const;
-  t.equal(textOf(beat, sender), 'beat: pulse 1 of rank 0: coordinates in term 7; time 3; root 00000000; hears nobody');
+  t.equal(textOf(beat, sender), 'beat: pulse 1, rank 0: coordinator for term 7; time 3; root 00000000; sees no one');
 });
 
 /** Its lines, each time that it tells some, and time that stands still. */
@@ -466,14 +473,14 @@ t.test('who has not said its name yet is shown by its id, and two machines of on
   const { duties, rest } = dutyLines();
   const [first, second, third] = ['a', 'b', 'c'].map((letter) => letter.repeat(32)) as [string, string, string];
   duties.coordinator({ ...STUDY, peer: first, name: '' });
-  t.equal(rest()?.duties, 'aaaaaaaa coordinates');
+  t.equal(rest()?.duties, 'aaaaaaaa is the coordinator');
   duties.coordinator({ ...STUDY, peer: second, name: '', reason: 'died' });
-  t.equal(rest()?.duties, "bbbbbbbb coordinates now (aaaaaaaa's process has ended)");
+  t.equal(rest()?.duties, "bbbbbbbb is now the coordinator (the process on aaaaaaaa exited)");
   duties.coordinator({ ...SELF, peer: third, reason: 'silent' });
   duties.handover({ role: 'gateway', from: second, to: first, why: 'silent', names: { from: '', to: '' } });
-  t.match(rest(), { duties: 'this machine coordinates now (bbbbbbbb did not answer any more)', handOvers: ['gateway passed from bbbbbbbb to aaaaaaaa: bbbbbbbb did not answer any more'] });
+  t.match(rest(), { duties: 'this computer is now the coordinator (bbbbbbbb stopped responding)', handOvers: ['gateway moved from bbbbbbbb to aaaaaaaa: bbbbbbbb stopped responding'] });
   duties.handover({ role: 'users', from: first, to: second, why: 'balance', names: { from: 'raspberrypi', to: 'raspberrypi' } });
-  t.same(rest()?.handOvers, ['users passed from raspberrypi to raspberrypi: so that the work is shared']);
+  t.same(rest()?.handOvers, ['users moved from raspberrypi to raspberrypi: to balance the load']);
 });
 
 t.test('a coordinator whose name comes a moment later is told by name', async (t) => {
@@ -481,7 +488,7 @@ t.test('a coordinator whose name comes a moment later is told by name', async (t
   duties.coordinator({ ...STUDY, name: '' });
   duties.named({ peer: 'cc', name: 'attic' });
   duties.named({ peer: 'bb', name: 'study' });
-  t.equal(rest()?.duties, 'study coordinates');
+  t.equal(rest()?.duties, 'study is the coordinator');
 });
 
 t.test('who coordinated the former network is no predecessor in the new one', async (t) => {
@@ -489,9 +496,9 @@ t.test('who coordinated the former network is no predecessor in the new one', as
   duties.coordinator(SELF);
   rest();
   duties.coordinator(STUDY);
-  t.equal(rest()?.duties, 'study coordinates');
+  t.equal(rest()?.duties, 'study is the coordinator');
   duties.coordinator({ ...SELF, reason: 'left' });
-  t.equal(rest()?.duties, 'this machine coordinates now (study has left)', 'from then on there are predecessors');
+  t.equal(rest()?.duties, 'this computer is now the coordinator (study left)', 'from then on there are predecessors');
 });
 
 /** Members come and go; `pass` lets the time pass that a short absence takes. */
@@ -520,7 +527,7 @@ t.test('a machine that starts anew while it joins is said to be here once', asyn
   lines.member({ ...ATTIC, state: 'left', reason: 'goodbye' });
   lines.member({ ...ATTIC, reason: 'restarted' });
   pass();
-  t.same(said(), ['+ attic is here']);
+  t.same(said(), ['+ attic is online']);
   lines.member({ ...ATTIC, state: 'left', reason: 'goodbye' });
   pass();
   lines.member({ ...ATTIC, reason: 'restarted' });
@@ -528,7 +535,7 @@ t.test('a machine that starts anew while it joins is said to be here once', asyn
   lines.member({ ...ATTIC, reason: 'refuted' });
   lines.member({ ...ATTIC, state: 'dead', reason: 'unanswered' });
   lines.member({ ...ATTIC, name: '', reason: 'returned' });
-  t.same(said(), ['- attic has left', '+ attic is back', '- attic is gone', '+ a peer (cccccccc) is back']);
+  t.same(said(), ['- attic left', '+ attic is back online', '- attic is offline', '+ computer cccccccc is back online']);
 });
 
 t.test('a machine that starts anew itself says once who is here', async (t) => {
@@ -536,9 +543,9 @@ t.test('a machine that starts anew itself says once who is here', async (t) => {
   lines.member(ATTIC);
   lines.member(ATTIC);
   pass();
-  t.same(said(), ['+ attic is here']);
+  t.same(said(), ['+ attic is online']);
   lines.member(ATTIC);
-  t.same(said(), ['+ attic is here'], 'later it is another meeting');
+  t.same(said(), ['+ attic is online'], 'later it is another meeting');
 });
 
 t.test('a machine that has gone to another network is said to be there, with the command to follow', async (t) => {
@@ -546,9 +553,9 @@ t.test('a machine that has gone to another network is said to be there, with the
   lines.member({ ...ATTIC, state: 'left', reason: 'goodbye' });
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: false });
   pass();
-  t.match(said(), [/^- attic belongs to another network now; to follow: .*spotify-peer network join CODE, .*network show/], 'in one line');
+  t.match(said(), [/^- attic switched to another network; to follow it, run: .*spotify-peer network join CODE \(.*network show/], 'in one line');
   lines.moved({ peer: ATTIC.peer, name: 'attic', open: true });
-  t.match(said(), [/^- attic belongs to the open network now; to follow: .*spotify-peer network open$/]);
+  t.match(said(), [/^- attic switched to the open network; to follow it, run: .*spotify-peer network open$/]);
 });
 
 t.test('a peer that is alone says what it does in one line, and nothing when it goes on', async (t) => {
@@ -559,7 +566,7 @@ t.test('a peer that is alone says what it does in one line, and nothing when it 
     duties.role({ role, state: 'held', token: '1.aa.1' });
   }
   duties.gatewayName({ name: 'spotify-peer.local', before: undefined });
-  t.same(rest(), { duties: 'this machine coordinates; it holds all roles; the web page of all is http://spotify-peer.local:7700', handOvers: [], troubles: [] });
+  t.same(rest(), { duties: 'this computer is the coordinator; it has all roles; the shared web app address is http://spotify-peer.local:7700', handOvers: [], troubles: [] });
   duties.coordinator({ ...SELF, term: 2, reason: 'promised' });
   duties.role({ role: 'users', state: 'held', token: '2.aa.1' });
   t.equal(rest(), undefined, 'another term and other tokens are routine');
@@ -578,15 +585,15 @@ t.test('who coordinates is told with the reason why it is another one, and what 
   const { duties, rest } = dutyLines();
   duties.coordinator({ ...STUDY, name: '\x1b[2Jstudy' });
   duties.role({ role: 'users', state: 'held' });
-  t.equal(rest()?.duties, ' [2Jstudy coordinates; this machine holds users');
+  t.equal(rest()?.duties, ' [2Jstudy is the coordinator; this computer has the users role');
   duties.coordinator(STUDY);
   t.equal(rest(), undefined);
   duties.coordinator({ ...STUDY, peer: null, name: '', reason: 'silent' });
   duties.role({ role: 'users', state: 'dropped', why: 'expired' });
   duties.role({ role: 'music', state: 'dropped', why: 'expired' });
-  t.same(rest(), { duties: 'nobody coordinates now; this machine holds users no more (the lease of this machine had run out)', handOvers: [], troubles: [] }, 'when it stays so');
+  t.same(rest(), { duties: 'there is currently no coordinator; this computer gave up users (the lease expired on this computer)', handOvers: [], troubles: [] }, 'when it stays so');
   duties.coordinator({ ...STUDY, reason: 'silent' });
-  t.equal(rest()?.duties, 'study coordinates now (the one before did not answer any more)');
+  t.equal(rest()?.duties, 'study is now the coordinator (the previous coordinator stopped responding)');
   duties.coordinator({ ...SELF, reason: 'died' });
   for (const role of ['gateway', 'music'] as const) {
     duties.handover({ role, from: 'bb', to: 'cc', why: 'died', names: { from: 'study', to: 'attic' } });
@@ -595,21 +602,21 @@ t.test('who coordinates is told with the reason why it is another one, and what 
   duties.handover({ role: 'recommendations', from: null, to: 'cc', why: 'first', names: { from: null, to: 'attic' } });
   duties.role({ role: 'users', state: 'held' });
   t.same(rest(), {
-    duties: "this machine coordinates now (study's process has ended)",
-    handOvers: ["gateway and music passed from study to attic: study's process has ended", "users passed from study to this machine: study's process has ended"],
+    duties: "this computer is now the coordinator (the process on study exited)",
+    handOvers: ["gateway and music moved from study to attic: the process on study exited", "users moved from study to this computer: the process on study exited"],
     troubles: [],
   });
   duties.coordinator({ ...STUDY, reason: 'greater' });
   duties.role({ role: 'users', state: 'dropped', why: 'superseded' });
-  t.equal(rest()?.duties, 'study coordinates now (it met this machine, and has the greater term); this machine holds users no more (it was granted anew meanwhile)');
+  t.equal(rest()?.duties, 'study is now the coordinator (it has a higher term than this computer); this computer gave up users (it had been reassigned)');
 });
 
 t.test('a name of the web page that somebody else has is told, with the name that it has instead', async (t) => {
   const { duties, rest } = dutyLines();
   duties.gatewayName({ name: 'spotify-peer-2.local', before: 'spotify-peer.local', foreigner: '10.0.0.9' });
-  t.same(rest(), { duties: 'the web page of all is http://spotify-peer-2.local:7700', handOvers: [], troubles: ['10.0.0.9 is called spotify-peer.local too, so the web page has another name'] });
+  t.same(rest(), { duties: 'the shared web app address is http://spotify-peer-2.local:7700', handOvers: [], troubles: ['10.0.0.9 is also named spotify-peer.local, so the web app has switched to another hostname'] });
   duties.gatewayName({ name: undefined, before: 'spotify-peer-2.local', foreigner: '10.0.0.9' });
-  t.same(rest(), { duties: undefined, handOvers: [], troubles: ["every name that the web page could have is somebody else's here, as of 10.0.0.9"] });
+  t.same(rest(), { duties: undefined, handOvers: [], troubles: ["no hostname is available for the web app; other devices, such as 10.0.0.9, are using them all"] });
 });
 
 t.test('a playlist fits its terminal, numbered, with what is not here marked', async (t) => {
@@ -623,7 +630,7 @@ t.test('a playlist fits its terminal, numbered, with what is not here marked', a
   const lines = playlistText(page, { width: 100, colors: plain }).split('\n');
   t.equal(lines[0], 'Road trip, 2 songs, by Anna');
   t.match(lines[2], /^1 +\S/);
-  t.match(lines[3], /^2 +not on any machine now .* [0-9a-f]{8}$/);
+  t.match(lines[3], /^2 +\(unavailable\) .* [0-9a-f]{8}$/);
   t.equal(playlistText({ ...page, songs: 0, items: [] }, { width: 100, colors: plain }), 'Road trip, 0 songs, by Anna');
   t.match(playlistTable([{ ...page, songs: 12_345 }], { width: 80, colors: plain, owners: true }), /^PLAYLIST +OWNER +SONGS +ID\nRoad trip +Anna +12,345 +[0-9a-f]{8}$/);
 });
@@ -645,7 +652,7 @@ t.test('a player is chosen in order, and mpg123 only for MP3', async (t) => {
   t.equal(await name(['mpg123'], 'mp3'), 'mpg123');
   t.equal(await name(['mpg123', 'mpv'], 'mp3', 'mpg123'), 'mpg123');
   await t.rejects(name(['mpg123'], 'flac'), { code: 'NO_PLAYER' });
-  await t.rejects(name(['mpg123'], 'flac', 'mpg123'), { code: 'NO_PLAYER', message: /MP3 only/ });
+  await t.rejects(name(['mpg123'], 'flac', 'mpg123'), { code: 'NO_PLAYER', message: /only plays MP3/ });
   await t.rejects(name(['mpv'], 'mp3', 'ffplay'), { code: 'NO_PLAYER', message: /ffplay is not installed/ });
   await t.rejects(name(['mpv'], 'mp3', 'vlc'), { code: 'BAD_USAGE' });
 });

@@ -89,15 +89,15 @@ t.test('a peer that records nothing is told of in one line, after the music', { 
   const { code, stdout, stderr } = await run('play', 'aaaaaaaa', 'bbbbbbbb', 'cccccccc', '--player', 'ffplay', '--data', data);
   t.equal(told.length, 2);
   t.equal(code, 0);
-  t.equal(stdout.match(/^playing /gm)?.length, 3);
-  t.match(stderr, /^spotify-peer: not everything .*: the disk is full\n$/);
+  t.equal(stdout.match(/^Playing /gm)?.length, 3);
+  t.match(stderr, /^spotify-peer: some plays couldn't be saved .*: the disk is full\n$/);
 });
 
 t.test('a radio asks for more, says what was skipped, and ends with a reason when nothing is left', { skip }, async (t) => {
   const { data, shown, asked } = await peerOf(t);
   const { code, stderr } = await run('radio', 'aaaaaaaa', '--player', 'ffplay', '--profile', 'Nora', '--data', data);
   t.equal(code, 1);
-  t.match(stderr, /no song that fits is on a machine that is on/);
+  t.match(stderr, /no similar songs are available/);
   t.same(shown.filter((text) => text.startsWith('playing')), Object.keys(SONGS).map((song) => `playing ${song}`));
   t.match(asked[0], { from: ['aaaaaaaa'], profile: 'Nora', heard: [] });
   t.ok(asked.at(-1).skipped.includes('bbbbbbbb'), 'a song that was left early');

@@ -104,7 +104,7 @@ for (const commit of ['07184c4', '74aa06c']) {
       await start(['usb', 'nas'], { program: releasedProgram(commit) });
       const upgraded = await start([]);
       t.same(upgraded.titles, ['nas', 'usb']);
-      t.match(upgraded.output, /before the upgrade/);
+      t.match(upgraded.output, /before upgrading/);
     },
   );
 }

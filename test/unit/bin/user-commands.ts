@@ -1,7 +1,7 @@
 // What people type to manage who has an account. Passwords come from stdin, or from a terminal that does not show them.
 import { spawn, spawnSync } from 'node:child_process';
 import t from 'tap';
-import { PASSWORD } from '../../fixtures/closed-house.ts';
+import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut, type Ended, PROGRAM, quickly } from '../../fixtures/command.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
@@ -15,8 +15,8 @@ t.test('scripts make the first owner, who then decides', async (t) => {
       args: ['user', ...args, '--data', where.data, ...(passwords.length > 0 ? ['--password-stdin'] : [])],
       input: `${passwords.join('\n')}\n`,
     });
-  t.match((await user([])).stdout, /this network is open, .* network close$/m);
-  t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 2, stderr: /closed networks only/ });
+  t.match((await user([])).stdout, /This network is open, .* network close$/m);
+  t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 2, stderr: /accounts require a private network/ });
   const closed = await quickly('network', 'close', '--data', where.data);
   t.match(closed, { code: 0, stdout: /user add NAME --owner$/m, stderr: /^$/ });
 
@@ -26,7 +26,7 @@ t.test('scripts make the first owner, who then decides', async (t) => {
     'nothing is asked without a terminal',
   );
   t.match(await user(['add', 'Anna', '--owner'], 'short'), { code: 2, stderr: /at least 8 characters/ });
-  t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 0, stdout: /^Anna is an owner now/ });
+  t.match(await user(['add', 'Anna', '--owner'], PASSWORD), { code: 0, stdout: /^Added Anna as an owner/ });
   t.match(await user(['add', 'Gil', '--guest', '--days', '3'], PASSWORD), {
     code: 1,
     stderr: /only owners.*--as 'Anna'/,
@@ -59,6 +59,29 @@ t.test('scripts make the first owner, who then decides', async (t) => {
     JSON.parse((await user(['list', '--json'])).stdout).map(({ name, apps }: any) => [name, apps]),
     [['Anna', []]],
   );
+  t.match(await user(['add', 'gil', '--as', 'Anna'], 'eight blue boats', PASSWORD), {
+    code: 0,
+    stderr: /^Warning: Gil had an account before/,
+  });
+});
+
+t.test('playlists and listening can be made private once there are accounts', async (t) => {
+  const where = await home(t);
+  const peer = await startPeerOf(t, where);
+  const run = (...args: readonly string[]): Promise<Ended> =>
+    quickly(...args, '--profile', 'Anna', '--data', where.data);
+  t.match(await run('listening', 'private'), { code: 2, stderr: /requires accounts/ });
+  await peer.core.network.close({ newKey: false });
+  await addPeople(peer, { Anna: 'owner' });
+  t.match(await run('listening', 'private'), {
+    code: 0,
+    stdout: /^Anna's listening is private. Your computers still store/,
+  });
+  t.match(await run('playlist', 'create', 'Presents', '--private'), { code: 0, stdout: /still store/ });
+  t.match((await run('playlist', 'list')).stdout, /^Presents +private/m);
+  t.match(await run('playlist', 'visibility', 'Presents', 'visible'), { code: 0, stdout: /^Presents is now visible/ });
+  await run('playlist', 'describe', 'Presents', 'For', 'December');
+  t.match((await run('playlist', 'show', 'Presents')).stdout, /by Anna \(visible\)\nFor December/);
 });
 
 /** util-linux has a `script` that gives a command a terminal; that of other systems has other options. */
@@ -78,10 +101,10 @@ t.test(
     const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null']);
     const answers: [RegExp, string][] = [
       [/Your name.*: /, 'Anna'],
-      [/New password of Anna: /, PASSWORD],
-      [/The same again: /, 'another one'],
-      [/two different[^]*New password of Anna: /, PASSWORD],
-      [/two different[^]*The same again: /, PASSWORD],
+      [/New password for Anna: /, PASSWORD],
+      [/Confirm password: /, 'another one'],
+      [/don't match[^]*New password for Anna: /, PASSWORD],
+      [/don't match[^]*Confirm password: /, PASSWORD],
     ];
     let shown = '';
     child.stdout.on('data', (part) => {
@@ -92,7 +115,7 @@ t.test(
       child.stdin.write(`${next[1]}\r`);
     });
     t.equal(await new Promise((done) => child.once('close', done)), 0);
-    t.match(shown, /Anna is an owner now/);
+    t.match(shown, /Added Anna as an owner/);
     t.notMatch(shown, /boats|another one/);
     t.same(await peer.core.people(({ accounts }) => accounts.all().map(({ name, rank }) => [name, rank])), [
       ['Anna', 'owner'],

@@ -2,12 +2,15 @@
 import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 
-/** News of mpv that a speaker follows. `playlist_entry_id` names the track. */
+/** An event from mpv. `playlist_entry_id` names the track. */
 export interface MpvNews {
   readonly event: string;
   readonly playlist_entry_id?: number;
   readonly reason?: string;
   readonly file_error?: string;
+  /** Name and new value of an observed property. */
+  readonly name?: string;
+  readonly data?: unknown;
 }
 
 interface Answer {

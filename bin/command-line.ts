@@ -1,0 +1,73 @@
+// Builds the tree of commands. Files in command-groups/ declare the commands, and files in commands/ carry them out. A
+// command loads its file when it runs, which saves time.
+import { Command, Option } from 'commander';
+import { declareBegin } from './command-groups/begin.ts';
+import { declareDevices } from './command-groups/devices.ts';
+import { declareFindAndPlay } from './command-groups/find-and-play.ts';
+import { declareKeepSongsSafe } from './command-groups/keep-songs-safe.ts';
+import { declareLookInside } from './command-groups/look-inside.ts';
+import { declareMakeItYours } from './command-groups/make-it-yours.ts';
+import { declareNetwork } from './command-groups/network.ts';
+import { declarePeople } from './command-groups/people.ts';
+import { declarePlaylists } from './command-groups/playlists.ts';
+import { examples } from './command-groups/shared.ts';
+import { program as name, version } from './program.ts';
+
+export function createCommandLine(): Command {
+  const program = new Command('spotify-peer')
+    .description('Turn all the computers in your home into one music library')
+    .version(version, '-V, --version', 'Show the version number')
+    .helpOption('-h, --help', 'Show help')
+    .exitOverride()
+    .configureHelp({ showGlobalOptions: true })
+    .addOption(new Option('--data <dir>', 'Data folder for this computer').env('SPOTIFY_PEER_DATA'))
+    .option('--debug', 'Show stack traces for errors')
+    .addHelpText('after', examples('start ~/Music', 'search rain', 'play please hold'));
+
+  declareBegin(program);
+  declareFindAndPlay(program);
+  declareDevices(program);
+  declarePlaylists(program);
+  declareMakeItYours(program);
+  declareKeepSongsSafe(program);
+  declareLookInside(program);
+  declareNetwork(program);
+  declarePeople(program);
+  program.commandsGroup('Help:').helpCommand('help [command]', 'Show help for a command');
+
+  for (const parent of program.commands.filter(({ commands }) => commands.length > 0)) {
+    parent.helpCommand('help [command]', 'Show help for a command');
+    parent.hook('preSubcommand', ({ args: [word], commands }, subcommand) => {
+      // Commander gives an unknown word to the default subcommand.
+      if (word === undefined || word.startsWith('-') || word === subcommand.name()) return;
+      const known = commands.map((command) => command.name()).join(', ');
+      parent.error(`error: unknown command '${word}' for '${parent.name()}'; choose from ${known}`);
+    });
+  }
+
+  for (const command of allCommands(program))
+    command.exitOverride().configureOutput({ outputError: wrongUsage(command) });
+  return program;
+}
+
+/** A command followed by its subcommands, at every depth. */
+export const allCommands = (command: Command): readonly Command[] => [
+  command,
+  ...command.commands.flatMap(allCommands),
+];
+
+/** A command as it is typed after the program's name, followed by a space. */
+export const pathOf = (command: Command): string =>
+  command.parent ? `${pathOf(command.parent)}${command.name()} ` : '';
+
+/** Prints wrong usage like any other failure: one line that says what to do. */
+const wrongUsage =
+  (command: Command) =>
+  (text: string, write: (line: string) => void): void => {
+    const line = text
+      .trim()
+      .replace(/^error: /, '')
+      .replace(/\.$/, '')
+      .replace(/\n\(Did you mean (.*)\?\)$/, '; did you mean $1?');
+    write(`spotify-peer: ${line}${line.endsWith('?') ? '' : `; see: ${name} ${pathOf(command)}--help`}\n`);
+  };

@@ -1,0 +1,54 @@
+// `network trust` and `network untrust`: whether the LAN that this computer is on is a home.
+import { createInterface } from 'node:readline/promises';
+import type { NetworkJson } from '../../lib/api/network.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { Client } from '../client.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { lanText } from '../output/exposure.ts';
+import { program } from '../program.ts';
+
+export interface TrustOptions extends DataOptions {
+  readonly interface?: string;
+  readonly yes?: boolean;
+  readonly json?: boolean;
+}
+
+const chosenLans = ({ lans = [] }: NetworkJson, { interface: name }: TrustOptions): string =>
+  lans
+    .filter((lan) => (name === undefined ? !lan.vpn : lan.interface === name))
+    .map(lanText)
+    .join(' and ');
+
+async function confirm(question: string): Promise<void> {
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const answer = await terminal.question(`${question} [y/N] `).catch(() => '');
+  terminal.close();
+  if (!/^y(es)?$/i.test(answer.trim())) throw new PeerError('CANCELLED', 'nothing was changed');
+}
+
+function report(network: NetworkJson, { json }: TrustOptions, done: string, effect: string): void {
+  const note = network.open ? effect : 'This has no effect while your network is private.';
+  process.stdout.write(json ? `${JSON.stringify(network)}\n` : `${done}\n${note}\n`);
+}
+
+export async function trust(options: TrustOptions): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  if (process.stdin.isTTY && !options.yes) {
+    const lans = chosenLans(await client.api('GET /api/network'), options);
+    if (lans)
+      await confirm(`While your network is open, anyone on ${lans} can listen, edit and copy your library. Trust it?`);
+  }
+  const network = await client.api('POST /api/network/trust', { body: { interface: options.interface } });
+  const effect =
+    'Devices on it can use your library. Computers that already know this one will trust it too, unless you ran untrust on them.';
+  report(network, options, `Trusted ${chosenLans(network, options)}.`, effect);
+}
+
+export async function untrust(options: TrustOptions): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  const network = await client.api('POST /api/network/untrust', { body: { interface: options.interface } });
+  const effect =
+    "Devices on it can't use this computer any more. Run the same command on your other computers here.\n" +
+    `Computers that have already joined stay in your network. To find and remove a stranger's, run '${program} status' and '${program} forget NAME'.`;
+  report(network, options, `No longer trusting ${chosenLans(network, options)}.`, effect);
+}

@@ -1,0 +1,63 @@
+// Keeps the next song in mpv's playlist, so that mpv moves on to it without a gap. Whenever that is not possible, mpv
+// simply exits after the current song, and the caller reports what went wrong or starts another mpv.
+import { printable } from '../output/text.ts';
+import type { MpvNews, MpvSocket } from './mpv-socket.ts';
+
+export interface NextSong {
+  readonly url: string;
+  readonly title: string;
+  /** Called when mpv moves on to this song. */
+  onStart(): void;
+}
+
+/** Returns the song after the current one, or undefined if there is none that can be played. Never rejects. */
+export type FindNext = () => Promise<NextSong | undefined>;
+
+/** mpv's own exit code for a file that it could not play. */
+const UNPLAYABLE = 2;
+
+export class MpvPlaylist {
+  readonly #socket: MpvSocket;
+  readonly #findNext: FindNext;
+  #hasAsked = false;
+  #isFirstSong = true;
+  #queued: { readonly song: NextSong; readonly id: number | undefined } | undefined;
+
+  constructor(socket: MpvSocket, findNext: FindNext) {
+    this.#socket = socket;
+    this.#findNext = findNext;
+    // Otherwise mpv opens the next song only when its output buffer is about to run dry.
+    socket.send(['set_property', 'prefetch-playlist', true]);
+  }
+
+  follow({ event, name, data, reason, playlist_entry_id: id }: MpvNews): void {
+    // The first song may have started before we connected.
+    const isUnderWay = this.#isFirstSong && name === 'core-idle' && data === false;
+    // Waiting for sound leaves a song that fails to start last in the playlist, so mpv exits with an error.
+    if (event === 'playback-restart' || isUnderWay) void this.#queueNext();
+    else if (event === 'start-file' && this.#queued && this.#queued.id === id) this.#moveOn(this.#queued.song);
+    else if (event === 'end-file' && reason === 'error' && this.#queued) {
+      this.#queued = undefined;
+      this.#socket.send(['quit', UNPLAYABLE]);
+    }
+  }
+
+  async #queueNext(): Promise<void> {
+    if (this.#hasAsked) return;
+    this.#hasAsked = true;
+    const song = await this.#findNext();
+    if (!song) return;
+    const options = { 'force-media-title': printable(song.title) };
+    this.#socket.send({ name: 'loadfile', url: song.url, flags: 'append', options }, (answer) => {
+      this.#queued = { song, id: (answer as { playlist_entry_id?: number } | undefined)?.playlist_entry_id };
+    });
+  }
+
+  #moveOn(song: NextSong): void {
+    this.#queued = undefined;
+    this.#hasAsked = this.#isFirstSong = false;
+    // Removes the previous song, so that mpv's keys cannot go back to it behind our back.
+    this.#socket.send(['playlist-clear']);
+    song.onStart();
+  }
+}

@@ -10,6 +10,8 @@ import { later } from './components/later.ts';
 import { MenuPlace } from './components/menu.tsx';
 import { SheetPlace } from './components/sheet.tsx';
 import { tellTrouble } from './components/toast.tsx';
+import { IndexingBanner } from './layout/indexing-banner.tsx';
+import { NetworkBanner } from './layout/network-banner.tsx';
 import { PlayerBar } from './player/player-bar.tsx';
 import './app.css';
 
@@ -20,6 +22,7 @@ function page<T extends string>(load: () => Promise<{ readonly [K in T]: Compone
 
 const Home = page(() => import('./home/home.tsx'), 'Home');
 const Login = page(() => import('./home/login.tsx'), 'Login');
+const Refused = page(() => import('./home/refused.tsx'), 'Refused');
 const Albums = page(() => import('./library/albums.tsx'), 'Albums');
 const Album = page(() => import('./library/album.tsx'), 'Album');
 const Artists = page(() => import('./library/artists.tsx'), 'Artists');
@@ -75,6 +78,8 @@ function Page() {
           <strong>{words.noAnswer}</strong> {words.noAnswerMore}
         </div>
       )}
+      <NetworkBanner />
+      <IndexingBanner />
       <ErrorBoundary onError={tellTrouble}>
         <Router onRouteChange={arrive}>
           <Route path="/" component={Home} />
@@ -108,7 +113,14 @@ function Page() {
 }
 
 export function App() {
-  if (session.value === undefined) return null;
+  if (session.value === undefined) return <IndexingBanner />;
+  if (session.value.refused) {
+    return (
+      <ErrorBoundary onError={tellTrouble}>
+        <Refused />
+      </ErrorBoundary>
+    );
+  }
   if (needsLogin.value) {
     const pageWithoutLogin = { '/music-app': <MusicApp />, '/party': <GuestParty /> }[location.pathname];
     return (

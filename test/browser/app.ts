@@ -2,6 +2,7 @@
 import t from 'tap';
 import { addPeople } from '../fixtures/closed-house.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { testChanges } from './app-parts/changes.ts';
 import { testDevices } from './app-parts/devices.ts';
 import { knowsSongs, machineWith, ODD, SALT, WINDOW } from './app-parts/house.ts';
 import { testListening, testLongTable } from './app-parts/listening.ts';
@@ -10,6 +11,8 @@ import { testLongDay } from './app-parts/long-day.ts';
 import { testNext } from './app-parts/next.ts';
 import { testPages } from './app-parts/pages.ts';
 import { testParty } from './app-parts/party.ts';
+import { testPrivacy } from './app-parts/privacy.ts';
+import { testRecordings } from './app-parts/recordings.ts';
 import { testSettings } from './app-parts/settings.ts';
 import { Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
@@ -44,8 +47,12 @@ t.test('the web app', { skip }, async (t) => {
   const house = [kitchen, attic].map(({ httpUrl }) => new URL(httpUrl).host);
   t.same([...watch.asked].filter((host) => !house.includes(host)), [], 'no request leaves the house');
 
+  await testPrivacy(t, page);
   await testSettings(t, { page, watch });
   await testNext(t, page);
+  await testRecordings(t, page);
+  // This page is not watched, because the test makes a request fail.
+  await testChanges(t, await new Watch().open(browser));
   await testLongTable(t, page);
   if (isLong) await testLongLog(t, page);
   t.same(watch.errors, [], 'no page has an error in its console');

@@ -5,7 +5,13 @@ import { wav } from '../fixtures/audio.ts';
 import { findShell } from './chromium.ts';
 import { EngineBrowser } from './engine-parts/browser.ts';
 import { testDyingMachines } from './engine-parts/dying-machines.ts';
-import { testKilledPeer, testTwentyKills } from './engine-parts/killed-peers.ts';
+import {
+  testKilledFlacOwner,
+  testKilledPeer,
+  testKilledPeerWithImage,
+  testTwentyKills,
+} from './engine-parts/killed-peers.ts';
+import { testEncodings } from './engine-parts/encodings.ts';
 import { encode, songOf, withFfmpeg } from './engine-parts/sounds.ts';
 import type { Controlled, Damaged, Heard, SliceDifference, Stepped } from './engine-parts/types.ts';
 import { isSame } from './engine-parts/types.ts';
@@ -16,7 +22,7 @@ const HELD_UP_MS = 20;
 const isLong = process.env['SPOTIFY_PEER_LONG'] !== undefined;
 const withChromium = { skip: path === undefined && 'no Chromium on this machine (apt-get install chromium-headless-shell)' };
 
-t.setTimeout(isLong ? 1_200_000 : 180_000);
+t.setTimeout(isLong ? 1_200_000 : 300_000);
 
 t.test('the audio engine', withChromium, async (t) => {
   const browser = await EngineBrowser.open(t, path as string);
@@ -63,6 +69,8 @@ t.test('the audio engine', withChromium, async (t) => {
   // Sound takes its time, so these run together.
   await t.test('what is heard', { jobs: 4 }, async (t) => {
     void t.test('when machines fail', (t) => testDyingMachines(t, browser));
+
+    void t.test('of songs with several encodings', withFfmpeg, (t) => testEncodings(t, browser));
 
     void t.test('two files of one tone play without a gap', withFfmpeg, async (t) => {
       const edges = 61_740; // 1.4 s, which are whole samples at 48 kHz too
@@ -127,7 +135,7 @@ t.test('the audio engine', withChromium, async (t) => {
       server.songs.set('short.wav', [{ bytes: good, etag: 'short' }]);
       const next = ['song', 'playing', 'idle', 'ended'];
       const bad = [
-        { song: { ...songOf('apple.m4a', 3), codec: 'alac' }, told: ['FORMAT', ...next] },
+        { song: { ...songOf('apple.m4a', 3), codec: 'alac' }, told: ['ALAC', ...next] },
         { song: songOf('junk.mp3', 3), told: ['FORMAT', ...next] },
         { song: songOf('missing.mp3', 3), told: ['NOT_FOUND', ...next] },
         { song: songOf('short.wav', 60), told: ['playing', 'CUT_OFF', ...next] },
@@ -145,6 +153,8 @@ t.test('the audio engine', withChromium, async (t) => {
   });
 
   await t.test('nobody hears that a real peer is killed', (t) => testKilledPeer(t, browser));
+  await t.test('nor between tracks of a cue sheet', (t) => testKilledPeerWithImage(t, browser));
+  await t.test("an MP3 takes over when the FLAC's peer is killed", withFfmpeg, (t) => testKilledFlacOwner(t, browser));
 
   const long = { skip: !isLong && 'plays for eight minutes with SPOTIFY_PEER_LONG=1' };
   await t.test('nobody hears 20 kills in one song', long, (t) => testTwentyKills(t, browser));

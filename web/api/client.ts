@@ -10,6 +10,7 @@ import {
   type RouteName,
 } from '../../lib/api/request.ts';
 import { common } from '../i18n/common.ts';
+import { errorText } from '../i18n/errors.ts';
 import { ask, NoAnswer } from './machines.ts';
 
 /** A refusal, with the code and the sentence of the machine that refused. */
@@ -17,6 +18,8 @@ export class Refusal extends Error {
   override readonly name = 'Refusal';
   readonly status: number;
   readonly code: string;
+  /** The route that was called, if the request went through `api`. */
+  route: RouteName | undefined;
 
   constructor(status: number, code: string, message: string) {
     super(message);
@@ -31,7 +34,7 @@ export const isGone = (error: Error | undefined): boolean =>
 
 /** Sentence that tells somebody about an error. */
 export function reasonOf(error: unknown): string {
-  if (error instanceof Refusal) return error.message;
+  if (error instanceof Refusal) return errorText(error);
   return error instanceof NoAnswer ? common.nobodyAnswered : common.wentWrong;
 }
 
@@ -61,7 +64,11 @@ export interface RequestOptions {
 export const api = <Name extends JsonRoute>(
   name: Name,
   ...[input]: InputArguments<Name, RequestOptions>
-): Promise<Output<Name>> => send(prepare(name, input), input?.signal) as Promise<Output<Name>>;
+): Promise<Output<Name>> =>
+  send(prepare(name, input), input?.signal).catch((error: unknown) => {
+    if (error instanceof Refusal) error.route = name;
+    throw error;
+  }) as Promise<Output<Name>>;
 
 /** The path and query of a GET request, for media, event streams and cache keys. */
 export const urlOf = <Name extends GetRoute>(name: Name, ...[input]: InputArguments<Name>): string =>

@@ -1,6 +1,7 @@
 // News from the house: which kind of data has changed. Whoever shows such data asks for it again.
 import { batch, type Signal, signal } from '@preact/signals';
-import type { ApiEventKind } from '../../lib/api/events.ts';
+import { type ApiEventData, type ApiEventKind, USER_DATA_KINDS, type UserDataChange } from '../../lib/api/events.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { ask } from './machines.ts';
 import { entered, openSession, profile } from './session.ts';
@@ -8,10 +9,48 @@ import { device, deviceType, isPlayerTab, tabsAsked } from './this-device.ts';
 
 const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
 
-/** A number for each kind, which grows with each change. */
-export const changes = Object.fromEntries(KINDS.map((kind) => [kind, signal(0)])) as Readonly<
-  Record<ApiEventKind, Signal<number>>
+/** The topics that only concern the person who uses this page. */
+const OWN = { hidden: 'ownHidden', plays: 'ownPlays', stars: 'ownStars' } as const;
+const USER_TOPICS = [...USER_DATA_KINDS, ...Object.values(OWN)];
+
+/** Something that a page can follow. `userData` changes along with every kind of user data. */
+export type Topic = ApiEventKind | (typeof USER_TOPICS)[number];
+
+/** What a list of playlists depends on, apart from the songs in them. */
+export const PLAYLIST_TOPICS: readonly Topic[] = ['playlists', 'profiles'];
+/** What the charts depend on. They leave out private listening, and name the listeners. */
+export const CHART_TOPICS: readonly Topic[] = ['catalog', 'plays', 'privacy', 'profiles'];
+
+/** A number for each topic, which grows with each change. */
+export const changes = Object.fromEntries([...KINDS, ...USER_TOPICS].map((topic) => [topic, signal(0)])) as Readonly<
+  Record<Topic, Signal<number>>
 >;
+
+const playlistChanges = new Map<string, Signal<number>>();
+
+/** A number that grows with each change of one playlist. */
+export function changesOfPlaylist(id: string): Signal<number> {
+  const count = playlistChanges.get(id) ?? signal(0);
+  playlistChanges.set(id, count);
+  return count;
+}
+
+function countChange({ kind, profile: whose, playlist }: UserDataChange): void {
+  changes[kind].value += 1;
+  const isOwn = whose === undefined || whose === comparable(folded(profile.peek()));
+  if (isOwn && Object.hasOwn(OWN, kind)) changes[OWN[kind as keyof typeof OWN]].value += 1;
+  if (kind !== 'playlists' && kind !== 'smartSongs') return;
+  for (const [id, count] of playlistChanges) if (id === (playlist ?? id)) count.value += 1;
+}
+
+/** @param listed older computers don't say what has changed, so the default is everything */
+export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_KINDS.map((kind) => ({ kind }))): void {
+  batch(() => {
+    changes.userData.value += 1;
+    // A newer computer may name kinds that this page doesn't show.
+    for (const change of listed) if (USER_DATA_KINDS.includes(change.kind)) countChange(change);
+  });
+}
 
 /** Whether some machine of the house answers. */
 export const isConnected = signal(true);
@@ -23,6 +62,7 @@ export const returns = signal(0);
 const SILENCE_MS = 8_000;
 const PAUSE_MS = 1_000;
 const FORBIDDEN = 403;
+const DATA = 'data: ';
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -31,6 +71,7 @@ const refresh = (): void =>
   batch(() => {
     returns.value += 1;
     for (const kind of KINDS) changes[kind].value += 1;
+    userDataChanged();
   });
 
 /** True if this page follows the news. A browser has six connections to one machine for all its tabs together, so a
@@ -65,6 +106,7 @@ async function follow(answer: Response): Promise<void> {
   const end = onTurn(() => (!isFollowing() || isPlayerTab.peek() !== wasPlayer) && stop());
   const endPerson = profile.subscribe((name) => name !== who && stop());
   let text = '';
+  let kind: ApiEventKind | undefined;
   try {
     for (;;) {
       const silence = setTimeout(stop, SILENCE_MS);
@@ -73,8 +115,10 @@ async function follow(answer: Response): Promise<void> {
       const lines = (text + value).split('\n');
       text = lines.pop() ?? '';
       for (const line of lines) {
-        const kind = KINDS.find((one) => line === `event: ${one}`);
-        if (kind !== undefined) changes[kind].value += 1;
+        if (line.startsWith('event: ')) kind = KINDS.find((one) => line === `event: ${one}`);
+        if (kind === undefined || !line.startsWith(DATA)) continue;
+        if (kind === 'userData') userDataChanged((JSON.parse(line.slice(DATA.length)) as ApiEventData).changes);
+        else changes[kind].value += 1;
       }
     }
   } finally {

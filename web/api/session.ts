@@ -29,7 +29,7 @@ export const needsLogin = computed(
 );
 
 /** Whether this browser may hear music. */
-export const isIn = computed(() => session.value !== undefined && !needsLogin.value);
+export const isIn = computed(() => session.value !== undefined && !session.value.refused && !needsLogin.value);
 
 /** Waits until this browser may hear music. */
 export async function entered(): Promise<void> {
@@ -44,11 +44,23 @@ export function beCalled(name: string): void {
   chosen.value = name;
 }
 
+const INDEXING_POLL_MS = 500;
+
+/** The progress of a rebuild of the library, which the app waits for before it opens. */
+export const indexingPercent = signal<number | null>(null);
+
 /** Asks who is logged in. */
 export async function openSession(): Promise<void> {
-  const now = await api('GET /api/session');
+  let now = await api('GET /api/session');
+  // Requests for the library would wait meanwhile, and use up the browser's connections.
+  while (now.indexingPercent !== undefined) {
+    indexingPercent.value = now.indexingPercent;
+    await new Promise((resolve) => setTimeout(resolve, INDEXING_POLL_MS));
+    now = await api('GET /api/session');
+  }
+  indexingPercent.value = null;
   // A QR code leads guests to the party, who are none of the house.
-  if (now.open && chosen.peek() === null && location.pathname !== '/party') {
+  if (now.open && !now.refused && chosen.peek() === null && location.pathname !== '/party') {
     const names = await api('GET /api/profiles');
     const [only] = names;
     if (only !== undefined && names.length === 1) beCalled(only.name);

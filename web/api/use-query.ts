@@ -1,9 +1,8 @@
 // Answers of the house that parts of the page show. An answer is kept, and asked for again when it may have changed.
 import { effect, type ReadonlySignal, useSignal, useSignalEffect } from '@preact/signals';
-import type { ApiEventKind } from '../../lib/api/events.ts';
 import { type Input, type JsonRoute, type Output, prepare } from '../../lib/api/request.ts';
 import { type GetRoute, send } from './client.ts';
-import { changes, returns } from './live.ts';
+import { changes, returns, type Topic } from './live.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 
 export interface Answer<T> {
@@ -29,7 +28,7 @@ function keep(path: string, value: unknown): void {
 export function useAnswer<Name extends GetRoute & JsonRoute>(
   name: Name,
   input: Input<Name> | null,
-  kinds: readonly ApiEventKind[] = ['catalog'],
+  kinds: readonly Topic[] = ['catalog'],
 ): ReadonlySignal<Answer<Output<Name>>> {
   const path = input === null ? null : prepare(name, input).path;
   const wanted = useSignal(path);

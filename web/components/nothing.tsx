@@ -1,7 +1,7 @@
 // Texts for places with nothing to show, and for answers that did not come.
 import type { ComponentChildren } from 'preact';
 import { isGone, reasonOf } from '../api/client.ts';
-import { changes } from '../api/live.ts';
+import { changes, userDataChanged } from '../api/live.ts';
 import { common } from '../i18n/common.ts';
 import { Button } from './controls.tsx';
 import { Icon } from './icon.tsx';
@@ -48,7 +48,7 @@ export const Missing = ({ error, title, text, href, others }: MissingProps) =>
 
 const askAgain = (): void => {
   changes.catalog.value += 1;
-  changes.userData.value += 1;
+  userDataChanged();
 };
 
 /** Says why something did not come, and asks again when pressed. */

@@ -150,6 +150,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
 function DevicesSheet() {
   // Devices drift from their step all the time.
   useEffect(() => {
+    askDevices();
     const timer = setInterval(askDevices, LOOK_MS);
     return () => clearInterval(timer);
   }, []);

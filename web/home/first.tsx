@@ -9,6 +9,7 @@ import { number } from '../i18n/language.ts';
 import './first.css';
 import { NameField } from './name-field.tsx';
 import { first as words } from './words.ts';
+import { COMMAND } from '../../lib/command.ts';
 
 /** A dark house. The lit windows are the computers that are on. */
 const DarkHouse = ({ lit }: { readonly lit: number }) => (
@@ -44,6 +45,7 @@ function Sample() {
 export function First() {
   const on = computers.value.filter(({ isOn }) => isOn).length;
   const scan = status.value?.catalog.scan;
+  const transfer = status.value?.replication.transfer;
   const title = on > 1 ? words.titleMany : words.title;
   return (
     <div class="first">
@@ -58,6 +60,7 @@ export function First() {
         </h1>
         <p class="first-intro">{words.intro}</p>
         {scan != null && <p role="status">{words.reading(number(scan.done), number(scan.total))}</p>}
+        {transfer != null && <p role="status">{words.syncing(number(transfer.done), number(transfer.total))}</p>}
         <ol class="first-steps">
           {session.value?.user == null && (
             <li>
@@ -68,12 +71,12 @@ export function First() {
           <li>
             <b>{words.folder}</b>
             <span class="soft">{words.folderMore}</span>
-            <code>npx spotify-peer start ~/Music</code>
+            <code>{COMMAND} start ~/Music</code>
           </li>
           <li>
             <b>{words.second}</b>
             <span class="soft">{words.secondMore}</span>
-            <code>npx spotify-peer start</code>
+            <code>{COMMAND} start</code>
           </li>
         </ol>
         <Sample />

@@ -55,7 +55,7 @@ function stoppedHere(): Stopped | undefined {
   }
   // The button tells the seconds while the music stands still.
   if (isPlaying.value) return { song, then, told: words.playing, button: common.pause, goOn: toggle, restart };
-  return { song, then, told: words.stopped(''), button: words.goOn(clock(position.value)), goOn: toggle, restart };
+  return { song, then, told: words.stopped, button: words.goOn(clock(position.value)), goOn: toggle, restart };
 }
 
 /** The queue that this person played last on another device. */

@@ -51,7 +51,7 @@ export function Home() {
   /** Music that begins later must not push the page down under a finger, so it shows further below. */
   const soundsOnTop = useRef(false);
   if (othersListening.value.length > 0 && performance.now() - openedAt.current < OPENING_MS) soundsOnTop.current = true;
-  if (status.value === undefined) return null;
+  if (status.value === undefined || status.value.catalog.indexingPercent != null) return null;
   if (status.value.catalog.songs === 0) return <First />;
   return (
     <>

@@ -2,52 +2,54 @@
 import type { FindingId } from '../../lib/api/status.ts';
 import { status } from '../api/status.ts';
 import { inLanguage } from '../i18n/language.ts';
+import { COMMAND } from '../../lib/command.ts';
 
 /** Causes that a machine finds by itself. */
-type Causes = Readonly<Record<Exclude<FindingId, 'no-network' | 'nobody-answers'>, string>>;
+type Causes = Readonly<Record<Exclude<FindingId, 'no-network' | 'untrusted-lan' | 'nobody-answers'>, string>>;
 
 const en = {
   causes: {
-    'port-taken': 'Another program there keeps a port for itself, so names do not work.',
-    'host-firewall': 'A firewall there drops what other computers send.',
-    'wrong-interface': 'A VPN there takes the traffic of this home.',
+    'port-taken': 'Another program is using a port that spotify-peer needs, so .local addresses may not work.',
+    'host-firewall': 'Its firewall is blocking traffic from your other computers.',
+    'wrong-interface': 'A VPN is capturing its local network traffic.',
     'send-blocked': 'A firewall or a privacy setting is blocking its access to the local network.',
-    'stale-address': 'A computer has another address than before.',
-    isolated: 'This network keeps its devices apart. A guest Wi-Fi does that.',
-    'snooping-without-querier': 'A switch forgets which computers want to hear the others.',
-    'one-way': 'Another computer is heard, and does not hear it.',
-    'multicast-blocked': 'This network does not pass multicast, so computers find each other late.',
-    'small-frames': 'Large pieces of data get lost on the way to another computer.',
-    'receive-buffer': 'It is too busy, and misses what others say.',
-    'weak-connection': 'Its connection is weak.',
-    'other-lan': 'The other computers are in another network.',
-    'other-version': 'Another computer has another version of spotify-peer.',
-    'other-network': 'The other computers are in another spotify-peer network.',
+    'stale-address': 'A computer’s IP address has changed.',
+    isolated: 'This network blocks connections between devices, as guest Wi-Fi often does.',
+    'snooping-without-querier': 'A network switch stops forwarding multicast traffic after a while.',
+    'one-way': 'Traffic between it and another computer only gets through in one direction.',
+    'multicast-blocked': 'This network blocks multicast, so computers take longer to find each other.',
+    'small-frames': 'Large packets are being dropped on the way to another computer.',
+    'receive-buffer': 'It’s too busy and is dropping incoming messages.',
+    'weak-connection': 'Its connection is unreliable.',
+    'other-lan': 'The other computers are behind a different router.',
+    'other-version': 'Another computer is running an incompatible version of spotify-peer.',
+    'other-network': 'The other computers are on a different spotify-peer network.',
   } as Causes,
-  trouble: (name: string): string => `${name} has trouble with the network.`,
-  whatToDo: (name: string): string => `To see what to do, type on ${name}:`,
+  trouble: (name: string): string => `${name} has a network problem.`,
+  whatToDo: (name: string): string => `To find out how to fix it, run this on ${name}:`,
 };
 
 const es: typeof en = {
   causes: {
-    'port-taken': 'Otro programa se reserva allí un puerto, y los nombres no funcionan.',
-    'host-firewall': 'Un cortafuegos descarta allí lo que envían los otros ordenadores.',
-    'wrong-interface': 'Una VPN se lleva allí el tráfico de esta casa.',
+    'port-taken':
+      'Otro programa está usando un puerto que necesita spotify-peer, así que las direcciones .local pueden fallar.',
+    'host-firewall': 'Su cortafuegos está bloqueando el tráfico de los demás ordenadores.',
+    'wrong-interface': 'Una VPN está desviando el tráfico de la red local.',
     'send-blocked': 'Un cortafuegos o un ajuste de privacidad está bloqueando su acceso a la red local.',
-    'stale-address': 'Un ordenador tiene otra dirección que antes.',
-    isolated: 'Esta red separa sus dispositivos. Así lo hace una wifi de invitados.',
-    'snooping-without-querier': 'Un conmutador olvida qué ordenadores quieren oír a los otros.',
-    'one-way': 'Se oye a otro ordenador, pero él no lo oye.',
-    'multicast-blocked': 'Esta red no deja pasar multicast, y los ordenadores tardan en encontrarse.',
-    'small-frames': 'Los datos grandes se pierden de camino a otro ordenador.',
-    'receive-buffer': 'Está demasiado ocupado y no oye todo lo que dicen los otros.',
-    'weak-connection': 'Su conexión es débil.',
-    'other-lan': 'Los otros ordenadores están en otra red.',
-    'other-version': 'Otro ordenador tiene otra versión de spotify-peer.',
-    'other-network': 'Los otros ordenadores están en otra red de spotify-peer.',
+    'stale-address': 'La dirección IP de un ordenador ha cambiado.',
+    isolated: 'Esta red bloquea las conexiones entre dispositivos, como suele ocurrir con el wifi de invitados.',
+    'snooping-without-querier': 'Un switch de la red deja de reenviar el tráfico multicast al cabo de un rato.',
+    'one-way': 'El tráfico con otro ordenador solo pasa en un sentido.',
+    'multicast-blocked': 'Esta red bloquea el multicast, así que los ordenadores tardan más en encontrarse.',
+    'small-frames': 'Los paquetes grandes se pierden de camino a otro ordenador.',
+    'receive-buffer': 'Está sobrecargado y pierde mensajes entrantes.',
+    'weak-connection': 'Su conexión es inestable.',
+    'other-lan': 'Los demás ordenadores están conectados a otro router.',
+    'other-version': 'Otro ordenador usa una versión incompatible de spotify-peer.',
+    'other-network': 'Los demás ordenadores están en otra red de spotify-peer.',
   },
-  trouble: (name) => `${name} tiene problemas con la red.`,
-  whatToDo: (name) => `Para ver qué hacer, escribe en ${name}:`,
+  trouble: (name) => `${name} tiene un problema de red.`,
+  whatToDo: (name) => `Para saber cómo solucionarlo, ejecuta esto en ${name}:`,
 };
 
 const words = inLanguage({ en, es });
@@ -61,7 +63,7 @@ export function NetworkTrouble() {
         <b>{words.trouble(peer.name)}</b> {words.causes[network.finding.id as keyof Causes]}
       </p>
       <p class="small">{words.whatToDo(peer.name)}</p>
-      <code>npx spotify-peer doctor</code>
+      <code>{COMMAND} doctor</code>
     </div>
   );
 }

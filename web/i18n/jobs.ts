@@ -5,19 +5,19 @@ import { inLanguage } from './language.ts';
 type Names = Readonly<Record<Job, readonly [name: string, about: string]>>;
 
 const en: Names = {
-  gateway: ['Front door', 'answers at the address of the house'],
-  caretaker: ['Caretaker', 'hands out the other jobs'],
-  music: ['Copies', 'sees that songs are on several computers'],
-  users: ['Names', 'lets nobody take a name twice'],
-  recommendations: ['Suggestions', 'finds what to hear next'],
+  gateway: ['Gateway', 'Serves the web app at the shared address'],
+  caretaker: ['Coordinator', 'Assigns the other roles'],
+  music: ['Copies', 'Keeps songs on several computers'],
+  users: ['Accounts', 'Keeps account names unique'],
+  recommendations: ['Mixes', 'Creates everyone’s daily mixes'],
 };
 
 const es: Names = {
-  gateway: ['Puerta', 'responde en la dirección de la casa'],
-  caretaker: ['Conserje', 'reparte los demás trabajos'],
-  music: ['Copias', 'cuida de que las canciones estén en varios ordenadores'],
-  users: ['Nombres', 'no deja que un nombre se use dos veces'],
-  recommendations: ['Sugerencias', 'busca qué escuchar después'],
+  gateway: ['Acceso web', 'Sirve la aplicación en la dirección común'],
+  caretaker: ['Coordinación', 'Asigna las demás funciones'],
+  music: ['Copias', 'Mantiene las canciones en varios ordenadores'],
+  users: ['Cuentas', 'Evita nombres de cuenta repetidos'],
+  recommendations: ['Mixes', 'Crea los mixes diarios de cada persona'],
 };
 
 export const jobs = inLanguage({ en, es });

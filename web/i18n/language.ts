@@ -1,15 +1,27 @@
 // The language of the page, and how it writes numbers, times and days.
+import { store, stored } from '../api/stored.ts';
 
 const LANGUAGES = ['en', 'es'] as const;
-type Language = (typeof LANGUAGES)[number];
+export type Language = (typeof LANGUAGES)[number];
 
-const wanted = navigator.languages.map((language) => language.slice(0, 2));
+const STORED = 'language';
+const supported = (code: string | null): Language | undefined => LANGUAGES.find((one) => one === code);
+
+/** The language chosen in Settings, or undefined to follow the browser. */
+export const chosenLanguage = supported(stored(STORED));
 export const language: Language =
-  wanted.map((code) => LANGUAGES.find((one) => one === code)).find((one) => one !== undefined) ?? 'en';
+  chosenLanguage ?? navigator.languages.map((tag) => supported(tag.slice(0, 2))).find(Boolean) ?? 'en';
+
+/** Reloads the page, because modules pick their texts when they load. */
+export function chooseLanguage(choice: Language | undefined): void {
+  store(STORED, choice ?? '');
+  location.reload();
+}
+
 /** How this browser writes numbers and days, if it speaks the language of the page. */
 const locale = navigator.languages.find((one) => one.startsWith(language)) ?? language;
 
-/** Texts of one part of the page in the language of the browser. Both languages stand side by side, so that none is
+/** Texts of one part of the page in the current language. Both languages stand side by side, so that none is
  *  forgotten. */
 export const inLanguage = <T extends object>(texts: { readonly en: T; readonly es: T }): T => texts[language];
 

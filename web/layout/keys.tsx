@@ -1,7 +1,7 @@
 // Keys that work on every page, unless somebody types. "?" shows them all.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { isGuest } from '../api/session.ts';
-import { toggleLove } from '../library/marks.ts';
+import { recordingOf, toggleLove } from '../library/marks.ts';
 import { addToPlaylist } from '../library/song-menu.ts';
 import { navigate } from '../components/navigate.ts';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
@@ -67,7 +67,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   'Shift ArrowLeft': previous,
   'Shift ArrowRight': next,
   '/': goToSearch,
-  l: onCurrent(({ id }) => toggleLove('songs', id)),
+  l: onCurrent((song) => toggleLove('songs', recordingOf(song))),
   a: onCurrent((song) => addToPlaylist([song])),
   q: toggleLarge,
   w: toggleLarge,

@@ -1,5 +1,6 @@
 // The way through the app: at the side of a large screen, and at the foot of a phone.
 import { useLocation } from 'preact-iso';
+import { PLAYLIST_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { profile, isGuest } from '../api/session.ts';
 import { computers } from '../api/status.ts';
@@ -54,7 +55,7 @@ const Account = () => (
 );
 
 function Playlists({ path }: { readonly path: string }) {
-  const lists = useAnswer('GET /api/playlists', {}, ['userData']).value.value;
+  const lists = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
   return (
     <nav class="side-lists" aria-label={common.playlistsPage}>
       <h2>

@@ -15,7 +15,7 @@ const sizeOf = (bytes: number): string =>
   bytes < 1e9 ? `${number(Math.max(1, Math.round(bytes / 1e6)))} MB` : `${number(Math.round(bytes / 1e8) / 10)} GB`;
 
 const soundOf = (tracks: readonly TrackJson[]): string => {
-  const formats = [...new Set(tracks.map(({ codec }) => codec.toUpperCase()))];
+  const formats = [...new Set(tracks.map(({ codec, sourceCodec = codec }) => sourceCodec.toUpperCase()))];
   const rates = [...new Set(tracks.map(({ samplesPerSecond = 0 }) => samplesPerSecond))];
   const [rate = 0] = rates;
   return [...formats, rates.length === 1 && rate > 0 ? `${number(rate / 1000)} kHz` : undefined]

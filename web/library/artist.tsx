@@ -18,7 +18,7 @@ import { common } from '../i18n/common.ts';
 import { AlbumTile } from './album-tile.tsx';
 import './artist.css';
 import { LoveButton } from './love-button.tsx';
-import { isLoved, withoutHidden } from './marks.ts';
+import { isLoved, recordingOf, withoutHidden } from './marks.ts';
 import { PlayButtons } from './play-lamp.tsx';
 import { SongList } from './song-list.tsx';
 import { artistPage as words } from './words.ts';
@@ -75,7 +75,7 @@ function ByYear({ artist, albums }: ArtistPageJson) {
 function Songs({ songs, source }: { readonly songs: readonly TrackJson[]; readonly source: Source }) {
   const isLovedOnly = useSignal(false);
   const areAll = useSignal(false);
-  const loved = songs.filter(({ id }) => isLoved(id));
+  const loved = songs.filter((song) => isLoved(recordingOf(song)));
   const wanted = isLovedOnly.value && loved.length > 0 ? loved : songs;
   const shown = areAll.value ? wanted : wanted.slice(0, FIRST_SONGS);
   return (

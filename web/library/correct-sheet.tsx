@@ -212,7 +212,7 @@ function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJso
   const isWhole = useSignal(false);
   const album = useAnswer('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
     .value.value;
-  const corrections = useAnswer('GET /api/corrections', {}, ['userData']).value.value?.corrections ?? [];
+  const corrections = useAnswer('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
   // A track knows the other encodings of its song.
   const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
   const wanted = isWhole.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;

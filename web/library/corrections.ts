@@ -1,6 +1,5 @@
 // Corrections of tags, and the way back from them.
 import type { CorrectionsJson } from '../../lib/api/corrections.ts';
-import type { TrackJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { api, base64Of, type BodyOf, inGroups, urlOf } from '../api/client.ts';
 import { ask } from '../api/machines.ts';
@@ -12,8 +11,8 @@ export type Tags = Omit<BodyOf<'POST /api/corrections'>, 'profile' | 'songs'>;
 export type Correction = CorrectionsJson['corrections'][number];
 
 /** Ids of some songs and of their other encodings, which belong to the same album. */
-export const idsOf = (songs: readonly (SongJson | TrackJson)[]): string[] =>
-  songs.flatMap((song) => [song.id, ...('versions' in song ? song.versions : [])]);
+export const idsOf = (songs: readonly SongJson[]): string[] =>
+  songs.flatMap((song) => [song.id, ...(song.versions ?? [])]);
 
 export async function correctTags(ids: readonly string[], tags: Tags): Promise<void> {
   for (const songs of inGroups(ids))

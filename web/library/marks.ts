@@ -1,7 +1,7 @@
 // Songs, albums and artists that this person loves, or never wants to hear again.
 import { computed, effect, signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { api, type BodyOf, inGroups } from '../api/client.ts';
+import { api, type BodyOf, inGroups, isGone } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isIn, profile } from '../api/session.ts';
@@ -16,17 +16,34 @@ const hidden = signal<ReadonlySet<string>>(new Set());
 /** Changes when songs are hidden, or shown again. */
 export const hiddenCount = computed(() => hidden.value.size);
 
-/** Whether this person loves a song, an album or an artist. */
+/** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
+export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
+
+/** Whether this person loves a recording, an album or an artist. */
 export const isLoved = (id: string): boolean => loved.value.has(id);
 
 /** Whether this person never wants to hear a song. */
-export const isHidden = (id: string): boolean => hidden.value.has(id);
+export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);
+
+/** Hidden artists are listed by their tracks, which may not stand for their recordings. */
+const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean => ids.has(song.id) || ids.has(recordingOf(song));
 
 /** Songs that are left out whenever something is played that was not chosen one by one. */
 export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
-  songs.filter(({ id }) => !hidden.peek().has(id));
+  songs.filter((song) => !isAmong(song, hidden.peek()));
 
 async function lovedBy(name: string): Promise<ReadonlySet<string>> {
+  try {
+    const { songs, albums, artists } = await api('GET /api/stars/ids', { query: { profile: name } });
+    return new Set([...songs, ...albums, ...artists]);
+  } catch (error) {
+    if (isGone(error as Error)) return lovedOnOlderComputer(name);
+    throw error;
+  }
+}
+
+/** Older computers only list likes together with their songs. */
+async function lovedOnOlderComputer(name: string): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for (let offset = 0; ; offset += STARS_PAGE) {
     const { total, stars, albums, artists } = await api('GET /api/stars', { query: {
@@ -34,22 +51,39 @@ async function lovedBy(name: string): Promise<ReadonlySet<string>> {
       limit: STARS_PAGE,
       offset,
     } });
-    for (const { songId } of stars) ids.add(songId);
+    // Songs in the queue keep the recording id that they had before a better file arrived.
+    for (const { songId, otherIds = [] } of stars) for (const id of [songId, ...otherIds]) ids.add(id);
     for (const { id } of [...albums, ...artists]) ids.add(id);
     if (offset + STARS_PAGE >= total) return ids;
   }
 }
 
-const read = oneAtATime(async () => {
-  const name = profile.peek();
-  const { songs } = await api('GET /api/hidden', { query: { profile: name } });
+let hidesArtists = false;
+
+const readHidden = oneAtATime(async () => {
+  const { songs, hidden: things } = await api('GET /api/hidden', { query: { profile: profile.peek() } });
+  hidesArtists = things.some(({ what }) => what === 'artist');
   hidden.value = new Set(songs);
-  loved.value = await lovedBy(name);
+});
+
+const readLoved = oneAtATime(async () => {
+  loved.value = await lovedBy(profile.peek());
 });
 
 effect(() => {
-  void [changes.userData.value, profile.value];
-  if (isIn.value) read();
+  void [changes.ownHidden.value, profile.value];
+  if (isIn.value) readHidden();
+});
+
+// New music may include songs by a hidden artist.
+effect(() => {
+  void changes.catalog.value;
+  if (hidesArtists && isIn.peek()) readHidden();
+});
+
+effect(() => {
+  void [changes.ownStars.value, profile.value];
+  if (isIn.value) readLoved();
 });
 
 /** Kinds of things that can be loved, as the house names them. */

@@ -12,7 +12,7 @@ import { changeQueue } from '../player/player.ts';
 import { withAdded, withNext, withoutSongs } from '../player/queue.ts';
 import { addTo, lastUsed } from '../playlists/last-used.ts';
 import { common } from '../i18n/common.ts';
-import { hide, isHidden, isLoved, love, unhide } from './marks.ts';
+import { hide, isHidden, isLoved, love, recordingOf, unhide } from './marks.ts';
 import { songMenu as words } from './words.ts';
 
 export const playNext = (songs: readonly SongJson[]): void =>
@@ -49,7 +49,7 @@ export async function correct(songs: readonly SongJson[]): Promise<void> {
 /** Hides songs, also from what is playing. */
 async function neverPlay(songs: readonly SongJson[]): Promise<void> {
   await hide(songs);
-  const ids = new Set(songs.map(({ id }) => id));
+  const ids = new Set(songs.flatMap((song) => [song.id, recordingOf(song)]));
   changeQueue((queue) => withoutSongs(queue, ids));
 }
 
@@ -57,7 +57,7 @@ async function neverPlay(songs: readonly SongJson[]): Promise<void> {
 export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
   const [song] = songs;
   if (song === undefined) return [];
-  const ids = songs.map(({ id }) => id);
+  const ids = songs.map(recordingOf);
   const areLoved = ids.every(isLoved);
   const artist = songs.length === 1 ? song.artists?.[0] : undefined;
   return [
@@ -93,7 +93,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
       ? []
       : ([
           { icon: 'pen', text: words.correct, key: 'E', act: () => correct(songs) },
-          ids.every(isHidden)
+          songs.every(isHidden)
             ? { icon: 'play', text: words.playAgain, act: () => unhide(songs) }
             : { icon: 'close', text: words.never, act: () => neverPlay(songs) },
         ] satisfies MenuItem[])),

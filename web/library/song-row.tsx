@@ -10,7 +10,7 @@ import { current, isPlaying, position } from '../player/now.ts';
 import { toggle } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
 import { clock } from '../i18n/language.ts';
-import { isHidden, isLoved } from './marks.ts';
+import { isHidden, isLoved, recordingOf } from './marks.ts';
 import { songKeys, songMenuOf } from './song-menu.ts';
 import './song-row.css';
 import { artistOf, titleOf } from './song-names.ts';
@@ -63,7 +63,7 @@ interface SongRowProps {
 export function SongRow({ song, number, onPlay, marked, detail, children }: SongRowProps) {
   const isCurrent = current.value?.id === song.id;
   const hasCover = number === undefined;
-  const isAway = song.machines === 0 || isHidden(song.id);
+  const isAway = song.machines === 0 || isHidden(song);
   const act = isCurrent ? toggle : onPlay;
   return (
     <li
@@ -101,7 +101,7 @@ export function SongRow({ song, number, onPlay, marked, detail, children }: Song
       </div>
       <span class="line">
         {children}
-        {isLoved(song.id) && (
+        {isLoved(recordingOf(song)) && (
           <span class="song-loved" role="img" aria-label={common.loved}>
             <Icon name="heart" />
           </span>

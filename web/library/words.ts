@@ -4,33 +4,30 @@ import { inLanguage } from '../i18n/language.ts';
 
 export const marks = inLanguage({
   en: {
-    hidden: (songs: number): string =>
-      `You will not hear ${songs === 1 ? 'this song' : `these ${common.songs(songs)}`} again.`,
+    hidden: (songs: number): string => (songs === 1 ? 'Song hidden' : `${common.songs(songs)} hidden`),
     heardAgain: (songs: number): string =>
-      `You will hear ${songs === 1 ? 'this song' : `these ${common.songs(songs)}`} again.`,
+      songs === 1 ? 'Song no longer hidden' : `${common.songs(songs)} no longer hidden`,
   },
   es: {
-    hidden: (songs: number): string =>
-      `No volverás a oír ${songs === 1 ? 'esta canción' : `estas ${common.songs(songs)}`}.`,
+    hidden: (songs: number): string => (songs === 1 ? 'Canción oculta' : `${common.songs(songs)} ocultas`),
     heardAgain: (songs: number): string =>
-      `Volverás a oír ${songs === 1 ? 'esta canción' : `estas ${common.songs(songs)}`}.`,
+      songs === 1 ? 'La canción ya no está oculta' : `${common.songs(songs)} ya no están ocultas`,
   },
 });
 
 const songMenuEn = {
   playNext: 'Play next',
-  addToQueue: 'Add to the queue',
-  addToPlaylist: 'Add to a playlist',
-  goToAlbum: 'Go to the album',
-  goToArtist: 'Go to the artist',
-  correct: 'Correct for the house',
-  loveNoMore: 'Love no more',
-  never: 'Never play this to me',
-  playAgain: 'Play this to me again',
-  isNext: (songs: number): string => (songs === 1 ? 'The song comes next.' : `${common.songs(songs)} come next.`),
-  isInQueue: (songs: number): string =>
-    songs === 1 ? 'The song is in the queue.' : `${common.songs(songs)} are in the queue.`,
-  moreAbout: (name: string): string => `More about ${name}`,
+  addToQueue: 'Add to queue',
+  addToPlaylist: 'Add to playlist',
+  goToAlbum: 'Go to album',
+  goToArtist: 'Go to artist',
+  correct: 'Edit info',
+  loveNoMore: 'Remove from Liked Songs',
+  never: 'Hide song',
+  playAgain: 'Unhide song',
+  isNext: (songs: number): string => (songs === 1 ? 'Playing next' : `Playing ${common.songs(songs)} next`),
+  isInQueue: (songs: number): string => (songs === 1 ? 'Added to queue' : `${common.songs(songs)} added to queue`),
+  moreAbout: (name: string): string => `More options for ${name}`,
   playNow: (name: string): string => `Play ${name}`,
 };
 export const songMenu = inLanguage({
@@ -41,22 +38,21 @@ export const songMenu = inLanguage({
     addToPlaylist: 'Añadir a una lista',
     goToAlbum: 'Ir al álbum',
     goToArtist: 'Ir al artista',
-    correct: 'Corregir para la casa',
-    loveNoMore: 'Ya no me encanta',
-    never: 'No me lo pongas nunca',
-    playAgain: 'Que vuelva a sonar',
-    isNext: (songs) =>
-      songs === 1 ? 'La canción suena a continuación.' : `${common.songs(songs)} suenan a continuación.`,
-    isInQueue: (songs) => (songs === 1 ? 'La canción está en la cola.' : `${common.songs(songs)} están en la cola.`),
-    moreAbout: (name) => `Más sobre ${name}`,
+    correct: 'Editar información',
+    loveNoMore: 'Ya no me gusta',
+    never: 'Ocultar canción',
+    playAgain: 'Dejar de ocultar',
+    isNext: (songs) => (songs === 1 ? 'Sonará a continuación' : `${common.songs(songs)} sonarán a continuación`),
+    isInQueue: (songs) => (songs === 1 ? 'Añadida a la cola' : `${common.songs(songs)} añadidas a la cola`),
+    moreAbout: (name) => `Más opciones para ${name}`,
     playNow: (name) => `Reproducir ${name}`,
   } satisfies typeof songMenuEn,
 });
 
 const listsEn = {
-  order: 'Order',
+  order: 'Sort by',
   albumOrders: {
-    newest: 'Newest in the house',
+    newest: 'Recently added',
     artist: 'By artist',
     name: 'By name',
     year: 'By year',
@@ -65,86 +61,82 @@ const listsEn = {
   all: 'All',
   filterAlbums: 'Filter albums',
   filterArtists: 'Filter artists',
-  noneWith: (words: string): string => `Nothing here has “${words}” in its name`,
-  noneWithMore: 'Fewer letters find more. The search looks through songs and their words too.',
-  searchAll: (words: string): string => `Search “${words}” everywhere`,
-  noLovedAlbums: 'You love no album yet',
-  noLovedArtists: 'You love no artist yet',
-  noLovedMore: 'Press the heart on a page, and it comes here.',
-  nonePlayed: 'Nobody has played an album yet',
-  nonePlayedMore: 'Play some music, and this list begins.',
+  noneWith: (words: string): string => `No results for “${words}”`,
+  noneWithMore: 'Try fewer words, or search your whole library.',
+  searchAll: (words: string): string => `Search library for “${words}”`,
+  noLovedAlbums: 'No liked albums yet',
+  noLovedArtists: 'No liked artists yet',
+  noLovedMore: 'Press the heart on an album or artist page to save it here.',
+  nonePlayed: 'No albums played yet',
+  nonePlayedMore: 'The most played albums will appear here.',
   noAlbums: 'No albums yet',
-  noAlbumsMore:
-    'Albums come from the music folders of all computers in the house. The first page says how to add one.',
+  noAlbumsMore: 'Albums from all your computers will appear here. Go to Home to add your music.',
   noArtists: 'No artists yet',
-  noArtistsMore:
-    'Artists come from the music folders of all computers in the house. The first page says how to add one.',
+  noArtistsMore: 'Artists from all your computers will appear here. Go to Home to add your music.',
 };
 export const lists = inLanguage({
   en: listsEn,
   es: {
-    order: 'Orden',
+    order: 'Ordenar por',
     albumOrders: {
-      newest: 'Lo más nuevo en la casa',
+      newest: 'Añadidos recientemente',
       artist: 'Por artista',
       name: 'Por nombre',
       year: 'Por año',
-      played: 'Lo más escuchado',
+      played: 'Más escuchados',
     },
     all: 'Todos',
     filterAlbums: 'Filtrar álbumes',
     filterArtists: 'Filtrar artistas',
-    noneWith: (words) => `Aquí nada lleva «${words}» en el nombre`,
-    noneWithMore: 'Con menos letras se encuentra más. El buscador también mira las canciones y sus letras.',
-    searchAll: (words) => `Buscar «${words}» en todo`,
-    noLovedAlbums: 'Todavía no te encanta ningún álbum',
-    noLovedArtists: 'Todavía no te encanta ningún artista',
-    noLovedMore: 'Pulsa el corazón en una página y aparecerá aquí.',
-    nonePlayed: 'Nadie ha escuchado todavía un álbum',
-    nonePlayedMore: 'Pon algo de música y esta lista empezará.',
-    noAlbums: 'Todavía no hay álbumes',
-    noAlbumsMore:
-      'Los álbumes vienen de las carpetas de música de todos los ordenadores de la casa. La primera página dice cómo añadir una.',
-    noArtists: 'Todavía no hay artistas',
-    noArtistsMore:
-      'Los artistas vienen de las carpetas de música de todos los ordenadores de la casa. La primera página dice cómo añadir una.',
+    noneWith: (words) => `No hay resultados para «${words}»`,
+    noneWithMore: 'Prueba con menos palabras o busca en toda tu biblioteca.',
+    searchAll: (words) => `Buscar «${words}» en la biblioteca`,
+    noLovedAlbums: 'Aún no has marcado ningún álbum',
+    noLovedArtists: 'Aún no has marcado ningún artista',
+    noLovedMore: 'Pulsa el corazón en la página de un álbum o artista para guardarlo aquí.',
+    nonePlayed: 'Aún no se ha escuchado ningún álbum',
+    nonePlayedMore: 'Aquí aparecerán los álbumes más escuchados.',
+    noAlbums: 'Aún no hay álbumes',
+    noAlbumsMore: 'Aquí aparecerán los álbumes de todos tus ordenadores. Ve a Inicio para añadir tu música.',
+    noArtists: 'Aún no hay artistas',
+    noArtistsMore: 'Aquí aparecerán los artistas de todos tus ordenadores. Ve a Inicio para añadir tu música.',
   } satisfies typeof listsEn,
 });
 
 const albumEn = {
-  waiting: 'The album is on its way',
-  love: 'Love this album',
+  waiting: 'Loading album',
+  love: 'Like this album',
   disc: (disc: number): string => `Disc ${disc}`,
   moreBy: (name: string): string => `More by ${name}`,
-  everything: 'Everything',
-  gone: 'This album is not here',
-  goneMore: 'No computer of the house has songs of it any more.',
+  everything: 'See all',
+  gone: 'Album not found',
+  goneMore: 'It may have been removed from your library.',
   allAlbums: 'All albums',
-  kept: 'Kept on',
+  kept: 'Stored on',
   keptOn: ([first, second, ...more]: readonly string[], copies: number): string =>
     second === undefined
       ? copies > 1
-        ? `${first}, with copies on others`
+        ? `${first}, with copies on other computers`
         : `${first} only`
       : more.length === 0
         ? `${first} and ${second}`
-        : `${common.computers(more.length + 2)}, ${first} and ${second} among them`,
+        : `${common.computers(more.length + 2)}, including ${first} and ${second}`,
   keptInParts: (copies: number): string =>
-    copies === 0 ? 'computers that are off, in part' : 'several computers, each with a part',
+    copies === 0 ? 'Some songs are only on offline computers' : 'Spread across several computers',
   added: 'Added',
   addedFrom: (day: string, computer: string): string => `${day}, from ${computer}`,
-  sound: 'Sound',
+  sound: 'Format',
 };
 export const albumPage = inLanguage({
   en: albumEn,
   es: {
-    waiting: 'El álbum está en camino',
-    love: 'Me encanta este álbum',
+    waiting: 'Cargando álbum',
+    love: 'Me gusta este álbum',
     disc: (disc) => `Disco ${disc}`,
     moreBy: (name) => `Más de ${name}`,
-    everything: 'Todo',
-    gone: 'Este álbum no está aquí',
-    goneMore: 'Ningún ordenador de la casa tiene ya canciones suyas.',
+    everything: 'Ver todo',
+    gone: 'Álbum no encontrado',
+    goneMore: 'Puede que ya no esté en tu biblioteca.',
     allAlbums: 'Todos los álbumes',
     kept: 'Guardado en',
     keptOn: ([first, second, ...more], copies) =>
@@ -156,83 +148,77 @@ export const albumPage = inLanguage({
           ? `${first} y ${second}`
           : `${common.computers(more.length + 2)}, entre ellos ${first} y ${second}`,
     keptInParts: (copies) =>
-      copies === 0 ? 'ordenadores apagados, en parte' : 'varios ordenadores, cada uno con una parte',
+      copies === 0 ? 'Algunas canciones solo están en ordenadores desconectados' : 'Repartido entre varios ordenadores',
     added: 'Añadido',
     addedFrom: (day, computer) => `${day}, desde ${computer}`,
-    sound: 'Sonido',
+    sound: 'Formato',
   } satisfies typeof albumEn,
 });
 
 const artistEn = {
-  waiting: 'The artist is on the way',
-  love: 'Love this artist',
+  waiting: 'Loading artist',
+  love: 'Like this artist',
   has: (albums: number, songs: number): string =>
-    albums === 0
-      ? `${common.songs(songs)} in this house.`
-      : `${common.albums(albums)} and ${common.songs(songs)} in this house.`,
+    albums === 0 ? common.songs(songs) : `${common.albums(albums)}, ${common.songs(songs)}`,
   with: (others: string): string => `with ${others}`,
-  noYear: 'no year',
-  loved: (songs: number): string => `${common.loved}: ${songs}`,
-  allSongs: (songs: number): string => `All ${common.songs(songs)}`,
+  noYear: 'Unknown year',
+  loved: (songs: number): string => `Liked (${songs})`,
+  allSongs: (songs: number): string => `Show all ${common.songs(songs)}`,
   appearsOn: 'Appears on',
-  gone: 'This artist is not here',
-  goneMore: 'No computer of the house has songs of them any more.',
+  gone: 'Artist not found',
+  goneMore: 'Their songs may have been removed from your library.',
   allArtists: 'All artists',
 };
 export const artistPage = inLanguage({
   en: artistEn,
   es: {
-    waiting: 'El artista está en camino',
-    love: 'Me encanta este artista',
-    has: (albums, songs) =>
-      albums === 0
-        ? `${common.songs(songs)} en esta casa.`
-        : `${common.albums(albums)} y ${common.songs(songs)} en esta casa.`,
+    waiting: 'Cargando artista',
+    love: 'Me gusta este artista',
+    has: (albums, songs) => (albums === 0 ? common.songs(songs) : `${common.albums(albums)}, ${common.songs(songs)}`),
     with: (others) => `con ${others}`,
-    noYear: 'sin año',
-    loved: (songs) => `${common.loved}: ${songs}`,
-    allSongs: (songs) => `Las ${common.songs(songs)}`,
+    noYear: 'Año desconocido',
+    loved: (songs) => `Te gustan (${songs})`,
+    allSongs: (songs) => `Ver las ${common.songs(songs)}`,
     appearsOn: 'Aparece en',
-    gone: 'Este artista no está aquí',
-    goneMore: 'Ningún ordenador de la casa tiene ya canciones suyas.',
+    gone: 'Artista no encontrado',
+    goneMore: 'Puede que sus canciones ya no estén en tu biblioteca.',
     allArtists: 'Todos los artistas',
   } satisfies typeof artistEn,
 });
 
 const genresEn = {
-  wide: 'The wider the shelf, the more songs stand on it.',
-  small: (genres: number): string => (genres === 1 ? 'A small one' : `${genres} small ones`),
-  smallMore: (most: number): string => `At most ${common.songs(most)} each.`,
-  all: (genres: number): string => `all ${genres}`,
+  wide: 'Wider shelves hold more songs.',
+  small: (genres: number): string => (genres === 1 ? '1 more genre' : `${genres} more genres`),
+  smallMore: (most: number): string => `Up to ${common.songs(most)} each.`,
+  all: (genres: number): string => `Show all ${genres}`,
   none: 'No genres yet',
-  noneMore: 'Genres come from the tags of the songs.',
+  noneMore: 'Genres are read from the tags in your music files.',
   has: (songs: number, albums: number): string =>
-    albums === 0 ? common.songs(songs) : `${common.songs(songs)}, on ${common.albums(albums)}.`,
-  years: 'By the years',
-  yearsMore: 'choose one to see only its albums',
+    albums === 0 ? common.songs(songs) : `${common.albums(albums)}, ${common.songs(songs)}`,
+  years: 'By decade',
+  yearsMore: 'Select a decade to filter the albums',
   decade: (year: number): string => (year >= 1930 ? `${String(year % 100).padStart(2, '0')}s` : `${year}s`),
-  next: 'Next to it',
-  gone: 'This genre is not here',
-  goneMore: 'No computer of the house has songs of it any more.',
+  next: 'Related genres',
+  gone: 'Genre not found',
+  goneMore: 'Its songs may have been removed from your library.',
   allGenres: 'All genres',
 };
 export const genrePages = inLanguage({
   en: genresEn,
   es: {
-    wide: 'Cuanto más ancho el estante, más canciones hay en él.',
-    small: (genres) => (genres === 1 ? 'Uno pequeño' : `${genres} pequeños`),
-    smallMore: (most) => `Como mucho ${common.songs(most)} cada uno.`,
-    all: (genres) => `los ${genres}`,
-    none: 'Todavía no hay géneros',
-    noneMore: 'Los géneros vienen de las etiquetas de las canciones.',
-    has: (songs, albums) =>
-      albums === 0 ? common.songs(songs) : `${common.songs(songs)}, en ${common.albums(albums)}.`,
-    years: 'Por años',
-    yearsMore: 'elige una década para ver solo sus álbumes',
+    wide: 'Cuanto más ancho es el estante, más canciones tiene.',
+    small: (genres) => (genres === 1 ? '1 género más' : `${genres} géneros más`),
+    smallMore: (most) => `Hasta ${common.songs(most)} cada uno.`,
+    all: (genres) => `Ver los ${genres}`,
+    none: 'Aún no hay géneros',
+    noneMore: 'Los géneros se leen de las etiquetas de tus archivos de música.',
+    has: (songs, albums) => (albums === 0 ? common.songs(songs) : `${common.albums(albums)}, ${common.songs(songs)}`),
+    years: 'Por década',
+    yearsMore: 'Elige una década para filtrar los álbumes',
     decade: (year) => (year >= 1930 ? `Años ${String(year % 100).padStart(2, '0')}` : `Años ${year}`),
-    next: 'Al lado',
-    gone: 'Este género no está aquí',
-    goneMore: 'Ningún ordenador de la casa tiene ya canciones suyas.',
+    next: 'Géneros relacionados',
+    gone: 'Género no encontrado',
+    goneMore: 'Puede que sus canciones ya no estén en tu biblioteca.',
     allGenres: 'Todos los géneros',
   } satisfies typeof genresEn,
 });
@@ -240,64 +226,58 @@ export const genrePages = inLanguage({
 type Field = 'album' | 'artist' | 'cover' | 'title' | 'track' | 'year';
 
 const correctEn = {
-  title: 'Correct it for the whole house',
-  about: 'Every computer and app will show it so. The files stay as they are.',
-  what: 'What to correct',
-  wholeAlbum: (songs: number): string => `The album, ${common.songs(songs)}`,
+  title: 'Edit info',
+  about: 'Everyone will see your changes, on every computer and app. Your music files aren’t modified.',
+  what: 'Apply changes to',
+  wholeAlbum: (songs: number): string => `Whole album (${common.songs(songs)})`,
   onlySong: (title: string): string => `Only “${title}”`,
   fields: {
     album: 'Album',
     artist: 'Artist',
     cover: 'Cover',
     title: 'Title',
-    track: 'Number',
+    track: 'Track',
     year: 'Year',
   } as Readonly<Record<Field, string>>,
   fieldOf: (field: 'title' | 'track', song: string): string =>
-    field === 'title' ? `Title of “${song}”` : `Number of “${song}”`,
-  different: 'different ones',
-  numberOnly: 'A number of at most four digits',
-  was: 'was',
-  otherCover: 'Other cover',
-  newCover: 'The new cover',
-  noPicture: 'This file is not a picture that the house can show. Choose a JPEG, PNG or WebP file.',
-  titles: (songs: number): string => `${songs} titles and their order`,
-  save: (songs: number): string => (songs === 1 ? 'Correct this song' : `Correct ${common.songs(songs)}`),
-  saved: (songs: number): string =>
-    songs === 1
-      ? 'The song is corrected in the whole house.'
-      : `${common.songs(songs)} are corrected in the whole house.`,
-  takenBack: 'The house shows the tags of the files again.',
+    field === 'title' ? `Title of “${song}”` : `Track number of “${song}”`,
+  different: 'Multiple values',
+  numberOnly: 'Enter a number with up to four digits',
+  was: 'Previously:',
+  otherCover: 'Change cover',
+  newCover: 'New cover',
+  noPicture: 'This image can’t be used. Choose a JPEG, PNG or WebP file.',
+  titles: (songs: number): string => `Titles and track numbers (${songs})`,
+  save: (songs: number): string => (songs === 1 ? 'Save' : `Save ${common.songs(songs)}`),
+  saved: (songs: number): string => (songs === 1 ? 'Song updated' : `${common.songs(songs)} updated`),
+  takenBack: 'Your edits were removed',
   cancel: 'Cancel',
-  before: 'Corrected before',
+  before: 'Previous edits',
   /** 'Album, Year, 11 songs' */
   corrected: (fields: string, songs: number): string => (songs === 1 ? fields : `${fields}, ${common.songs(songs)}`),
 };
 export const correctPage = inLanguage({
   en: correctEn,
   es: {
-    title: 'Corregir para toda la casa',
-    about: 'Todos los ordenadores y aplicaciones lo mostrarán así. Los archivos no cambian.',
-    what: 'Qué corregir',
-    wholeAlbum: (songs) => `El álbum, ${common.songs(songs)}`,
+    title: 'Editar información',
+    about: 'Todos verán tus cambios, en cualquier ordenador o aplicación. Tus archivos de música no se modifican.',
+    what: 'Aplicar los cambios a',
+    wholeAlbum: (songs) => `Todo el álbum (${common.songs(songs)})`,
     onlySong: (title) => `Solo «${title}»`,
-    fields: { album: 'Álbum', artist: 'Artista', cover: 'Portada', title: 'Título', track: 'Número', year: 'Año' },
-    fieldOf: (field, song) => (field === 'title' ? `Título de «${song}»` : `Número de «${song}»`),
-    different: 'distintos',
-    numberOnly: 'Un número de cuatro cifras como mucho',
-    was: 'era',
-    otherCover: 'Otra portada',
-    newCover: 'La portada nueva',
-    noPicture: 'Este archivo no es una imagen que la casa pueda mostrar. Elige un archivo JPEG, PNG o WebP.',
-    titles: (songs) => `${songs} títulos y su orden`,
-    save: (songs) => (songs === 1 ? 'Corregir esta canción' : `Corregir ${common.songs(songs)}`),
-    saved: (songs) =>
-      songs === 1
-        ? 'La canción está corregida en toda la casa.'
-        : `${common.songs(songs)} están corregidas en toda la casa.`,
-    takenBack: 'La casa vuelve a mostrar las etiquetas de los archivos.',
+    fields: { album: 'Álbum', artist: 'Artista', cover: 'Portada', title: 'Título', track: 'Pista', year: 'Año' },
+    fieldOf: (field, song) => (field === 'title' ? `Título de «${song}»` : `Número de pista de «${song}»`),
+    different: 'Varios valores',
+    numberOnly: 'Escribe un número de hasta cuatro cifras',
+    was: 'Antes:',
+    otherCover: 'Cambiar portada',
+    newCover: 'Nueva portada',
+    noPicture: 'No se puede usar esta imagen. Elige un archivo JPEG, PNG o WebP.',
+    titles: (songs) => `Títulos y números de pista (${songs})`,
+    save: (songs) => (songs === 1 ? 'Guardar' : `Guardar ${common.songs(songs)}`),
+    saved: (songs) => (songs === 1 ? 'Canción actualizada' : `${common.songs(songs)} actualizadas`),
+    takenBack: 'Se han descartado tus cambios',
     cancel: 'Cancelar',
-    before: 'Corregido antes',
+    before: 'Cambios anteriores',
     corrected: (fields, songs) => (songs === 1 ? fields : `${fields}, ${common.songs(songs)}`),
   } satisfies typeof correctEn,
 });

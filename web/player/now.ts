@@ -9,6 +9,7 @@ import { store, stored } from '../api/stored.ts';
 import { keepTime } from '../api/time.ts';
 import { isAtParty } from '../party/party.ts';
 import { tell } from '../components/toast.tsx';
+import { errorText } from '../i18n/errors.ts';
 import { openEngine } from './engine/engine.ts';
 import type { Playable, PlayOptions, State } from './engine/types.ts';
 import { Heard } from './heard.ts';
@@ -57,6 +58,7 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
   id: song.id,
   codec: song.codec,
   ...(song.suffix !== undefined && { suffix: song.suffix }),
+  ...(song.versions !== undefined && { versions: song.versions }),
   durationMs: song.durationMs,
   gainDb: gainOf(song, neighbour),
 });
@@ -154,7 +156,7 @@ engine.on((event) => {
     // Other devices may be able to play it. This one waits for the song that they play next.
     const waits = isHere.peek() && sounding.peek().indexOf(device) > 0;
     if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) engine.stop();
-    tell(event.message);
+    tell(errorText(event));
   }
 });
 

@@ -7,6 +7,7 @@ import { VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices } from '../devices/words.ts';
 import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
+import { recordingOf } from '../library/marks.ts';
 import { addToPlaylist } from '../library/song-menu.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
@@ -38,7 +39,7 @@ const Playing = ({ song }: { readonly song: SongJson }) => (
     </div>
     {!isGuest.value && (
       <span class="line wide">
-        <LoveButton kind="songs" id={song.id} label={words.loveSong} />
+        <LoveButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
         <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
       </span>
     )}

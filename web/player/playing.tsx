@@ -6,6 +6,7 @@ import { machines } from '../api/machines.ts';
 import { computers, nameOf } from '../api/status.ts';
 import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
+import { recordingOf } from '../library/marks.ts';
 import { songMenuOf } from '../library/song-menu.ts';
 import { artistOf, titleOf } from '../library/song-names.ts';
 import { songMenu } from '../library/words.ts';
@@ -63,7 +64,7 @@ const Song = ({ song }: { readonly song: SongJson }) => (
         )}
       </div>
       <span class="line push">
-        {!isGuest.value && <LoveButton kind="songs" id={song.id} label={words.loveSong} />}
+        {!isGuest.value && <LoveButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
         <IconButton
           icon="more"
           label={songMenu.moreAbout(titleOf(song))}

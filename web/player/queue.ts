@@ -114,7 +114,8 @@ export function without(queue: Queue, key: number): Queue {
 
 /** Takes songs out, the one that plays too. Then the next one plays; without one the queue is over. */
 export function withoutSongs(queue: Queue, ids: ReadonlySet<string>): Queue {
-  const left = (some: readonly Entry[]): Entry[] => some.filter(({ song }) => !ids.has(song.id));
+  const left = (some: readonly Entry[]): Entry[] =>
+    some.filter(({ song }) => !ids.has(song.id) && !ids.has(song.recordingId ?? song.id));
   const entries = left(queue.entries);
   const index = left(queue.entries.slice(0, queue.index)).length;
   return index < entries.length ? { ...queue, entries, index } : { ...queue, entries: [], index: -1 };

@@ -247,10 +247,24 @@ export function followQueue(one: Player): void {
   });
 }
 
+/** Stops following someone else's queue once it is hidden from this listener, for example because it left this device. */
+function leaveHidden(owner: Owner): void {
+  if (!isSame(owner, shown.peek())) return;
+  timeline = undefined;
+  batch(() => {
+    player?.hear({ songs: [], found: [], index: 0, seconds: 0, isPlaying: false, repeat: 'off', isKnownPlace: false });
+    show(own.peek());
+  });
+}
+
 /** Asks for a queue, and has the player do what others did with it. */
 async function followWhole(owner: Owner): Promise<void> {
   const asked = tells;
-  const queue = await api('GET /api/queues/:person/:id', { params: owner });
+  const queue = await api('GET /api/queues/:person/:id', { params: owner }).catch((error: Error) => {
+    if (isGone(error) && !isSame(owner, own.peek())) return undefined;
+    throw error;
+  });
+  if (queue === undefined) return leaveHidden(owner);
   const isStale = (): boolean => untold !== undefined || tells !== asked || !isSame(queue, shown.peek());
   // Votes at a party change the order, and nothing else.
   if (isStale() || (stateOf(queue) === known && queue.songs.join() === knownSongs)) return;

@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
+import { PLAYLIST_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
@@ -15,7 +16,7 @@ import { common } from '../i18n/common.ts';
 import { plain } from '../i18n/found.ts';
 import { artistOf, titleOf } from '../library/song-names.ts';
 import { lastUsed } from './last-used.ts';
-import { addChosen, makePlaylist } from './making.ts';
+import { addChosen, canEdit, makePlaylist } from './making.ts';
 import { isOwn, peopleOf } from './playlists.tsx';
 import './sheets.css';
 import { playlists as words } from './words.ts';
@@ -72,11 +73,11 @@ function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
   const { value: all, error } = useAnswer(
     'GET /api/playlists',
     { query: { song: ids.length === 1 ? ids[0] : undefined } },
-    ['userData'],
+    PLAYLIST_TOPICS,
   ).value;
   const name = typed.value.trim();
   const found = (all ?? [])
-    .filter((one) => one.rules === undefined && plain(one.name).includes(plain(name)))
+    .filter((one) => one.rules === undefined && canEdit(one) && plain(one.name).includes(plain(name)))
     .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
   const isTaken = found.some((one) => one.owner === profile.value && plain(one.name) === plain(name));
 

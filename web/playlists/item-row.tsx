@@ -3,7 +3,7 @@ import type { TargetedPointerEvent } from 'preact';
 import type { ItemJson } from '../../lib/api/playlists.ts';
 import { artistOf, titleOf } from '../library/song-names.ts';
 import { Bars, lineOf } from '../library/song-row.tsx';
-import { isHidden, isLoved } from '../library/marks.ts';
+import { isHidden, isLoved, recordingOf } from '../library/marks.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
 import { Icon } from '../components/icon.tsx';
@@ -35,7 +35,7 @@ interface ItemRowProps {
   readonly onGrip?: ((event: TargetedPointerEvent<HTMLElement>) => void) | undefined;
 }
 
-export const nameOfItem = ({ song, called }: ItemJson): string =>
+export const nameOfItem = ({ song, missing, called = missing }: ItemJson): string =>
   song ? titleOf(song) : called?.title || common.unknownTitle;
 
 export function ItemRow({
@@ -50,14 +50,15 @@ export function ItemRow({
   menu,
   onGrip,
 }: ItemRowProps) {
-  const { song, called, addedBy } = item;
+  const { song, missing, called = missing, addedBy } = item;
   const name = nameOfItem(item);
   const isCurrent = song !== null && current.value?.id === song.id;
   const isSounding = isCurrent && isPlaying.value;
   const length = song?.durationMs ?? called?.durationMs ?? 0;
   const tabIndex = isStop ? 0 : -1;
   const act = isCurrent ? toggle : onPlay;
-  const states = { movable: onGrip !== undefined, away: !song?.machines || isHidden(song.id), held: isHeld, fresh: isFresh };
+  const isAway = !song?.machines || isHidden(song);
+  const states = { movable: onGrip !== undefined, away: isAway, held: isHeld, fresh: isFresh };
   const looks = Object.entries(states)
     .flatMap(([name, isSo]) => (isSo ? name : []))
     .join(' ');
@@ -110,7 +111,7 @@ export function ItemRow({
         </span>
       </div>
       <span role="gridcell" class="line">
-        {song && isLoved(song.id) && (
+        {song && isLoved(recordingOf(song)) && (
           <span class="song-loved" role="img" aria-label={common.loved}>
             <Icon name="heart" />
           </span>

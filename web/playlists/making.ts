@@ -1,17 +1,20 @@
 // Making playlists, filling them, and taking that back.
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../api/client.ts';
-import { profile } from '../api/session.ts';
+import { isGuest, profile } from '../api/session.ts';
 import { tell } from '../components/toast.tsx';
 import { lastUsed, use } from './last-used.ts';
 import { playlists as words } from './words.ts';
+
+/** Computers with an older version don't send `editable`. */
+export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;
 
 /** A song by its id, or by its names if nobody has it yet. */
 export type Addable = string | NonNullable<ItemJson['called']>;
 
 /** Songs that can be put into a playlist again. A song without names that left the house is lost. */
 export const addable = (items: readonly ItemJson[]): Addable[] =>
-  items.flatMap(({ songId, song, called }) => called ?? (song === null ? [] : songId));
+  items.flatMap(({ songId, song, called, missing }) => called ?? (song === null ? (missing ?? []) : songId));
 
 /** Songs of one request that are known by their names only. */
 const NAMES_MAX = 25;
@@ -58,7 +61,7 @@ export async function takeOut(playlist: string, items: readonly string[]): Promi
     await api('POST /api/playlists/:id/remove', { params: { id: playlist }, body: { items: some } });
 }
 
-interface NewPlaylist {
+interface NewPlaylist extends Pick<PlaylistJson, 'comment' | 'visibility'> {
   readonly name: string;
   readonly songs?: readonly Addable[];
   readonly rules?: object;
@@ -66,8 +69,17 @@ interface NewPlaylist {
 }
 
 /** @returns the id of the new playlist */
-export async function makePlaylist({ name, songs = [], rules, owner = profile.value }: NewPlaylist): Promise<string> {
-  const { id } = await api('POST /api/playlists', { body: { profile: owner, name, rules } });
+export async function makePlaylist({
+  name,
+  songs = [],
+  rules,
+  owner = profile.value,
+  comment,
+  visibility,
+}: NewPlaylist): Promise<string> {
+  // Computers with an older version refuse fields that they don't know, so defaults are left out.
+  const details = { comment, visibility: visibility === 'collaborative' ? undefined : visibility };
+  const { id } = await api('POST /api/playlists', { body: { profile: owner, name, rules, ...details } });
   await addSongs(id, songs);
   return id;
 }

@@ -2,12 +2,14 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { ImportedJson } from '../../lib/api/playlist-files.ts';
+import type { Visibility } from '../../lib/api/playlists.ts';
 import { api, base64Of, reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { navigate } from '../components/navigate.ts';
 import { closeSheet, Sheet } from '../components/sheet.tsx';
+import { VisibilityField } from './details-sheet.tsx';
 import { makePlaylist } from './making.ts';
 import './sheets.css';
 import { playlists as words } from './words.ts';
@@ -23,6 +25,7 @@ const open = (id: string): void => {
 
 function NewSheet() {
   const name = useSignal('');
+  const visibility = useSignal<Visibility>('collaborative');
   const isBusy = useSignal(false);
   const imported = useSignal<ImportedJson | null>(null);
   const trouble = useSignal('');
@@ -35,7 +38,8 @@ function NewSheet() {
     await work().catch((error: unknown) => (trouble.value = reasonOf(error)));
     isBusy.value = false;
   };
-  const make = async (): Promise<void> => open(await makePlaylist({ name: name.value }));
+  const isRestricted = visibility.value !== 'collaborative';
+  const make = async (): Promise<void> => open(await makePlaylist({ name: name.value, visibility: visibility.value }));
   const read = async (file: File): Promise<void> => {
     const wanted = name.value.trim();
     const answer = await api('POST /api/playlists/import', { body: {
@@ -73,12 +77,14 @@ function NewSheet() {
           {words.make}
         </Button>
       </form>
+      <VisibilityField value={visibility.value} onChange={(chosen) => (visibility.value = chosen)} />
       {trouble.value !== '' && (
         <p class="refused" role="alert">
           {trouble.value}
         </p>
       )}
-      <ul>
+      {/* Smart and imported playlists start out collaborative, whatever is chosen above. */}
+      {!isRestricted && <ul>
         <li>
           <a class="choice" href={`/playlists/smart?${new URLSearchParams({ name: name.value.trim() })}`} onClick={closeSheet}>
             <Icon name="spark" />
@@ -109,7 +115,7 @@ function NewSheet() {
             />
           </label>
         </li>
-      </ul>
+      </ul>}
     </Sheet>
   );
 }

@@ -4,7 +4,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
 import { api } from '../api/client.ts';
-import { changes } from '../api/live.ts';
+import { changes, changesOfPlaylist } from '../api/live.ts';
 import { profile } from '../api/session.ts';
 import { addable, addSongs, takeOut } from './making.ts';
 
@@ -230,7 +230,7 @@ const topRow = (): number =>
 /** A playlist that is asked for again whenever somebody may have changed it. The reader keeps the place. */
 export function usePlaylist(id: string): OpenPlaylist {
   const playlist = useMemo(() => openPlaylist(id), [id]);
-  const version = changes.userData.value + changes.catalog.value + playlist.saved.value;
+  const version = changesOfPlaylist(id).value + changes.catalog.value + playlist.saved.value;
   useEffect(() => {
     void playlist.refresh(topRow()).then((rows) => {
       // The list has its new height by then.

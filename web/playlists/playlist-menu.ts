@@ -1,16 +1,17 @@
 // Actions for a whole playlist.
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { api } from '../api/client.ts';
-import { isGuest } from '../api/session.ts';
 import { withoutHidden } from '../library/marks.ts';
 import { addToQueue, playNext } from '../library/song-menu.ts';
 import { startRadio } from '../recommendations/radio.ts';
 import { radio } from '../recommendations/words.ts';
 import type { MenuItem } from '../components/menu.tsx';
 import { navigate } from '../components/navigate.ts';
+import { openSheet } from '../components/sheet.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
+import { detailsSheet } from './details-sheet.tsx';
 import { lastUsed, use } from './last-used.ts';
-import { addable, makePlaylist, removePlaylist } from './making.ts';
+import { addable, canEdit, makePlaylist, removePlaylist } from './making.ts';
 import { editName } from './name.tsx';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
@@ -30,13 +31,13 @@ export async function rename({ id, name }: PlaylistJson, wanted: string): Promis
 
 /** Deletes a playlist. Undo makes a new one with the same songs. */
 async function remove(playlist: PlaylistJson): Promise<void> {
-  const { id, name, owner, rules } = playlist;
+  const { id, name, owner, rules, comment, visibility } = playlist;
   const songs = rules === undefined ? addable(await allItems(playlist)) : [];
   // The page must not look for a playlist that is gone.
   navigate('/playlists');
   await removePlaylist(id);
   tell(words.deleted(name), async () =>
-    navigate(`/playlists/${await makePlaylist({ name, owner, songs, ...(rules && { rules }) })}`),
+    navigate(`/playlists/${await makePlaylist({ name, owner, songs, comment, visibility, ...(rules && { rules }) })}`),
   );
 }
 
@@ -44,6 +45,7 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
   const own: MenuItem[] = [
     { icon: 'pen', text: words.rename, act: editName },
+    { icon: 'key', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
     { icon: 'close', text: words.delete, act: () => remove(playlist) },
   ];
   return [
@@ -59,6 +61,6 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
           },
           { icon: 'folder', text: words.saveFile, act: () => saveFile(playlist) },
         ] satisfies MenuItem[])),
-    ...(isGuest.value ? [] : own),
+    ...(canEdit(playlist) ? own : []),
   ];
 }

@@ -2,7 +2,7 @@
 import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { isGone } from '../api/client.ts';
-import { isGuest, profile } from '../api/session.ts';
+import { profile } from '../api/session.ts';
 import { PlayButtons } from '../library/play-lamp.tsx';
 import { Button, IconButton } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
@@ -11,9 +11,11 @@ import { openMenu } from '../components/menu.tsx';
 import { Nothing } from '../components/nothing.tsx';
 import { openSheet } from '../components/sheet.tsx';
 import { common } from '../i18n/common.ts';
+import { ExposingComputers } from '../settings/privacy.tsx';
 import { ArchedWindow } from './arched-window.tsx';
 import { FindSheet } from './find-sheet.tsx';
 import { ItemList } from './item-list.tsx';
+import { canEdit } from './making.ts';
 import { Name } from './name.tsx';
 import { usePlaylist } from './opened.ts';
 import { playPlaylist, sourceOf } from './play.ts';
@@ -40,29 +42,37 @@ function OnePlaylist({ id }: { readonly id: string }) {
   const error = playlist.error.value;
   if (error !== undefined && (about === undefined || isGone(error))) return <NoPlaylist error={error} />;
   if (about === undefined) return <Waiting />;
-  const canEdit = !isGuest.value && about.rules === undefined;
+  const canEditSongs = canEdit(about) && about.rules === undefined;
   return (
     <>
       <Head about={about} />
-      {about.songs === 0 ? <Empty about={about} /> : <ItemList playlist={playlist} about={about} canEdit={canEdit} />}
+      {about.songs === 0 ? (
+        <Empty about={about} />
+      ) : (
+        <ItemList playlist={playlist} about={about} canEdit={canEditSongs} />
+      )}
     </>
   );
 }
 
 function Head({ about }: { readonly about: PlaylistJson }) {
-  const { id, name, owner, rules, songs, durationMs } = about;
+  const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
   const isMine = owner === profile.value;
   const isSmart = rules !== undefined;
+  const access = canEdit(about) && !(isSmart && visibility === 'collaborative') && words.access[visibility];
   return (
     <section class="playlist-head">
       <ArchedWindow covers={about.covers ?? []} />
       <div>
         <p class="soft">
-          {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner, !isGuest.value)}
+          {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner)}
+          {access && ` · ${access}`}
         </p>
         <h1>
-          <Name name={name} canEdit={!isGuest.value} onRename={(typed) => rename(about, typed)} />
+          <Name name={name} canEdit={canEdit(about)} onRename={(typed) => rename(about, typed)} />
         </h1>
+        {comment && <p dir="auto">{comment}</p>}
+        {visibility === 'private' && <ExposingComputers />}
         {isSmart && <p class="in-words">{inWords(rules, isMine ? null : owner)}</p>}
         <p class="soft">{[common.songs(songs), ...(durationMs ? [common.length(durationMs)] : [])].join(', ')}</p>
         <div class="line wrap actions">
@@ -71,12 +81,12 @@ function Head({ about }: { readonly about: PlaylistJson }) {
             disabled={songs === 0}
             play={(isShuffled) => playPlaylist(about, { isShuffled })}
           />
-          {!isGuest.value && !isSmart && (
+          {canEdit(about) && !isSmart && (
             <Button icon="plus" onClick={() => openSheet(<FindSheet playlist={about} />)}>
               {words.addSongs}
             </Button>
           )}
-          {!isGuest.value && isSmart && (
+          {canEdit(about) && isSmart && (
             <a class="button" href={`/playlists/${id}?rules`}>
               <Icon name="pen" />
               {words.changeRules}
@@ -96,8 +106,11 @@ function Head({ about }: { readonly about: PlaylistJson }) {
 
 const Empty = ({ about }: { readonly about: PlaylistJson }) =>
   about.rules === undefined ? (
-    <Nothing title={words.empty} text={words.emptyMore}>
-      {!isGuest.value && (
+    <Nothing
+      title={words.empty}
+      text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
+    >
+      {canEdit(about) && (
         <Button icon="search" class="main" onClick={() => openSheet(<FindSheet playlist={about} />)}>
           {words.findSongs}
         </Button>

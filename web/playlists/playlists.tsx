@@ -1,6 +1,7 @@
 // All playlists of the house.
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { Shelves } from '../layout/side.tsx';
+import { PLAYLIST_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { isGuest, profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
@@ -30,6 +31,7 @@ const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
       detail={playlist.rules === undefined ? common.songs(playlist.songs) : words.fillsItself(playlist.songs)}
       covers={playlist.covers ?? []}
     >
+      {playlist.visibility === 'private' && <p class="soft small">{words.access.private}</p>}
       {!isOwn(playlist) && (
         <p class="people">
           {peopleOf(playlist).map((name) => (
@@ -85,7 +87,11 @@ const None = () => (
 );
 
 export function Playlists() {
-  const { value: all, error } = useAnswer('GET /api/playlists', {}, ['userData', 'catalog']).value;
+  const { value: all, error } = useAnswer('GET /api/playlists', {}, [
+    ...PLAYLIST_TOPICS,
+    'smartSongs',
+    'catalog',
+  ]).value;
   return (
     <>
       <Shelves />
@@ -110,7 +116,10 @@ export function Playlists() {
         <>
           <Tiles
             title={words.ofTheHouse}
-            {...(!isGuest.value && { more: words.everybody })}
+            {...(!isGuest.value &&
+              all.every((one) => isOwn(one) || (one.visibility ?? 'collaborative') === 'collaborative') && {
+                more: words.everybody,
+              })}
             playlists={all.filter((one) => !isOwn(one))}
           />
           <Tiles title={words.yours} playlists={all.filter(isOwn)} />

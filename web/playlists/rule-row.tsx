@@ -1,4 +1,5 @@
 // One condition of a smart playlist, and groups of them.
+import { PLAYLIST_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Button, IconButton } from '../components/controls.tsx';
 import { number } from '../i18n/language.ts';
@@ -70,7 +71,7 @@ function Input({ condition: { field, op }, value, label, onChange }: InputProps)
 }
 
 function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
-  const { value: all = [] } = useAnswer('GET /api/playlists', {}, ['userData']).value;
+  const { value: all = [] } = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
   const names = new Set(all.filter(({ rules }) => rules === undefined).map(({ name }) => name));
   return (
     <select

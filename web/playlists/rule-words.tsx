@@ -1,4 +1,4 @@
-// The rules of a smart playlist in plain words: 'Songs that I love, and that I have not heard for 60 days.'
+// The rules of a smart playlist in plain words: 'Songs that you like and that you have not played for 60 days.'
 import type { VNode } from 'preact';
 import { inLanguage, language, number } from '../i18n/language.ts';
 import type { Condition, FieldName, Operator, OrderName, Rule, Rules } from './rules.ts';
@@ -27,50 +27,104 @@ const strong = (text: string): string => STRONG + text + STRONG;
 
 const en: RuleWords = {
   fields: {
-    starred: 'Loved', heard: 'Last heard', plays: 'Plays', rating: 'Rating', skips: 'Skips', starredAt: 'Loved on',
-    albumPlays: 'Plays of the album', artistPlays: 'Plays of the artist', albumHeard: 'Album last heard',
-    artistHeard: 'Artist last heard', playlist: 'Playlist', title: 'Title', artist: 'Artist', album: 'Album',
-    albumArtist: 'Artist of the album', genre: 'Genre', composer: 'Composer', year: 'Year', track: 'Track',
-    disc: 'Disc', added: 'Added', changed: 'File changed', length: 'Length', size: 'Size', codec: 'Codec',
-    fileType: 'File type', bitrate: 'Bitrate', sampleRate: 'Sample rate', bitDepth: 'Bit depth', channels: 'Channels',
-    trackGain: 'Gain', trackPeak: 'Peak', albumGain: 'Gain of the album', albumPeak: 'Peak of the album',
-    compilation: 'On a compilation', cover: 'Has a cover', lyrics: 'Has words', sortTitle: 'Title for sorting',
-    sortArtist: 'Artist for sorting', sortAlbum: 'Album for sorting', sortAlbumArtist: 'Album artist for sorting',
-    recordingId: 'Recording id', trackId: 'Track id', releaseId: 'Release id', releaseGroupId: 'Release group id',
-    artistId: 'Artist id', albumArtistId: 'Album artist id',
+    starred: 'Liked',
+    heard: 'Last played',
+    plays: 'Play count',
+    rating: 'Rating',
+    skips: 'Skip count',
+    starredAt: 'Date liked',
+    albumPlays: 'Album play count',
+    artistPlays: 'Artist play count',
+    albumHeard: 'Album last played',
+    artistHeard: 'Artist last played',
+    playlist: 'Playlist',
+    title: 'Title',
+    artist: 'Artist',
+    album: 'Album',
+    albumArtist: 'Album artist',
+    genre: 'Genre',
+    composer: 'Composer',
+    year: 'Year',
+    track: 'Track',
+    disc: 'Disc',
+    added: 'Date added',
+    changed: 'Date modified',
+    length: 'Duration',
+    size: 'Size',
+    codec: 'Codec',
+    fileType: 'File type',
+    bitrate: 'Bitrate',
+    sampleRate: 'Sample rate',
+    bitDepth: 'Bit depth',
+    channels: 'Channels',
+    trackGain: 'Track gain',
+    trackPeak: 'Track peak',
+    albumGain: 'Album gain',
+    albumPeak: 'Album peak',
+    compilation: 'Compilation',
+    cover: 'Has cover',
+    lyrics: 'Has lyrics',
+    sortTitle: 'Sort title',
+    sortArtist: 'Sort artist',
+    sortAlbum: 'Sort album',
+    sortAlbumArtist: 'Sort album artist',
+    recordingId: 'Recording ID',
+    trackId: 'Track ID',
+    releaseId: 'Release ID',
+    releaseGroupId: 'Release group ID',
+    artistId: 'Artist ID',
+    albumArtistId: 'Album artist ID',
   },
   operators: {
-    is: 'is', isNot: 'is not', contains: 'has in it', notContains: 'has not in it', startsWith: 'begins with',
-    endsWith: 'ends with', moreThan: 'more than', lessThan: 'less than', atLeast: 'at least', atMost: 'at most',
-    between: 'between', inTheLast: 'in the last', notInTheLast: 'not in the last', before: 'before', since: 'since',
-    exists: 'is known',
+    is: 'is',
+    isNot: 'is not',
+    contains: 'contains',
+    notContains: 'does not contain',
+    startsWith: 'starts with',
+    endsWith: 'ends with',
+    moreThan: 'is more than',
+    lessThan: 'is less than',
+    atLeast: 'is at least',
+    atMost: 'is at most',
+    between: 'is between',
+    inTheLast: 'is in the last',
+    notInTheLast: 'is not in the last',
+    before: 'is before',
+    since: 'is on or after',
+    exists: 'is set',
   },
   orders: {
-    artist: 'by artist', random: 'by chance', heardLongAgo: 'heard longest ago first', mostPlayed: 'most played first',
-    newest: 'newest first', bestRated: 'best rated first', latestYear: 'latest year first',
-    earliestYear: 'earliest year first', title: 'by title',
+    artist: 'by artist',
+    random: 'in random order',
+    heardLongAgo: 'least recently played first',
+    mostPlayed: 'most played first',
+    newest: 'recently added first',
+    bestRated: 'highest rated first',
+    latestYear: 'newest release first',
+    earliestYear: 'oldest release first',
+    title: 'by title',
   },
   units: { length: 'seconds', bitrate: 'kbit/s', size: 'bytes' },
   days: 'days',
   songs: 'Songs',
   together: { all: (list) => `both ${list}`, any: (list) => `either ${list}` },
-  atMost: (limit, order) => `At most ${limit}, ${order}.`,
+  atMost: (limit, order) => `Up to ${limit}, ${order}.`,
   clause({ field, op, value }, [shown = '', last = ''], who) {
-    const [i, have, loves] = who === null ? ['I', 'have', 'love'] : [who, 'has', 'loves'];
+    const [i, have, loves] = who === null ? ['you', 'have', 'like'] : [who, 'has', 'likes'];
     const not = value === false ? 'without' : 'with';
     switch (`${field} ${op}`) {
       case 'starred is':
-        return strong(value === true ? `that ${i} ${loves}` : `that ${i} ${who === null ? 'do' : 'does'} not love`);
+        return strong(value === true ? `that ${i} ${loves}` : `that ${i} ${who === null ? 'do' : 'does'} not like`);
       case 'heard notInTheLast':
-        return `that ${i} ${have} not heard for ${strong(`${shown} days`)}`;
+        return `that ${i} ${have} not played for ${strong(`${shown} days`)}`;
       case 'heard inTheLast':
-        return `that ${i} heard in the last ${strong(`${shown} days`)}`;
+        return `that ${i} played in the last ${strong(`${shown} days`)}`;
       case 'added inTheLast':
-        return `that came in the last ${strong(`${shown} days`)}`;
+        return `added in the last ${strong(`${shown} days`)}`;
       case 'added notInTheLast':
-        return `that came more than ${strong(`${shown} days`)} ago`;
+        return `added more than ${strong(`${shown} days`)} ago`;
       case 'plays is':
-        return value === 0 ? strong(`that ${i} never played`) : undefined;
+        return value === 0 ? strong(`that ${i} ${have} never played`) : undefined;
       case 'year between':
         return `from ${strong(`${shown} to ${last}`)}`;
       case 'year is':
@@ -90,7 +144,7 @@ const en: RuleWords = {
       case 'playlist isNot':
         return `not in the playlist ${strong(shown)}`;
       case 'lyrics is':
-        return strong(`${not} words`);
+        return strong(`${not} lyrics`);
       case 'cover is':
         return strong(`${not} a cover`);
       case 'compilation is':
@@ -98,58 +152,110 @@ const en: RuleWords = {
     }
     return undefined;
   },
-  whose: (field, operator, value) => `whose ${field} ${operator} ${value}`,
+  whose: (field, operator, value) => `where “${field}” ${operator} ${value}`,
   and: ' and ',
 };
 
 const es: RuleWords = {
   fields: {
-    starred: 'Me encanta', heard: 'Oída', plays: 'Veces oída', rating: 'Nota', skips: 'Veces saltada',
-    starredAt: 'Me encanta desde', albumPlays: 'Veces oído el álbum', artistPlays: 'Veces oído el artista',
-    albumHeard: 'Álbum oído', artistHeard: 'Artista oído', playlist: 'Lista', title: 'Título', artist: 'Artista',
-    album: 'Álbum', albumArtist: 'Artista del álbum', genre: 'Género', composer: 'Compositor', year: 'Año',
-    track: 'Pista', disc: 'Disco', added: 'Añadida', changed: 'Archivo cambiado', length: 'Duración',
-    size: 'Tamaño', codec: 'Códec', fileType: 'Tipo de archivo', bitrate: 'Tasa de bits',
-    sampleRate: 'Frecuencia de muestreo', bitDepth: 'Profundidad de bits', channels: 'Canales',
-    trackGain: 'Ganancia', trackPeak: 'Pico', albumGain: 'Ganancia del álbum', albumPeak: 'Pico del álbum',
-    compilation: 'En un recopilatorio', cover: 'Tiene portada', lyrics: 'Tiene letra',
-    sortTitle: 'Título para ordenar', sortArtist: 'Artista para ordenar', sortAlbum: 'Álbum para ordenar',
-    sortAlbumArtist: 'Artista del álbum para ordenar', recordingId: 'Id de grabación', trackId: 'Id de pista',
-    releaseId: 'Id de edición', releaseGroupId: 'Id de grupo de ediciones', artistId: 'Id de artista',
+    starred: 'Me gusta',
+    heard: 'Última escucha',
+    plays: 'Escuchas',
+    rating: 'Valoración',
+    skips: 'Veces saltada',
+    starredAt: 'Fecha del «Me gusta»',
+    albumPlays: 'Escuchas del álbum',
+    artistPlays: 'Escuchas del artista',
+    albumHeard: 'Última escucha del álbum',
+    artistHeard: 'Última escucha del artista',
+    playlist: 'Lista',
+    title: 'Título',
+    artist: 'Artista',
+    album: 'Álbum',
+    albumArtist: 'Artista del álbum',
+    genre: 'Género',
+    composer: 'Compositor',
+    year: 'Año',
+    track: 'Pista',
+    disc: 'Disco',
+    added: 'Fecha de incorporación',
+    changed: 'Fecha de modificación',
+    length: 'Duración',
+    size: 'Tamaño',
+    codec: 'Códec',
+    fileType: 'Tipo de archivo',
+    bitrate: 'Tasa de bits',
+    sampleRate: 'Frecuencia de muestreo',
+    bitDepth: 'Profundidad de bits',
+    channels: 'Canales',
+    trackGain: 'Ganancia de la pista',
+    trackPeak: 'Pico de la pista',
+    albumGain: 'Ganancia del álbum',
+    albumPeak: 'Pico del álbum',
+    compilation: 'Recopilatorio',
+    cover: 'Tiene portada',
+    lyrics: 'Tiene letra',
+    sortTitle: 'Título para ordenar',
+    sortArtist: 'Artista para ordenar',
+    sortAlbum: 'Álbum para ordenar',
+    sortAlbumArtist: 'Artista del álbum para ordenar',
+    recordingId: 'Id de grabación',
+    trackId: 'Id de pista',
+    releaseId: 'Id de edición',
+    releaseGroupId: 'Id de grupo de ediciones',
+    artistId: 'Id de artista',
     albumArtistId: 'Id de artista del álbum',
   },
   operators: {
-    is: 'es', isNot: 'no es', contains: 'contiene', notContains: 'no contiene', startsWith: 'empieza por',
-    endsWith: 'acaba en', moreThan: 'más de', lessThan: 'menos de', atLeast: 'al menos', atMost: 'como mucho',
-    between: 'entre', inTheLast: 'en los últimos', notInTheLast: 'no en los últimos', before: 'antes del',
-    since: 'desde el', exists: 'se conoce',
+    is: 'es',
+    isNot: 'no es',
+    contains: 'contiene',
+    notContains: 'no contiene',
+    startsWith: 'empieza por',
+    endsWith: 'termina en',
+    moreThan: 'es más de',
+    lessThan: 'es menos de',
+    atLeast: 'es como mínimo',
+    atMost: 'es como máximo',
+    between: 'está entre',
+    inTheLast: 'está en los últimos',
+    notInTheLast: 'no está en los últimos',
+    before: 'es anterior al',
+    since: 'es a partir del',
+    exists: 'tiene valor',
   },
   orders: {
-    artist: 'por artista', random: 'al azar', heardLongAgo: 'primero las que hace más que no suenan',
-    mostPlayed: 'primero las más oídas', newest: 'primero las más nuevas', bestRated: 'primero las de mejor nota',
-    latestYear: 'primero las más recientes', earliestYear: 'primero las más antiguas', title: 'por título',
+    artist: 'por artista',
+    random: 'en orden aleatorio',
+    heardLongAgo: 'primero las que llevan más tiempo sin sonar',
+    mostPlayed: 'primero las más escuchadas',
+    newest: 'primero las últimas añadidas',
+    bestRated: 'primero las mejor valoradas',
+    latestYear: 'primero las más recientes',
+    earliestYear: 'primero las más antiguas',
+    title: 'por título',
   },
   units: { length: 'segundos', bitrate: 'kbit/s', size: 'bytes' },
   days: 'días',
   songs: 'Canciones',
   together: { all: (list) => `a la vez ${list}`, any: (list) => `o bien ${list}` },
-  atMost: (limit, order) => `Como mucho ${limit}, ${order}.`,
+  atMost: (limit, order) => `Hasta ${limit}, ${order}.`,
   clause({ field, op, value }, [shown = '', last = ''], who) {
     const no = value === false ? 'no ' : '';
     const without = value === false ? 'sin' : 'con';
     switch (`${field} ${op}`) {
       case 'starred is':
-        return strong(who === null ? `que ${no}me encantan` : `que a ${who} ${no}le encantan`);
+        return strong(who === null ? `que ${no}te gustan` : `que a ${who} ${no}le gustan`);
       case 'heard notInTheLast':
-        return `que ${who === null ? 'no oigo' : `${who} no oye`} desde hace ${strong(`${shown} días`)}`;
+        return `que ${who === null ? 'no escuchas' : `${who} no escucha`} desde hace ${strong(`${shown} días`)}`;
       case 'heard inTheLast':
-        return `que ${who === null ? 'oí' : `${who} oyó`} en los últimos ${strong(`${shown} días`)}`;
+        return `que ${who === null ? 'has escuchado' : `${who} ha escuchado`} en los últimos ${strong(`${shown} días`)}`;
       case 'added inTheLast':
-        return `que llegaron en los últimos ${strong(`${shown} días`)}`;
+        return `añadidas en los últimos ${strong(`${shown} días`)}`;
       case 'added notInTheLast':
-        return `que llegaron hace más de ${strong(`${shown} días`)}`;
+        return `añadidas hace más de ${strong(`${shown} días`)}`;
       case 'plays is':
-        return value === 0 ? strong(`que ${who === null ? 'no he' : `${who} no ha`} oído nunca`) : undefined;
+        return value === 0 ? strong(`que ${who === null ? 'no has' : `${who} no ha`} escuchado nunca`) : undefined;
       case 'year between':
         return `de ${strong(`${shown} a ${last}`)}`;
       case 'year is':
@@ -179,7 +285,7 @@ const es: RuleWords = {
     }
     return undefined;
   },
-  whose: (field, operator, value) => `cuyo dato «${field}» ${operator} ${value}`,
+  whose: (field, operator, value) => `cuyo campo «${field}» ${operator} ${value}`,
   and: ' y ',
 };
 
@@ -202,7 +308,7 @@ function clauseOf(rule: Rule, who: Who): string {
   const { fields, operators, units, days } = ruleWords;
   const unit = rule.op === 'inTheLast' || rule.op === 'notInTheLast' ? days : units[rule.field];
   const value = [valuesOf(rule).join(ruleWords.and), unit].filter(Boolean).join(' ');
-  const whose = ruleWords.whose(fields[rule.field].toLowerCase(), operators[rule.op], strong(value));
+  const whose = ruleWords.whose(fields[rule.field], operators[rule.op], strong(value));
   return ruleWords.clause(rule, valuesOf(rule), who) ?? whose;
 }
 

@@ -18,7 +18,7 @@ async function pathsOf(ids: readonly string[]): Promise<ReadonlyMap<string, stri
 /** A name as a part of a path that every system accepts. */
 const part = (name: string): string => name.replace(/[\p{Cc}/\\:*?"<>|#]/gu, '_').trim() || '_';
 
-function linesOf({ songId, song, called }: ItemJson, paths: ReadonlyMap<string, string>): string[] {
+function linesOf({ songId, song, missing, called = missing }: ItemJson, paths: ReadonlyMap<string, string>): string[] {
   const { artist, title, album, durationMs } = song ?? called ?? { artist: '', title: '', album: '', durationMs: 0 };
   const folders = [artist, album].filter((name) => name !== '').map(part);
   // Most people keep their files like this, so other players find them too.

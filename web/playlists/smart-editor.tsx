@@ -46,11 +46,11 @@ const FIRST: Rules = {
 export function SmartEditor({ id }: { readonly id?: string }) {
   const input: Input<'GET /api/playlists/:id'> | null =
     id === undefined ? null : { params: { id }, query: { limit: 1 } };
-  const { value: known, error } = useAnswer('GET /api/playlists/:id', input, ['userData']).value;
+  const { value: known, error } = useAnswer('GET /api/playlists/:id', input, ['playlists']).value;
   if (id === undefined) return <Editor />;
   if (known?.rules !== undefined) return <Editor known={known} />;
   if (known === undefined && error === undefined) return <Waiting />;
-  return <NoPlaylist error={error ?? new Refusal(400, 'NO_RULES', words.noRules)} />;
+  return <NoPlaylist error={error ?? new Refusal(400, 'NO_RULES', 'not a smart playlist')} />;
 }
 
 function Editor({ known }: { readonly known?: PlaylistPageJson }) {

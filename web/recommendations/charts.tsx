@@ -1,6 +1,7 @@
 // Charts of a month or a year in the house: songs, artists, hours.
 import { useSignal } from '@preact/signals';
 import type { ChartsJson } from '../../lib/api/recommendations.ts';
+import { CHART_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Trouble } from '../components/nothing.tsx';
 import { Tile, Tiles } from '../components/tile.tsx';
@@ -62,10 +63,11 @@ const Artists = ({ artists }: Pick<ChartsJson, 'artists'>) => (
 export function Charts() {
   const chosen = useSignal(0);
   const { name, from, to } = times[chosen.value] as Time;
-  const { value: charts, error } = useAnswer('GET /api/charts', { query: { from, to, limit: MOST } }, [
-    'catalog',
-    'userData',
-  ]).value;
+  const { value: charts, error } = useAnswer(
+    'GET /api/charts',
+    { query: { from, to, limit: MOST } },
+    CHART_TOPICS,
+  ).value;
   return (
     <>
       <section>

@@ -1,4 +1,5 @@
 // Favourites of the house lately, on the first page.
+import { CHART_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { ChartSongs } from './chart-songs.tsx';
 import { charts as words } from './words.ts';
@@ -15,8 +16,8 @@ function daysAgo(days: number): number {
 /** Draws nothing before something was played. */
 export function Favourites() {
   const songs =
-    useAnswer('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, ['catalog', 'userData']).value.value
-      ?.songs ?? [];
+    useAnswer('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, CHART_TOPICS).value.value?.songs ??
+    [];
   if (songs.length === 0) return null;
   return (
     <section>

@@ -9,7 +9,7 @@ import { history as words } from './words.ts';
 
 export function HistoryChoice() {
   const name = profile.value;
-  const known = useAnswer('GET /api/history', { query: { profile: name } }, ['userData']).value.value;
+  const known = useAnswer('GET /api/history', { query: { profile: name } }, ['ownPlays']).value.value;
   const forget = async (): Promise<void> => {
     await api('POST /api/history/forget', { body: { profile: name } });
     tell(words.forgotten);

@@ -2,7 +2,7 @@
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
 import { isGuest, profile } from '../api/session.ts';
-import { isLoved, toggleLove } from '../library/marks.ts';
+import { isLoved, recordingOf, toggleLove } from '../library/marks.ts';
 import { songKeys, songMenuOf } from '../library/song-menu.ts';
 import { titleOf } from '../library/song-names.ts';
 import { SongNames } from '../library/song-row.tsx';
@@ -37,7 +37,7 @@ function Reason({ radio, song }: { readonly radio: Radio } & Pick<Entry, 'song'>
 function Opinions({ entry }: { readonly entry: Entry }) {
   const { song } = entry;
   const love = async (): Promise<void> => {
-    await toggleLove('songs', song.id);
+    await toggleLove('songs', recordingOf(song));
     heed();
   };
   return (
@@ -47,7 +47,7 @@ function Opinions({ entry }: { readonly entry: Entry }) {
           icon="heart"
           class="love"
           label={words.moreLike(titleOf(song))}
-          aria-pressed={isLoved(song.id)}
+          aria-pressed={isLoved(recordingOf(song))}
           onClick={() => void love()}
         />
       )}

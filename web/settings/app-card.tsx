@@ -3,7 +3,7 @@ import { Button } from '../components/controls.tsx';
 import { linkOf, server } from './app-login.ts';
 import { CopyButton } from './copy-button.tsx';
 import { QrCode } from './qr-code.tsx';
-import { apps as words } from './words.ts';
+import { apps as words } from './words/apps.ts';
 
 export function AppCard({
   title,

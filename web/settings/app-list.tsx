@@ -6,7 +6,7 @@ import { Icon } from '../components/icon.tsx';
 import { tell } from '../components/toast.tsx';
 import { day } from '../i18n/language.ts';
 import { askFirst } from './ask-sheet.tsx';
-import { apps as words } from './words.ts';
+import { apps as words } from './words/apps.ts';
 
 /** @param isChangeable whether this browser may take passwords back */
 export const AppList = ({ user, isChangeable }: { readonly user: UserJson; readonly isChangeable: boolean }) => (

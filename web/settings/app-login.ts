@@ -18,8 +18,11 @@ const isNumbers = (url: string): boolean => /^http:\/\/[\d.]+(:|$)/.test(url);
 /** An address that means another computer wherever it is typed. */
 const isOnlyHere = (url: string): boolean => /^http:\/\/(127\.|localhost\b|\[::1\])/.test(url);
 
+/** Only a reverse proxy serves HTTPS. Its address is then the one to hand out. */
+const isBehindProxy = location.protocol === 'https:';
+
 /** The name of the house, which moves to another computer when one goes off. */
-const gateway = computed(() => status.value?.gatewayName ?? undefined);
+const gateway = computed(() => (isBehindProxy ? undefined : (status.value?.gatewayName ?? undefined)));
 const addressOf = (host: string): string => `http://${host}:${PORT}`;
 
 /** The address of one computer, for phones that do not know names that end in .local. */

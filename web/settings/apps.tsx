@@ -7,7 +7,7 @@ import { AppList } from './app-list.tsx';
 import { NewApp } from './new-app.tsx';
 import { Part } from './part.tsx';
 import { useUsers } from './users.ts';
-import { apps as words } from './words.ts';
+import { apps as words } from './words/apps.ts';
 
 /** Passwords of the person who is logged in. */
 function OwnApps() {

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { useAttempt } from './attempt.tsx';
-import { page as words } from './words.ts';
+import { page as words } from './words/page.ts';
 
 interface Question {
   readonly title: string;

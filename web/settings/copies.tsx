@@ -8,7 +8,7 @@ import { size } from '../i18n/language.ts';
 import { useAttempt } from './attempt.tsx';
 import { Meter } from './meter.tsx';
 import { Part } from './part.tsx';
-import { copies as words } from './words.ts';
+import { copies as words } from './words/copies.ts';
 
 const COPIES_MAX = 8;
 

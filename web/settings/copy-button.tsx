@@ -1,7 +1,7 @@
 // Puts a text on the clipboard. Browsers keep their newer way for pages with a certificate, which a house has not.
 import { Button, IconButton } from '../components/controls.tsx';
 import { tell } from '../components/toast.tsx';
-import { page as words } from './words.ts';
+import { page as words } from './words/page.ts';
 
 function copyBeside(button: HTMLElement, text: string): void {
   const field = document.createElement('textarea');

@@ -7,7 +7,8 @@ import { Trouble } from '../components/nothing.tsx';
 import { number } from '../i18n/language.ts';
 import { Meter } from './meter.tsx';
 import { Part } from './part.tsx';
-import { folders as words } from './words.ts';
+import { folders as words } from './words/folders.ts';
+import { COMMAND } from '../../lib/command.ts';
 
 const SHOWN_MAX = 100;
 
@@ -30,7 +31,7 @@ function Problems({ count }: { readonly count: number }) {
       </ul>
       {files.length > SHOWN_MAX && (
         <p>
-          {words.others(files.length - SHOWN_MAX)} <code>spotify-peer status --files</code>
+          {words.others(files.length - SHOWN_MAX)} <code>{COMMAND} status --files</code>
         </p>
       )}
     </details>

@@ -1,7 +1,7 @@
 // The list of parts beside the settings. It marks the part that is being read.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { page as words } from './words.ts';
+import { page as words } from './words/page.ts';
 
 interface Place {
   readonly id: string;

@@ -3,7 +3,7 @@ import { showKeys } from '../layout/keys.tsx';
 import { type Look as Choice, look } from '../api/look.ts';
 import { Button } from '../components/controls.tsx';
 import { Part } from './part.tsx';
-import { page as words } from './words.ts';
+import { page as words } from './words/page.ts';
 
 const LOOKS: readonly (readonly [Choice, string])[] = [
   ['device', words.device],

@@ -7,7 +7,7 @@ import { CopyButton } from './copy-button.tsx';
 import { QrCode } from './qr-code.tsx';
 import './music-app.css';
 import { common } from '../i18n/common.ts';
-import { apps as words } from './words.ts';
+import { apps as words } from './words/apps.ts';
 
 /** On an open network, all apps have one password. */
 function houseLogin(): AppLogin | undefined {

@@ -11,7 +11,8 @@ import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { useAttempt } from './attempt.tsx';
 import { openFirstOwner } from './person-sheets.tsx';
-import { network as words, page } from './words.ts';
+import { network as words } from './words/network.ts';
+import { page } from './words/page.ts';
 
 const PASSPHRASE_CHARACTERS_MIN = 12;
 const CODE_CHARACTERS_MAX = 512;
@@ -43,7 +44,7 @@ export async function change<H extends How>(
 /** Other computers that are on. */
 export const others = (): number => computers.value.filter(({ isOn, isHere }) => isOn && !isHere).length;
 
-function ChangeSheet({
+export function ChangeSheet({
   title,
   action,
   onSend,

@@ -3,14 +3,17 @@ import { useAnswer } from '../api/use-query.ts';
 import { api } from '../api/client.ts';
 import { changes } from '../api/live.ts';
 import { session } from '../api/session.ts';
+import { status } from '../api/status.ts';
 import { Button } from '../components/controls.tsx';
 import { Trouble } from '../components/nothing.tsx';
 import { tell } from '../components/toast.tsx';
+import { access } from '../layout/network-words.ts';
 import { useAttempt } from './attempt.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { type Change, change, changed, openClose, openJoin, openOpen, others } from './network-sheets.tsx';
+import { JoinChecklist, LocalNetworks } from './network-access.tsx';
 import { Part } from './part.tsx';
-import { network as words } from './words.ts';
+import { network as words } from './words/network.ts';
 
 /** What the latest change left behind, and the ways to it. */
 function Changed({ how, network }: Change) {
@@ -80,6 +83,8 @@ function Manage() {
           </p>
         </>
       )}
+      <JoinChecklist />
+      {network.open && <LocalNetworks />}
       {changed.value !== null && <Changed {...changed.value} />}
       {network.apart.map(({ id, name }) => (
         <Apart key={id} id={id} name={name} />
@@ -100,8 +105,13 @@ function Manage() {
   );
 }
 
+function summary(): string {
+  if (status.value?.network.away) return `${access.away} ${access.awayMore}`;
+  return session.value?.open ? words.open : words.closed;
+}
+
 export const Network = () => (
-  <Part id="network" title={words.title} about={session.value?.open ? words.open : words.closed}>
+  <Part id="network" title={words.title} about={summary()}>
     {session.value?.owner && <Manage />}
   </Part>
 );

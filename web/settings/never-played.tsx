@@ -7,12 +7,12 @@ import { Button } from '../components/controls.tsx';
 import { tellTrouble } from '../components/toast.tsx';
 import { common } from '../i18n/common.ts';
 import { Part } from './part.tsx';
-import { page as words } from './words.ts';
+import { page as words } from './words/page.ts';
 
 /** Draws nothing while nothing is hidden. */
 export function NeverPlayed() {
   const things =
-    useAnswer('GET /api/hidden', { query: { profile: profile.value } }, ['userData']).value.value?.hidden ?? [];
+    useAnswer('GET /api/hidden', { query: { profile: profile.value } }, ['ownHidden']).value.value?.hidden ?? [];
   if (things.length === 0) return null;
   const show = (what: HiddenJson['hidden'][number]['what'], id: string): Promise<unknown> => {
     const kind: keyof BodyOf<'POST /api/hidden'> = `${what}s`;

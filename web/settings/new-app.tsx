@@ -6,7 +6,7 @@ import { api } from '../api/client.ts';
 import { Button } from '../components/controls.tsx';
 import { AppCard } from './app-card.tsx';
 import { useAttempt } from './attempt.tsx';
-import { apps as words } from './words.ts';
+import { apps as words } from './words/apps.ts';
 
 const LABEL_CHARACTERS_MAX = 64;
 

@@ -15,7 +15,7 @@ import { askFirst } from './ask-sheet.tsx';
 import { Part } from './part.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from './person-sheets.tsx';
 import { useUsers } from './users.ts';
-import { people as words } from './words.ts';
+import { people as words } from './words/people.ts';
 
 const LogOut = ({ text }: { readonly text: string }) => (
   <Button icon="door" onClick={() => void logOut().catch(tellTrouble)}>
@@ -102,7 +102,7 @@ const comparable = (name: string): string => name.normalize('NFKC').toLowerCase(
 
 /** Names without an account: from before the house was closed, or of people who were removed. */
 function Former({ all }: { readonly all: readonly UserJson[] }) {
-  const profiles = useAnswer('GET /api/profiles', {}, ['userData']);
+  const profiles = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']);
   const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
   const others = (profiles.value.value ?? []).filter(({ name }) => !known.has(comparable(name)));
   if (others.length === 0) return null;

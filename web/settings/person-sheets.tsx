@@ -2,16 +2,20 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { UserJson } from '../../lib/api/users.ts';
+import { comparable, folded } from '../../lib/typed-names.ts';
 import { api } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { rememberName } from '../api/names-here.ts';
 import { hasName, logIn, openSession, profile, session } from '../api/session.ts';
+import { useAnswer } from '../api/use-query.ts';
 import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { tell } from '../components/toast.tsx';
 import { useAttempt } from './attempt.tsx';
 import { NewApp } from './new-app.tsx';
-import { people as words } from './words.ts';
+import { Warning } from './privacy.tsx';
+import { people as words } from './words/people.ts';
+import { privacy } from './words/privacy.ts';
 
 type Rank = UserJson['rank'];
 
@@ -49,24 +53,33 @@ async function renew({ id, name }: UserJson, password: string): Promise<void> {
   }
 }
 
-const NameInput = ({ value }: { readonly value: string }) => (
-  <label class="setting-field">
-    {words.name}
-    <span class="field">
-      <input
-        name="name"
-        required
-        defaultValue={value}
-        maxLength={NAME_CHARACTERS_MAX}
-        pattern=".*\S.*"
-        autocomplete="off"
-        spellcheck={false}
-        dir="auto"
-        autofocus={value === ''}
-      />
-    </span>
-  </label>
-);
+function NameInput({ value }: { readonly value: string }) {
+  const typed = useSignal(value);
+  const profiles = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
+  const former = profiles.find(({ id, formerAccount }) => formerAccount && id === comparable(folded(typed.value)));
+  return (
+    <>
+      <label class="setting-field">
+        {words.name}
+        <span class="field">
+          <input
+            name="name"
+            required
+            defaultValue={value}
+            maxLength={NAME_CHARACTERS_MAX}
+            pattern=".*\S.*"
+            autocomplete="off"
+            spellcheck={false}
+            dir="auto"
+            autofocus={value === ''}
+            onInput={(event) => (typed.value = event.currentTarget.value)}
+          />
+        </span>
+      </label>
+      {former && <Warning text={privacy.reusedName(former.name)} />}
+    </>
+  );
+}
 
 /** @param isOwn whether it is the password of the person who types it. Others have to be told theirs, so it is seen. */
 const PasswordInput = ({ isOwn, isFirst }: { readonly isOwn: boolean; readonly isFirst: boolean }) => {

@@ -11,19 +11,22 @@ import { Apps } from './apps.tsx';
 import { Copies } from './copies.tsx';
 import { Folders } from './folders.tsx';
 import { Jump } from './jump.tsx';
+import { LanguageSetting } from './language.tsx';
 import { Keys, Look } from './look.tsx';
 import { Network } from './network.tsx';
 import { NeverPlayed } from './never-played.tsx';
 import { Part } from './part.tsx';
 import { People } from './people.tsx';
+import { PrivateListening } from './privacy.tsx';
 import './settings.css';
 import { You } from './you.tsx';
-import { page as words } from './words.ts';
+import { page as words } from './words/page.ts';
+import { COMMAND } from '../../lib/command.ts';
 
 /** Tells how to get the rights of an owner. */
 const HowToManage = () => (
   <Part id="manage" title={words.manage} about={words.manageMore}>
-    <code>spotify-peer login</code>
+    <code>{COMMAND} login</code>
   </Part>
 );
 
@@ -38,6 +41,7 @@ export function Settings() {
           {session.value?.open ? <You /> : <People />}
           <Part id="history" title={history.title} about={history.about}>
             <HistoryChoice />
+            <PrivateListening />
           </Part>
           <NeverPlayed />
           {!isGuest.value && (
@@ -53,6 +57,7 @@ export function Settings() {
             <NoticeChoices />
           </Part>
           <Look />
+          <LanguageSetting />
           <Keys />
         </div>
       </div>

@@ -14,7 +14,11 @@ export interface Users {
 
 export function useUsers(): Users {
   const { open = true, owner = false, user } = session.value ?? {};
-  const { value: all, error } = useAnswer('GET /api/users', open ? null : {}, ['userData', 'network']).value;
+  const { value: all, error } = useAnswer('GET /api/users', open ? null : {}, [
+    'accounts',
+    'profiles',
+    'network',
+  ]).value;
   const hasOwner = all?.some(({ rank }) => rank === 'owner') ?? true;
   return {
     all,

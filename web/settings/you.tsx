@@ -5,11 +5,11 @@ import { NameField } from '../home/name-field.tsx';
 import { Person } from '../components/person.tsx';
 import { tell } from '../components/toast.tsx';
 import { Part } from './part.tsx';
-import { people as words } from './words.ts';
+import { people as words } from './words/people.ts';
 
 /** Takes one of the names that the house knows, or a new one. */
 export function You() {
-  const names = useAnswer('GET /api/profiles', {}, ['userData']).value.value ?? [];
+  const names = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
   const take = (name: string): void => {
     beCalled(name);
     tell(words.nameIs(name));

@@ -1,6 +1,6 @@
 // Actions for the selected songs, at the foot of the list.
 import { isGuest } from '../api/session.ts';
-import { isLoved, love } from '../library/marks.ts';
+import { isLoved, love, recordingOf } from '../library/marks.ts';
 import { addToPlaylist, playNext, songMenuOf } from '../library/song-menu.ts';
 import { Button, IconButton } from '../components/controls.tsx';
 import { openMenu } from '../components/menu.tsx';
@@ -15,7 +15,7 @@ export function SelectionBar() {
   const songs = selectedSongs.value;
   if (songs.length === 0) return null;
   const count = common.songs(songs.length);
-  const ids = songs.map(({ id }) => id);
+  const ids = songs.map(recordingOf);
   const areLoved = ids.every(isLoved);
   return (
     <div class="selection night" role="toolbar" aria-label={words.withSelected(count)}>

@@ -44,13 +44,13 @@ export async function testDevices(t: Test, { browser, watch, laptop, kitchen, at
     await laptop.locator('.player .lamp[aria-label=Play]').waitFor();
 
     await where.click();
-    const sheet = laptop.getByRole('dialog', { name: 'Where does it sound?' });
+    const sheet = laptop.getByRole('dialog', { name: 'Connect to a device' });
     const row = (name: string) => sheet.getByRole('listitem').filter({ hasText: name });
-    await row('Anna’s phone').getByRole('button', { name: 'Name Anna’s phone' }).click();
+    await row('Anna’s phone').getByRole('button', { name: 'Rename Anna’s phone' }).click();
     await sheet.getByRole('textbox').fill('Pocket');
     await sheet.getByRole('button', { name: 'Save' }).click();
-    await row('Pocket').getByRole('slider', { name: 'Volume of Pocket' }).fill('0.5');
-    await sheet.getByRole('button', { name: 'Play on This device too' }).click();
+    await row('Pocket').getByRole('slider', { name: 'Volume on Pocket' }).fill('0.5');
+    await sheet.getByRole('button', { name: 'Also play on This device' }).click();
     await laptop.keyboard.press('Escape');
     await where.getByText('here and on Pocket').waitFor();
     await laptop.locator('.player .lamp').click();
@@ -97,7 +97,7 @@ export async function testDevices(t: Test, { browser, watch, laptop, kitchen, at
     await laptop.locator('.player .lamp').click();
 
     const move = async (where: string): Promise<void> => {
-      await sofa.locator('.player').getByRole('button', { name: 'Where does it sound?' }).click();
+      await sofa.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
       await sofa.getByRole('button', { name: `Play on ${where}`, exact: true }).click();
       await sofa.keyboard.press('Escape');
     };

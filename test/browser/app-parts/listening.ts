@@ -59,10 +59,10 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await keyboard.press('l');
     await page.locator('.player .love[aria-pressed=true]').waitFor();
     await keyboard.press('a');
-    await page.getByRole('dialog', { name: 'Add to a playlist' }).waitFor();
+    await page.getByRole('dialog', { name: 'Add to playlist' }).waitFor();
     await keyboard.press('Escape');
     await keyboard.press('?');
-    await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
     await keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     t.match(await focused(), /Blue Plates|^$/, 'the focus is where it was');
@@ -87,7 +87,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await keyboard.press('Escape');
     await page.waitForURL(({ pathname }) => pathname !== '/search');
     await keyboard.press('h');
-    await page.getByRole('heading', { name: 'Two on.' }).waitFor();
+    await page.getByRole('heading', { name: '2 computers online.' }).waitFor();
     await keyboard.press('q');
     await page.locator('.playing-page').waitFor();
   });
@@ -123,11 +123,11 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     };
     await until('the house knows what plays now', SOON_MS, inHouse, (title) => title === 'Kettle');
     await album('Salt Hours');
-    await press('More about Low Tide');
+    await press('More options for Low Tide');
     await page.getByRole('menuitem', { name: 'Play next' }).click();
     await page.keyboard.press('q');
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
-    await press('Take Blue Plates out');
+    await press('Remove Blue Plates from queue');
     await follow('Low Tide', 'Seven Spoons');
     await page.keyboard.press('Control+z');
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
@@ -145,13 +145,13 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
     t.equal((await told).postDataJSON().songs.length, 4);
     await page.unroute('**/api/queues/**');
-    await page.getByRole('button', { name: 'Move Seven Spoons' }).focus();
+    await page.getByRole('button', { name: 'Move Seven Spoons', exact: true }).focus();
     await page.keyboard.press('Alt+ArrowUp');
     await follow('Low Tide', 'Seven Spoons', 'Blue Plates');
     await page.keyboard.press('Alt+ArrowUp');
     await follow('Seven Spoons', 'Low Tide', 'Blue Plates');
     const [grip, place] = await Promise.all(
-      ['Move Blue Plates', 'Move Seven Spoons'].map((name) => page.getByRole('button', { name }).boundingBox()),
+      ['Move Blue Plates', 'Move Seven Spoons'].map((name) => page.getByRole('button', { name, exact: true }).boundingBox()),
     );
     await page.mouse.move(grip!.x + 9, grip!.y + 9);
     await page.mouse.down();
@@ -169,14 +169,14 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await press('Clear');
     await follow();
     await press('Repeat');
-    await press('Repeat: all songs');
-    await page.getByRole('slider', { name: 'Position in the song' }).press('End');
+    await press('Repeat all');
+    await page.getByRole('slider', { name: 'Playback position' }).press('End');
     await heardTo(page, 20);
     await until('the song begins again', SOON_MS, () => secondOf(page), (second) => second < 5);
     t.equal(await page.locator('.playing-song strong').textContent(), now);
     await press('Sleep timer');
-    await page.getByRole('menuitem', { name: 'Stop after this song' }).click();
-    await page.getByRole('slider', { name: 'Position in the song' }).press('End');
+    await page.getByRole('menuitem', { name: 'End of song' }).click();
+    await page.getByRole('slider', { name: 'Playback position' }).press('End');
     await page.locator('.player .lamp[aria-label=Play]').waitFor();
   });
 
@@ -212,7 +212,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await has('Low Tide', 'Driftwood');
     await page.getByRole('button', { name: 'Undo' }).click();
     await has('Low Tide', 'Kettle', 'Driftwood');
-    await page.getByRole('textbox', { name: 'Name of the playlist' }).fill('Sunny days');
+    await page.getByRole('textbox', { name: 'Playlist name' }).fill('Sunny days');
     await page.keyboard.press('Enter');
     await page.locator('.side-lists', { hasText: 'Sunny days' }).waitFor();
 
@@ -263,12 +263,12 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await visit(page, `${url}/settings`);
     await page.getByRole('textbox', { name: 'Your name' }).fill('Clara');
     await page.keyboard.press('Enter');
-    await page.getByRole('link', { name: 'Clara: people and settings' }).waitFor();
+    await page.getByRole('link', { name: 'Clara: profile and settings' }).waitFor();
     await page.getByRole('link', { name: 'Albums', exact: true }).click();
     await page.getByRole('link', { name: 'Salt Hours' }).click();
     const hidden = (): Promise<any> => answerOf('/api/hidden?profile=Clara');
-    for (const [item, count] of [['Never play this to me', 1], ['Play this to me again', 0], ['Never play this to me', 1]] as const) {
-      await page.getByRole('button', { name: 'More about Harbour Light' }).click();
+    for (const [item, count] of [['Hide song', 1], ['Unhide song', 0], ['Hide song', 1]] as const) {
+      await page.getByRole('button', { name: 'More options for Harbour Light' }).click();
       await page.getByRole('menuitem', { name: item }).click();
       await until(`${count} songs are hidden`, SOON_MS, hidden, ({ songs }) => songs.length === count);
       const row = page.locator('.song.away', { hasText: 'Harbour Light' });
@@ -301,12 +301,12 @@ export async function testLongTable(t: Test, page: Page): Promise<void> {
     const long = await longHouse(t, 100_000);
     await visit(page, `${long.url}/songs`);
     const row = (number: number) => page.locator(`.table-row[aria-rowindex="${number}"][aria-selected]`);
-    await row(2).getByRole('button', { name: /^More about/ }).click();
+    await row(2).getByRole('button', { name: /^More options for/ }).click();
     await page.getByRole('menuitem', { name: 'Play next' }).waitFor();
     await page.keyboard.press('Escape');
     await row(1).click({ modifiers: ['Control'] });
     await row(4).click({ modifiers: ['Shift'] });
-    const tools = page.getByRole('toolbar', { name: 'What to do with 4 songs' });
+    const tools = page.getByRole('toolbar', { name: 'Actions for 4 songs' });
     await tools.getByRole('button', { name: 'Play next' }).click();
     await page.locator('.playing-song strong', { hasText: 'Song 1' }).waitFor();
     await page.evaluate('scrollTo(0, document.body.scrollHeight)');

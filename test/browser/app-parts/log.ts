@@ -31,23 +31,23 @@ export async function testLog(t: Test, { page, kitchen, attic, atticHome }: Hous
     const ben = profileNamed('Ben');
     const songs = (await songsOf(attic)).filter(({ album }) => album === 'Salt Hours').map(({ id }) => id as SongId);
     const { id, items } = await attic.core.people(({ playlists }) => playlists.create(ben, { name: 'Upstairs', songs }));
-    await line('Ben put 3 songs of Salt Hours into Upstairs').waitFor();
-    await line('Ben made the playlist Upstairs').waitFor();
+    await line('Ben added 3 songs from Salt Hours to Upstairs').waitFor();
+    await line('Ben created the playlist Upstairs').waitFor();
     await attic.core.people(({ playlists }) => playlists.remove(id, items.slice(0, 1)));
-    await line('Somebody at attic took Low Tide out of Upstairs').waitFor();
+    await line('Someone on attic removed Low Tide from Upstairs').waitFor();
     await attic.core.people(({ stars }) => stars.star(ben, songs.slice(1, 2).map((song) => ({ what: 'song', id: song }))));
-    await line('Ben loves Harbour Light').waitFor();
-    t.match(await page.locator('.entry').first().textContent(), 'Ben loves', 'the latest comes first');
+    await line('Ben liked Harbour Light').waitFor();
+    t.match(await page.locator('.entry').first().textContent(), 'Ben liked', 'the latest comes first');
 
     await press('Playlists');
-    await line('Ben loves').waitFor({ state: 'detached' });
-    await line('Ben made the playlist Upstairs').waitFor();
+    await line('Ben liked').waitFor({ state: 'detached' });
+    await line('Ben created the playlist Upstairs').waitFor();
     await press('All');
     await page.getByLabel('Person or computer').selectOption('Ben');
-    await line('is new here').waitFor();
+    await line('joined').waitFor();
     const told = await page.locator('.entry-told').allTextContents();
-    t.same(told.filter((text) => !/^(Ben|Somebody at attic)/.test(text)), []);
-    await line('Ben put').getByRole('link', { name: 'Upstairs' }).click();
+    t.same(told.filter((text) => !/^(Ben|Someone on attic)/.test(text)), []);
+    await line('Ben added').getByRole('link', { name: 'Upstairs' }).click();
     await page.getByRole('heading', { name: 'Upstairs' }).waitFor();
   });
 

@@ -24,9 +24,9 @@ export async function testNext(t: Test, page: Page): Promise<void> {
     const next = (): Promise<void> => page.keyboard.press('Shift+ArrowRight');
 
     await visit(page, `${peer.httpUrl}/songs`, 'Dora');
-    await page.getByRole('button', { name: 'More about Hum 3' }).click();
-    await page.getByRole('menuitem', { name: 'Radio from it' }).click();
-    await current.getByText('you began with it').waitFor();
+    await page.getByRole('button', { name: 'More options for Hum 3' }).click();
+    await page.getByRole('menuitem', { name: 'Start radio' }).click();
+    await current.getByText('Your starting point').waitFor();
     await shows(page, 'Hum 3');
     const { value: first } = await until('songs wait', SOON_MS, titles, ({ length }) => length > 4);
     await next();
@@ -42,7 +42,7 @@ export async function testNext(t: Test, page: Page): Promise<void> {
     t.same([asked.profile, ...skipped], ['Dora', first[1]], 'the house learns what was skipped');
     await rows
       .filter({ hasText: first[1] as string })
-      .getByText('you skipped it')
+      .getByText('Skipped, so')
       .waitFor();
     for (let at = 2; at <= first.length; at += 1) {
       await current.locator('+ .radio-song').waitFor();
@@ -72,7 +72,7 @@ export async function testNext(t: Test, page: Page): Promise<void> {
 
     await page.getByRole('link', { name: 'Home', exact: true }).click();
     await page.locator('.arched-tile').first().click();
-    await page.getByRole('heading', { name: 'What this was made from' }).waitFor();
+    await page.getByRole('heading', { name: 'About this mix' }).waitFor();
     const reasons = await page.locator('.because .why').allTextContents();
     t.ok(reasons.length >= 8 && reasons.every((reason) => reason !== ''), 'each song of a mix has its reason');
     const [title = ''] = await page.locator('.because .song-title').allTextContents();
@@ -81,11 +81,11 @@ export async function testNext(t: Test, page: Page): Promise<void> {
 
     const historyIs = (what: string, isSo: (history: any) => boolean): Promise<unknown> =>
       until(what, SOON_MS, async () => (await fetch(`${peer.httpUrl}/api/history?profile=Dora`)).json(), isSo);
-    await page.getByRole('switch', { name: 'What I hear may count' }).click();
+    await page.getByRole('switch', { name: 'Use my history for recommendations' }).click();
     await historyIs('nothing more is learned from Dora', ({ counts }) => !counts);
     await peer.core.people(({ plays }) => plays.played(profileNamed('Dora'), asked.heard[0], { listenedMs: 20_000 }));
-    await page.getByRole('button', { name: 'Forget what I heard' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Forget what I heard' }).click();
+    await page.getByRole('button', { name: 'Clear listening history' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Clear listening history' }).click();
     await historyIs('her history is cleared', ({ plays }) => plays === 0);
     await page.goto('about:blank');
   });

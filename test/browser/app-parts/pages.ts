@@ -71,15 +71,15 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
 
   const page = laptop;
   await t.test('an open page shows the door when the house is closed, and a guest changes nothing', async (t) => {
-    await page.getByRole('heading', { name: 'Who is at the door?' }).waitFor();
+    await page.getByRole('heading', { name: 'Log in' }).waitFor();
     watch.errors.length = 0;
     await logIn(page, 'Gast', 'wrong boats');
-    await page.getByRole('alert').getByText('wrong name or password').waitFor();
+    await page.getByRole('alert').getByText('Incorrect name or password').waitFor();
     t.match(watch.errors.splice(0), [/40[13].*\/api\/login/], 'only the browser says more about it');
     await logIn(page, 'Gast');
-    await page.getByRole('link', { name: 'Gast: people and settings' }).waitFor();
+    await page.getByRole('link', { name: 'Gast: profile and settings' }).waitFor();
     t.notMatch(page.url(), /boats|Gast/);
-    const CHANGES = /\blove\b|playlist|correct|never play this|rename|delete|take out of|^new$|add songs|smart/i;
+    const CHANGES = /\blike\b|playlist|edit info|hide song|rename|delete|remove from|^new$|add songs|smart/i;
     for (const path of ['/', `/albums/${album}`, '/songs', '/playlists', `/playlists/${playlist}`]) {
       await go(page, path);
       const controls = page.locator('button, [contenteditable]');
@@ -87,17 +87,17 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
       t.same(names.filter((name) => CHANGES.test(name)), [], `nothing changes anything on ${path}`);
     }
     await go(page, `/albums/${album}`);
-    await page.getByRole('button', { name: 'More about Kettle' }).click();
+    await page.getByRole('button', { name: 'More options for Kettle' }).click();
     const items = await page.getByRole('menuitem').allTextContents();
-    const PLAYS = ['Play nextN', 'Add to the queue', 'Radio from it', 'Songs like this'];
-    t.same(items, [...PLAYS, 'Go to the album', 'Go to the artist']);
+    const PLAYS = ['Play nextN', 'Add to queue', 'Start radio', 'Similar songs'];
+    t.same(items, [...PLAYS, 'Go to album', 'Go to artist']);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Play Kettle' }).click();
     await heardTo(page, 1);
     await go(page, '/settings');
     await page.getByRole('button', { name: 'Log out' }).click();
     await page.getByRole('radio', { name: 'Gast' }).waitFor();
-    await page.getByText('Somebody else').click();
+    await page.getByText('Someone else').click();
     // Nobody goes on where another person stopped, also when the house takes its time and lets them change nothing.
     const queues = '**/api/queues/*/*';
     const isChange = (asked: { method(): string }): boolean => asked.method() === 'POST';
@@ -108,7 +108,7 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
     });
     const isOver = page.waitForResponse((answer) => /queues/.test(answer.url()) && isChange(answer.request()));
     await logIn(page, 'Nora');
-    await page.getByRole('link', { name: 'Nora: people and settings' }).waitFor();
+    await page.getByRole('link', { name: 'Nora: profile and settings' }).waitFor();
     await isOver;
     await page.unrouteAll({ behavior: 'wait' });
     await sleep(500);
@@ -169,7 +169,7 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
         t.same(small, [], `${what} has nothing that is too small for a thumb`);
       };
       await visit(page, url);
-      const question = look.locale === 'es' ? '¿Quién está en la puerta?' : 'Who is at the door?';
+      const question = look.locale === 'es' ? 'Iniciar sesión' : 'Log in';
       await page.getByRole('heading', { name: question }).waitFor();
       await check('login');
       await page.context().addCookies(cookies);

@@ -20,10 +20,10 @@ export async function testParty(t: Test, { browser, watch, laptop, peer }: House
     await laptop.goto(`${peer.httpUrl}/albums`);
     await laptop.getByRole('button', { name: 'Play Kitchen Window' }).click();
     await heardTo(laptop, 1);
-    await laptop.locator('.player').getByRole('button', { name: 'Where does it sound?' }).click();
-    await laptop.getByRole('link', { name: 'Begin a party' }).click();
-    await laptop.getByRole('button', { name: 'Begin a party' }).click();
-    await laptop.getByRole('heading', { name: 'Comes next' }).waitFor();
+    await laptop.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
+    await laptop.getByRole('link', { name: 'Start a party' }).click();
+    await laptop.getByRole('button', { name: 'Start a party' }).click();
+    await laptop.getByRole('heading', { name: 'Up next' }).waitFor();
     await shows(laptop, 'Kettle');
 
     const { link } = (await asMachine(peer, '/api/party')).json;
@@ -31,18 +31,18 @@ export async function testParty(t: Test, { browser, watch, laptop, peer }: House
     t.teardown(() => phone.context().close());
     await phone.goto(`${peer.httpUrl}/party#${link}`);
     await phone.getByRole('textbox', { name: 'Your name' }).fill('Mia');
-    await phone.getByRole('button', { name: 'Go in' }).click();
+    await phone.getByRole('button', { name: 'Join' }).click();
     await phone.getByRole('searchbox', { name: 'Add a song' }).fill('drift');
     await phone.getByRole('button', { name: 'Add Driftwood' }).click();
     await phone.getByRole('button', { name: 'Vote for Driftwood' }).click();
     const waiting = laptop.locator('.party-song');
-    await waiting.filter({ hasText: 'Driftwood' }).filter({ hasText: 'from Mia' }).waitFor();
+    await waiting.filter({ hasText: 'Driftwood' }).filter({ hasText: 'Added by Mia' }).waitFor();
     await laptop.getByRole('button', { name: 'Vote for Driftwood' }).getByText('1').waitFor();
     t.match(await waiting.first().textContent(), /Driftwood/, 'votes come first');
     await laptop.getByRole('button', { name: 'Next', exact: true }).click();
     await shows(laptop, 'Driftwood');
     await heardTo(laptop, 1);
-    await phone.getByRole('region', { name: 'Plays now' }).getByText('Driftwood').waitFor();
+    await phone.getByRole('region', { name: 'Now playing' }).getByText('Driftwood').waitFor();
 
     await laptop.keyboard.press('q');
     await laptop.getByRole('button', { name: 'Clear' }).click();
@@ -53,10 +53,10 @@ export async function testParty(t: Test, { browser, watch, laptop, peer }: House
     await laptop.getByRole('link', { name: 'Big screen' }).click();
     await laptop.getByRole('heading', { name: 'Driftwood' }).waitFor();
     await laptop.goBack();
-    await laptop.getByRole('button', { name: 'Put Mia out' }).click();
-    await phone.getByRole('heading', { name: 'This link is over' }).waitFor();
-    await laptop.getByRole('button', { name: 'End the party' }).click();
-    await laptop.getByText('Nobody is the host').waitFor();
+    await laptop.getByRole('button', { name: 'Remove Mia' }).click();
+    await phone.getByRole('heading', { name: 'This invite has expired' }).waitFor();
+    await laptop.getByRole('button', { name: 'End party' }).click();
+    await laptop.getByText('There’s no host').waitFor();
     // The phone has asked for more, and was refused.
     watch.errors.length = 0;
   });

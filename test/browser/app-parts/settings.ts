@@ -35,19 +35,19 @@ export async function testSettings(
 
     const { url } = (await asMachine(peer, '/api/login-link', {})).json;
     await visit(page, peer.httpUrl + url);
-    await page.getByRole('link', { name: /people and settings/ }).click();
-    await press('Close it');
-    await agree('Close it');
+    await page.getByRole('link', { name: /profile and settings/ }).click();
+    await press('Make private');
+    await agree('Make private');
     await introduce('Ida');
-    await agree('Come in');
-    await press('Add a person');
+    await agree('Create account');
+    await press('Add person');
     t.equal(peer.core.open, false);
     await introduce('Bo');
-    await agree('Add a person');
-    await page.getByRole('button', { name: 'More: Bo' }).waitFor();
+    await agree('Add person');
+    await page.getByRole('button', { name: 'More options: Bo' }).waitFor();
 
-    await page.getByLabel('Which app').fill('Car');
-    await press('Make a password');
+    await page.getByLabel('App or device name').fill('Car');
+    await press('Create password');
     const password = (await page.locator('.app-password').textContent()) as string;
     const isIn = async (): Promise<boolean> => {
       const login = new URLSearchParams({ u: 'Ida', p: password, v: '1.16.1', c: 'test', f: 'json' });
@@ -57,8 +57,8 @@ export async function testSettings(
     t.ok(await isIn(), 'the app comes in with its password');
     const link = `/music-app#${new URLSearchParams({ name: 'Ida', password, house: 'porch.local' })}`;
     t.same(await modulesOn(page), modulesOf(`http://porch.local:7700${link}`), 'its QR code holds the login');
-    await press('Take back: Car');
-    await agree('Take back');
+    await press('Revoke: Car');
+    await agree('Revoke');
     await dialog.waitFor({ state: 'detached' });
     // A refusal comes a second late.
     const afterwards = isIn();
@@ -75,10 +75,20 @@ export async function testSettings(
     await page.locator('[name=name]').fill('Bo');
     await page.locator('[type=password]').fill(PASSWORD);
     await page.keyboard.press('Enter');
-    await page.getByLabel('Which app').waitFor();
+    await page.getByLabel('App or device name').waitFor();
     t.notOk(await afterwards, 'the app is out when its password was taken back');
     t.equal(await page.getByText('Ida').count(), 0, 'a member sees nobody else');
-    t.equal(await page.getByRole('button', { name: /Add a person|Open it/ }).count(), 0, 'and manages nothing');
+    t.equal(await page.getByRole('button', { name: /Add person|Make open/ }).count(), 0, 'and manages nothing');
+
+    await page.getByRole('radio', { name: 'Español' }).click();
+    await page.getByRole('heading', { name: 'Ajustes' }).waitFor();
+    t.equal(await page.locator('html').getAttribute('lang'), 'es', 'the language setting overrides the browser');
+    await press('Cerrar sesión');
+    await page.locator('[type=password]').fill('not the password');
+    await page.keyboard.press('Enter');
+    await page.getByRole('alert').getByText('El nombre o la contraseña son incorrectos').waitFor();
+    t.pass('it outlasts logging out, and server errors are translated');
+    watch.errors.length = 0;
     await page.unrouteAll({ behavior: 'wait' });
     await page.goto('about:blank');
   });

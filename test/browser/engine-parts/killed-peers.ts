@@ -1,12 +1,13 @@
 // Real peers are killed while they serve a page and its songs.
-import { link, writeFile } from 'node:fs/promises';
+import { link, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Test } from 'tap';
-import { wav } from '../../fixtures/audio.ts';
+import { flac, wav } from '../../fixtures/audio.ts';
+import { writeNoise } from '../../fixtures/images.ts';
 import { callIn, type EngineBrowser } from './browser.ts';
-import { type KilledPeer, twoPeers } from './peers.ts';
+import { KilledPeer, twoPeers } from './peers.ts';
 import { writeLargeTone } from './sounds.ts';
-import { type Heard, isSame } from './types.ts';
+import { type Heard, isSame, type TestSong } from './types.ts';
 
 export async function testKilledPeer(t: Test, browser: EngineBrowser): Promise<void> {
   const { peers, songs } = await twoPeers(t, t.testdir(), async (music) => {
@@ -22,6 +23,48 @@ export async function testKilledPeer(t: Test, browser: EngineBrowser): Promise<v
   await peers[0].kill();
   t.ok(isSame(await heard), JSON.stringify(await heard));
   t.same((await heard).events, ['loading', 'playing', 'song', 'song', 'idle', 'ended']);
+}
+
+export async function testKilledPeerWithImage(t: Test, browser: EngineBrowser): Promise<void> {
+  const starts = ['00:00:00', '00:01:31', '00:02:74'];
+  const tracks = starts.map((start, i) => `TRACK 0${i + 1} AUDIO\nTITLE "${i + 1}"\nINDEX 01 ${start}\n`);
+  const { peers, songs } = await twoPeers(t, t.testdir(), async (music) => {
+    await writeFile(join(music, 'image.flac'), flac({ seconds: 4.5, audible: true }));
+    await writeFile(join(music, 'image.cue'), `FILE "image.flac" WAVE\n${tracks.join('')}`);
+  });
+  const page = await browser.peerPage(t, peers[0].url);
+  const heard = callIn(page)<Heard>('listen', songs);
+  await page.waitForFunction('tests.position() > 0');
+  await peers[0].kill();
+  t.ok(isSame(await heard), JSON.stringify(await heard));
+  t.ok(Math.abs((await heard).length - 4.5 * 44_100) <= 2, 'the tracks are as long as the image');
+  t.same((await heard).events, ['loading', 'playing', 'song', 'song', 'idle', 'ended']);
+}
+
+/** The FLAC is far larger than what is read ahead of the player, and these peers have no cache. */
+export async function testKilledFlacOwner(t: Test, browser: EngineBrowser): Promise<void> {
+  const folder = t.testdir();
+  const tags = ['title=Rain', 'artist=Ida', 'album=Weather', 'track=1'].flatMap((tag) => ['-metadata', tag]);
+  const start = async (name: string, rate: number): Promise<KilledPeer> => {
+    await mkdir(join(folder, name, 'music'), { recursive: true });
+    await writeNoise(join(folder, name, 'music', `rain.${name}`), { samples: 120 * rate, rate, options: tags });
+    return new KilledPeer(t, join(folder, name)).start();
+  };
+  const [owner, other] = await Promise.all([start('flac', 96_000), start('mp3', 44_100)]);
+  const { songs } = await other.until<{ readonly songs: readonly TestSong[] }>(
+    '/api/search?q=',
+    ({ songs: [song] }) => song?.versions?.length === 1,
+  );
+  t.match(songs, [{ codec: 'flac' }]);
+  const page = await browser.peerPage(t, other.url);
+  const call = callIn(page);
+  await call('start', { ...songs[0], gainDb: 0 });
+  await page.waitForFunction('tests.position() > 0');
+  await owner.kill();
+  await call('seek', 115);
+  await page.waitForFunction("tests.happened().includes('ended')", undefined, { timeout: 60_000 });
+  t.same(await call('happened'), ['loading', 'playing', 'waiting', 'playing', 'idle', 'ended']);
+  t.equal(await call('elementsPlayed'), 0);
 }
 
 const KILLS = 20;

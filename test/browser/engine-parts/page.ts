@@ -191,6 +191,16 @@ export async function listen(songs: readonly TestSong[], tone?: Tone): Promise<H
   };
 }
 
+let elementPlays = 0;
+const playElement = HTMLMediaElement.prototype.play;
+HTMLMediaElement.prototype.play = function () {
+  elementPlays += 1;
+  return playElement.call(this);
+};
+
+/** How often an audio element was started in this page. */
+export const elementsPlayed = (): number => elementPlays;
+
 /** Plays songs, and tells what happened. */
 export async function eventsOf(songs: readonly TestSong[]): Promise<readonly string[]> {
   const engine = openEngine();
@@ -316,6 +326,18 @@ export async function learnFrom(path: string): Promise<void> {
 }
 
 export const machineInUse = (): string | undefined => machines.peek()[0]?.url;
+
+/** Plays a song without recording it. */
+export function start(song: TestSong): void {
+  const mine: string[] = (events = []);
+  playing = openEngine();
+  playing.on((event) => {
+    mine.push(event.kind === 'state' ? event.state : event.kind === 'trouble' ? event.code : event.kind);
+  });
+  playing.play(song);
+}
+
+export const seek = (seconds: number): void => playing?.seek(seconds);
 
 /** Seconds that were heard of the song that listen() plays. */
 export const position = (): number => playing?.position ?? 0;

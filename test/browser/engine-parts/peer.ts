@@ -8,6 +8,8 @@ const [folder, test, port] = process.argv.slice(2) as [string, string, string];
 const peer = await startPeer(await homeIn(folder), {
   network: `engine-${test}`,
   group: { ...GROUP, port: 20_000 + (Number(test) % 20_000) },
+  // Songs play only while a peer that has them is running.
+  cacheBytes: 0,
   // Open to the house, or other machines would not know its pages.
   http: { port: Number(port) },
 });

@@ -8,13 +8,15 @@ export interface ServedFile {
   readonly etag: string;
   /** Bytes each second. Default: as fast as they go. */
   readonly bytesPerSecond?: number;
+  /** Set once the only computer with this encoding is offline: a stream of it cannot be continued. */
+  isGone?: boolean;
 }
 
 const STEP_MS = 50;
 
 export class MusicServer {
   /** Files of each song, the one that this machine chooses first. */
-  readonly songs = new Map<string, readonly ServedFile[]>();
+  readonly songs = new Map<string, ServedFile[]>();
   readonly pages = new Map<string, string>();
   /** Paths that were asked for. */
   readonly asked: string[] = [];
@@ -77,9 +79,15 @@ export class MusicServer {
       );
     const files = this.songs.get(/^\/api\/songs\/([^/]+)\/audio$/.exec(pathname)?.[1] ?? '') ?? [];
     const wanted = searchParams.get('file');
-    const file = files.find(({ etag }) => wanted === null || etag === wanted);
+    const from = Number(/^bytes=(\d+)-/.exec(headers.range ?? '')?.[1] ?? 0);
+    const file = files.find(({ etag, isGone }) => (wanted === null ? !isGone || from > 0 : etag === wanted));
+    if (file?.isGone) {
+      // The stream that the player starts next gets the next encoding, and continues with that one.
+      files.shift();
+      return void response.writeHead(503).end('{"error":{"code":"FILE_CHANGED","message":"start the song again"}}');
+    }
     if (file && headers.range === undefined) return void response.end(file.bytes);
-    if (file) return this.#send(file, Number(/^bytes=(\d+)-/.exec(headers.range ?? '')?.[1] ?? 0), response);
+    if (file) return this.#send(file, from, response);
     response.writeHead(404, { 'content-type': 'application/json' });
     response.end('{"error":{"code":"NOT_FOUND","message":"there is no such song"}}');
   }

@@ -3,6 +3,7 @@
 export interface TestSong {
   readonly id: string;
   readonly codec: string;
+  readonly versions?: readonly string[];
   readonly durationMs: number;
   readonly gainDb: number;
 }

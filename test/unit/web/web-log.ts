@@ -43,38 +43,38 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   const by = (names: Event = {}): Event => ({ ...ANNA, names: { profile: 'Anna', ...names } });
   const list = { playlist: 'p', key: 'item/p/1' };
 
-  t.same(told(event('play', { ...song('Tide'), ...by({ song: 'Tide' }) })), ['Anna heard Tide']);
+  t.same(told(event('play', { ...song('Tide'), ...by({ song: 'Tide' }) })), ['Anna listened to Tide']);
   const ofAlbum = (name: string): Event => ({ song: name, ...by({ song: name, album: 'Salt Hours', albumId: 'al-1' }) });
-  t.same(told(event('play', ofAlbum('Tide')), event('play', ofAlbum('Light'))), ['Anna heard 2 songs of Salt Hours']);
-  t.same(told(event('play', ofAlbum('Tide')), event('play', { ...ofAlbum('Light'), profile: 'ben', names: { profile: 'Ben' } })), ['Ben heard a song', 'Anna heard Tide']);
+  t.same(told(event('play', ofAlbum('Tide')), event('play', ofAlbum('Light'))), ['Anna listened to 2 songs from Salt Hours']);
+  t.same(told(event('play', ofAlbum('Tide')), event('play', { ...ofAlbum('Light'), profile: 'ben', names: { profile: 'Ben' } })), ['Ben listened to a song', 'Anna listened to Tide']);
 
   const put = event('item', { ...list, song: 'Tide', ...by({ song: 'Tide', playlist: 'Kitchen' }) });
-  t.same(told(put), ['Anna put Tide into Kitchen']);
+  t.same(told(put), ['Anna added Tide to Kitchen']);
   const names = { playlist: 'Kitchen', song: 'Tide' };
   const moved = event('item', { ...list, song: 'Tide', ...by(names), origin: ATTIC, name: 'attic' });
-  t.same(told(put, moved)[0], 'Somebody at attic moved Tide in Kitchen', 'an item that was there before');
+  t.same(told(put, moved)[0], 'Someone on attic moved Tide in Kitchen', 'an item that was there before');
   const movedHere = event('item', { ...list, song: 'Tide', ...by(names), at: put['at'] });
   const [play, later] = [event('play', ofAlbum('Light')), event('play', ofAlbum('Light'))];
-  t.same(told(event('setting'), play, later, { ...movedHere, lamport: seq + 1, at: at(1) })[0], 'Somebody at kitchen moved Tide in Kitchen', 'its time is long past');
+  t.same(told(event('setting'), play, later, { ...movedHere, lamport: seq + 1, at: at(1) })[0], 'Someone on kitchen moved Tide in Kitchen', 'its time is long past');
   const took = event('item', { ...list, deleted: true, origin: ATTIC, name: 'attic', names: { playlist: 'Kitchen' } });
-  t.same(told(put, took)[0], 'Somebody at attic took Tide out of Kitchen');
-  t.same(told(took), ['Somebody at attic took a song out of Kitchen'], 'nobody knows any more which');
+  t.same(told(put, took)[0], 'Someone on attic removed Tide from Kitchen');
+  t.same(told(took), ['Someone on attic removed a song from Kitchen'], 'nobody knows any more which');
 
   const made = event('playlist', { playlist: 'p', key: 'playlist/p', playlistName: 'Kitchen', born: seq, ...by({ playlist: 'Food' }) });
   const renamed = event('playlist', { ...made, playlistName: 'Food', lamport: seq + 1, origin: ATTIC, name: 'attic' });
-  t.same(told(made, renamed), ['Somebody at attic renamed Kitchen to Food', 'Anna made the playlist Kitchen']);
+  t.same(told(made, renamed), ['Someone on attic renamed Kitchen to Food', 'Anna created the playlist Kitchen']);
   const [alone, smart] = [{ ...renamed, born: 0, lamport: 1_000 }, { smart: true }];
-  t.same(told(alone), ['Somebody at attic renamed a playlist to Food'], 'nobody knows any more what it was called');
-  t.same(told({ ...alone, ...smart }), ['Somebody at attic changed the name or the rules of Food']);
-  t.same(told(made, event('playlist', { key: 'playlist/p', deleted: true, names: {} }))[0], 'Somebody at kitchen deleted Kitchen');
+  t.same(told(alone), ['Someone on attic renamed a playlist to Food'], 'nobody knows any more what it was called');
+  t.same(told({ ...alone, ...smart }), ['Someone on attic edited Food']);
+  t.same(told(made, event('playlist', { key: 'playlist/p', deleted: true, names: {} }))[0], 'Someone on kitchen deleted Kitchen');
 
   const peers = { names: { before: 'attic', from: 'attic', coordinator: 'kitchen', to: 'kitchen' } };
   const lost = [
     event('election', { coordinator: KITCHEN, before: ATTIC, reason: 'left', ...peers }),
     event('handover', { role: 'users', from: ATTIC, to: KITCHEN, why: 'left', ...peers }),
   ];
-  t.same(told(...lost), ['attic left. kitchen took over: caretaker, names']);
-  t.same(told(event('election', { coordinator: KITCHEN, before: null, reason: 'first', ...peers })), ['kitchen has a new job: caretaker']);
+  t.same(told(...lost), ['attic signed off. kitchen took over: coordinator, accounts']);
+  t.same(told(event('election', { coordinator: KITCHEN, before: null, reason: 'first', ...peers })), ['kitchen took on a role: coordinator']);
 
   const strange = ['mood', 'constructor', '__proto__'].map((kind) => event(kind));
   t.same(told(...strange, event('play'), event('handover', { role: 'cook', to: KITCHEN })), [], 'what only newer versions know');

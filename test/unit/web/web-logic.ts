@@ -139,7 +139,7 @@ t.test('times and days are written as people say them, in their language', async
   t.equal(common.length(44 * 60_000), '44 minutes');
   t.equal(common.length(7_740_000), '2 hours 9 minutes');
   t.equal(common.length(1_000), '1 minute');
-  t.equal(spanish.songs.shuffleAll, 'Mezclar todo');
+  t.equal(spanish.songs.shuffleAll, 'Aleatorio');
   const now = new Date(2026, 5, 17, 0, 30);
   const ago = (hours: number): string => day(now.getTime() - hours * 3_600_000, now);
   t.same([ago(0), ago(1), ago(25), ago(24 * 7)], ['today', 'yesterday', 'Monday', '10 Jun']);

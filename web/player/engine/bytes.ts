@@ -11,7 +11,7 @@ export interface Bytes {
   read(start: number, end: number): Promise<Uint8Array<ArrayBuffer>>;
 }
 
-/** The machines that are left have another file of this song, in which the same second lies at another byte. */
+/** Only another file or encoding of this song is left, in which the same second lies at another byte. */
 export class OtherFile extends Error {}
 
 /** Longest silence in the middle of an answer: a pulled cable says nothing. */
@@ -131,7 +131,7 @@ export class SongBytes implements Bytes {
     this.#sender = new URL(answer.url).origin;
     if (!answer.ok) {
       const refusal = await refusalOf(answer);
-      if (this.#file) throw new OtherFile(refusal.message);
+      if (this.#file || (this.#etag !== null && refusal.code === 'FILE_CHANGED')) throw new OtherFile(refusal.message);
       this.#refusals += 1;
       // Another machine may have the song.
       if (this.#refusals >= (this.#etag === null ? machines.peek().length : REFUSALS_MAX)) throw refusal;

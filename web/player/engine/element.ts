@@ -4,6 +4,7 @@ import { api, Refusal, urlOf } from '../../api/client.ts';
 import { machines, passOver } from '../../api/machines.ts';
 import type { Wanted } from './in-step.ts';
 import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
+import { idsToTry, isUnsupported } from './versions.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
 const SILENCE_MS = 2_500;
@@ -23,7 +24,7 @@ const ALAC = 'This browser cannot play Apple Lossless (ALAC). Another copy of th
 const isSafeHere = (): boolean => machines.peek()[0]?.url === location.origin;
 
 /** Address of the song for an element, which cannot send a login to another machine. */
-async function addressElsewhere({ id }: Playable): Promise<string> {
+async function addressElsewhere(id: string): Promise<string> {
   const { url } = await api('POST /api/play', { body: { song: id } });
   return new URL(url, machines.peek()[0]?.url).href;
 }
@@ -33,6 +34,8 @@ export class ElementWay implements Way {
   readonly #wanted: Wanted;
   readonly #audio = new Audio();
   #song: Playable | undefined;
+  /** The version of the song that is being tried, and those left to try. */
+  #ids: readonly [string, ...string[]] = [''];
   #isWanted = false;
   #state: State = 'idle';
   #volume = 1;
@@ -65,14 +68,14 @@ export class ElementWay implements Way {
 
   play(song: Playable, { atSeconds = 0, paused = false }: PlayOptions = {}): void {
     this.#song = song;
+    this.#ids = idsToTry(song);
     this.#isWanted = !paused;
     this.#startAt = atSeconds;
     this.#attempts = this.#silences = 0;
     this.volume = this.#volume;
     this.#become(paused ? 'paused' : 'loading');
-    if (song.codec === 'alac' && this.#audio.canPlayType('audio/mp4; codecs="alac"') === '')
-      return this.#give(song, 'FORMAT', ALAC);
-    if (isSafeHere()) this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: song.id } }));
+    if (song.codec === 'alac' && this.#ids[0] === song.id && isUnsupported(song)) return this.#give(song, 'ALAC', ALAC);
+    if (isSafeHere()) this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
     else void this.#goOn();
     clearInterval(this.#watch);
     this.#watch = setInterval(() => this.#look(), WATCH_MS);
@@ -190,8 +193,13 @@ export class ElementWay implements Way {
     if (this.#isWanted) this.#become('waiting');
     // No second question is asked before this one is answered.
     this.#moved = { at: this.#audio.currentTime, time: Infinity };
+    const [, other, ...rest] = this.#ids;
+    if (this.#attempts >= ATTEMPTS_MAX && other !== undefined) {
+      this.#ids = [other, ...rest];
+      this.#attempts = 0;
+    }
     try {
-      const address = await addressElsewhere(song);
+      const address = await addressElsewhere(this.#ids[0]);
       if (song !== this.#song) return;
       this.#attempts += 1;
       if (this.#attempts > ATTEMPTS_MAX) this.#give(song, 'FORMAT', NOT_PLAYED);

@@ -4,8 +4,11 @@ import type { Wanted } from './in-step.ts';
 import { SliceWay } from './schedule.ts';
 import { SilentWay } from './silent.ts';
 import type { Emit, Engine, EngineEvent, Playable, PlayOptions, State, Way } from './types.ts';
+import { idsToTry } from './versions.ts';
 
 const SLICED = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
+/** Containers that have no cutter, whatever their codec. */
+const NOT_SLICED = ['oga', 'mka', 'webm'];
 
 /** iPhones and iPads stop Web Audio when they are locked. An iPad says that it is a Mac, but Macs have no touch
  *  screen. */
@@ -108,9 +111,12 @@ class Ways implements Engine {
     return () => this.#listeners.delete(listener);
   }
 
-  #wayOf({ codec, suffix }: Playable): Way {
+  #wayOf(song: Playable): Way {
     if (this.#isSilent) return this.#silent;
-    return this.#always ?? (SLICED.includes(codec) && suffix !== 'oga' ? this.#slices : this.#element);
+    // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
+    const isSliced =
+      idsToTry(song)[0] !== song.id || (SLICED.includes(song.codec) && !NOT_SLICED.includes(song.suffix ?? ''));
+    return this.#always ?? (isSliced ? this.#slices : this.#element);
   }
 
   /** The song, if the way that plays now can play it too. Otherwise that way says that its last song is over. */

@@ -8,6 +8,7 @@ import { cutSong, decode } from './sound.ts';
 import { Speaker } from './speaker.ts';
 import { Tape } from './tape.ts';
 import { Track } from './track.ts';
+import { idsToTry } from './versions.ts';
 
 const AHEAD_SECONDS = 20;
 /** Browsers wake hidden pages once a minute. */
@@ -22,6 +23,8 @@ const BLOCKED_MS = 1_000;
 const SLICE_SECONDS_MIN = 1;
 const SLICE_SECONDS_MAX = 4;
 const USUAL_RATE = 44_100;
+/** Changes of file in a row without any new audio, after which the song is given up. */
+const RESTARTS_MAX = 5;
 
 export class SliceWay implements Way {
   readonly #emit: Emit;
@@ -152,10 +155,10 @@ export class SliceWay implements Way {
   }
 
   /** Schedules a song to its end, always as far ahead as is needed. */
-  async #fill(track: Track, known?: Track): Promise<void> {
-    const { song } = track;
+  async #fill(track: Track, known?: Track, restarts = 0): Promise<void> {
+    const { song, ready } = track;
     const seconds = song.durationMs / 1000;
-    const bytes = (track.bytes = new SongBytes(song.id, known?.cut && known.bytes));
+    const bytes = (track.bytes = new SongBytes(idsToTry(song)[0], known?.cut && known.bytes));
     try {
       const cut = (track.cut = known?.cut ?? (await cutSong(bytes, seconds)));
       const rate = cut.samplesPerSecond;
@@ -181,8 +184,9 @@ export class SliceWay implements Way {
       this.#update();
     } catch (error) {
       if (!(error instanceof OtherFile) || track.isDropped) throw error;
+      if (restarts >= RESTARTS_MAX) throw new Refusal(0, 'SONG_UNAVAILABLE', error.message);
       // The same second of the other file goes on where this one ended.
-      await this.#fill(track);
+      await this.#fill(track, undefined, track.ready > ready ? 0 : restarts + 1);
     } finally {
       bytes.close();
     }

@@ -7,10 +7,14 @@ import { cutOgg } from './cutters/ogg.ts';
 import { cutWav } from './cutters/wav.ts';
 import type { Bytes } from './bytes.ts';
 
+/** How APE, WavPack, DSF, AIFF, Musepack and Matroska begin. Their data could be mistaken for MP3 frames. */
+const UNCUT = ['MAC ', 'wvpk', 'DSD ', 'FORM', 'MPCK', '\x1a\x45\xdf\xa3'];
+
 /** Finds the cutter for a file by its first bytes. All cutters are loaded with the page: its machine may die at any
  *  time. */
 export async function cutSong(bytes: Bytes, seconds: number): Promise<Cut> {
   const head = await bytes.read(0, 12);
+  if (UNCUT.includes(textAt(head, 0))) throw new NotCut('no cutter for this format');
   const cutters: Record<string, Cutter> = { fLaC: cutFlac, OggS: cutOgg, RIFF: cutWav };
   const cutter = textAt(head, 4) === 'ftyp' ? cutM4a : (cutters[textAt(head, 0)] ?? cutMp3);
   try {

@@ -55,6 +55,8 @@ export class Tape {
     const { context } = speaker;
     const { sampleRate: rate } = context;
     track.ready = (at + buffer.length) / rate;
+    // Another encoding of the song can have another sample rate, and so another speaker.
+    if (track.gain?.context !== context) track.gain = undefined;
     const isFirst = track.gain === undefined;
     const level = 10 ** (track.song.gainDb / 20);
     for (let margin = START_SECONDS; ; margin *= 2) {

@@ -6,6 +6,8 @@ export interface Playable {
   readonly id: string;
   readonly codec: string;
   readonly suffix?: string;
+  /** Ids of the track's other encodings, best first. */
+  readonly versions?: readonly string[];
   readonly durationMs: number;
   /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;

@@ -97,14 +97,16 @@ function tagOf(frame: Uint8Array, at: number): Tag | undefined {
 export const cutMp3: Cutter = async (bytes, seconds) => {
   const start = await findFrame(bytes, await tagBytes(bytes));
   if (start === undefined) throw new NotCut('no MP3 frames');
-  const head = await bytes.read(start, start + FRAME_BYTES_MAX);
+  const head = await bytes.read(start, start + FRAME_BYTES_MAX + 4);
   const frame = frameAt(head, 0) as Frame;
-  const { samples, samplesPerSecond, kbit } = frame;
+  const { samples, samplesPerSecond } = frame;
   const tag = tagOf(head.subarray(0, frame.bytes), frame.xingAt);
   const isVbri = textAt(head, 36) === 'VBRI';
   const first = start + (tag || isVbri ? frame.bytes : 0);
   const front = tag?.added ? tag.added[0] + DECODER_DELAY : 0;
   const behind = tag?.added ? Math.max(0, tag.added[1] - DECODER_DELAY) : 0;
+  // ffmpeg may give the frame with the tag a lower bit rate than the audio has.
+  const { kbit } = frameAt(head, first - start) ?? frame;
   const frameBytes = (samples * 125 * kbit) / samplesPerSecond;
   const framesLong = (bytes.size - first) / frameBytes;
   const isAsLong = Math.abs((framesLong * samples) / samplesPerSecond - seconds) < seconds / 50;

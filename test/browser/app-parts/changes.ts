@@ -1,0 +1,62 @@
+// An open page fetches only what a change affects.
+import type { Page } from 'playwright-core';
+import type { Test } from 'tap';
+import type { SongId } from '../../../lib/ids.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { replace } from '../../fixtures/replace.ts';
+import { songsOf } from '../../fixtures/whole-peer.ts';
+import { machineWith, SALT } from './house.ts';
+import { visit } from './visitor.ts';
+
+const USER_DATA = /^\/api\/(stars|hidden|playlists|charts|profiles)/;
+
+export async function testChanges(t: Test, page: Page): Promise<void> {
+  const peer = await machineWith(t, [SALT]);
+  const { core } = peer;
+  const [nora, ben] = [profileNamed('Nóra'), profileNamed('Ben')];
+  const songs = (await songsOf(peer)).map(({ id }) => id as SongId);
+  const things = songs.map((id) => ({ what: 'song', id }) as const);
+  const { id } = await core.people(({ playlists }) => playlists.create(ben, { name: 'Open', songs }));
+  await core.people(({ stars }) => stars.star(nora, things.slice(0, 1)));
+  const liked = (count: number) =>
+    page
+      .locator('.item-list .song-loved')
+      .nth(count - 1)
+      .waitFor();
+  const asked = new Set<string>();
+  const note = (request: { url(): string }): void => {
+    const { pathname } = new URL(request.url());
+    if (USER_DATA.test(pathname)) asked.add(pathname);
+  };
+  await visit(page, `${peer.httpUrl}/playlists/${id}`, nora.name);
+  await liked(1);
+  await page.locator('.side-lists a', { hasText: 'Open' }).waitFor();
+  page.on('request', note);
+
+  await t.test("someone else's plays and likes cost no request, and the page's own likes cost one", async (t) => {
+    await core.people(({ plays }) => plays.played(ben, songs[0] as SongId, { listenedMs: 1 }));
+    await core.people(({ stars }) => stars.star(ben, things));
+    // Events arrive in order, so the page has dealt with Ben's by the time it shows this one.
+    await core.people(({ stars }) => stars.star(nora, things.slice(1, 2)));
+    await liked(2);
+    // A late change of the catalog may reload the open playlist.
+    asked.delete(`/api/playlists/${id}`);
+    t.same([...asked], ['/api/stars/ids']);
+  });
+
+  await t.test('an older computer, which names no changes and lists no ids, still refreshes the page', async (t) => {
+    const error = { code: 'NOT_FOUND', message: 'there is nothing here' };
+    await page.route('**/api/stars/ids?*', (route) => route.fulfill({ status: 404, json: { error } }));
+    const emit = core.emit.bind(core);
+    replace(t, core, 'emit', (kind) => emit(kind));
+    await core.people(({ stars }) => stars.star(nora, things.slice(2)));
+    await core.people(({ playlists }) => playlists.rename(id, 'Renamed'));
+    await liked(3);
+    await page.locator('.side-lists a', { hasText: 'Renamed' }).waitFor();
+    await page.getByRole('heading', { name: 'Renamed' }).waitFor();
+    t.ok(asked.has('/api/stars'));
+  });
+  page.off('request', note);
+  await page.goto('about:blank');
+  await page.unrouteAll();
+}

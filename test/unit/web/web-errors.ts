@@ -1,0 +1,43 @@
+// The error messages of the web app, in both languages.
+import t from 'tap';
+import { webModule } from '../../fixtures/web-module.ts';
+
+const setLanguage = (language: string) =>
+  Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
+
+const CASES = [
+  {
+    error: { code: 'NOT_FOUND', message: 'no playlist has the ID 1234' },
+    en: 'Couldn’t find that. It may have been removed.',
+    es: 'No se ha encontrado. Puede que se haya eliminado.',
+  },
+  {
+    error: { code: 'FORBIDDEN', message: 'only owners can do this' },
+    en: 'Only owners can do this.',
+    es: 'No tienes permiso para hacer eso.',
+  },
+  {
+    error: { code: 'FORBIDDEN', message: 'wrong name or password', route: 'POST /api/login' },
+    en: 'Incorrect name or password.',
+    es: 'El nombre o la contraseña son incorrectos.',
+  },
+  {
+    error: { code: 'TOO_LARGE', message: 'the limit is 400 songs' },
+    en: 'The limit is 400 songs.',
+    es: 'Se ha superado el límite. (The limit is 400 songs.)',
+  },
+  {
+    error: { code: 'FROM_A_NEWER_VERSION', message: 'something new' },
+    en: 'Something went wrong. Try again.',
+    es: 'Algo ha salido mal. Vuelve a intentarlo.',
+  },
+];
+
+for (const language of ['en', 'es'] as const) {
+  t.test(`errors are explained by their code and route (${language})`, async (t) => {
+    setLanguage(language);
+    t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
+    const { errorText } = await webModule('i18n/errors.ts');
+    for (const { error, ...expected } of CASES) t.equal(errorText(error), expected[language]);
+  });
+}

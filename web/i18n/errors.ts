@@ -1,0 +1,113 @@
+// Error messages by error code. The server only speaks English, so the web app picks its own text.
+import type { RouteName } from '../../lib/api/request.ts';
+import { inLanguage, language } from './language.ts';
+
+const en = {
+  ALAC: 'This browser can’t play Apple Lossless (ALAC) files.',
+  BAD_CODE: 'That join code isn’t valid.',
+  BAD_FILE: 'That file couldn’t be read.',
+  BAD_ID: 'That link isn’t valid.',
+  BAD_USAGE: 'Check what you entered and try again.',
+  BUSY: 'Too many requests. Wait a few seconds and try again.',
+  CHUNK_UNAVAILABLE: 'Part of this song is only on a computer that’s offline.',
+  CLONE: 'This computer is reconnecting. Try again in a moment.',
+  CLOSED: 'spotify-peer is starting or stopping. Try again in a moment.',
+  CUT_OFF: 'This song’s file is incomplete.',
+  DATA_FOLDER_UNUSABLE: 'This computer can’t save changes. Restart spotify-peer on it.',
+  DISK_FULL: 'This computer’s disk is full. Free up some space, then restart spotify-peer on it.',
+  EXISTS: 'That name is already taken. Choose another one.',
+  FILE_CHANGED: 'This song’s file has just changed. Try again in a moment.',
+  FORBIDDEN: 'You don’t have permission to do that.',
+  FORMAT: 'This browser can’t play this song’s format.',
+  INTERNAL: 'Something went wrong. Try again.',
+  NEEDS_FFMPEG: 'This song is part of a cue sheet and needs ffmpeg. Install it on the computer that serves this page.',
+  NO_PEER: 'The computer needed for this isn’t responding.',
+  NO_RULES: 'This isn’t a smart playlist, so it has no rules.',
+  NOT_FOUND: 'Couldn’t find that. It may have been removed.',
+  ROLE_UNAVAILABLE: 'The computer that handles this isn’t available. Try again in a moment.',
+  SONG_UNAVAILABLE: 'This song is unavailable. The computers that have it may be offline.',
+  TIMED_OUT: 'That took too long. Try again.',
+  TOO_LARGE: 'That’s over the limit.',
+  UNREACHABLE: 'Can’t reach any of your computers.',
+  UNSUPPORTED: 'That format isn’t supported.',
+};
+
+const es: typeof en = {
+  ALAC: 'Este navegador no puede reproducir archivos Apple Lossless (ALAC).',
+  BAD_CODE: 'El código de acceso no es válido.',
+  BAD_FILE: 'No se ha podido leer el archivo.',
+  BAD_ID: 'El enlace no es válido.',
+  BAD_USAGE: 'Revisa los datos y vuelve a intentarlo.',
+  BUSY: 'Demasiadas solicitudes. Espera unos segundos y vuelve a intentarlo.',
+  CHUNK_UNAVAILABLE: 'Parte de esta canción solo está en un ordenador sin conexión.',
+  CLONE: 'Este ordenador se está reconectando. Vuelve a intentarlo en un momento.',
+  CLOSED: 'spotify-peer se está iniciando o deteniendo. Vuelve a intentarlo en un momento.',
+  CUT_OFF: 'El archivo de esta canción está incompleto.',
+  DATA_FOLDER_UNUSABLE: 'Este ordenador no puede guardar cambios. Reinicia spotify-peer en él.',
+  DISK_FULL: 'El disco de este ordenador está lleno. Libera espacio y reinicia spotify-peer en él.',
+  EXISTS: 'Ese nombre ya está en uso. Elige otro.',
+  FILE_CHANGED: 'El archivo de esta canción acaba de cambiar. Vuelve a intentarlo en un momento.',
+  FORBIDDEN: 'No tienes permiso para hacer eso.',
+  FORMAT: 'Este navegador no puede reproducir el formato de esta canción.',
+  INTERNAL: 'Algo ha salido mal. Vuelve a intentarlo.',
+  NEEDS_FFMPEG: 'Esta pista de una hoja CUE necesita ffmpeg. Instálalo en el ordenador que sirve esta página.',
+  NO_PEER: 'El ordenador necesario para esto no responde.',
+  NO_RULES: 'Esta lista no es inteligente, así que no tiene reglas.',
+  NOT_FOUND: 'No se ha encontrado. Puede que se haya eliminado.',
+  ROLE_UNAVAILABLE: 'El ordenador que se encarga de esto no está disponible. Vuelve a intentarlo en un momento.',
+  SONG_UNAVAILABLE: 'Esta canción no está disponible. Puede que los ordenadores que la tienen estén sin conexión.',
+  TIMED_OUT: 'La operación ha tardado demasiado. Vuelve a intentarlo.',
+  TOO_LARGE: 'Se ha superado el límite.',
+  UNREACHABLE: 'No se puede conectar con ningún ordenador.',
+  UNSUPPORTED: 'Ese formato no es compatible.',
+};
+
+type Texts = Readonly<Partial<Record<string, string>>>;
+
+const byCode: Texts = inLanguage({ en, es });
+
+const routesEn = {
+  'POST /api/login': { FORBIDDEN: 'Incorrect name or password.' },
+  'POST /api/party/enter': {
+    FORBIDDEN: 'This invite has expired. Ask someone at the party for a new one.',
+    TOO_LARGE: 'This party is full.',
+  },
+  'POST /api/party/songs': { EXISTS: 'That song is playing right now.' },
+} satisfies Partial<Record<RouteName, Texts>>;
+
+const routesEs = {
+  'POST /api/login': { FORBIDDEN: 'El nombre o la contraseña son incorrectos.' },
+  'POST /api/party/enter': {
+    FORBIDDEN: 'Esta invitación ha caducado. Pide una nueva a alguien de la fiesta.',
+    TOO_LARGE: 'La fiesta está completa.',
+  },
+  'POST /api/party/songs': {
+    EXISTS: 'Esa canción está sonando ahora mismo.',
+    FORBIDDEN: 'No se ha podido añadir. Has llegado a tu límite de canciones o alguien de la fiesta la ha ocultado.',
+  },
+  'POST /api/playlists/import': { UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF o NSP.' },
+} satisfies Record<keyof typeof routesEn, Texts> & Partial<Record<RouteName, Texts>>;
+
+/** Codes that mean something more specific on one route. */
+const byRoute = inLanguage<Partial<Record<RouteName, Texts>>>({ en: routesEn, es: routesEs });
+
+/** For these codes, only the server's message says which value or limit is the problem. */
+const NEED_DETAIL = new Set(['BAD_USAGE', 'TOO_LARGE']);
+
+/** For these codes, the server's message is more helpful than the general text, to someone who reads English. */
+const BETTER_IN_DETAIL = new Set([...NEED_DETAIL, 'FORBIDDEN', 'UNSUPPORTED']);
+
+export interface CodedError {
+  readonly code: string;
+  readonly message: string;
+  readonly route?: RouteName | undefined;
+}
+
+export function errorText({ code, message, route }: CodedError): string {
+  const specific = route === undefined ? undefined : byRoute[route]?.[code];
+  if (specific !== undefined) return specific;
+  const general = byCode[code] ?? (byCode['INTERNAL'] as string);
+  const detail = `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;
+  if (language === 'en') return BETTER_IN_DETAIL.has(code) ? detail : general;
+  return NEED_DETAIL.has(code) ? `${general} (${detail})` : general;
+}

@@ -4,7 +4,7 @@ import { NO_DETAILS } from '../lib/music/file-details.ts';
 import { contentId, type EpochId, type FileId, hex, type NetworkId, type PeerId, type SongId } from '../lib/ids.ts';
 import { networkHash, openNetwork } from '../lib/crypto/network-key.ts';
 import type { Operation } from '../lib/protocol/operation.ts';
-import { encodeHolding, holdingKey } from '../lib/music/song.ts';
+import { encodeHolding, type FileDescription, holdingKey } from '../lib/music/song.ts';
 import { EMPTY_VECTOR } from '../lib/protocol/vector.ts';
 import { DIGEST_BYTES } from '../lib/protocol/digest.ts';
 import { Replica } from '../peer/replication/replica.ts';
@@ -23,7 +23,12 @@ export interface ForeignLog {
 const OPERATIONS_PER_DELTA = 2_048;
 const PAYLOAD_BYTES = 4_000_000;
 
-function operationOf(row: Row, place: Pick<Operation, 'origin' | 'epoch' | 'seq'>): Operation {
+/** @param known replaces parts of the file's description */
+export function operationOf(
+  row: Row,
+  place: Pick<Operation, 'origin' | 'epoch' | 'seq'>,
+  known: Partial<FileDescription> = {},
+): Operation {
   const [title, artist, album, albumArtist, track, disc] = row;
   const name = `${place.origin}/${place.seq}`;
   const song = contentId<SongId>(`song/${name}`);
@@ -42,6 +47,7 @@ function operationOf(row: Row, place: Pick<Operation, 'origin' | 'epoch' | 'seq'
     prefixHash: hash('sha256', `prefix/${name}`, 'buffer'),
     suffixHash: hash('sha256', `suffix/${name}`, 'buffer'),
     details: NO_DETAILS,
+    ...known,
   });
   return { ...place, lamport: place.seq, key: holdingKey(song, contentId<FileId>(`file/${name}`)), value };
 }
@@ -57,7 +63,7 @@ export function foreignLogs(rows: readonly Row[], origins: number): ForeignLog[]
 }
 
 /** Puts them into the database of a peer that does not run, as members of the open network of this name. */
-export async function writeForeignLogs(dataFolder: string, { network, id, logs }: { readonly network: string; readonly id: NetworkId; readonly logs: readonly ForeignLog[] }): Promise<void> {
+export async function writeForeignLogs(dataFolder: string, { network, id, logs }: { readonly network: string; readonly id: NetworkId; readonly logs: Iterable<ForeignLog> }): Promise<void> {
   const database = await openDatabase(dataFolder);
   const store = new OperationStore(database, hex(networkHash(openNetwork(network))));
   await store.load();

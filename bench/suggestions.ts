@@ -1,9 +1,8 @@
-// A peer that knows how 107,000 songs sound and what a family played in years: similar songs, radio, and the memory for
-// it.   node build/bench/suggestions.js
-import { mkdtempSync, rmSync } from 'node:fs';
+// The processor time that recommendations cost the main thread, with a large library and years of plays.
+//   node build/bench/suggestions.js [SONGS] [PLAYS]
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import {
   contentId,
   type EpochId,
@@ -19,18 +18,16 @@ import { parseHoldingKey } from '../lib/music/song.ts';
 import { encodeSound, SOUND_NUMBERS, soundKey } from '../lib/music/audio-features.ts';
 import { encodePlay, playKey } from '../peer/user-data/play.ts';
 import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/profile.ts';
-import { CATALOG, readCatalog } from './catalog-rows.ts';
-import { summary } from './figures.ts';
+import { CATALOG, readCatalog, type Row } from './catalog-rows.ts';
 import { type ForeignLog, foreignLogs, writeForeignLogs } from './foreign-songs.ts';
 import { memoryOf, startProgram, type Started } from './program.ts';
 
-const QUERIES = 200;
+const SONGS = Number(process.argv[2] ?? 107_000);
 const PEOPLE = ['Anna', 'Ben', 'Cleo', 'Dan', 'Eva'].map(profileNamed);
-/** Twenty songs a day for each of them, for three years. */
-const PLAYS = 110_000;
+/** By default, twenty songs a day for each of them, for three years. */
+const PLAYS = Number(process.argv[3] ?? 110_000);
 const SITTING = 15;
 const KINDS_OF_MUSIC = 200;
-const REST_MS = 12_000;
 const DAY_MS = 86_400_000;
 
 const random = seededRandom(7);
@@ -77,58 +74,54 @@ function playsOf(songs: readonly SongId[]): Written[] {
   return plays;
 }
 
-async function timed(peer: Started, path: string, body?: object): Promise<number> {
-  const from = performance.now();
+async function call(peer: Started, path: string, body?: object): Promise<void> {
   const headers = { 'content-type': 'application/json', origin: peer.http };
   const answer = await fetch(`${peer.http}${path}`, body && { method: 'POST', headers, body: JSON.stringify(body) });
   if (!answer.ok) throw new Error(`${path}: ${await answer.text()}`);
   await answer.json();
-  return performance.now() - from;
 }
 
-async function memoryAtRest(
-  data: string,
-  network: string,
-  logs: readonly ForeignLog[],
-): Promise<{ peer: Started; mib: number }> {
-  await writeForeignLogs(data, { network, id: randomId<NetworkId>(), logs });
-  const peer = await startProgram(['--data', data, '--network', network]);
-  await timed(peer, '/api/search?limit=1');
-  await pause(REST_MS);
-  return { peer, mib: memoryOf(peer.child).now };
-}
+/** Leaves out other threads and child processes. */
+const mainThreadMs = ({ child: { pid } }: Started): number =>
+  Number(readFileSync(`/proc/${pid}/task/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
 
 const folder = mkdtempSync(join(tmpdir(), 'bench-suggestions-'));
 try {
-  const catalog = foreignLogs(readCatalog(CATALOG), 3);
+  const tags = readCatalog(CATALOG);
+  const rows = Array.from({ length: SONGS }, (_, i): Row => {
+    const [title, artist, ...rest] = tags[i % tags.length] as Row;
+    return [title, i < tags.length ? artist : `${artist} ${Math.floor(i / tags.length)}`, ...rest];
+  });
+  // The songs' computers are offline. That is the worst case, because ranking then tries every song.
+  const catalog = foreignLogs(rows, 3);
   const songs = catalog.flatMap(({ operations }) => operations.flatMap(({ key }) => parseHoldingKey(key)?.song ?? []));
-  const logs = [...catalog, logOf('plays', playsOf(songs))];
-  const bare = await memoryAtRest(join(folder, 'bare'), `bare-${process.pid}`, logs);
-  await bare.peer.stop();
-  const described = [...logs, logOf('sounds', soundsOf(songs))];
-  const { peer } = await memoryAtRest(join(folder, 'full'), `full-${process.pid}`, described);
-
-  const similar = (i: number): Promise<number> => timed(peer, `/api/songs/${songs[i * 500]}/similar?limit=20`);
-  console.log(`first question, ms: ${(await similar(0)).toFixed(0)}`);
-  const ms: number[] = [];
-  for (let i = 1; i <= QUERIES; i++) ms.push(await similar(i));
-  console.log(`20 of ${songs.length} songs like one, ms: ${summary(ms)}`);
-  const counted: number[] = [];
-  for (let i = 1; i <= 20; i++) {
-    const played = timed(peer, '/api/plays', { profile: 'Anna', song: songs[i * 500], listenedMs: 200_000 });
-    counted.push((await played) + (await similar(i)));
+  const network = `suggestions-${process.pid}`;
+  const logs = [...catalog, logOf('plays', playsOf(songs)), logOf('sounds', soundsOf(songs))];
+  await writeForeignLogs(folder, { network, id: randomId<NetworkId>(), logs });
+  const peer = await startProgram(['--data', folder, '--network', network]);
+  const measure = async (what: string, times: number, work: (i: number) => Promise<unknown>): Promise<void> => {
+    const before = mainThreadMs(peer);
+    for (let i = 0; i < times; i++) await work(i);
+    console.log(`${what}: ${((mainThreadMs(peer) - before) / times).toFixed(1)} ms`);
+  };
+  const similar = (i: number): Promise<void> => call(peer, `/api/songs/${songs[(i * 500) % SONGS]}/similar?limit=20`);
+  try {
+    console.log(`${SONGS} songs, all unavailable, and ${PLAYS} plays`);
+    await call(peer, '/api/search?limit=1');
+    await call(peer, '/api/charts');
+    await measure('first suggestion', 1, similar);
+    await measure('20 similar songs', 10, similar);
+    await measure('a play, and 20 similar songs that count it', 10, async (i) => {
+      await call(peer, '/api/plays', { profile: 'Anna', song: songs[i], listenedMs: 200_000 });
+      await similar(i);
+    });
+    await measure('first mixes of the day', 1, () => call(peer, '/api/mixes?profile=Ben'));
+    await measure('mixes again', 10, () => call(peer, '/api/mixes?profile=Ben'));
+    await measure('charts of this month', 10, () => call(peer, '/api/charts'));
+    console.log(`memory: ${memoryOf(peer.child).now.toFixed(0)} MiB`);
+  } finally {
+    await peer.stop();
   }
-  console.log(`a play, and an answer that counts it, ms: ${summary(counted)}`);
-  const radio: number[] = [];
-  for (let i = 1; i <= 50; i++)
-    radio.push(await timed(peer, '/api/radio', { from: [songs[i * 900]], profile: 'Anna', limit: 10 }));
-  console.log(`10 songs of a radio, ms: ${summary(radio)}`);
-  console.log(`mixes of one person, ms: ${(await timed(peer, '/api/mixes?profile=Ben')).toFixed(0)}`);
-  await pause(REST_MS);
-  console.log(
-    `memory, MiB: ${(memoryOf(peer.child).now - bare.mib).toFixed(0)} more than the ${bare.mib.toFixed(0)} of songs and plays`,
-  );
-  await peer.stop();
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -68,7 +68,7 @@ export class Rooms {
 
   async #pressInList(name: string): Promise<number> {
     if ((await this.#page.locator('.device').count()) === 0)
-      await this.#page.getByRole('button', { name: 'Where does it sound?' }).click();
+      await this.#page.getByRole('button', { name: 'Connect to a device' }).click();
     await this.#page.getByRole('button', { name, exact: true }).waitFor();
     return this.#press(click(`.device button[aria-label="${name}"]`));
   }
@@ -80,7 +80,7 @@ export class Rooms {
 
   /** Has the music sound in both rooms. */
   playInBoth(): Promise<number> {
-    return this.#pressInList(`Play on ${THERE} too`);
+    return this.#pressInList(`Also play on ${THERE}`);
   }
 
   async press(press: Press): Promise<Pressed> {

@@ -1,81 +1,121 @@
-// A peer joins a network whose hundred thousand songs lie with one living peer: how long from its connection until it holds and
-// can find all of them, and how much more memory that takes than joining a network without songs. Real processes on this machine.
-//   node build/bench/replication/replication-join.js [rounds] [origins] [songs]
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+// A peer joins a network in which one origin has all the songs. Reports the time, memory and disk writes that this
+// takes. With --kill, the newcomer is killed once while it receives and once while it saves, and has to resume.
+//   node build/bench/replication/replication-join.js [--songs 200000] [--kill]
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type NetworkId, randomId } from '../../lib/ids.ts';
-import { CATALOG, readCatalog } from '../catalog-rows.ts';
-import { quantile } from '../figures.ts';
-import { foreignLogs, writeForeignLogs } from '../foreign-songs.ts';
-import { memoryOf, startProgram, type Started } from '../program.ts';
+import { parseArgs } from 'node:util';
+import type { StatusJson } from '../../lib/api/status.ts';
+import { networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
+import { hex, type NetworkId, randomId } from '../../lib/ids.ts';
+import { digestOf } from '../../lib/protocol/digest.ts';
+import { openDatabase } from '../../storage/database.ts';
+import { byKey } from '../../storage/download-file.ts';
+import { OperationStore } from '../../storage/operation-store.ts';
+import { CATALOG, readCatalog, type Row } from '../catalog-rows.ts';
+import { type ForeignLog, foreignLogs } from '../foreign-songs.ts';
+import { memoryOf, processorMsOf, type Started, startProgram } from '../program.ts';
 
-const ROUNDS = Number(process.argv[2] ?? 5);
-const ORIGINS = Number(process.argv[3] ?? 3);
-const SONGS = Number(process.argv[4] ?? 100_000);
-const LOOK_EVERY_MS = 20;
-const GIVE_UP_MS = 60_000;
+const { values } = parseArgs({ options: { songs: { type: 'string', default: '200000' }, kill: { type: 'boolean' } } });
+const SONGS = Number(values.songs);
+const NETWORK = `join-${process.pid}`;
+const LOOK_EVERY_MS = 500;
+const GIVE_UP_MS = 3_600_000;
+const OPERATIONS_PER_COMMIT = 8_192;
+const MB = 1e6;
 
-interface Status {
-  readonly catalog: { readonly songs: number };
-  readonly replication: { readonly digest: string };
-  readonly members: readonly unknown[];
+/** Writes the songs in key order, which is much faster than applying them as deltas. */
+async function writeHouse(data: string): Promise<void> {
+  const catalog = readCatalog(CATALOG);
+  const rows = Array.from({ length: SONGS }, (_, i): Row => {
+    const [title, artist, album, albumArtist, track, disc] = catalog[i % catalog.length] as Row;
+    const round = Math.floor(i / catalog.length);
+    return [title, `${artist} ${round}`, album, albumArtist && `${albumArtist} ${round}`, track, disc];
+  });
+  const [{ origin, epoch, operations }] = foreignLogs(rows, 1) as [ForeignLog];
+  const sorted = [...operations].sort(byKey);
+  const state = { superseded: [], digest: digestOf(sorted), lamport: SONGS, network: randomId<NetworkId>() };
+  const database = await openDatabase(data);
+  const store = new OperationStore(database, hex(networkHash(openNetwork(NETWORK))));
+  await store.load();
+  for (let i = 0; i < SONGS; i += OPERATIONS_PER_COMMIT)
+    await store.commit({ ...state, puts: sorted.slice(i, i + OPERATIONS_PER_COMMIT), heads: [] });
+  await store.commit({ ...state, puts: [], heads: [{ origin, epoch, head: SONGS }] });
+  await database.close();
 }
 
-const statusOf = async ({ http }: Started): Promise<Status> => (await (await fetch(`${http}/api/status`)).json()) as Status;
+const statusOf = async ({ http }: Started): Promise<StatusJson> =>
+  (await (await fetch(`${http}/api/status`)).json()) as StatusJson;
 
-async function until(peer: Started, isSo: (status: Status) => boolean): Promise<number> {
+async function until(peer: Started, isSo: (status: StatusJson) => boolean): Promise<StatusJson> {
   for (const deadline = performance.now() + GIVE_UP_MS; performance.now() < deadline; await pause(LOOK_EVERY_MS)) {
-    if (isSo(await statusOf(peer))) return performance.now();
+    const status = await statusOf(peer);
+    if (isSo(status)) return status;
   }
-  throw new Error('the peer never held everything');
+  throw new Error('the newcomer did not finish in time');
 }
 
-interface Joined {
-  readonly ms: number;
-  readonly peakMiB: number;
-}
+const bytesWritten = ({ child }: Started): number =>
+  Number(/^write_bytes: (\d+)/m.exec(readFileSync(`/proc/${child.pid}/io`, 'utf8'))?.[1]);
 
-/** From the start of its process to its holding what the other holds. */
-async function joinOnce(folder: string, network: string, other: Started, songs: number): Promise<Joined> {
-  const { digest } = (await statusOf(other)).replication;
-  const data = mkdtempSync(join(folder, 'joiner-'));
-  const peer = await startProgram(['--data', data, '--network', network]);
+const sizeOf = (folder: string): number =>
+  readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
+
+const startedAt = performance.now();
+const say = (text: string): void => console.log(`${((performance.now() - startedAt) / 1_000).toFixed(0)} s: ${text}`);
+
+async function joinHouse(data: string): Promise<void> {
+  const used = { bytes: 0, processorMs: 0, peakMiB: 0 };
+  const count = (peer: Started): void => {
+    used.bytes += bytesWritten(peer);
+    used.processorMs += processorMsOf(peer.child);
+    used.peakMiB = Math.max(used.peakMiB, memoryOf(peer.child).peak);
+  };
+  const start = (): Promise<Started> => startProgram(['--data', data, '--network', NETWORK]);
+  let peer = await start();
   try {
-    const readyAt = performance.now();
-    const completeAt = await until(peer, ({ catalog, replication, members }) => members.length > 0 && catalog.songs === songs && replication.digest === digest);
-    return { ms: completeAt - readyAt, peakMiB: memoryOf(peer.child).peak };
+    for (const stage of values.kill ? ['receiving', 'saving'] : []) {
+      const { replication } = await until(peer, ({ replication: { transfer } }) =>
+        Boolean(transfer?.stage === stage && transfer.done > 0.4 * transfer.total),
+      );
+      count(peer);
+      peer.child.kill('SIGKILL');
+      await once(peer.child, 'exit');
+      say(`killed while ${stage}, at ${replication.transfer?.done} of ${replication.transfer?.total}`);
+      peer = await start();
+      const { transfer } = (await until(peer, (status) => Boolean(status.replication.transfer))).replication;
+      say(`resumed ${transfer?.stage} at ${transfer?.done}`);
+    }
+    await until(peer, ({ members, replication }) => !replication.transfer && members.some(({ inSync }) => inSync));
+    say('in sync');
+    const response = await fetch(`${peer.http}/api/search?limit=1`);
+    const { total } = (await response.json()) as { readonly total: number };
+    count(peer);
+    say(`search finds ${total} songs; digest ${(await statusOf(peer)).replication.digest.slice(0, 8)}`);
   } finally {
     await peer.stop();
-    rmSync(data, { recursive: true });
   }
+  const size = sizeOf(join(data, 'db'));
+  console.log(`CPU time ${(used.processorMs / 1_000).toFixed(0)} s, peak memory ${used.peakMiB.toFixed(0)} MiB`);
+  const ratio = (used.bytes / size).toFixed(1);
+  console.log(`wrote ${(used.bytes / MB).toFixed(0)} MB for a database of ${(size / MB).toFixed(0)} MB: ${ratio}×`);
 }
 
-if (!existsSync(CATALOG)) throw new Error(`there is no ${CATALOG}; name the folder in which catalogs lies by SPOTIFY_PEER_SHARED`);
+if (!existsSync(CATALOG))
+  throw new Error(`${CATALOG} is missing; set SPOTIFY_PEER_SHARED to the folder with catalogs/`);
 const folder = mkdtempSync(join(tmpdir(), 'bench-join-'));
 try {
-  const peaks: number[] = [];
-  for (const songs of [0, SONGS]) {
-    const network = `join-${songs}-${process.pid}`;
-    const data = join(folder, network);
-    const logs = songs === 0 ? [] : foreignLogs(readCatalog(CATALOG).slice(0, songs), ORIGINS);
-    await writeForeignLogs(data, { network, id: randomId<NetworkId>(), logs });
-    const holder = await startProgram(['--data', data, '--network', network]);
-    const joined: Joined[] = [];
-    try {
-      await until(holder, ({ catalog }) => catalog.songs === songs);
-      for (let round = 0; round < ROUNDS; round++) joined.push(await joinOnce(folder, network, holder, songs));
-    } finally {
-      await holder.stop();
-    }
-    const ms = joined.map((one) => one.ms);
-    peaks.push(quantile(joined.map(({ peakMiB }) => peakMiB), 0.5));
-    console.log(`joining a network of ${songs} songs, from being ready to being complete, ms: median ${quantile(ms, 0.5).toFixed(0)}, worst ${Math.max(...ms).toFixed(0)} (n ${ROUNDS}); goal 5000`);
-    console.log(`  memory at most, MiB: median ${peaks.at(-1)?.toFixed(0)}`);
+  await writeHouse(join(folder, 'holder'));
+  const holder = await startProgram(['--data', join(folder, 'holder'), '--network', NETWORK]);
+  try {
+    say(`a peer with ${SONGS} songs is running`);
+    await joinHouse(join(folder, 'newcomer'));
+    say(`the first peer's digest is ${(await statusOf(holder)).replication.digest.slice(0, 8)}`);
+  } finally {
+    await holder.stop();
   }
-  const [without, withSongs] = peaks as [number, number];
-  console.log(`more memory for ${SONGS} songs, MiB: ${(withSongs - without).toFixed(0)}; goal 150`);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,0 +1,58 @@
+// Measures the CPU time that a server spends on requests. Unlike wall time, it leaves out the client and other load.
+import type { ChildProcess } from 'node:child_process';
+import { Agent, get } from 'node:http';
+import { setTimeout as pause } from 'node:timers/promises';
+import { processorMsOf } from '../program.ts';
+
+const agent = new Agent({ keepAlive: true });
+
+/** @throws if the server refuses, so that an error is never measured in place of an answer */
+export const download = (url: string): Promise<Buffer> =>
+  new Promise((resolve, reject) => {
+    get(url, { agent }, (response) => {
+      const chunks: Buffer[] = [];
+      response.on('data', (chunk: Buffer) => chunks.push(chunk)).on('error', reject);
+      response.on('end', () => {
+        const body = Buffer.concat(chunks);
+        if (response.statusCode === 200 && !body.subarray(0, 50).includes('"failed"')) resolve(body);
+        else reject(new Error(`${url}: ${response.statusCode} ${body.subarray(0, 300)}`));
+      });
+    }).on('error', reject);
+  });
+
+export const downloadJson = async <T>(url: string): Promise<T> => JSON.parse((await download(url)).toString()) as T;
+
+/** The kernel counts in steps of 10 ms, so this gives an error of about 3%. */
+const MEASURED_MS = 400;
+const CHECK_EVERY_MS = 20;
+
+/** CPU milliseconds per call, after as long a warm-up. Calls are numbered, and repeated until enough time is spent. */
+export async function costOf(server: ChildProcess, call: (index: number) => Promise<unknown>): Promise<number> {
+  let index = 0;
+  const measure = async (): Promise<number> => {
+    const [firstIndex, beforeMs] = [index, processorMsOf(server)];
+    while (processorMsOf(server) - beforeMs < MEASURED_MS) {
+      const until = performance.now() + CHECK_EVERY_MS;
+      do await call(index++);
+      while (performance.now() < until);
+    }
+    return (processorMsOf(server) - beforeMs) / (index - firstIndex);
+  };
+  await measure();
+  return measure();
+}
+
+/** CPU milliseconds for one piece of work. */
+export async function costOfOne(server: ChildProcess, work: () => Promise<unknown>): Promise<number> {
+  const beforeMs = processorMsOf(server);
+  await work();
+  return processorMsOf(server) - beforeMs;
+}
+
+const QUIET = { windowMs: 1_000, processorMs: 50, windowsMax: 60 };
+
+/** Waits until background work has ended, so that it is not charged to the next requests. */
+export async function untilQuiet(server: ChildProcess): Promise<void> {
+  for (let window = 0; window < QUIET.windowsMax; window++)
+    if ((await costOfOne(server, () => pause(QUIET.windowMs))) <= QUIET.processorMs) return;
+}

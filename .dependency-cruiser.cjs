@@ -33,7 +33,7 @@ const PURE = Object.entries({
   discovery: ['membership', 'members', 'beats', 'awareness', 'relays', 'address-book', 'address', 'lan-name'],
   'peer/transport': ['boot-verifier'],
   'peer/streaming': ['play-meter'],
-  'peer/coordination': ['assignment', 'claims', 'coordination', 'election', 'grants', 'leases'],
+  'peer/coordination': ['assignment', 'claims', 'coordination', 'deafness', 'election', 'grants', 'leases'],
   'peer/copies': ['copier', 'judge', 'placement', 'rounds'],
   'peer/services': ['supervisor'],
   'peer/replication': [

@@ -14,7 +14,7 @@ const THREADS = [
   'peer/services/gateway',
   'peer/services/music',
   'peer/services/users',
-  'peer/services/waiting',
+  'peer/recommendations/builder-process',
 ];
 
 /** Packages that are loaded from node_modules at run time. */
@@ -24,7 +24,7 @@ const EXTERNAL = [
   'cbor-extract',
   'sharp',
   // The audio decoders contain LGPL code (mpg123, codec-parser), which users must be able to replace, and compiled C
-  // libraries with licences of their own. Only the sound analysis process loads them.
+  // libraries with licences of their own. They are only loaded to analyse songs and to play cue sheets.
   '@wasm-audio-decoders/flac',
   '@wasm-audio-decoders/ogg-vorbis',
   'mpg123-decoder',

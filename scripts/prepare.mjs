@@ -56,7 +56,7 @@ function installBuildTools() {
 const needed = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.replace(/[^\d.]/g, '');
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const [leastMajor, leastMinor] = needed.split('.').map(Number);
-const thisNode = `and this is ${process.versions.node}; a newer one is at https://nodejs.org`;
+const thisNode = `but this is ${process.versions.node}; download a newer version from https://nodejs.org`;
 if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
   fail(`spotify-peer needs Node ${needed} or newer, ${thisNode}`);
 }

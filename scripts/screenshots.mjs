@@ -37,7 +37,7 @@ if (!isInside) {
 async function startDemo() {
   const demo = spawn(process.execPath, [PROGRAM, 'demo'], { stdio: ['ignore', 'pipe', 'inherit'] });
   for await (const line of createInterface({ input: demo.stdout })) {
-    const [, address] = /^ +listen: +(\S+)/.exec(line) ?? [];
+    const [, address] = /^ +web app: +(\S+)/.exec(line) ?? [];
     if (address !== undefined) return { demo, address };
   }
   throw new Error('the demo ended before it was ready');
@@ -89,7 +89,7 @@ try {
   await takeHouse(browser, { viewport: { width: 1280, height: 800 }, colorScheme: 'dark' });
   const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
   const small = await playingPage(browser, { address, ...phone });
-  await small.getByRole('link', { name: 'Open what is playing' }).click();
+  await small.getByRole('link', { name: 'Open Now playing' }).click();
   await take(small, 'web-app-phone.webp');
   await browser.close();
 } finally {

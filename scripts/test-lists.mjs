@@ -36,6 +36,8 @@ export const lists = {
      *  root test, so each gets its own process.
      *  The other files share a few processes, which load the program only once. */
     isolated: [
+      'change-events',
+      'compression',
       'http',
       'http-access',
       'http-audio',
@@ -43,15 +45,19 @@ export const lists = {
       'meant-peers',
       'output-file',
       'pages-served',
+      'permissions',
+      'privacy',
       'subsonic-access',
 
       'app',
       'copies-here',
+      'cover-uploads',
       'engine',
       'listening',
       'paths',
       'released',
       'released-data',
+      'released-sync',
       'runner',
       'scanner',
       'search',
@@ -69,10 +75,10 @@ export const lists = {
   },
   /** Files in test/lab/scenarios. */
   lab: {
-    longest: ['suggestions', 'doctor'],
+    longest: ['suggestions', 'doctor', 'away'],
     /** Part of `npm test`. Every other scenario is run by `--slow`. */
     quick: ['full-disk', 'gateway', 'monitor', 'simple-resolver'],
     /** These measure audio gaps or assert tight deadlines, so nothing else runs next to them. */
-    exclusive: ['collection', 'coordination', 'five-hosts', 'party', 'plays', 'rooms', 'web-survival'],
+    exclusive: ['collection', 'coordination', 'five-hosts', 'party', 'plays', 'replication', 'rooms', 'web-survival'],
   },
 };

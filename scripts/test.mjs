@@ -51,9 +51,8 @@ async function runCheck(command) {
 async function runStage(groups) {
   /** @type {(group: Group, extraSlots?: Promise<void>[]) => Promise<void>} */
   const run = async (group, extraSlots) => {
-    const tap = await runGroup(group, extraSlots);
+    const tap = await runGroup(group, (subtest) => report.addTap(group.name, subtest), extraSlots);
     writeFileSync(`build/results/${suite === 'default' ? '' : `${suite}-`}${group.name}.tap`, tap);
-    report.addTap(group.name, tap);
     console.log(`${group.name}: finished after ${Math.round(secondsSince(startedAt))} s`);
   };
   const active = groups.filter(({ jobs }) => jobs.length > 0);

@@ -91,10 +91,11 @@ async function runJob({ name, paths, isShared }, { priority, timeoutSeconds }) {
 
 /**
  * @param {Group} group
+ * @param {(subtest: string) => void} onFinished receives the TAP output of each job as soon as it ends
  * @param {readonly Promise<unknown>[]} extraSlots each allows one more process once it resolves
  * @returns {Promise<string>} a TAP document with one subtest for each job
  */
-export async function runGroup(group, extraSlots = []) {
+export async function runGroup(group, onFinished, extraSlots = []) {
   const queue = [...group.jobs];
   /** @type {string[]} */
   const subtests = [];
@@ -104,8 +105,10 @@ export async function runGroup(group, extraSlots = []) {
       const startedAt = performance.now();
       const { output, isClean } = await runJob(job, group);
       const verdict = `${isClean ? '' : 'not '}ok ${subtests.length + 1} - ${job.name} # time=${secondsSince(startedAt).toFixed(1)}s`;
-      subtests.push(`# Subtest: ${job.name}\n${output.replace(/^(?=.)/gm, '    ')}${verdict}\n`);
+      const subtest = `# Subtest: ${job.name}\n${output.replace(/^(?=.)/gm, '    ')}${verdict}\n`;
+      subtests.push(subtest);
       printResult(job.name, { isClean, startedAt });
+      onFinished(subtest);
     }
   };
   await Promise.all([...Array.from({ length: group.concurrency }, work), ...extraSlots.map((slot) => slot.then(work))]);

@@ -34,6 +34,8 @@ export interface Listening {
   readonly speed: number;
   /** In the player's seconds. */
   readonly bufferSeconds: number;
+  /** How much is buffered before playback starts, in the player's seconds. */
+  readonly beginSeconds?: number;
   readonly manner: Manner;
   /** Where to begin, as somebody does who jumps. */
   readonly from?: number;
@@ -110,7 +112,7 @@ class Ear {
     this.#expected = listening.expected[0];
     this.#received = this.#played = listening.from ?? 0;
     this.#bytesPerMs = (listening.bytesPerSecond * listening.speed) / 1000;
-    this.#beginBytes = listening.bytesPerSecond * BEGIN_SECONDS;
+    this.#beginBytes = listening.bytesPerSecond * (listening.beginSeconds ?? BEGIN_SECONDS);
     this.#bufferBytes = listening.bytesPerSecond * listening.bufferSeconds;
     if (ears.size === 0) {
       tickedAt = performance.now();

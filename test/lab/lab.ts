@@ -136,6 +136,19 @@ export class Lab {
     await host.run('ip', ['-batch', '-'], `address add ${address} brd + dev eth0\nroute replace 224.0.0.0/4 dev eth0\n`);
   }
 
+  /**
+   * Carries the host to a separate LAN, which is created when it is first named. Faults and captures at the switch only
+   * apply to the original one. @param to.address with the length of its prefix
+   */
+  async move(host: Host, to: { readonly lan: string; readonly address: string; readonly router?: string }): Promise<void> {
+    await this.#switch.exec('ip', ['link', 'add', 'name', to.lan, 'up', 'type', 'bridge', 'forward_delay', '0', 'mcast_snooping', '0']);
+    await this.cable(host, 'down');
+    await this.address(host, to.address);
+    await host.run('ip', ['neighbour', 'flush', 'dev', 'eth0']);
+    if (to.router !== undefined) await host.run('ip', ['route', 'replace', 'default', 'via', to.router]);
+    await this.#switch.run('ip', ['link', 'set', `p${host.number}`, 'master', to.lan, 'up']);
+  }
+
   /** Caps the host's cable each way. @param rate in the words of tc: '10mbit', or 'off' */
   async rate(host: Host, rate: string): Promise<void> {
     for (const [machine, device] of [[this.#switch, `p${host.number}`], [host, 'eth0']] as const) {

@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { get } from 'node:http';
 import { connect } from 'node:net';
-import { HTTP_PORT_DEFAULT } from '../../lib/api/route.ts';
+import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
 
 const EVERY_MS = 50;
 /** Longer than a page takes on a machine that has ten times too much to do. */

@@ -5,7 +5,7 @@ import type { Test } from 'tap';
 import type { Song } from './api.ts';
 import type { Host } from './lab.ts';
 import { musicFolder, type Original, sha256, type Track } from './music.ts';
-import { fetchOriginal, NO_COPIES, type Peer, search, startPeer, status } from './peers.ts';
+import { apiOf, fetchOriginal, NO_COPIES, type Peer, search, startPeer, status } from './peers.ts';
 import { until } from './until.ts';
 
 /** As many at once as a machine with two cores can bear beside its peers. */
@@ -53,6 +53,13 @@ const gist = (songs: readonly Song[]): string[] =>
     .map(({ id, files }) => `${id} ${files.map((file) => `${file.id}@${[...file.providers].sort()}`).sort()}`)
     .sort();
 
+/** Every audio once. A search lists an audio for each of its albums, and only the best encoding of each track. */
+async function encodingsOn(peer: Peer): Promise<Song[]> {
+  const [api, listed] = [await apiOf(peer), await search(peer)];
+  const others = await Promise.all(listed.flatMap(({ versions = [] }) => versions.map((id) => api.get<Song>(`/api/songs/${id}`))));
+  return [...new Map([...listed, ...others].map((song) => [song.files.map(({ id }) => id).sort().join(), song])).values()];
+}
+
 /** Waits until all peers have read their folders and find the same songs, at least `files` files of them. While one still reads,
  *  all may well agree on what there is without its music. @returns the songs */
 export async function agree(peers: readonly Peer[], files: number, withinMs: number): Promise<{ readonly songs: Song[]; readonly ms: number }> {
@@ -63,7 +70,7 @@ export async function agree(peers: readonly Peer[], files: number, withinMs: num
       Promise.all(
         peers.map(async (peer) => {
           const { scanning } = (await status(peer)).catalog;
-          return { peer: peer.name, scanning, songs: await search(peer) };
+          return { peer: peer.name, scanning, songs: await encodingsOn(peer) };
         }),
       ),
     (results) => {

@@ -53,7 +53,7 @@ export async function startPeer(host: Host, options: StartOptions): Promise<Peer
 export const command = (peer: Peer, argv: readonly string[], timeoutMs = COMMAND_MS): Promise<Result> =>
   peer.host.exec(process.execPath, [PROGRAM, ...argv, '--data', peer.data], { timeoutMs });
 
-const apiOf = async (peer: Peer): Promise<Api> =>
+export const apiOf = async (peer: Peer): Promise<Api> =>
   (await Api.open(peer.host, Number(new URL(peer.http).port))).asOwner(readFileSync(join(peer.data, 'token'), 'utf8').trim());
 
 export const status = async (peer: Peer): Promise<StatusJson> => (await apiOf(peer)).status();

@@ -73,7 +73,7 @@ t.test('an album of three hosts', { skip: skip || programMissing(), timeout: TES
   const inOrder = TRACKS.map((title, i) => [title, sha256(files[i] as Buffer)]);
   for (const [i, order] of [inOrder, inOrder.toReversed()].entries()) {
     await players[i]?.exit;
-    const heard = players[i]?.lines().flatMap((line) => /^(?:playing .* - |heard )(.*)$/.exec(line)?.[1] ?? []);
+    const heard = players[i]?.lines().flatMap((line) => /^(?:Playing .* - |heard )(.*)$/.exec(line)?.[1] ?? []);
     t.same(heard, order.flat(), `the ${i === 0 ? 'album' : 'playlist'} in its order, to the byte`);
   }
 

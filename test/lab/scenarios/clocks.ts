@@ -2,6 +2,7 @@
 // the order of what happened. Times of day are shown to people, and nothing is decided by them.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t, { type Test } from 'tap';
+import type { StatusJson } from '../../../lib/api/status.ts';
 import { Api } from '../api.ts';
 import { effort, oneOf, seeded } from '../effort.ts';
 import { type Host, Lab } from '../lab.ts';
@@ -69,6 +70,9 @@ t.test('three hosts whose clocks are a day apart', { skip: skip || programMissin
   });
 
   await t.test('clocks jump while peers run and people write: nobody is missed, and nothing is lost', { timeout: TEST_MS }, async (t: Test) => {
+    // On a fast computer the first election may still be to come, and it is not what this test looks for.
+    const isSettled = ({ leases, gatewayName }: StatusJson): boolean => gatewayName !== null && Object.values(leases).every((lease) => lease !== null);
+    for (const api of apis) await until(`${api.host.name} knows who holds each role`, PATIENCE_MS, () => api.status(), isSettled);
     const linesBefore = peers.map(({ process }) => process.lines().length);
     const { id } = await here.post<{ id: string }>('/api/playlists', { profile: 'ana', name: 'Jumps' });
     for (const api of apis) await until(`${api.host.name} has the playlist`, PATIENCE_MS, () => api.playlists(), (lists) => lists.some((list) => list.id === id));

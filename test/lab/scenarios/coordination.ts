@@ -91,6 +91,8 @@ t.test('five hosts whose coordinator and holders are lost', { skip: skip || prog
     if (way === 'kill -9') peers[victim.number - 1] = await start(victim);
     const back = await agree(apis, `${about}, back again`);
     healed.push(back.ms);
+    // The next fault must not begin while a host still suspects another because of this one.
+    await meet(peers, PATIENCE_MS);
     t.ok(back.view.term >= view.term, `${about}: terms grow`);
     if (way !== 'cable') t.equal(back.view.coordinator, agreed.view.coordinator, `${about}: who returns accepts the living coordinator`);
     view = back.view;

@@ -190,6 +190,9 @@ t.test(
       t.same(idsOf(await examine(own)), ['no-network']);
       await lab.cable(here, 'up');
       await meet(peers, PATIENCE_MS);
+      // Multicast is back before ARP has found the others again, and the next fault would drop ARP's retries.
+      const isReached = ({ mesh }: Said): boolean => mesh.every(({ answers }) => answers);
+      await until('the others answer again', PATIENCE_MS, () => examine(own), isReached);
     });
     await fault('a connection that loses every third datagram', 'weak-connection', () => lab.loss(here, 20));
     await fault(
@@ -204,6 +207,8 @@ t.test(
       async () => {
         await lab.partition([here], [there, third]);
         await lab.address(here, '10.98.0.5/24');
+        t.equal(idsOf(await examine(own))[0], 'untrusted-lan', 'a LAN is untrusted until its owner says otherwise');
+        await command(own, ['network', 'trust']);
       },
       async () => {
         await lab.heal();
@@ -282,7 +287,7 @@ t.test(
     t.teardown(() => browser?.close());
     const page = browser && (await openPage(browser));
     await page?.goto(`http://${one.host.address}:7700/house`);
-    await page?.getByText('h1 has trouble with the network').waitFor();
+    await page?.getByText('h1 has a network problem').waitFor();
     if (!page) t.comment('the house page was not looked at: there is no Chromium on this machine');
 
     await lab.heal();

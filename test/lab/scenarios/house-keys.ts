@@ -61,7 +61,7 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
   t.same([before.playlists.length, before.stars['ben']?.length], [3, 3]);
 
   await t.test('it is closed: nothing has vanished, and the command says what came along', { timeout: TEST_MS }, async (t) => {
-    t.match(await say(t, peers[0], 'close'), /3 playlists and 3 stars of 2 people came along/);
+    t.match(await say(t, peers[0], 'close'), /Copied 3 playlists and 3 likes by 2 people from the previous network/);
     t.same(await viewOf(first, PROFILES), before);
     await tellsOfMove(t, peers[1], { open: false });
   });
@@ -71,7 +71,7 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
     await make(second, 'ana', 'Late');
     await first.post(`/api/playlists/${regretted.id}/delete`, {});
     const { code } = await first.get<{ readonly code: string }>('/api/network');
-    t.match(await say(t, peers[1], 'join', code), /here with h1[^]*came along/);
+    t.match(await say(t, peers[1], 'join', code), /Connected to h1[^]*Copied .* from the previous network/);
     await say(t, peers[2], 'join', code);
     const inside = await everywhere(t);
     t.same(inside.playlists.map(({ name }) => name).sort(), ['Evening', 'Late', 'Morning'], 'what was deleted inside is revived by nobody');

@@ -70,7 +70,7 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
   await page.goto(`http://${study.address}:7700/house`);
   const window = (host: Host, state = ''): ReturnType<typeof page.locator> =>
     page.locator(`.window${state}:has(.window-name:text-is("${host.name}"))`);
-  await page.getByRole('heading', { name: 'Four on. Nothing is lost.' }).waitFor();
+  await page.getByRole('heading', { name: '4 computers online. All songs available.' }).waitFor();
 
   /** Does something, and waits until the page shows it. */
   const shows = async (t: Test, what: string, act: () => Promise<unknown>, shown: () => Promise<unknown>): Promise<void> => {
@@ -95,7 +95,7 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
     ]);
     await t.resolves(transfer, 'music comes to the machine that serves the page');
     await window(study).locator('.person').waitFor();
-    await page.locator('.house-people', { hasText: 'listens now' }).waitFor();
+    await page.locator('.house-people', { hasText: 'is listening' }).waitFor();
   });
 
   await t.test('a playlist that somebody makes elsewhere', async (t) => {
@@ -112,9 +112,9 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
   await t.test('what the page says of a machine comes true when it is killed', async (t) => {
     await window(attic).click();
     const question = page.locator('.what-if');
-    await question.getByText(`Wait: ${LONELY} songs are only here`).waitFor();
-    await page.getByRole('button', { name: 'Show me' }).click();
-    await question.getByText('This is a rehearsal').waitFor();
+    await question.getByText(`${LONELY} songs are only on this computer`).waitFor();
+    await page.getByRole('button', { name: 'Simulate' }).click();
+    await question.getByText('Simulation:').waitFor();
     const before = jobsOf(await api.status());
     const predicted = jobsWithout(idOf(attic), before, await api.get<OffJson>(`/api/house/${idOf(attic)}/off`));
     await shows(
@@ -124,10 +124,10 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
       () => window(attic, '.off').waitFor(),
     );
     const since = performance.now();
-    await page.locator('.work li', { hasText: 'Names' }).getByText(kitchen.name, { exact: true }).waitFor();
+    await page.locator('.work li', { hasText: 'Accounts' }).getByText(kitchen.name, { exact: true }).waitFor();
     t.comment(`its job is seen elsewhere ${Math.round(performance.now() - since)} ms later`);
-    await page.getByRole('heading', { name: `Three on, one off. ${LONELY} songs are away.` }).waitFor();
-    await question.getByText(`Missing without it: ${LONELY} songs.`).waitFor();
+    await page.getByRole('heading', { name: `3 online, 1 offline. ${LONELY} songs unavailable.` }).waitFor();
+    await question.getByText(`Unavailable without it: ${LONELY} songs.`).waitFor();
     const { value } = await until('each job has somebody again', PATIENCE_MS, async () => jobsOf(await api.status()), (jobs) =>
       Object.entries(before).every(([job, holder]) => holder === null || (jobs[job] !== null && jobs[job] !== idOf(attic))),
     );
@@ -139,11 +139,11 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
       t,
       'a pulled cable',
       () => lab.cable(kitchen, 'down'),
-      () => window(kitchen).getByText('does not answer').or(window(kitchen, '.off')).first().waitFor(),
+      () => window(kitchen).getByText('Not responding').or(window(kitchen, '.off')).first().waitFor(),
     );
-    await page.getByRole('heading', { name: 'Two on, two off.' }).waitFor();
+    await page.getByRole('heading', { name: '2 online, 2 offline.' }).waitFor();
     await lab.cable(kitchen, 'up');
-    await page.getByRole('heading', { name: 'Three on, one off.' }).waitFor();
+    await page.getByRole('heading', { name: '3 online, 1 offline.' }).waitFor();
     t.pass('is off on the page, and back afterwards');
   });
 });

@@ -42,10 +42,10 @@ t.test(
     const [desk] = rooms.pages;
     await desk.getByRole('button', { name: 'Play Tones' }).first().click();
     await until('it plays', PATIENCE_MS, queue, (now) => now?.playing);
-    await desk.locator('.player').getByRole('button', { name: 'Where does it sound?' }).click();
-    await desk.getByRole('link', { name: 'Begin a party' }).click();
-    await desk.getByRole('button', { name: 'Begin a party' }).click();
-    await desk.getByRole('heading', { name: 'Comes next' }).waitFor();
+    await desk.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
+    await desk.getByRole('link', { name: 'Start a party' }).click();
+    await desk.getByRole('button', { name: 'Start a party' }).click();
+    await desk.getByRole('heading', { name: 'Up next' }).waitFor();
     const partyQueue = async (): Promise<QueueJson | undefined> =>
       (await survivor.get<readonly QueueJson[]>('/api/queues')).find(({ person }) => person === 'the party');
     const { value: found } = await until('the house knows of the party', PATIENCE_MS, partyQueue, Boolean);

@@ -26,6 +26,11 @@ const HOSTS = effort({ short: 4, long: 5 });
 /** Slower where other tests may have left the machine busy. */
 const SPEED = effort({ short: 3, long: 5 });
 const BUFFER_SECONDS = 10;
+/**
+ * How much audio the player buffers before it starts: one second of real time, as VLC does. With less, a scheduling delay
+ * at the start of a song would count as a stall.
+ */
+const BEGIN_SECONDS = SPEED;
 /** One shift of 10 plays, or ten of 100. */
 const SHIFTS = effort({ short: 1, long: 10 });
 const LISTENERS = effort({ short: 1, long: 2 });
@@ -83,8 +88,8 @@ async function record(hosts: readonly Host[]): Promise<Recording[]> {
         put([await mp3({ ...sound, tags })]);
         return { title: tags.title, holders, sounds: [await mp3(sound)], bytesPerSecond: MP3.bytesPerSecond };
       }
-      const tagged = (album: string): Buffer => wav({ ...tags, album }, `play/${i}`, SECONDS * WAV_BYTES_PER_SECOND);
-      const sounds: [Buffer, ...Buffer[]] = [tagged(tags.album)];
+      const tagged = (artist: string): Buffer => wav({ ...tags, artist }, `play/${i}`, SECONDS * WAV_BYTES_PER_SECOND);
+      const sounds: [Buffer, ...Buffer[]] = [tagged(tags.artist)];
       if (i % 2 === 1) sounds.push(tagged('On and On, '.repeat(3_000)));
       put(sounds);
       return { title: tags.title, holders, sounds, bytesPerSecond: WAV_BYTES_PER_SECOND };
@@ -123,7 +128,7 @@ t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, {
     const jump = chance() < 0.25 ? Math.floor(chance() * 0.6 * sounds[0].byteLength) : 0;
     const from = performance.now();
     const path = `/api/songs/${ids.get(title)}/audio`;
-    const result = await listen({ socket: apiOf(host).socket, path, expected: sounds, bytesPerSecond, speed: SPEED, bufferSeconds: BUFFER_SECONDS, manner, from: jump });
+    const result = await listen({ socket: apiOf(host).socket, path, expected: sounds, bytesPerSecond, speed: SPEED, bufferSeconds: BUFFER_SECONDS, beginSeconds: BEGIN_SECONDS, manner, from: jump });
     heard.push({ ...result, what: `${title} of ${holders.map(({ name }) => name)} on ${host.name}, ${manner} from ${jump}`, from, to: performance.now() });
   };
 
@@ -195,7 +200,7 @@ t.test(`${HOSTS} hosts of which ${LISTENERS} listen, and each song is on two`, {
     return fault === undefined ? 'before any fault' : `${Math.round(at - fault.from)} ms after ${fault.way} of ${fault.host.name}${at > fault.to ? `, ${Math.round(at - fault.to)} ms after it was back` : ''}`;
   };
   const times = (values: readonly number[]): string => `p50 ${quantile(values, 0.5)}, p99 ${quantile(values, 0.99)}, worst ${quantile(values, 1)} ms`;
-  t.comment(`${plays} plays in ${Math.round((performance.now() - began) / 1000)} s; first byte after ${times(heard.map(({ firstByteMs }) => firstByteMs))}; a second of sound after ${times(heard.map(({ firstSoundMs }) => firstSoundMs))}`);
+  t.comment(`${plays} plays in ${Math.round((performance.now() - began) / 1000)} s; first byte after ${times(heard.map(({ firstByteMs }) => firstByteMs))}; playback starts after ${times(heard.map(({ firstSoundMs }) => firstSoundMs))}`);
   t.comment(`${faults.length} faults: ${WAYS.map((way) => `${way} ${faults.filter((fault) => fault.way === way).length}`).join(', ')}; ${faults.filter(({ isProvider }) => isProvider).length} of the provider of the moment`);
   t.equal(heard.length, plays);
   t.ok(faults.length >= WAYS.length, 'there was trouble');

@@ -1,6 +1,6 @@
 // Five machines (four in the short form), each with a catalog, on which people make playlists and star songs while the network parts and heals, loses frames, and
 // machines are killed and start again. When it is over, everybody has one state within ten seconds, and it is what the people were told
-// and what docs/PROTOCOL.md says of it.
+// and what docs/internals/PROTOCOL.md says of it.
 //
 // The songs are files that the peers read from their disks: rows written into their databases by a test would be deleted by each
 // peer, rightly, when it compares its catalog with its disk.
@@ -24,7 +24,8 @@ const SONGS_EACH = effort({ short: 10, long: 2_000 });
 const FAULTS_MS = effort({ short: 6_000, long: 180_000 });
 /** A machine that runs other tests beside this one takes its time. */
 const EQUAL_MS = effort({ short: 30_000, long: 10_000 });
-const PATIENCE_MS = effort({ short: 30_000, long: 90_000 });
+/** For the setup. In the long form, five peers on two cores take about two minutes to scan their files. */
+const PATIENCE_MS = effort({ short: 30_000, long: 300_000 });
 const BETWEEN_FAULTS_MS = { least: 500, most: 2_500 };
 const DOWN_MS = { least: 0, most: 3_000 };
 /** The others go on meanwhile. */

@@ -183,7 +183,7 @@ t.test(
       await left.post('/api/playlists', { profile: name, name: list, songs: [] });
       await page.locator('.side-lists', { hasText: list }).waitFor();
       await page.locator('.playing-song > a').click();
-      await page.locator('main', { hasText: 'No words came with this song' }).waitFor();
+      await page.locator('main', { hasText: 'No lyrics available' }).waitFor();
       t.pass('stars, lists, search, covers, news and words work');
     };
 
@@ -192,16 +192,16 @@ t.test(
         await page.goto(urlOf(study));
         await playTone();
         const name = await kill();
-        await page.locator('.source.is-new', { hasText: `${name} went off, now from ${attic.name}` }).waitFor();
+        await page.locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` }).waitFor();
         t.equal(
           await page.locator('.player [role=status]').textContent(),
-          `${name} went off, now from ${attic.name}`,
+          `${name} went offline, now playing from ${attic.name}`,
           'it is read out',
         );
         await useEverything(t, second, 'Guest');
         await hear(t, 'meanwhile');
         await page.goto(urlOf(attic));
-        const goOn = page.getByRole('button', { name: 'Go on from' });
+        const goOn = page.getByRole('button', { name: 'Resume from' });
         t.notMatch(await goOn.innerText(), '0:00', 'the page of the other machine knows the place');
         await goOn.click();
         await until(
@@ -278,7 +278,7 @@ t.test(
       await page.keyboard.press('Enter');
       await playTone();
       const name = await kill();
-      await page.locator('.source.is-new', { hasText: `${name} went off, now from ${attic.name}` }).waitFor();
+      await page.locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` }).waitFor();
       await useEverything(t, second, 'Anna');
       await hear(t, 'meanwhile');
     });

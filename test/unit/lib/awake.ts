@@ -5,7 +5,8 @@ import { awakeClock } from '../../../lib/awake.ts';
 /** A machine: its monotonic clock stands still while it sleeps, the time since its boot does not. */
 function machine() {
   const time = { monotonic: 1_000, sinceBoot: 500_000 };
-  const clock = awakeClock({ now: () => time.monotonic, wall: () => 0 as never }, () => Math.floor(time.sinceBoot / 10) * 10);
+  const sinceBootMs = (): number => Math.floor(time.sinceBoot / 10) * 10;
+  const clock = awakeClock({ now: () => time.monotonic, wall: () => time.sinceBoot }, sinceBootMs);
   const pass = (ms: number, { asleep = false } = {}): number => {
     if (!asleep) time.monotonic += ms;
     time.sinceBoot += ms;
@@ -26,6 +27,22 @@ t.test('awake it goes as the monotonic clock does, though the other is told in h
   const { pass } = machine();
   let expected = 1_000;
   for (let i = 0; i < 1_000; i += 1) t.equal(pass(7), (expected += 7));
+});
+
+t.test('the time since boot is read once a second, which also finds a sleep that the wall clock hides', async (t) => {
+  const time = { monotonic: 0, sinceBoot: 0, reads: 0 };
+  const clock = awakeClock({ now: () => time.monotonic, wall: () => time.monotonic }, () => {
+    time.reads += 1;
+    return time.sinceBoot;
+  });
+  time.sinceBoot += 60_000;
+  for (let i = 0; i < 100; i += 1) {
+    time.monotonic += 10;
+    time.sinceBoot += 10;
+    clock.now();
+  }
+  t.equal(clock.now(), 61_000);
+  t.equal(time.reads, 2);
 });
 
 t.test('it never goes back', async (t) => {

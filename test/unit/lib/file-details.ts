@@ -11,7 +11,9 @@ import { describeFile } from '../../fixtures/description.ts';
 const record = <T>(model: { [K in keyof T]: fc.Arbitrary<T[K]> }): fc.Arbitrary<T> => fc.record(model, { noNullPrototype: true }) as fc.Arbitrary<T>;
 const id = fc.stringMatching(/^[0-9a-f]{32}$/);
 const text = fc.string({ maxLength: 20 });
-const texts = fc.array(fc.string({ minLength: 1, maxLength: 20 }), { maxLength: 3 });
+const name = fc.string({ minLength: 1, maxLength: 20 });
+const texts = fc.array(name, { maxLength: 3 });
+const date = fc.constantFrom('', '1971', '1971-11', '1971-11-08');
 const count = fc.nat({ max: 100_000 });
 const loudness = fc.option(record({ gainDb: fc.integer({ min: -6_000, max: 6_000 }).map((steps) => steps / 100), peak: fc.nat({ max: 20_000 }).map((steps) => steps / 10_000) }));
 const details: fc.Arbitrary<FileDetails> = record({
@@ -38,6 +40,24 @@ const details: fc.Arbitrary<FileDetails> = record({
   formerAlbums: fc.array(id, { maxLength: 3 }),
   musicBrainz: record({ recording: id, track: fc.constant(''), release: id, releaseGroup: id, artists: fc.array(id, { maxLength: 3 }), albumArtists: fc.array(id, { maxLength: 3 }) }),
   sort: record({ title: text, artist: text, album: text, albumArtist: text }),
+  formerArtists: fc.array(id, { maxLength: 3 }),
+  artistSorts: texts,
+  albumArtistSorts: texts,
+  discTitle: text,
+  albumVersion: text,
+  releaseDate: date,
+  originalReleaseDate: date,
+  releaseTypes: texts,
+  recordLabels: texts,
+  bpm: count,
+  explicit: fc.constantFrom('' as const, 'explicit' as const, 'clean' as const),
+  isrcs: texts,
+  moods: texts,
+  groupings: texts,
+  works: texts,
+  movements: fc.array(record({ name: text, number: fc.integer({ min: 1, max: 99 }), count }), { maxLength: 2 }),
+  contributors: fc.array(fc.oneof(record({ role: name, name }), record({ role: name, name, subRole: name }))),
+  comment: text,
 });
 
 /** As a peer gets it. */

@@ -68,7 +68,7 @@ t.test('a code with one wrong letter is refused, and its word is named in at lea
       const words = codeOf(networkOf('home', key)).split('-');
       const slips = [...neighbours(words[at] as string)];
       const problem = problemOf(words.with(at, slips[which % slips.length] as string).join('-'));
-      if (problem.includes(`word ${at + 1},`) && problem.includes(`"${words[at]}" would fit`)) named += 1;
+      if (problem.includes(`word ${at + 1},`) && problem.includes(`did you mean "${words[at]}"?`)) named += 1;
       return problem !== '';
     }),
     { numRuns: runs },
@@ -79,9 +79,9 @@ t.test('a code with one wrong letter is refused, and its word is named in at lea
 t.test('what is wrong with a code is said in words', async (t) => {
   const words = codeOf(networkOf('home', new Uint8Array(KEY_BYTES))).split('-');
   t.match(problemOf(words.with(3, 'qqqqq').join('-')), 'word 4, "qqqqq", is mistyped');
-  t.match(problemOf(words.slice(1).join('-')), 'it has 8 words, and should have 9');
-  t.match(problemOf(words.with(0, 'zuzuz').with(5, 'zuzuz').join('-')), 'do not fit together');
-  t.match(problemOf(`cottage:${words.join('-')}`), /fit/, 'the check word is for its network only');
+  t.match(problemOf(words.slice(1).join('-')), 'it has 8 words instead of 9');
+  t.match(problemOf(words.with(0, 'zuzuz').with(5, 'zuzuz').join('-')), "checksum doesn't match");
+  t.match(problemOf(`cottage:${words.join('-')}`), /checksum doesn't match|did you mean/, 'the check word is for its network only');
   t.match(problemOf(`co tt!age:${words.join('-')}`), 'before the colon');
   await t.rejects(networkFromText(words.with(3, 'qqqqq').with(7, 'x').join('-'), { name: 'home' }), { code: 'BAD_CODE' }, 'a damaged code is not taken for a passphrase');
 });

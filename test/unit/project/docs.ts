@@ -32,9 +32,9 @@ const filesIn = (folder: string, ending: string): string[] =>
     .map((name) => join(folder, name).replaceAll(sep, '/'));
 const sources = LAYERS.flatMap((layer) => filesIn(layer, '.ts')).map((path) => ({ path, text: read(path) }));
 
-const protocol = read('docs/PROTOCOL.md');
-const consistency = read('docs/CONSISTENCY.md');
-const architecture = read('docs/ARCHITECTURE.md');
+const protocol = read('docs/internals/PROTOCOL.md');
+const consistency = read('docs/internals/CONSISTENCY.md');
+const architecture = read('docs/internals/ARCHITECTURE.md');
 /** Wherever lines end. */
 const protocolSays = (text: string): boolean => protocol.replace(/\s+/g, ' ').includes(text);
 
@@ -101,7 +101,7 @@ t.test('every message has the number and the number of elements that PROTOCOL.md
 
 t.test('roles and reasons have the numbers that PROTOCOL.md says, and peers the version and addresses', async (t) => {
   t.ok(protocolSays(`${ROLES.map((role, i) => `${i} \`${role}\``).join(', ')}.`));
-  t.ok(protocolSays(`\`why\` of a release: ${RELEASE_REASONS.map((reason, i) => `${i} ${reason}`).join(', ')}.`));
+  t.ok(protocolSays(`\`why\` in a release: ${RELEASE_REASONS.map((reason, i) => `${i} ${reason}`).join(', ')}.`));
   t.ok(protocolSays(`Datagrams and hellos carry version ${PROTOCOL_VERSION}.`));
   for (const [name, what] of [['members', 'group `members`'], ['catalog', 'group `catalog`']] as const) {
     t.ok(protocolSays(`| ${what} | ${groupAddress(GROUP_BASE, name)}, UDP ${GROUP_PORT},`), name);
@@ -123,7 +123,7 @@ t.test('the layout of sealed datagrams adds up to what the code says', async (t)
     if (bytes !== 'n') at += Number(bytes);
   }
   t.equal(at, SEAL_BYTES);
-  t.ok(protocolSays(`A payload has at most ${PAYLOAD_BYTES_MAX} bytes`));
+  t.ok(protocolSays(`A payload is at most ${PAYLOAD_BYTES_MAX} bytes`));
 });
 
 t.test('every method that a peer answers, and no other, is a request of PROTOCOL.md', async (t) => {
@@ -182,7 +182,7 @@ t.test('every error code that the documents name is one', async (t) => {
   const codes = new Set([...read('lib/errors.ts').matchAll(/^ {2}\| '([A-Z_]+)'/gm)].map((match) => match[1] as string));
   const constants = new Set(sources.flatMap(({ text }) => [...text.matchAll(/^(?:export )?const ([A-Z_\d]+)\b/gm)].map((match) => match[1] as string)));
   let named = 0;
-  for (const document of ['docs/PROTOCOL.md', 'docs/ROLES.md', 'docs/CONSISTENCY.md', 'docs/SECURITY.md', 'docs/ARCHITECTURE.md']) {
+  for (const document of ['docs/internals/PROTOCOL.md', 'docs/internals/ROLES.md', 'docs/internals/CONSISTENCY.md', 'docs/internals/SECURITY.md', 'docs/internals/ARCHITECTURE.md']) {
     for (const [word] of read(document).matchAll(/(?<![\w-])(?!TLS_|SPOTIFY_)[A-Z]{2,}(?:_[A-Z\d]+)+(?![\w-])/g)) {
       if (constants.has(word)) continue;
       named += 1;
@@ -200,7 +200,7 @@ const withoutCode = (text: string): string => text.replace(/^```[\s\S]*?^```/gm,
 const anchorsOf = (path: string): string[] => [...withoutCode(read(path)).matchAll(/^#+ (.+)$/gm)].map((match) => anchorOf(match[1] as string));
 
 t.test('every finding of doctor has its section, with its exit code, and no other is there', async (t) => {
-  const sections = [...read('docs/TROUBLESHOOTING.md').matchAll(/^### (\S+)\n\nExit code (\d+)\./gm)].map(([, id, code]) => [id, Number(code)]);
+  const sections = [...read('docs/reference/doctor.md').matchAll(/^### (\S+)\n\nExit code (\d+)\./gm)].map(([, id, code]) => [id, Number(code)]);
   t.same(sections, Object.entries(EXIT_CODES));
 });
 

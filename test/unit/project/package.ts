@@ -117,10 +117,10 @@ t.test('an old Node is told so in one sentence, at install and at start', async 
     return [status, stdout, stderr];
   };
   const [install, start] = ['scripts/prepare.mjs', 'build/program/spotify-peer.js'];
-  const sentence = 'spotify-peer needs Node 20.19 or newer, and this is 20.18.3; a newer one is at https://nodejs.org\n';
+  const sentence = 'spotify-peer needs Node 20.19 or newer, but this is 20.18.3; download a newer version from https://nodejs.org\n';
   t.same(says('20.18.3', install), [1, '', sentence]);
   t.same(says('20.18.3', start), [1, '', sentence]);
-  t.same(says('22.11.0', install), [1, '', 'building spotify-peer needs Node 20 (from 20.19) or Node 22.12 or newer, and this is 22.11.0; a newer one is at https://nodejs.org\n']);
+  t.same(says('22.11.0', install), [1, '', 'building spotify-peer needs Node 20 (from 20.19) or Node 22.12 or newer, but this is 22.11.0; download a newer version from https://nodejs.org\n']);
   t.match(says('22.11.0', start), [0, /^\d/, ''], 'what is compiled runs');
 });
 
@@ -145,7 +145,7 @@ t.test('npm install leaves the lock file as it is, and warns of nothing on the o
   const order = ['install', '--package-lock-only', '--offline', '--ignore-scripts', '--loglevel=warn', '--cache', join(folder, 'cache')];
   // npm also warns about the user's own settings, which it reads from their .npmrc and from the environment.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_config_/i.test(name)));
-  order.push('--userconfig', join(folder, 'no-npmrc'));
+  order.push('--userconfig', join(folder, 'no-npmrc'), '--no-update-notifier');
   const { status, stderr } = spawnSync(npm as string, order, { cwd: folder, encoding: 'utf8', env: { ...env, NODE_OPTIONS }, shell: process.platform === 'win32' });
   t.same([status, stderr], [0, '']);
   t.equal(readFileSync(join(folder, 'package-lock.json'), 'utf8'), readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));

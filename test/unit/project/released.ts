@@ -134,6 +134,18 @@ t.test(`${SECOND} and the current version share accounts, corrections and queues
   };
   await check('the release', old);
   await check('the current version', current);
+
+  // The release keeps a playlist's visibility without enforcing it, and is reported until it is upgraded.
+  const { id } = (await onCurrent.ask('/api/playlists', { profile: 'Nora', name: 'Presents', visibility: 'private' })).json;
+  await until('the playlist reaches the release', SOON_MS, () => read(onOld, 'playlists'), ({ length }) => length === 1);
+  await write(onOld, `playlists/${id}/rename`, { name: 'Gifts' });
+  const older = async (): Promise<number> => (await read(onCurrent, 'privacy?profile=Nora')).olderComputers.length;
+  t.equal(await older(), 1);
   await old.stop();
-  await check('the upgraded machine', await start(PROGRAM, attic));
+  t.equal(await older(), 1, 'also while it is offline');
+
+  const upgraded = await start(PROGRAM, attic);
+  await check('the upgraded machine', upgraded);
+  t.match(await read(onOld.at(upgraded.http), 'playlists'), [{ name: 'Gifts', visibility: 'private' }]);
+  await until('the warning ends', SOON_MS, older, (count) => count === 0);
 });

@@ -93,11 +93,13 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
     copyData(dataOf(h1), dataOf(h3));
     const a3 = await Api.open(h3);
     const membersBefore = events(second, 'member').length;
+    const identity = first.id;
     const third = await Promise.all([start(h1), start(h3)]).then(([original, copy]) => {
       first = original;
       return copy;
     });
-    t.equal(first.id, third.id, 'two processes live with one identity');
+    // The two may detect each other while starting, and then one of them is ready with a new identity already.
+    t.ok([first.id, third.id].includes(identity), 'the copied identity is in use');
     // both are used at once
     const done = await Promise.all([
       create(a1, 'Original', [songs[2]]).then(({ id }) => id),
@@ -107,7 +109,7 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
     ]);
     const ids = async (): Promise<string[]> => (await Promise.all([a1, a3].map((api) => api.status()))).map(({ peer }) => peer.id);
     const { value, ms } = await until('one of the two takes a new identity', PATIENCE_MS, ids, ([one, other]) => one !== other);
-    t.ok(value.includes(first.id), `${ms} ms after both were used, and one keeps the old one`);
+    t.ok(value.includes(identity), `${ms} ms after both were used, and one keeps the old one`);
     const alive = async (api: Api): Promise<number> => (await api.status()).members.filter(({ state }) => state === 'alive').length;
     await until('they all meet', PATIENCE_MS, () => Promise.all([a1, a2, a3].map(alive)), (counts) => counts.every((count) => count === 2));
     await star(a1, songs[3], true);

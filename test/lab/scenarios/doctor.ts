@@ -15,7 +15,8 @@ import { until } from '../until.ts';
 
 const TEST_MS = 600_000;
 const PATIENCE_MS = 30_000;
-const QUICK_MS = 5_000;
+/** The short form shares the computer with other tests. */
+const QUICK_MS = isLong ? 5_000 : 15_000;
 const HEALTHY_RUNS = isLong ? 50 : 5;
 /** Longer than the switch of the lab remembers a group. */
 const FORGOTTEN_MS = 15_000;

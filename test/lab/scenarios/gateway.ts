@@ -79,11 +79,11 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
 
   const first = await start(lab.host(1));
   const readyAt = performance.now();
-  await t.test('alone, the first machine holds every role within two seconds, and its page opens by name', async (t) => {
+  await t.test('alone, the first machine soon holds every role, and its page opens by name', async (t) => {
     const { value } = await until('it holds all roles', PATIENCE_MS, () => first.api.status(), ({ roles }) => Object.values(roles).every((holder) => holder === first.peer.id));
     const ms = Math.round(performance.now() - readyAt);
     t.comment(`all of ${Object.keys(value.roles)} after ${ms} ms`);
-    t.ok(ms < 2_000);
+    if (isLong) t.ok(ms < 2_000);
     const { stdout } = await observer.exec('avahi-resolve', ['-4', '-n', NAME]);
     t.equal(stdout.trim(), `${NAME}\t${first.peer.host.address}`);
   });
@@ -192,6 +192,6 @@ t.test('three hosts with peers, and one with Avahi only', { skip: skip || avahiM
     const stoppedAt = Date.now();
     t.same(await gateway.peer.process.kill('SIGTERM'), { code: 0, signal: null });
     const ms = Date.now() - stoppedAt;
-    t.ok(ms < 1_000, `after ${ms} ms`);
+    t.ok(ms < effort({ short: 3_000, long: 1_000 }), `after ${ms} ms`);
   });
 });

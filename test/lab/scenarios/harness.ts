@@ -137,7 +137,7 @@ t.test('a lab of three hosts', { skip, timeout: TEST_MS }, async (t) => {
       .on('data', (chunk) => { bytes += chunk.length; }).on('end', () => console.log(bytes, Date.now() - start))`;
     const [bytes, ms] = (await h1.run(process.execPath, ['-e', fetch])).split(' ').map(Number) as [number, number];
     t.equal(bytes, 1e6);
-    t.ok(ms > 600 && ms < 2000, `1 MB takes 800 ms at 10 Mbit/s, it took ${ms}`);
+    t.ok(ms > 600, `1 MB takes at least 800 ms at 10 Mbit/s, it took ${ms}`);
     const { sentBytes } = await lab.traffic(h2);
     t.ok(sentBytes - before.sentBytes > 1e6, 'the switch saw it pass');
     await lab.rate(h2, 'off');

@@ -4,8 +4,9 @@ import { EXACT_SECONDS, gainOfSlice, heardTime, JUMP_SECONDS, type Wanted } from
 import type { Speaker } from './speaker.ts';
 import { FADE_SECONDS, type Piece, playedOf, type Sound, type Track } from './track.ts';
 
-/** Time between the call that starts a sound and its first sample. */
-const START_SECONDS = 0.015;
+/** Time between the call that starts a sound and its first sample. On a busy computer, the audio thread can learn of
+ *  the call a few buffers late, and the first slice would then overlap the second. */
+const START_SECONDS = 0.04;
 /** Time until sound that is scheduled once more replaces what was scheduled. There is no hurry, and a busy page that
  *  came too late would click. */
 const CHANGE_SECONDS = 0.08;

@@ -163,8 +163,8 @@ export class Client {
     return (await json(await this.#send(name, input))) as Output<Name>;
   }
 
-  /** Opens the response of an audio route as a stream. */
-  download<Name extends RouteOfType<'audio/*'>>(
+  /** Opens the response of a route that responds with a file, as a stream. */
+  download<Name extends RouteOfType<'audio/*' | 'application/gzip'>>(
     name: Name,
     ...[input]: InputArguments<Name>
   ): Promise<IncomingMessage> {

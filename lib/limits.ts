@@ -154,6 +154,18 @@ export const PLACED_SONGS_MAX = 500;
 export const PLACED_TARGETS_MAX = 256;
 /** Songs that one person keeps on one machine. */
 export const PINS_MAX = 10_000;
+/** Albums and playlists that are pinned on one computer. Each is looked at whenever the library changes. */
+export const PINNED_COLLECTIONS_MAX = 1_000;
+/** How long deleted songs and playlists can be restored. A month outlasts a holiday. */
+export const TRASH_KEPT_MS = 30 * 86_400_000;
+/** Songs that one request can pick from the trash. Without a list, all of them are restored. */
+export const RESTORE_SONGS_MAX = 10_000;
+/** A compressed backup takes about 25 bytes for each play, so this is two million plays: a family's lifetime. */
+export const BACKUP_BYTES_MAX = 64 * MiB;
+/** Backups compress about sixfold. The limit stops a small file from expanding without end. */
+export const BACKUP_TEXT_BYTES_MAX = 16 * BACKUP_BYTES_MAX;
+/** The longest line of a backup is a playlist of PLAYLIST_ITEMS_MAX songs that are known only by their tags. */
+export const BACKUP_LINE_BYTES_MAX = 64 * MiB;
 /** Songs that `safe` lists of one machine; their number is told. */
 export const VANISHING_SONGS_MAX = 1_000;
 

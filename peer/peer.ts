@@ -15,7 +15,10 @@ import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep } from '../lib/steps.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
 import { sweepNetworkCaches } from '../storage/cache/network-cache.ts';
+import { reopenIfFailed } from '../storage/database.ts';
+import { CacheLocation } from './core/cache-location.ts';
 import { Core } from './core/core.ts';
+import { recoverDisk } from './core/disk-recovery.ts';
 import { OwnMusic } from './core/local-music.ts';
 import { type Machine, openMachine } from './core/machine.ts';
 import { CurrentNetwork } from './core/networks/current.ts';
@@ -34,12 +37,14 @@ export class Peer {
   readonly #clock: Clock;
   readonly #machine: Machine;
   readonly #music: OwnMusic;
+  readonly #cacheLocation: CacheLocation;
   readonly #belongings: Belongings;
   readonly #current: CurrentNetwork;
   readonly #interfaces: InterfaceWatcher;
   /** The latest session that has started. It may have ended since. */
   #latest: Session | undefined;
   #http: HttpServer | undefined;
+  #stopDiskRecovery: (() => void) | undefined;
 
   /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
   static async start(options: PeerOptions): Promise<Peer> {
@@ -59,11 +64,12 @@ export class Peer {
     const { data, graceMs, log, clock = systemClock } = options;
     const { database, settings, former, plan, cacheBytes } = machine;
     const { folders } = plan;
+    const cacheLocation = new CacheLocation({ data, settings, cacheBytes, log });
     const music = new OwnMusic({
       folders,
       data,
       database,
-      cacheBytes,
+      cacheLocation,
       tagEncoding: settings.tagEncoding,
       cloudFiles: plan.settings.cloudFiles === true,
       graceMs,
@@ -89,7 +95,8 @@ export class Peer {
       advertised: options.advertise.map(({ host }) => host),
     });
     lans.on('change', () => this.core.emit('network'));
-    this.core = new Core({ name, folders, clock, machine, music, belongings, current, lans });
+    this.core = new Core({ name, folders, clock, machine, music, belongings, current, lans, cacheLocation, log });
+    this.#cacheLocation = cacheLocation;
     this.#options = options;
     this.#clock = clock;
     this.#machine = machine;
@@ -110,6 +117,15 @@ export class Peer {
     // Saved last, so that a start that fails changes nothing for the next one.
     await this.#machine.settings.saveStart(this.plan.settings);
     this.#music.start();
+    this.core.storage.watch();
+    this.core.backups.automatic.start();
+    this.#stopDiskRecovery = recoverDisk({
+      ...this.#options,
+      database: this.#machine.database,
+      clock: this.#clock,
+      restart: () => this.#current.restart().then(() => this.#music.rescan()),
+      onChange: () => this.core.emit('cache'),
+    });
   }
 
   /** The settings of this run, and where they came from. */
@@ -136,6 +152,10 @@ export class Peer {
     await eachStep([
       () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
       () => this.core.house.time.stop(),
+      () => this.#stopDiskRecovery?.(),
+      () => this.core.storage.stop(),
+      () => this.core.backups.automatic.stop(),
+      () => this.core.restore.cancel(),
       async () => (session = await this.#current.settle()),
       () => session?.catalog.stopLoading(),
       () => session?.handOver(),
@@ -192,7 +212,9 @@ export class Peer {
 
   /** Enters a network, together with everything on this disk that belongs to it. */
   async #openSession(network: Network, from?: Network): Promise<Session> {
-    const { settings } = this.#machine;
+    const { database, settings } = this.#machine;
+    await reopenIfFailed(database);
+    await this.#cacheLocation.open();
     const toMove = await this.#belongings.gather(network, from);
     // A cache that is still to be moved is spared, as is that of the network just left.
     const left = new Set([...toMove.map((move) => move.from), ...(from ? [hashOf(from)] : [])]);

@@ -1,6 +1,5 @@
 // One Level database holds everything a peer keeps but the cached chunks: the replicated operations, what the scanner knows
 // of local files, and the peer's own settings. LevelDB's lock also keeps a second process off the folder.
-import { existsSync } from 'node:fs';
 import { mkdir, open, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
@@ -8,11 +7,21 @@ import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 
 export type Database = Level<string, Uint8Array>;
 
-/** A named part of the database, with binary values. */
-export const section = (database: Database, name: string) =>
+const newSection = (database: Database, name: string) =>
   database.sublevel<string, Uint8Array>(name, { keyEncoding: 'utf8', valueEncoding: 'view' });
 
-export type Section = ReturnType<typeof section>;
+export type Section = ReturnType<typeof newSection>;
+
+/** Closing a database closes its sections, so `reopenIfFailed` has to know them. */
+const sections = new WeakMap<Database, Map<string, Section>>();
+
+/** A named part of the database, with binary values. */
+export function section(database: Database, name: string): Section {
+  const all = sections.get(database) ?? new Map<string, Section>();
+  const found = all.get(name) ?? newSection(database, name);
+  sections.set(database, all.set(name, found));
+  return found;
+}
 
 /** Rows go into it under their whole names, `section.prefix + row`: a batch that puts sections into names itself takes three
  *  times as long for each. */
@@ -54,15 +63,16 @@ const damaged = (folder: string, how: string, cause?: unknown): PeerError =>
   new PeerError('DATA_FOLDER_UNUSABLE', `the database is damaged (${how}); move ${folder} elsewhere and restart to recover the data that other computers have`, { cause });
 
 /** Like `mkdir -p`. Node's own recursive mkdir never returns where a file system takes no folders, as in /proc. */
-export async function makeFolder(folder: string): Promise<void> {
+export async function makeFolder(folder: string, mode = 0o700): Promise<void> {
   try {
-    await mkdir(folder, { mode: 0o700 });
+    await mkdir(folder, { mode });
   } catch (error) {
     if (codeOf(error) === 'EEXIST') return;
     const parent = dirname(folder);
-    if (codeOf(error) !== 'ENOENT' || existsSync(parent)) throw error;
-    await makeFolder(parent);
-    await mkdir(folder, { mode: 0o700 });
+    if (codeOf(error) !== 'ENOENT' || parent === folder) throw error;
+    await makeFolder(parent, mode);
+    // Another task may be creating the same folders.
+    await mkdir(folder, { mode }).catch((again: unknown) => (codeOf(again) === 'EEXIST' ? undefined : Promise.reject(again)));
   }
 }
 
@@ -93,6 +103,24 @@ function explain(error: unknown, dataFolder: string): PeerError {
 /** Databases of which a write failed, and why. */
 const failed = new WeakMap<Database, PeerError>();
 
+/** Why the database refuses writes, if it does. */
+export const writeFailureOf = (database: Database): PeerError | undefined => failed.get(database);
+
+/** Makes a database writable again after a failed write. Reads fail for the moment that this takes.
+ *  @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE */
+export async function reopenIfFailed(database: Database): Promise<void> {
+  if (!failed.has(database)) return;
+  const all = [...(sections.get(database)?.values() ?? [])];
+  try {
+    await database.close();
+    await database.open();
+    await Promise.all(all.map((each) => each.open()));
+  } catch (error) {
+    throw explain(error, dirname(database.location));
+  }
+  failed.delete(database);
+}
+
 /** Carries a write out. After one that failed every other is refused until the database has been opened anew: LevelDB goes on in
  *  a log whose records no longer lie where it counts them, and its recovery would drop all that came later without a word.
  *  Reading, and so playing, goes on.
@@ -104,8 +132,8 @@ export async function written(database: Database, write: () => Promise<void>): P
     await write();
   } catch (cause) {
     const error = isDiskFull(cause)
-      ? new PeerError('DISK_FULL', 'the disk is full; free up space, then restart spotify-peer', { cause })
-      : new PeerError('DATA_FOLDER_UNUSABLE', `cannot write to the database (${messageOf((cause as Error).cause ?? cause)}); restart spotify-peer`, { cause });
+      ? new PeerError('DISK_FULL', 'the disk is full; free up some space and try again', { cause })
+      : new PeerError('DATA_FOLDER_UNUSABLE', `cannot write to the database (${messageOf((cause as Error).cause ?? cause)}); check the disk and try again`, { cause });
     failed.set(database, error);
     throw error;
   }

@@ -3,8 +3,9 @@
 import { checker } from '../lib/check.ts';
 import { decode, encode } from '../lib/codec.ts';
 import { idToBytes, isId, type PayloadId, type SongId } from '../lib/ids.ts';
-import { PINS_MAX } from '../lib/limits.ts';
+import { PINNED_COLLECTIONS_MAX, PINS_MAX } from '../lib/limits.ts';
 import { type Database, type Section, section, written } from './database.ts';
+import { type Collection, COLLECTION_KINDS } from '../lib/api/copies.ts';
 
 const ROW_BYTES_MAX = 64;
 const check = checker('BAD_FILE');
@@ -14,6 +15,7 @@ export class PinStore {
   readonly #rows: Section;
   readonly #network: string;
   readonly #pins: Map<SongId, PayloadId>;
+  readonly #collections = new Map<string, Collection>();
 
   private constructor(database: Database, rows: Section, network: string, pins: Map<SongId, PayloadId>) {
     this.#database = database;
@@ -24,11 +26,11 @@ export class PinStore {
 
   /** The network has another key: its pins are those of the new one now, on the disk when it resolves. @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE */
   static async move(database: Database, from: string, to: string): Promise<void> {
-    const { pins } = await PinStore.open(database, from);
-    if (from === to || pins.size === 0) return;
-    const rows = section(database, 'pins');
+    const sublevel = section(database, 'pins');
+    const rows = await sublevel.iterator({ gte: `${from}\0`, lt: `${from}\x01` }).all();
+    if (from === to || rows.length === 0) return;
     const batch = database.batch();
-    for (const [song, payload] of pins) batch.put(`${to}\0${song}`, encode([idToBytes(payload)]), { sublevel: rows }).del(`${from}\0${song}`, { sublevel: rows });
+    for (const [row, value] of rows) batch.put(to + row.slice(from.length), value, { sublevel }).del(row, { sublevel });
     await written(database, () => batch.write({ sync: true }));
   }
 
@@ -36,8 +38,14 @@ export class PinStore {
   static async open(database: Database, network: string): Promise<PinStore> {
     const rows = section(database, 'pins');
     const pins = new Map<SongId, PayloadId>();
-    for await (const [row, value] of rows.iterator({ gte: `${network}\0`, lt: `${network}\x01`, limit: PINS_MAX })) {
+    const store = new PinStore(database, rows, network, pins);
+    for await (const [row, value] of rows.iterator({ gte: `${network}\0`, lt: `${network}\x01`, limit: PINS_MAX + PINNED_COLLECTIONS_MAX })) {
       const song = row.slice(network.length + 1);
+      const kind = COLLECTION_KINDS.find((each) => song.startsWith(`${each}/`));
+      if (kind) {
+        store.#collections.set(song, { kind, id: song.slice(kind.length + 1) });
+        continue;
+      }
       try {
         const [payload] = check.list(decode(value, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }), 1);
         if (isId(song)) pins.set(song as SongId, check.id<PayloadId>(payload));
@@ -45,7 +53,7 @@ export class PinStore {
         // a row that a damaged disk left: the song can be pinned again
       }
     }
-    return new PinStore(database, rows, network, pins);
+    return store;
   }
 
   /** What of each song is kept. */
@@ -66,7 +74,22 @@ export class PinStore {
     this.#pins.delete(song);
   }
 
-  #row(song: SongId): string {
+  get collections(): readonly Collection[] {
+    return [...this.#collections.values()];
+  }
+
+  /** @throws PeerError DISK_FULL, DATA_FOLDER_UNUSABLE */
+  async setCollection({ kind, id }: Collection, isPinned: boolean): Promise<void> {
+    const name = `${kind}/${id}`;
+    const [row, sublevel, batch] = [this.#row(name), this.#rows, this.#database.batch()];
+    if (isPinned) batch.put(row, encode([]), { sublevel });
+    else batch.del(row, { sublevel });
+    await written(this.#database, () => batch.write({ sync: true }));
+    if (isPinned) this.#collections.set(name, { kind, id });
+    else this.#collections.delete(name);
+  }
+
+  #row(song: string): string {
     return `${this.#network}\0${song}`;
   }
 }

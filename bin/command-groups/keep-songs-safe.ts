@@ -1,6 +1,6 @@
 // Commands that keep songs when machines go.
 import type { Command } from 'commander';
-import { allOptions, examples } from './shared.ts';
+import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareKeepSongsSafe(program: Command): void {
   const all = allOptions(program);
@@ -8,18 +8,26 @@ export function declareKeepSongsSafe(program: Command): void {
 
   program
     .command('pin')
-    .description('Keep a song on this computer, or list pinned songs')
-    .argument('[words-or-id...]', 'Search terms or song ID (omit to list pinned songs)')
+    .description('Keep a song, album or playlist on this computer, or list what is pinned')
+    .argument('[words-or-id...]', 'Search terms or song ID (omit to list what is pinned)')
+    .option('--album', 'Pin an album')
+    .option('--playlist', 'Pin a playlist, including songs that are added later')
+    .option('--liked', 'Pin your Liked Songs, including songs that you like later')
+    .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('pin please hold'))
+    .addHelpText('after', examples('pin please hold', 'pin --playlist Road trip', 'pin --liked'))
     .action(async (words, options) => (await import('../commands/pin.ts')).pin(words, all(options)));
 
   program
     .command('unpin')
-    .description('Unpin a song from this computer')
-    .argument('<words-or-id...>', 'Search terms or song ID')
+    .description('Unpin a song, album or playlist from this computer')
+    .argument('[words-or-id...]', 'Search terms or song ID')
+    .option('--album', 'Unpin an album')
+    .option('--playlist', 'Unpin a playlist')
+    .option('--liked', 'Unpin your Liked Songs')
+    .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('unpin please hold'))
+    .addHelpText('after', examples('unpin please hold', 'unpin --playlist Road trip'))
     .action(async (words, options) => (await import('../commands/pin.ts')).unpin(words, all(options)));
 
   program
@@ -35,6 +43,18 @@ export function declareKeepSongsSafe(program: Command): void {
     .action(async (peer, options) => (await import('../commands/safe.ts')).safe(peer, all(options)));
 
   program
+    .command('storage')
+    .description('Show or change where this computer stores copies, and how much space they may take')
+    .option('--cache <size>', 'Set the limit for copies, such as 50GB')
+    .option('--full-copy', 'Keep a full copy of the library on this computer')
+    .option('--no-full-copy', 'Stop keeping a full copy')
+    .option('--folder <dir>', 'Move the copies to this folder, such as one on an external disk', filePath)
+    .option('--no-folder', 'Move the copies back to the data folder')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('storage --cache 50GB', 'storage --full-copy --folder /mnt/usb'))
+    .action(async (options) => (await import('../commands/storage.ts')).storage(all(options)));
+
+  program
     .command('leave')
     .description("Copy this computer's songs to the others before you retire it")
     .option('--cancel', 'Cancel leaving and keep this computer in the network')
@@ -48,4 +68,48 @@ export function declareKeepSongsSafe(program: Command): void {
     .argument('<peer...>', 'Computer name or ID prefix, as shown by status')
     .addHelpText('after', examples('forget old-laptop'))
     .action(async (peer) => (await import('../commands/forget.ts')).forget(peer, all({})));
+
+  program.commandsGroup('Recovery:');
+
+  program
+    .command('restore')
+    .description("Restore deleted songs, a lost computer's songs, or a backup")
+    .argument('[words...]', 'With --deleted, only songs that match these search terms')
+    .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
+    .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
+    .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
+    .option('--backup <file>', 'Add the playlists, likes and history from this backup', filePath)
+    .option('--cancel', 'Stop a restore that is running in the background')
+    .option('--json', 'Output the result as JSON')
+    .addHelpText(
+      'after',
+      '\nExisting files are never overwritten, so you can run a restore again after an interruption.' +
+        '\nThe exit code is 1 if any song could not be restored.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        'restore --deleted',
+        'restore --deleted blue hour --to ~/Music',
+        'restore --machine old-laptop --to ~/Music',
+        'restore --backup music.jsonl.gz',
+      ),
+    )
+    .action(async (words, options) => (await import('../commands/recovery/restore.ts')).restore(words, all(options)));
+
+  program
+    .command('backup')
+    .description("Save everyone's playlists, likes, ratings, history and edits to a file")
+    .argument('[file]', 'File or folder to write to (omit to list the automatic backups)', filePath)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('backup music.jsonl.gz'))
+    .action(async (file, options) => (await import('../commands/recovery/backup.ts')).backup(file, all(options)));
+
+  program
+    .command('empty-trash')
+    .description('Permanently delete the copies of recently deleted songs from all computers')
+    .option('--yes', 'Do not ask for confirmation')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('empty-trash'))
+    .action(async (options) => (await import('../commands/recovery/restore.ts')).emptyTrash(all(options)));
 }

@@ -20,6 +20,7 @@ export function declarePlaylists(program: Command): void {
     .command('list', { isDefault: true })
     .description('List your playlists')
     .option('--all', "Include everyone's playlists")
+    .option('--deleted', "List everyone's playlists that were deleted in the last 30 days")
     .option('--profile <name>', PROFILE)
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist list --all'))
@@ -159,4 +160,14 @@ export function declarePlaylists(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('playlist delete Road trip'))
     .action(async (playlist, options) => (await commands()).deletePlaylist(playlist, all(options)));
+  playlist
+    .command('restore')
+    .description('Restore a playlist that was deleted in the last 30 days')
+    .argument('<name-or-id...>', 'Playlist name or ID, as shown by playlist list --deleted')
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('playlist restore Road trip'))
+    .action(async (name, options) =>
+      (await import('../commands/recovery/deleted-playlists.ts')).restore(name, all(options)),
+    );
 }

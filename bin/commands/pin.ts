@@ -1,18 +1,25 @@
-// Songs that this machine keeps, whoever else has them.
+// Songs, albums and playlists that this machine keeps, whoever else has them.
+import type { Collection } from '../../lib/api/copies.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
+import { comparable } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
-import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { pinsText } from '../output/copies.ts';
+import { dataFolder } from '../options/data-folder.ts';
+import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { collectionName, collectionsText, collectionState, pinsText } from '../output/copies.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
 import { program } from '../program.ts';
+import { findOne } from '../resolve/albums.ts';
+import { findPlaylist } from '../resolve/playlist.ts';
 import { chooseSongs, looksLikeSongId, songNamed } from '../resolve/songs.ts';
 
-export interface PinOptions extends DataOptions {
-  readonly json?: boolean;
+export interface PinOptions extends ProfileOptions {
+  readonly album?: boolean;
+  readonly playlist?: boolean;
+  readonly liked?: boolean;
 }
 
 const STATES = {
@@ -24,6 +31,7 @@ const STATES = {
 } as const;
 
 export async function pin(words: readonly string[], { json, ...options }: PinOptions): Promise<void> {
+  if (kindIn(words, options)) return pinCollection(words, { json, ...options }, true);
   const client = await Client.local(dataFolder(options));
   if (words.length === 0) return list(client, json);
   const [song] = (await chooseSongs(client, [words.join(' ')], { all: false })) as [SongJson];
@@ -33,6 +41,8 @@ export async function pin(words: readonly string[], { json, ...options }: PinOpt
 
 /** A song that is on no machine now is known by its id alone. */
 export async function unpin(words: readonly string[], { json, ...options }: PinOptions): Promise<void> {
+  if (kindIn(words, options)) return pinCollection(words, { json, ...options }, false);
+  if (words.length === 0) throw new PeerError('BAD_USAGE', `name a song to unpin; see: ${program} pin`);
   const client = await Client.local(dataFolder(options));
   const pins = await client.api('GET /api/pins');
   const asked = words.join(' ');
@@ -45,9 +55,37 @@ export async function unpin(words: readonly string[], { json, ...options }: PinO
   process.stdout.write(json ? `${JSON.stringify({ song: pin.songId, ...unpinned })}\n` : `Unpinned ${printable(pin.title) || shortId(pin.songId)}\n`);
 }
 
+function kindIn(words: readonly string[], { album, playlist, liked }: PinOptions): Collection['kind'] | undefined {
+  if ([album, playlist, liked].filter(Boolean).length > 1)
+    throw new PeerError('BAD_USAGE', 'use only one of --album, --playlist and --liked');
+  const kind = album ? 'album' : playlist ? 'playlist' : liked ? 'likes' : undefined;
+  if (kind === 'likes' && words.length > 0) throw new PeerError('BAD_USAGE', '--liked takes no search terms');
+  if ((album || playlist) && words.length === 0) throw new PeerError('BAD_USAGE', `name the ${kind}`);
+  return kind;
+}
+
+async function pinCollection(words: readonly string[], options: PinOptions, pinned: boolean): Promise<void> {
+  const [kind = 'likes', asked, profile] = [kindIn(words, options), words.join(' '), profileOf(options)];
+  const client = await Client.local(dataFolder(options));
+  const finders = {
+    album: async () => (await findOne(client, 'albums', asked)).id,
+    playlist: async () => (await findPlaylist(client, asked, profile)).id,
+    likes: async () => comparable(profile),
+  };
+  const id = await finders[kind]();
+  const before = await client.api('GET /api/pins/collections');
+  const after = await client.api('POST /api/pins/collections', { body: { kind, id, pinned } });
+  const shown = [...after, ...before].find((each) => each.kind === kind && each.id === id);
+  const text = shown && (pinned ? `Pinned ${collectionName(shown)}: ${collectionState(shown)}` : `Unpinned ${collectionName(shown)}`);
+  process.stdout.write(`${options.json ? JSON.stringify({ ...shown, pinned }) : text}\n`);
+}
+
+/** The JSON has always been a list of songs, so albums and playlists are not part of it. */
 async function list(client: Client, json: boolean | undefined): Promise<void> {
-  const pins = await client.api('GET /api/pins');
-  if (json) process.stdout.write(`${JSON.stringify(pins)}\n`);
-  else if (pins.length === 0) process.stdout.write(`No songs are pinned on this computer. To pin one, run: ${program} pin SONG\n`);
-  else process.stdout.write(`${pinsText(pins, lookOf(process.stdout))}\n`);
+  const songs = await client.api('GET /api/pins');
+  if (json) return void process.stdout.write(`${JSON.stringify(songs)}\n`);
+  const collections = await client.api('GET /api/pins/collections');
+  const look = lookOf(process.stdout);
+  const tables = [...(collections.length > 0 ? [collectionsText(collections, look)] : []), ...(songs.length > 0 ? [pinsText(songs, look)] : [])];
+  process.stdout.write(`${tables.join('\n\n') || `No songs are pinned on this computer. To pin one, run: ${program} pin SONG`}\n`);
 }

@@ -2,6 +2,7 @@
 import type { WrittenJson } from '../../lib/api/fields.ts';
 import type { Visibility } from '../../lib/api/playlists.ts';
 import { PeerError } from '../../lib/errors.ts';
+import { shortId } from '../../lib/ids.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts';
 import { Client } from '../client.ts';
@@ -19,7 +20,8 @@ import { songsMeant } from '../resolve/selection.ts';
 
 type All = { readonly all?: boolean };
 
-export async function list(options: ProfileOptions & All): Promise<void> {
+export async function list(options: ProfileOptions & All & { readonly deleted?: boolean }): Promise<void> {
+  if (options.deleted) return (await import('./recovery/deleted-playlists.ts')).list(options);
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const playlists = await client.api('GET /api/playlists', { query: { profile: options.all ? undefined : profile } });
@@ -210,6 +212,14 @@ export async function describe(name: string, words: readonly string[], options: 
 export async function deletePlaylist(name: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const playlist = await findPlaylist(client, name.join(' '), profileOf(options));
-  const deleted = await client.api('POST /api/playlists/:id/delete', { params: { id: playlist.id } });
-  tellWritten(options, deleted, `Deleted ${nameAndId(playlist)} for everyone`);
+  const deleted = await client.api('POST /api/playlists/:id/delete', {
+    params: { id: playlist.id },
+    body: { profile: profileOf(options) },
+  });
+  const undo = `${program} playlist restore ${shortId(playlist.id)}`;
+  tellWritten(
+    options,
+    deleted,
+    `Deleted ${nameAndId(playlist)} for everyone. To undo this within 30 days, run: ${undo}`,
+  );
 }

@@ -4,7 +4,7 @@ import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { isSafe, safeText } from '../output/copies.ts';
-import { findPeer } from '../resolve/peer.ts';
+import { findComputer } from '../resolve/peer.ts';
 
 export interface SafeOptions extends DataOptions {
   readonly json?: boolean;
@@ -12,11 +12,7 @@ export interface SafeOptions extends DataOptions {
 
 export async function safe(words: readonly string[], { json, ...options }: SafeOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  let peer: ReturnType<typeof findPeer> | undefined;
-  if (words.length > 0) {
-    const status = await client.status();
-    peer = findPeer([{ ...status.peer, state: 'alive' }, ...status.members], words.join(' '));
-  }
+  const peer = words.length > 0 ? await findComputer(client, words.join(' '), [({ forgotten }) => !forgotten]) : undefined;
   const answer = await client.api('GET /api/safe', { query: { peer: peer?.id } });
   process.stdout.write(`${json ? JSON.stringify(answer) : safeText(answer, peer && (peer.name || shortId(peer.id)))}\n`);
   // by what is known now: a script that switches machines off needs the end of `leave`, for which others confirm that they keep what they have

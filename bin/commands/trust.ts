@@ -1,8 +1,7 @@
 // `network trust` and `network untrust`: whether the LAN that this computer is on is a home.
-import { createInterface } from 'node:readline/promises';
 import type { NetworkJson } from '../../lib/api/network.ts';
-import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
+import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { lanText } from '../output/exposure.ts';
 import { program } from '../program.ts';
@@ -19,13 +18,6 @@ const chosenLans = ({ lans = [] }: NetworkJson, { interface: name }: TrustOption
     .map(lanText)
     .join(' and ');
 
-async function confirm(question: string): Promise<void> {
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const answer = await terminal.question(`${question} [y/N] `).catch(() => '');
-  terminal.close();
-  if (!/^y(es)?$/i.test(answer.trim())) throw new PeerError('CANCELLED', 'nothing was changed');
-}
-
 function report(network: NetworkJson, { json }: TrustOptions, done: string, effect: string): void {
   const note = network.open ? effect : 'This has no effect while your network is private.';
   process.stdout.write(json ? `${JSON.stringify(network)}\n` : `${done}\n${note}\n`);
@@ -36,7 +28,10 @@ export async function trust(options: TrustOptions): Promise<void> {
   if (process.stdin.isTTY && !options.yes) {
     const lans = chosenLans(await client.api('GET /api/network'), options);
     if (lans)
-      await confirm(`While your network is open, anyone on ${lans} can listen, edit and copy your library. Trust it?`);
+      await confirm(
+        `While your network is open, anyone on ${lans} can listen, edit and copy your library. Trust it?`,
+        options,
+      );
   }
   const network = await client.api('POST /api/network/trust', { body: { interface: options.interface } });
   const effect =

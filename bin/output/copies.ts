@@ -1,5 +1,5 @@
 // How safe the music is, in words.
-import type { LeavingJson, PinJson, SafeJson } from '../../lib/api/copies.ts';
+import type { LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone } from '../commands/leave-wait.ts';
@@ -21,8 +21,38 @@ function songsByMachines({ songs }: Pick<Counted, 'songs'>): string {
   return [`${plural(first[1], 'song')} on ${machines(Number(first[0]))}`, ...rest.map(([on, count]) => `${count.toLocaleString('en')} on ${on}`)].join(', ');
 }
 
+/** Computers that a shortfall names. */
+const COMPUTERS_SHOWN = 3;
+
+function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
+  const offer = `${printable(name) || shortId(id)} could store ${formatBytes(bytes)} of it`;
+  if (suggestedCacheBytes === null) return `${offer}; restart it with a larger --cache`;
+  const size = formatBytes(suggestedCacheBytes).replace(' ', '');
+  return isDiskTooSmall
+    ? `${offer} on a larger disk; run there: ${program} storage --folder DIR --cache ${size}`
+    : `${offer}; run there: ${program} storage --cache ${size}`;
+}
+
+/** How much space is missing, and where to grant it. */
+export const shortfallLines = ({ songs, bytes, computers }: ShortfallJson): string[] => [
+  `${plural(songs, 'song')} can't be copied: ${formatBytes(bytes)} more space is needed`,
+  ...computers.slice(0, COMPUTERS_SHOWN).map(remedy),
+];
+
+/** The copies that are still to come. Those that lack space are not. */
+const pendingIn = ({ toDo, shortfall }: Pick<Counted, 'shortfall' | 'toDo'>): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
+
+function protectedText(counted: Pick<Counted, 'missing' | 'songs'>): string {
+  const { 1: single = 0, ...others } = counted.songs;
+  const safe = Object.values(others).reduce((sum, count) => sum + count, 0);
+  const total = safe + single + counted.missing;
+  return `${safe.toLocaleString('en')} of ${plural(total, 'song')} protected (on at least two online computers)`;
+}
+
 /** Lines of status: how many songs are on as many machines as is wanted, and what is to be done. */
-export function copiesLines({ wanted, songs, toDo, missing }: Counted, colors: Colors): string[] {
+export function copiesLines(counted: Counted, colors: Colors): string[] {
+  const { wanted, songs, missing, shortfall } = counted;
+  const toDo = pendingIn(counted);
   const on = Object.entries(songs).map(([machines, count]) => ({ machines: Number(machines), count }));
   const sum = (some: typeof on): number => some.reduce((total, { count }) => total + count, 0);
   const enough = on.filter(({ machines }) => machines >= wanted);
@@ -33,8 +63,9 @@ export function copiesLines({ wanted, songs, toDo, missing }: Counted, colors: C
     ...(missing > 0 ? [colors.yellow(`${missing.toLocaleString('en')} unavailable`)] : []),
   ];
   return [
-    on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
+    on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} ${wanted > 1 ? 'protected ' : ''}on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
     ...(left.length > 0 ? [left.join(', ')] : []),
+    ...(shortfall ? shortfallLines(shortfall).map((line) => colors.yellow(line)) : []),
   ];
 }
 
@@ -78,16 +109,19 @@ export const isSafe = ({ vanishing }: SafeJson): boolean => vanishing === null |
 
 /** @param name of the machine that was asked about */
 export function safeText(safe: SafeJson, name?: string): string {
-  const { wanted, toDo, missing, vanishing } = safe;
+  const { wanted, missing, vanishing, shortfall } = safe;
+  const toDo = pendingIn(safe);
   if (vanishing && name !== undefined) {
     const shown = printable(name);
     const rest = [...unreadThere(vanishing, shown), ...outOfReach(safe)];
     if (vanishing.total === 0) return [`Right now, no songs would be lost without ${shown}.`, ...rest, BEFORE_IT_GOES].join('\n');
-    return [`Without ${shown}, ${plural(vanishing.total, 'song')} would be lost (${formatBytes(vanishing.bytes)}):`, ...songLines(vanishing), ...rest].join('\n');
+    return [`Without ${shown}, ${plural(vanishing.total, 'song')} would be lost (${formatBytes(vanishing.bytes)}):`, ...songLines(vanishing), ...rest, ...(shortfall ? shortfallLines(shortfall) : [])].join('\n');
   }
   const lines = [
+    ...(Object.keys(safe.songs).length > 0 ? [protectedText(safe)] : []),
     songsByMachines(safe),
-    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : ', if there are enough computers'}`,
+    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall ? '' : ', if there are enough computers'}`,
+    ...(shortfall ? shortfallLines(shortfall) : []),
     ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
     ...outOfReach(safe),
@@ -129,7 +163,7 @@ function whyStuck(leaving: LeavingJson): string {
   if (silent === others) return `No other computers are responding (${others.toLocaleString('en')} online)`;
   if (total === 0) return `${leavingText(leaving)}${silent > 0 ? ` (${plural(silent, 'computer')} not responding)` : ''}`;
   if (busy > 0 && busy + silent === others) return "The other computers don't copy songs while they are playing music";
-  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (restart one with a larger --cache)`;
+  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (to grant more, run there: ${program} storage --cache SIZE)`;
   if (underWay > 0) return 'Other computers are copying these songs, but none has finished for a while';
   return "Other computers have space but couldn't copy these songs (check their logs)";
 }
@@ -145,4 +179,24 @@ export function pinsText(pins: readonly PinJson[], { width, colors }: { readonly
   ];
   const rows = pins.map(({ songId, title, artist, state, reason }) => [title || '(unavailable)', artist || '-', reason ? `${STATES[state]}: ${reason}` : STATES[state], shortId(songId)]);
   return table(columns, rows, { width, colors }).join('\n');
+}
+
+const OBSTACLES: Partial<Record<PinnedCollectionJson['state'], string>> = {
+  offline: ', waiting for an offline computer',
+  'no-space': ', not enough space for the rest',
+};
+
+export const collectionName = ({ kind, name }: PinnedCollectionJson): string =>
+  printable(kind === 'likes' ? `${name}'s Liked Songs` : name);
+
+export const collectionState = ({ state, songs, downloaded }: PinnedCollectionJson): string =>
+  `${downloaded.toLocaleString('en')} of ${plural(songs, 'song')} downloaded${OBSTACLES[state] ?? ''}`;
+
+export function collectionsText(pins: readonly PinnedCollectionJson[], look: { readonly width: number; readonly colors: Colors }): string {
+  const columns: Column[] = [
+    { name: 'NAME', share: 4, paint: look.colors.bold },
+    { name: 'TYPE', share: 0 },
+    { name: 'STATE', share: 0 },
+  ];
+  return table(columns, pins.map((pin) => [collectionName(pin), pin.kind, collectionState(pin)]), look).join('\n');
 }

@@ -28,7 +28,10 @@ const OF_MACHINES: Readonly<Record<string, Sentence>> = {
   },
   setting: {
     needs: ['setting'],
-    words: (_parts, { event, deleted }) => (deleted ? 'reset the number of copies' : `set the number of copies to ${Number(event['copies'])}`),
+    words: ({ setting }, { event, deleted }) => {
+      if (setting === 'trash') return 'emptied the trash';
+      return deleted ? 'reset the number of copies' : `set the number of copies to ${Number(event['copies'])}`;
+    },
   },
 };
 

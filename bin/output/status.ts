@@ -9,6 +9,7 @@ import { copiesLines } from './copies.ts';
 import { exposureNotices } from './exposure.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
+import { massDeletionText } from './recovery.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
   multicast: 'using multicast',
@@ -150,6 +151,17 @@ export function roleTable(roles: readonly RoleJson[], { width, colors }: { reado
   return [...table(columns, rows, { width, colors }), ...(urls.length > 0 ? ['', ...urls] : [])].join('\n');
 }
 
+const DISK_PROBLEMS = {
+  full: "full: changes can't be saved until you free up some space",
+  failing: "can't be written to: changes can't be saved until it works again",
+} as const;
+
+function trashLines({ trash }: StatusJson, colors: Colors): string[] {
+  if (!trash?.songs) return [];
+  const { songs, massDeletion } = trash;
+  return [plural(songs, 'recently deleted song'), ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : [])];
+}
+
 export function statusText(status: StatusJson, { width, colors }: { readonly width: number; readonly colors: Colors }): string {
   const { peer, network, members, catalog, cache, replication, gatewayName } = status;
   const label = (text: string): string => colors.dim(fit(text, LABEL_COLUMNS));
@@ -174,6 +186,8 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
     ...soundLines(status).map((line) => shown('analysis', line)),
     ...(status.copies ? copiesLines(status.copies, colors) : status.copies === null ? ['not counted yet'] : []).map((line, i) => shown(i === 0 ? 'copies' : '', line)),
+    ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
+    ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
     shown('cache', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)}, ${plural(cache.songs, 'song')}`),
     ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'playback' : '', line)),
     shown('sync', replicationText(status)),

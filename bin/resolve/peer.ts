@@ -1,10 +1,12 @@
 // The machine that somebody means by a name or the start of an id, as status prints them.
+import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { STATE_LABELS } from '../output/availability.ts';
 import { printable } from '../output/text.ts';
+import type { Client } from '../client.ts';
 
 type Found = Pick<StatusJson['members'][number], 'id' | 'name' | 'state'>;
 
@@ -29,4 +31,34 @@ export function isMeant({ id, name }: Found, asked: string): boolean {
   if (asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase())) return true;
   const typed = comparable(asked);
   return typed.endsWith(CUT) && typed !== CUT ? comparable(name).startsWith(typed.slice(0, -CUT.length)) : comparable(name) === typed;
+}
+
+/** Finds any computer that has songs or has been met, online or not. A computer that was set up again has the name of
+ *  its predecessor, so each of the `preferences` narrows the choice if it can.
+ *  @throws PeerError NOT_FOUND, BAD_USAGE */
+export async function findComputer(
+  client: Client,
+  asked: string,
+  preferences: readonly ((computer: ComputerJson) => boolean)[],
+): Promise<ComputerJson> {
+  const all = (await computersOf(client)).map((each) => ({ ...each, state: each.online ? 'alive' : 'dead' }) as const);
+  let found = all.filter((computer) => isMeant(computer, asked));
+  if (found.length === 0) {
+    const names = all.filter(({ forgotten }) => !forgotten).map(({ id, name }) => name || shortId(id));
+    throw new PeerError('NOT_FOUND', printable(`no computer is named '${asked}'; choose from: ${names.join(', ')}`));
+  }
+  for (const isPreferred of preferences) if (found.some(isPreferred)) found = found.filter(isPreferred);
+  return findPeer(found, asked);
+}
+
+/** A peer of an older version only knows the computers that it has met since it started. */
+async function computersOf(client: Client): Promise<readonly ComputerJson[]> {
+  try {
+    return await client.api('GET /api/computers');
+  } catch (error) {
+    if (codeOf(error) !== 'NOT_FOUND') throw error;
+    const { peer, members } = await client.status();
+    const met = [{ ...peer, state: 'alive' }, ...members];
+    return met.map(({ id, name, state }) => ({ id, name, online: state === 'alive', forgotten: false, files: 0 }));
+  }
 }

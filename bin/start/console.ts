@@ -24,6 +24,9 @@ import {
   type HandoverFacts,
   type RoleFacts,
 } from './role-lines.ts';
+import type { ShortfallJson } from '../../lib/api/copies.ts';
+import { shortfallLines } from '../output/copies.ts';
+import { massDeletionText } from '../output/recovery.ts';
 
 export interface Console {
   log(event: LogEvent, facts: Readonly<Record<string, unknown>>): void;
@@ -163,6 +166,14 @@ export async function peopleConsole(): Promise<Console> {
           return;
         case 'damaged':
           warn(`a cached song (${(facts.payload as string).slice(0, 8)}) was corrupted on disk; downloading the damaged part again`);
+          return;
+        case 'mass-deletion':
+          return warn(massDeletionText(facts as { songs: number; atMs: number }));
+        case 'shortfall':
+          for (const line of shortfallLines(facts as unknown as ShortfallJson)) warn(line);
+          return;
+        case 'disk-recovered':
+          print('  The disk is writable again, so changes are being saved.');
           return;
         case 'trouble':
           warn([facts.what, facts.why].filter(Boolean).join(': '));

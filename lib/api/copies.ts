@@ -1,14 +1,44 @@
-// Copies of songs, pinned songs, and machines that are leaving.
+// Copies of songs, the space for them, pins, and machines that are leaving.
 import { COPIES_MAX, PINS_MAX, VANISHING_SONGS_MAX } from '../limits.ts';
-import { count, id, peerId, songId, text } from './fields.ts';
+import { count, diskPath, id, peerId, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, extend, flag, type Infer, input, integer, nullable, object, oneOf, record } from './schema.ts';
+import {
+  array,
+  choice,
+  extend,
+  flag,
+  type Infer,
+  input,
+  integer,
+  nullable,
+  object,
+  oneOf,
+  orNull,
+  record,
+  string,
+} from './schema.ts';
 
 export const wantedCopies = integer({
   minimum: 1,
   maximum: COPIES_MAX,
   description: 'Target number of copies of each song',
 });
+
+const ShortfallSchema = object({
+  songs: { ...count, description: 'Songs for whose copies no online computer has space (an estimate while copying)' },
+  bytes: { ...count, description: 'Size of those copies' },
+  computers: array(
+    object({
+      id,
+      name: text,
+      bytes: { ...count, description: 'How much of it this computer could store' },
+      suggestedCacheBytes: { ...nullable(count), description: 'A cache limit that would do; null for older versions' },
+      isDiskTooSmall: { ...flag, description: 'Whether its disk has less free space than that' },
+    }),
+    { description: 'The computers on which more space would help, the most useful first' },
+  ),
+});
+export type ShortfallJson = Infer<typeof ShortfallSchema>;
 
 /** Totals that say how safe the music is. */
 export const SafetySchema = object(
@@ -26,6 +56,8 @@ export const SafetySchema = object(
     missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
   {
+    protected: { ...count, description: 'Songs with a complete copy on at least two online computers' },
+    shortfall: { ...nullable(ShortfallSchema), description: 'Null if there is enough space for all copies' },
     machines: array(
       object({
         id,
@@ -96,6 +128,43 @@ const PinsSchema = array(
 );
 export type PinJson = Infer<typeof PinsSchema>[number];
 
+export const COLLECTION_KINDS = ['album', 'playlist', 'likes'] as const;
+
+export interface Collection {
+  readonly kind: (typeof COLLECTION_KINDS)[number];
+  /** For `likes`, the profile. */
+  readonly id: string;
+}
+
+const PinnedCollectionsSchema = array(
+  object({
+    kind: oneOf(COLLECTION_KINDS),
+    id: text,
+    name: { ...text, description: 'For Liked Songs, the name of the profile' },
+    songs: count,
+    downloaded: count,
+    state: {
+      ...oneOf(['downloaded', 'downloading', 'offline', 'no-space']),
+      description: 'With offline, the remaining songs are only on computers that are offline',
+    },
+  }),
+);
+export type PinnedCollectionJson = Infer<typeof PinnedCollectionsSchema>[number];
+
+const StorageSchema = object({
+  folder: { ...text, description: 'The folder in which this computer stores copies' },
+  isFolderChosen: { ...flag, description: 'False for the default, which is inside the data folder' },
+  isFolderMissing: { ...flag, description: 'Whether its disk is disconnected, so that the default is used for now' },
+  cacheBytes: { ...count, description: 'The cache limit. It does not apply to a full copy.' },
+  usedBytes: count,
+  freeBytes: { ...count, description: 'Free space on the disk' },
+  fullCopy: { ...flag, description: 'Whether this computer keeps a copy of every song' },
+  songsHere: { ...count, description: 'Songs that this computer has as a file or as a complete copy' },
+  songsElsewhere: count,
+  bytesElsewhere: count,
+});
+export type StorageJson = Infer<typeof StorageSchema>;
+
 const LeavingSchema = object({
   leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' },
   ...vanishing,
@@ -157,6 +226,38 @@ export const copyRoutes = {
     audience: 'owner',
     body: input({ song: songId, pinned: flag }),
     response: PinnedSchema,
+  },
+  'GET /api/pins/collections': {
+    summary: 'List the albums and playlists pinned on this computer',
+    audience: 'owner',
+    response: PinnedCollectionsSchema,
+  },
+  'POST /api/pins/collections': {
+    summary: "Pin or unpin an album, a playlist or a profile's Liked Songs. Songs that are added later are pinned too.",
+    audience: 'owner',
+    body: input({
+      kind: choice(COLLECTION_KINDS),
+      id: string({ minLength: 1, maxLength: 256, description: 'ID of the album or playlist, or the profile name' }),
+      pinned: flag,
+    }),
+    response: PinnedCollectionsSchema,
+  },
+  'GET /api/storage': {
+    summary: 'Show where this computer stores copies, and how much space they may take',
+    audience: 'owner',
+    response: StorageSchema,
+  },
+  'POST /api/storage': {
+    summary: 'Change how much space copies may take on this computer',
+    audience: 'owner',
+    body: input({}, { cacheBytes: integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }), fullCopy: flag }),
+    response: StorageSchema,
+  },
+  'POST /api/storage/folder': {
+    summary: "Move this computer's copies to another folder, or with null back to the data folder",
+    audience: 'machine',
+    body: input({ folder: orNull(diskPath) }),
+    response: StorageSchema,
   },
   'GET /api/leave': {
     summary: 'Show whether this computer is leaving, and which songs only it has',

@@ -33,6 +33,8 @@ export const artistIds = array(artistId, { maxItems: HTTP_SONGS_MAX });
 export const personName = string({ minLength: 1, maxLength: 4 * PROFILE_CHARACTERS_MAX });
 export const profile = { ...personName, description: 'Profile name (case-insensitive)' };
 
+export const diskPath = string({ minLength: 1, maxLength: 4_096, description: 'Full path on this computer' });
+
 export const paging = { limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX }), offset: count };
 
 export const acknowledged = {

@@ -17,6 +17,7 @@ import { playRoutes } from './plays.ts';
 import { queueRoutes } from './queues.ts';
 import { ratingRoutes } from './ratings.ts';
 import { recommendationRoutes } from './recommendations.ts';
+import { recoveryRoutes } from './recovery.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
 import { songListRoutes } from './song-list.ts';
@@ -44,6 +45,7 @@ export const routes = {
   ...queueRoutes,
   ...ratingRoutes,
   ...recommendationRoutes,
+  ...recoveryRoutes,
   ...searchRoutes,
   ...sessionRoutes,
   ...songListRoutes,

@@ -1,7 +1,7 @@
-// The machines that a page can fall back on.
-import { id, text } from './fields.ts';
+// The computers of the network, and those that a page can fall back on.
+import { count, id, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, nullable, object } from './schema.ts';
+import { array, flag, type Infer, nullable, object } from './schema.ts';
 import { pass } from './session.ts';
 
 const MachinesSchema = object({
@@ -11,7 +11,24 @@ const MachinesSchema = object({
   pass: nullable(pass),
 });
 
+const ComputersSchema = array(
+  object({
+    id,
+    name: { ...text, description: 'Empty if it is unknown' },
+    online: flag,
+    forgotten: flag,
+    files: { ...count, description: 'Files in its music folders, as it last reported them' },
+  }),
+);
+export type ComputerJson = Infer<typeof ComputersSchema>[number];
+
 export const machineRoutes = {
+  'GET /api/computers': {
+    summary:
+      'List this computer and all others that it has met or that have songs, including offline and forgotten ones',
+    audience: 'listener',
+    response: ComputersSchema,
+  },
   'GET /api/machines': {
     summary: 'List the computers that a client can fail over to, starting with this one',
     audience: 'party',

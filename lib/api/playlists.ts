@@ -126,6 +126,17 @@ export type PreviewJson = Infer<typeof PreviewSchema>;
 
 const ParamsSchema = input({ id: idOf<PlaylistId>() });
 
+const DeletedPlaylistSchema = object({
+  id,
+  name: text,
+  owner: text,
+  songs: { ...nullable(count), description: 'Null for a smart playlist' },
+  deletedAtMs: time,
+  deletedBy: { ...nullable(text), description: 'Null if the client did not say who deleted it' },
+  restorable: { ...flag, description: 'Whether the caller may restore it' },
+});
+export type DeletedPlaylistJson = Infer<typeof DeletedPlaylistSchema>;
+
 export const playlistRoutes = {
   'GET /api/playlists': {
     summary: 'List the playlists of one profile or of all profiles',
@@ -230,9 +241,21 @@ export const playlistRoutes = {
     response: PreviewSchema,
   },
   'POST /api/playlists/:id/delete': {
-    summary: 'Delete a playlist for everyone',
+    summary: 'Delete a playlist for everyone. It can be restored for 30 days.',
     audience: 'member',
     params: ParamsSchema,
+    body: input({}, { profile }),
     response: WrittenSchema,
+  },
+  'GET /api/playlists/deleted': {
+    summary: 'List the playlists that were deleted in the last 30 days, the latest first',
+    audience: 'member',
+    response: array(DeletedPlaylistSchema),
+  },
+  'POST /api/playlists/:id/restore': {
+    summary: 'Restore a deleted playlist. It gets a new ID.',
+    audience: 'member',
+    params: ParamsSchema,
+    response: extend(WrittenSchema, { id, name: text }),
   },
 } as const satisfies Routes;

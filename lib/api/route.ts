@@ -2,8 +2,8 @@
 import type { Infer, Parsed, Schema } from './schema.ts';
 
 /** A route's access level. Party guests may only call `party` routes. On an open network everybody is a listener and a member,
- *  and `owner` requires the machine's token. */
-export type Audience = 'anybody' | 'listener' | 'member' | 'owner' | 'party';
+ *  and `owner` requires the machine's token. `machine` always does, because such routes reach its disk. */
+export type Audience = 'anybody' | 'listener' | 'member' | 'owner' | 'machine' | 'party';
 
 export interface Route {
   readonly summary: string;

@@ -20,6 +20,7 @@ const SessionSchema = object(
     user: { ...nullable(UserSchema), description: 'The person who is logged in' },
   },
   {
+    machine: { ...flag, description: "Whether this request has the computer's own token or login" },
     refused: { ...RefusedSchema, description: 'Why the open network is not open to this client; absent if it is' },
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
   },

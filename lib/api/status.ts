@@ -246,6 +246,17 @@ const StatusSchema = object(
       ),
       description: 'Result of the last count of copies; null until the first count is complete',
     },
+    trash: object({
+      songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
+      massDeletion: {
+        ...nullable(object({ songs: count, atMs: count })),
+        description: 'The last time in the past week that many songs left the library at once',
+      },
+    }),
+    disk: {
+      ...oneOf(['ok', 'full', 'failing']),
+      description: 'Whether this computer can save changes. It resumes by itself once its disk is writable again.',
+    },
     playback: PlaybackSchema,
     sample: {
       ...nullable(object({ title: text, artist: text, durationMs: count })),
@@ -305,6 +316,11 @@ export const statusRoutes = {
     summary: 'List all roles with their holders, checking the health of each service',
     audience: 'listener',
     response: RolesSchema,
+  },
+  'GET /api/folders': {
+    summary: "List this computer's music folders",
+    audience: 'machine',
+    response: array(object({ path: text })),
   },
   'GET /api/files': {
     summary: 'List the files on this computer that cannot be shared, with the reasons',

@@ -1,11 +1,15 @@
 // Copies as the web address serves them.
-import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson } from '../../lib/api/copies.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson, ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Copies } from './copies.ts';
 import type { Counted } from './survey.ts';
+
+/** The status doesn't wait longer for other computers to report their space. */
+const SPACE_WAIT_MS = 300;
 
 export interface CopiesApiOptions {
   readonly copies: Copies;
@@ -31,10 +35,11 @@ export class CopiesApi {
     const { copies } = this.#options;
     if (counting) {
       const counted = await copies.counted();
-      return counted ? toJson(copies.wanted, counted) : null;
+      await Promise.race([copies.space.update(), pause(SPACE_WAIT_MS, undefined, { ref: false })]);
+      return counted ? { ...toJson(copies.wanted, counted), shortfall: this.#shortfall } : null;
     }
     const last = copies.lastCounted;
-    return last ? { ...toJson(copies.wanted, last), ageMs: 0 } : null;
+    return last ? { ...toJson(copies.wanted, last), shortfall: this.#shortfall, ageMs: 0 } : null;
   }
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
@@ -42,10 +47,22 @@ export class CopiesApi {
     const { copies, knows } = this.#options;
     if (peer !== undefined && !knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     const missing = await copies.foldersMissing();
-    const counted = { ...toJson(copies.wanted, await copies.countedNow()), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
+    const counted = { ...toJson(copies.wanted, await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     if (peer === undefined) return { ...counted, vanishing: null };
     const { total, bytes, songs } = await copies.vanishingWith(peer, new Set(missing));
     return { ...counted, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
+  }
+
+  /** Null if the computers that are online have enough space for all copies. */
+  async shortfall(): Promise<ShortfallJson | null> {
+    await this.#options.copies.space.update();
+    return this.#shortfall;
+  }
+
+  get #shortfall(): ShortfallJson | null {
+    const { copies, nameOf } = this.#options;
+    const { shortfall } = copies.space;
+    return shortfall ? { ...shortfall, computers: shortfall.computers.map((each) => ({ ...each, name: nameOf(each.id) })) } : null;
   }
 
   /** Pinned songs in order of title. */
@@ -110,6 +127,7 @@ export class CopiesApi {
 const toJson = (wanted: number, { songs, toDo, missing, machines: held }: Counted): NonNullable<StatusJson['copies']> => ({
   wanted,
   songs: Object.fromEntries([...songs].sort(([a], [b]) => a - b).map(([machines, count]) => [String(machines), count])),
+  protected: [...songs].reduce((sum, [machines, count]) => sum + (machines > 1 ? count : 0), 0),
   toDo,
   missing,
   machines: [...held].map(([id, { songs: all, only }]) => ({ id, songs: all, only })),

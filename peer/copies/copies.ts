@@ -26,11 +26,15 @@ import { type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
 import { Keeping } from './keeping.ts';
 import { Machines } from './machines.ts';
-import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
+import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
 import { MissingCompanions } from './missing-companions.ts';
 import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
+import type { Worth } from './judge.ts';
+import { Offline, type OfflineOptions } from './offline.ts';
+import { Space } from './space.ts';
+import type { Trash } from './trash.ts';
 
 export interface CopiesOptions {
   readonly self: PeerId;
@@ -49,7 +53,13 @@ export interface CopiesOptions {
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
   readonly isHere: (peer: PeerId) => boolean;
-  readonly plays: () => ReadonlyMap<SongId, number>;
+  /** The weight of each song that anyone has liked, listed or played. */
+  readonly favourites: () => ReadonlyMap<SongId, number>;
+  readonly trash: Pick<Trash, 'worthOf'>;
+  readonly contentsOf: OfflineOptions['contentsOf'];
+  /** Whether this computer keeps a copy of every song. */
+  readonly isFullCopy: () => boolean;
+  readonly onRoomChange: () => void;
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
   readonly writeForUser: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** A call to the service of the role `music`. */
@@ -79,6 +89,8 @@ export class Copies {
   readonly machines: Machines;
   readonly keeping: Keeping;
   readonly pins: Pins;
+  readonly offline: Offline;
+  readonly space: Space;
   readonly #options: CopiesOptions;
   readonly #copying: Copying;
   readonly #missingCompanions: MissingCompanions;
@@ -95,7 +107,7 @@ export class Copies {
 
   constructor(options: CopiesOptions) {
     this.#options = options;
-    const { self, clock, log, catalog, cache, sources, payloads, edges, companions, living, plays, ask, callService, holdsRole, trouble } = options;
+    const { self, clock, log, catalog, cache, sources, payloads, edges, companions, living, favourites, ask, callService, holdsRole, trouble } = options;
     const wanted = (): number => this.#wanted;
     this.machines = new Machines({
       self,
@@ -112,12 +124,14 @@ export class Copies {
       catalog,
       machines,
       wanted,
+      deletedWorth: (payload) => options.trash.worthOf(payload),
       onFound: (payload) => this.#mending.surround(payload),
       onRead: (song, payload) => this.#missingCompanions.look(song, payload),
       trouble: trouble('cannot look up which other computers have the cached songs'),
     });
     this.#missingCompanions = new MissingCompanions({
       cache,
+      edges,
       companions,
       sources,
       isHere: options.isHere,
@@ -134,6 +148,7 @@ export class Copies {
       companions,
       songOf: (payload) => this.keeping.songOf(payload),
       note: (song) => this.keeping.note(song),
+      isFavourite: (song) => favourites().has(song),
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
     });
     this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping });
@@ -145,7 +160,7 @@ export class Copies {
       machines,
       living,
       wanted,
-      plays,
+      plays: favourites,
       room: () => this.#roomFor(self, this.#options.folderMissing()),
       copy: (request) => this.#take(request, self),
       ask,
@@ -153,7 +168,23 @@ export class Copies {
       token: () => (holdsRole() ? this.#token : undefined),
       trouble: trouble('cannot update copies'),
     });
-    this.#survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying });
+    this.#survey = new Survey({ catalog, machines, wanted, staying: () => this.#staying.length });
+    this.offline = new Offline({
+      ...options,
+      store: options.pinStore,
+      machines,
+      copying: this.#copying,
+      isPinned: (payload) => this.pins.has(payload),
+      onError: this.#missingTrouble,
+    });
+    this.space = new Space({
+      clock,
+      catalog,
+      machines,
+      wanted,
+      staying: () => this.#staying,
+      roomOf: async (peer) => (peer === self ? this.#roomFor(self, undefined) : roomOf(peer, { ask })),
+    });
   }
 
   start(): void {
@@ -182,7 +213,8 @@ export class Copies {
     this.#readSetting();
     this.machines.start();
     this.keeping.load();
-    void this.keeping.settled().then(() => this.#stopped || cache.judgeWith((payload) => (this.pins.has(payload) ? 'last' : this.keeping.judge(payload))));
+    const pinsKnown = this.offline.update().catch(this.#missingTrouble);
+    void Promise.all([this.keeping.settled(), pinsKnown]).then(() => this.#stopped || cache.judgeWith(this.#judge));
     catalog.loaded.then(() => this.#mending.seek(() => true)).catch(() => undefined);
   }
 
@@ -191,7 +223,7 @@ export class Copies {
     for (const end of this.#endings) end();
     this.machines.stop();
     this.#mending.stop();
-    await Promise.all([this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
+    await Promise.all([this.offline.stop(), this.#director.stop(), this.#copying.stop(), this.#missingCompanions.stop()]);
     await this.keeping.settled();
   }
 
@@ -199,8 +231,27 @@ export class Copies {
     return new Map<string, Handler>([
       [ROOM_METHOD, async (_params, { peer }) => ({ kind: 'value', value: encodeRoom(this.#roomFor(peer, await this.#missingFor(peer))) })],
       [COPY_METHOD, async (params, { peer }) => ({ kind: 'value', value: encodeRefused(await this.#take(parseCopyParams(params), peer)) })],
+      [
+        MORE_ROOM_METHOD,
+        async () => {
+          this.#roomChanged();
+          return { kind: 'value', value: null };
+        },
+      ],
     ]);
   }
+
+  readonly #judge = (payload: PayloadId): Worth => {
+    const { favourites, isFullCopy, self, catalog } = this.#options;
+    const song = this.keeping.songOf(payload);
+    if (this.pins.has(payload) || this.offline.keeps(song)) return 'last';
+    const worth = this.keeping.judge(payload);
+    if (worth === 'wanted') return favourites().has(song) ? 'wanted' : 'ordinary';
+    if (worth !== 'free' || !isFullCopy()) return worth;
+    // A full copy on a disk that is too small would otherwise replace its songs with each other for ever.
+    const entry = catalog.current?.entry(song);
+    return entry?.exists && entry.holders.copiers.includes(self) && !entry.is('own') ? 'ordinary' : 'free';
+  };
 
   // --- what happens
 
@@ -209,6 +260,26 @@ export class Copies {
     this.keeping.refresh(changed);
     this.pins.refresh(changed).catch(this.#missingTrouble);
     if (changed.some(({ key }) => key === COPIES_SETTING)) this.#readSetting();
+  }
+
+  /** @param areFavouritesChanged whether songs may have to be protected in another order */
+  userDataChanged({ areFavouritesChanged }: { readonly areFavouritesChanged: boolean }): void {
+    this.offline.changed();
+    if (areFavouritesChanged) this.#director.changed();
+  }
+
+  /** The cache has a new limit. The computer that plans the copies would otherwise take minutes to notice. */
+  resized(): void {
+    const { living, ask } = this.#options;
+    this.#roomChanged();
+    for (const peer of living()) ask(peer, MORE_ROOM_METHOD, []).catch(() => undefined);
+  }
+
+  #roomChanged(): void {
+    this.space.invalidate();
+    this.#director.forgetRefusals();
+    this.#options.onRoomChange();
+    this.#changed();
   }
 
   /** Everything that is replicated is another network's. */
@@ -252,10 +323,12 @@ export class Copies {
 
   #membersChanged(): void {
     this.keeping.judgeAnew();
+    this.space.invalidate();
     this.#changed();
   }
 
   #changed(): void {
+    this.offline.changed();
     this.#director.changed();
   }
 
@@ -296,8 +369,18 @@ export class Copies {
     // what was dropped for want of that knowledge is said when nothing is left to be written
     const said = this.machines.leaves(asker) && !this.machines.leaves(self) && !ownRegisters.leaving && ownRegisters.isSettled;
     const promised = jobs.reduce((sum, { payload, bytes }) => sum + (cache.has(payload) ? 0 : bytes), 0);
+    const available = (bytes: number): number => (ownRegisters.leaving || busy ? 0 : Math.max(0, bytes - promised));
+    const spareBytes = cache.roomFor();
+    // These songs have their space already, but still count as lacking.
+    const reserved = jobs.reduce((sum, { bytes }) => sum + bytes, 0) - promised;
     return {
-      roomBytes: ownRegisters.leaving || busy ? 0 : Math.max(0, cache.roomFor() - promised),
+      roomBytes: available(spareBytes),
+      space: {
+        spareBytes: spareBytes + reserved,
+        favouriteBytes: available(cache.roomFor('ordinary')),
+        limitBytes: cache.bytesMax,
+        diskFreeBytes: cache.diskFreeBytes,
+      },
       // of the program and not of a network: it says how long this machine tends to be on
       uptimeMs: process.uptime() * 1_000,
       // what waits here while music plays for hours is for others to fetch
@@ -393,8 +476,9 @@ export class Copies {
     return { leaving: this.#options.ownRegisters.leaving, ...(await lookAtDeparture({ ...this.#options, machines, survey: this.#survey })) };
   }
 
-  get #staying(): number {
-    const others = [...this.#options.living()].filter((peer) => !this.machines.leaves(peer)).length;
-    return others + (this.#options.ownRegisters.leaving ? 0 : 1);
+  get #staying(): readonly PeerId[] {
+    const { self, living, ownRegisters } = this.#options;
+    const others = [...living()].filter((peer) => !this.machines.leaves(peer));
+    return ownRegisters.leaving ? others : [self, ...others];
   }
 }

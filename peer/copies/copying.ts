@@ -32,6 +32,7 @@ export interface CopyingOptions {
   readonly companions: Pick<CompanionReader, 'bring'>;
   readonly songOf: (payload: PayloadId) => SongId;
   readonly note: (song: Song) => void;
+  readonly isFavourite: (song: SongId) => boolean;
   readonly onGaveUp: (job: Job, why: string) => void;
 }
 
@@ -98,6 +99,11 @@ export class Copying {
     return this.#driver.state.slots;
   }
 
+  /** Whether it is being fetched or is queued. */
+  has(payload: PayloadId): boolean {
+    return this.#driver.state.has(payload);
+  }
+
   /** Is it under way, and was not tried in vain? */
   comes(payload: PayloadId): boolean {
     return this.#driver.state.has(payload) && !this.#driver.state.waits(payload);
@@ -149,7 +155,7 @@ export class Copying {
   }
 
   async #bring(job: Job, signal: AbortSignal): Promise<void> {
-    const { self, cache, catalog, sources, payloads, edges, companions, songOf, note } = this.#options;
+    const { self, cache, catalog, sources, payloads, edges, companions, songOf, note, isFavourite } = this.#options;
     const { payload } = job;
     const song = await catalog.encoding(job.song ?? songOf(payload));
     if (!song) throw new PeerError('NOT_FOUND', 'no computer has this song any more');
@@ -162,13 +168,14 @@ export class Copying {
     const holders = [...song.files.filter((one) => one.description.payload === payload).flatMap(({ providers }) => providers), ...(song.copies.get(payload) ?? []).map(({ peer }) => peer)];
     if (!holders.some((peer) => sources.reaches(peer))) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
     if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
-    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor()) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
+    const evict = job.why === 'pin' ? 'wanted' : isFavourite(song.id) ? 'ordinary' : 'trash';
+    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor(evict)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
     note(song);
     const release = sources.want(song);
     // whole, it is not to go before it has what surrounds it
     const letGo = cache.hold(payload);
     try {
-      const whole = cache.complete(payload) || (await payloads.fill({ payload, payloadBytes: description.payloadBytes, isCopy: true, evict: job.why === 'pin' ? 'wanted' : 'free', signal }));
+      const whole = cache.complete(payload) || (await payloads.fill({ payload, payloadBytes: description.payloadBytes, isCopy: true, evict, signal }));
       if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
       if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the cache is full');
       if (cache.filesOf(payload).includes(description.file)) return;

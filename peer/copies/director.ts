@@ -34,6 +34,7 @@ export interface DirectorOptions {
   readonly living: () => Iterable<PeerId>;
   /** Machines for each song. */
   readonly wanted: () => number;
+  /** The weight of each favourite; see favourites.ts. */
   readonly plays: () => ReadonlyMap<SongId, number>;
   /** Of this machine, as others tell theirs. */
   readonly room: () => Room;
@@ -55,6 +56,9 @@ interface Candidate extends Lacking {
   readonly song: SongId;
   readonly file: FileId;
 }
+
+const roomIn = ({ roomBytes, space }: Room, isFavourite: boolean): number =>
+  isFavourite && space ? space.favouriteBytes : roomBytes;
 
 export class Director {
   readonly #options: DirectorOptions;
@@ -84,6 +88,10 @@ export class Director {
   /** Songs, copies, machines or the setting are others than before. Plays only decide what goes first. */
   changed(): void {
     this.#driver.feed({ kind: 'changed' });
+  }
+
+  forgetRefusals(): void {
+    this.#refused.clear();
   }
 
   /** Resolves when nothing is read any more; what machines were asked for nobody waits for. */
@@ -207,7 +215,7 @@ export class Director {
     const leaving = counted.length === 0;
     const bytes = sizeOf(description);
     for (const [place, target] of targets.entries()) {
-      const takes = target.roomBytes >= bytes && (leaving || target.slots > 0);
+      const takes = roomIn(target, plays.has(song.id)) >= bytes && (leaving || target.slots > 0);
       if (!takes || this.#refused.has(`${target.peer}${song.id}`)) except.add(place);
     }
     if (except.size >= targets.length) return 'blocked';
@@ -215,12 +223,15 @@ export class Director {
   }
 
   /** @returns whether any was taken, or may be the next time */
-  async #give(candidates: readonly Candidate[], targets: readonly Asked[]): Promise<boolean> {
+  async #give(all: readonly Candidate[], targets: readonly Asked[]): Promise<boolean> {
     const { wanted, place } = this.#options;
+    // Favourites that fit nowhere else get a round of their own, in which they may replace ordinary copies.
+    const displacing = all.filter(({ bytes, except }) => targets.every(({ roomBytes }, i) => except.includes(i) || roomBytes < bytes));
+    const candidates = displacing.length > 0 ? displacing : all;
     const placed = check.list(
       await place([
         Math.max(1, wanted()),
-        targets.map((target) => [target.roomBytes, target.uptimeMs, target.slots]),
+        targets.map((target) => [roomIn(target, displacing.length > 0), target.uptimeMs, target.slots]),
         candidates.map(({ bytes, plays, machines, leaving, except }) => [bytes, plays, machines, leaving, except]),
       ]),
     );

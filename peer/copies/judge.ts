@@ -7,7 +7,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Judge } from '../../storage/cache/songs.ts';
 import type { Holders } from '../../storage/library/song-view.ts';
 
-/** What may be dropped: `free` first, then `wanted` if that is not enough, `last` never. */
+/** A class of EVICTION_ORDER, or `last` for a song that is never evicted. */
 export type Worth = ReturnType<Judge>;
 
 export interface Judged extends Holders {

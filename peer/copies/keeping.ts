@@ -33,6 +33,8 @@ export interface KeepingOptions {
   /** Machines for each song. */
   readonly wanted: () => number;
   readonly clock: Pick<Clock, 'now'>;
+  /** The worth of a payload whose song was deleted; undefined for any other. */
+  readonly deletedWorth: (payload: PayloadId) => Worth | undefined;
   /** It is known now which song this is a part of, and was not when it came. */
   readonly onFound: (payload: PayloadId) => void;
   /** The catalog says this now of what is cached here. */
@@ -92,6 +94,8 @@ export class Keeping {
     if (!this.#loaded || this.#stale.has(payload)) return complete ? 'last' : 'free';
     const kept = this.#kept.get(payload);
     if (kept) return (kept.worth ??= worthOf({ self, complete, owners: kept.owners, copiers: kept.copiers, stays: machines.stays, wanted: wanted() }));
+    const deleted = this.#options.deletedWorth(payload);
+    if (deleted) return complete ? deleted : 'free';
     // what nobody knows as part of a song, nobody can play
     const since = this.#unknown.get(payload);
     if (since !== undefined) return complete && clock.now() - since < UNKNOWN_MS ? 'last' : 'free';

@@ -1,9 +1,11 @@
 // What the holder of the role `music` and the machines say to each other about copies. Nothing of it is kept by the holder: what is
 // under way each machine knows itself, and the next holder asks as this one did.
 //
-//     room   []                                           [room bytes, uptime ms, [payload, …], busy, slots, scanning, log, missing]: what is being
+//     room   []                                           [room bytes, uptime ms, [payload, …], busy, slots, scanning, log, missing, space]: what is being
 //                                                             fetched, or waits for it; busy: music is read there for so long that nothing is
 //                                                             taken; log: null, but where the asker leaves, that is known there, and no music folder is missing
+//                                                             space: [spare, for favourites, limit, free on disk], in bytes
+//     more-room   []                                      null: the sender's cache has grown
 //     copy   [term, coordinator, number, [[song, file], …]]   [[place, …], [place, …]]: of those in the list that are not known
 //                                                             yet or have no place in the queue, and of those that are not taken
 //
@@ -16,6 +18,7 @@ import { VECTOR_HASH_BYTES } from '../../lib/protocol/vector.ts';
 
 export const ROOM_METHOD = 'room';
 export const COPY_METHOD = 'copy';
+export const MORE_ROOM_METHOD = 'more-room';
 
 /** Told by one machine: its copies, and what people pinned there. */
 export const JOBS_TOLD_MAX = 1_024;
@@ -35,7 +38,20 @@ export interface Room {
   readonly missing: boolean | undefined;
   /** The hash of all that it has written: it stays, can read its music folders, knows that the asker leaves, and has said what it dropped before it knew. */
   readonly log: Uint8Array | undefined;
+  /** Released versions don't report this. */
+  readonly space?: CacheSpace | undefined;
 }
+
+export interface CacheSpace {
+  /** Like `roomBytes`, but regardless of queued copies and of music that is playing. */
+  readonly spareBytes: number;
+  /** Like `roomBytes`, for a favourite, which may replace the copy of an ordinary song. */
+  readonly favouriteBytes: number;
+  readonly limitBytes: number;
+  readonly diskFreeBytes: number;
+}
+
+const SPACE_FIELDS = ['spareBytes', 'favouriteBytes', 'limitBytes', 'diskFreeBytes'] as const;
 
 export interface CopyRequest {
   readonly token: FencingToken;
@@ -45,7 +61,7 @@ export interface CopyRequest {
 const checkAnswer = checker('BAD_FRAME');
 const checkParams = checker('BAD_MESSAGE');
 
-export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing }: Room): unknown => [
+export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space }: Room): unknown => [
   Math.floor(roomBytes),
   Math.floor(uptimeMs),
   payloads.slice(0, JOBS_TOLD_MAX).map(idToBytes),
@@ -54,11 +70,12 @@ export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scannin
   scanning ?? null,
   log ?? null,
   missing ?? null,
+  space ? SPACE_FIELDS.map((field) => Math.floor(Math.min(space[field], Number.MAX_SAFE_INTEGER))) : null,
 ];
 
 /** What versions of before do not say is as they mean it. @throws PeerError BAD_FRAME */
 export function decodeRoom(answer: unknown): Room {
-  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing] = checkAnswer.list(answer, 3);
+  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space] = checkAnswer.list(answer, 3);
   const told = checkAnswer.list(payloads).slice(0, JOBS_TOLD_MAX);
   return {
     roomBytes: checkAnswer.count(roomBytes),
@@ -69,7 +86,16 @@ export function decodeRoom(answer: unknown): Room {
     scanning: typeof scanning === 'boolean' ? scanning : undefined,
     log: log == null ? undefined : checkAnswer.bytes(log, { exactly: VECTOR_HASH_BYTES }),
     missing: typeof missing === 'boolean' ? missing : undefined,
+    ...(space != null && { space: decodeSpace(space) }),
   };
+}
+
+function decodeSpace(value: unknown): CacheSpace {
+  const [spareBytes = 0, favouriteBytes = 0, limitBytes = 0, diskFreeBytes = 0] = checkAnswer
+    .list(value, SPACE_FIELDS.length)
+    .slice(0, SPACE_FIELDS.length)
+    .map((bytes) => checkAnswer.count(bytes));
+  return { spareBytes, favouriteBytes, limitBytes, diskFreeBytes };
 }
 
 export const copyParams = ({ token: { term, coordinator, number }, songs }: CopyRequest): unknown => [

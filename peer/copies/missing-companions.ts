@@ -1,13 +1,17 @@
-// Covers and lyrics that belong to copied songs and are not here. Their machine was away when the song was copied, or
-// somebody laid a picture beside the album since. Each is fetched when a machine is here that owns the file.
+// Completes copied songs with what is needed to restore all their files: covers and lyrics that were unavailable or
+// were added later, and the tags of further files with the same audio. Each is fetched when an owner is online.
 import { LRUCache } from 'lru-cache';
 import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
-import { HEALS_QUEUED_MAX } from '../../lib/limits.ts';
+import { COPY_FILES_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { Sources } from '../sharing/sources.ts';
+import type { EdgeReader } from '../sharing/edge-reader.ts';
+
+/** The tags of further files are only kept while there is plenty of room, because songs matter more. */
+const SPARE_ROOM_FACTOR = 4;
 
 interface Missing {
   readonly song: Song;
@@ -19,7 +23,8 @@ interface Missing {
 }
 
 export interface MissingCompanionsOptions {
-  readonly cache: Pick<ChunkCache, 'filesOf'>;
+  readonly cache: Pick<ChunkCache, 'filesOf' | 'keepEdges' | 'roomFor'>;
+  readonly edges: Pick<EdgeReader, 'read'>;
   readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
   readonly isHere: (peer: PeerId) => boolean;
@@ -68,10 +73,11 @@ export class MissingCompanions {
     return owners.some((peer) => isHere(peer) && sources.reaches(peer));
   }
 
-  /** Is this file copied, without all that belongs to it? */
+  /** Whether the audio of this file is copied, but not everything else that belongs to it. */
   #lacks(file: FileDescription): boolean {
     const { cache, companions } = this.#options;
-    return cache.filesOf(file.payload).includes(file.file) && companions.lacks(file);
+    const copied = cache.filesOf(file.payload);
+    return copied.includes(file.file) ? companions.lacks(file) : copied.length > 0 && copied.length < COPY_FILES_MAX;
   }
 
   #begin(): void {
@@ -90,13 +96,24 @@ export class MissingCompanions {
   }
 
   async #fetch({ song, file }: Missing): Promise<void> {
-    const { companions, sources } = this.#options;
+    const { sources } = this.#options;
     if (this.#lacks(file)) {
       const letGo = sources.want(song);
-      await companions.bring(file, this.#stop.signal).finally(letGo);
+      await this.#bring(file).finally(letGo);
     }
     // The album may have got another picture meanwhile.
     const latest = this.#missing.peek(file.file);
     if (latest !== undefined && !this.#lacks(latest.file)) this.#missing.delete(file.file);
+  }
+
+  async #bring(file: FileDescription): Promise<void> {
+    const { cache, companions, edges } = this.#options;
+    const { signal } = this.#stop;
+    await companions.bring(file, signal);
+    const hasRoom = cache.roomFor('free') >= SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes);
+    if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;
+    const read = Promise.all([edges.read(file, 'prefix', signal), edges.read(file, 'suffix', signal)]);
+    const [prefix, suffix] = await read.catch(() => []);
+    if (prefix && suffix) await cache.keepEdges(file.payload, file.file, { prefix, suffix });
   }
 }

@@ -31,13 +31,24 @@ import { exposureOf } from './networks/exposure.ts';
 import type { Belongings } from './networks/migration.ts';
 import type { Session } from './session.ts';
 import { statusOf } from './status.ts';
+import type { ComputerJson } from '../../lib/api/machines.ts';
+import type { Log } from '../../lib/log.ts';
+import { writeFailureOf } from '../../storage/database.ts';
+import { massDeletionIn } from '../copies/trash.ts';
+import { Backups } from '../recovery/backup/backups.ts';
+import { Restore } from '../recovery/restore.ts';
+import type { CacheLocation } from './cache-location.ts';
+import { computersOf } from './computers.ts';
+import { StorageSettings } from './storage-settings.ts';
 
 export interface CoreOptions {
   readonly name: string;
   /** Music folders. */
   readonly folders: readonly string[];
   readonly clock: Clock;
-  readonly machine: Pick<Machine, 'settings' | 'known' | 'former'>;
+  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former'>;
+  readonly cacheLocation: CacheLocation;
+  readonly log: Log;
   readonly music: OwnMusic;
   readonly belongings: Belongings;
   readonly current: CurrentNetwork;
@@ -58,13 +69,16 @@ export class Core {
   readonly lans: TrustedLans;
   /** Playlist files, such as M3U. */
   readonly playlistFiles: PlaylistFiles;
+  readonly restore: Restore;
+  readonly backups: Backups;
+  readonly storage: StorageSettings;
   readonly #options: CoreOptions;
   readonly #startedAt: Millis;
   readonly #listeners = new Set<(event: ApiEvent) => void>();
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { name, folders, clock, machine, music, belongings, current, lans } = options;
+    const { name, folders, clock, machine, music, belongings, current, lans, log } = options;
     const session = this.session;
     const nameOf = this.nameOf;
     this.name = name;
@@ -103,6 +117,21 @@ export class Core {
       files: music.files,
       catalog: async () => (await session()).catalog,
     });
+    this.restore = new Restore({ session, musicFolders: folders, nameOf, rescan: () => music.rescan() });
+    this.backups = new Backups({
+      data: music.caches.data,
+      clock,
+      log,
+      session,
+      match: (entries) => this.playlistFiles.match(entries),
+    });
+    this.storage = new StorageSettings({
+      location: options.cacheLocation,
+      settings: machine.settings,
+      current,
+      log,
+      onChange: () => this.emit('cache'),
+    });
   }
 
   /** The current session. Waits if it is still starting. */
@@ -126,6 +155,10 @@ export class Core {
   /** Playback statistics since the start. */
   get stats(): ExchangeStats {
     return this.#options.music.stats;
+  }
+
+  get folders(): readonly string[] {
+    return this.#options.folders;
   }
 
   /** Files here that cannot be shared, and why. */
@@ -168,16 +201,21 @@ export class Core {
 
   /** @param options.copies whether to wait briefly for a busy catalog before counting copies. Default: true. */
   async status({ copies } = { copies: true }): Promise<StatusJson> {
-    const { clock, current, music } = this.#options;
+    const { clock, current, machine, music } = this.#options;
     const session = await this.session();
     const [appPassword = null] = await this.appPasswords();
+    const counted = await session.copies.counted({ counting: copies });
+    const deleted = session.music.trash.songs;
+    const failure = writeFailureOf(machine.database);
     return statusOf(session, {
       self: { id: this.id, name: this.name },
       uptimeMs: clock.now() - this.#startedAt,
       key: current.key,
       appPassword,
       exposure: exposureOf(session, this.lans),
-      copies: await session.copies.counted({ counting: copies }),
+      copies: counted,
+      trash: { songs: deleted.length, massDeletion: massDeletionIn(deleted, clock.wall()) ?? null },
+      disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
       music,
       nameOf: this.nameOf,
     });
@@ -187,6 +225,10 @@ export class Core {
   async roles(): Promise<readonly RoleJson[]> {
     const { duties, neighbours } = await this.session();
     return rolesShown(duties, { gatewayName: neighbours.names.gatewayNameHeard, nameOf: this.nameOf });
+  }
+
+  async computers(): Promise<readonly ComputerJson[]> {
+    return computersOf(await this.session(), this.nameOf);
   }
 
   /** @throws PeerError BAD_USAGE, NOT_FOUND */

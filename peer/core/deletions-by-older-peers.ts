@@ -1,5 +1,5 @@
 // Released versions leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
-// A computer that sees such a deletion writes the record on their behalf.
+// They leave none of a deleted playlist either. A computer that sees such a deletion writes the record on their behalf.
 import type { PeerId } from '../../lib/ids.ts';
 import { GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
@@ -7,6 +7,9 @@ import type { Clock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { recordOf } from '../replication/deletion-records.ts';
 import type { Replica } from '../replication/replica.ts';
+import { parseDeletionKey } from '../user-data/playlists/deleted.ts';
+import { parsePlaylistKey } from '../user-data/playlists/playlist-records.ts';
+import type { People } from '../user-data/user-data.ts';
 
 export interface DeletionWatcher {
   readonly self: PeerId;
@@ -31,5 +34,22 @@ export async function recordDeletions(
     const value = library.entry(song) ? undefined : recordOf(key, description, clock.wall());
     return value ? [{ key: key + GONE_SUFFIX, value }] : [];
   });
+  if (records.length > 0) await replica.write(records);
+}
+
+/** Call this before the user data was told about the changes, while it still has the playlists. */
+export async function recordDeletedPlaylists(
+  changed: readonly Operation[],
+  {
+    people,
+    replica,
+  }: { readonly people: Pick<People, 'playlists'>; readonly replica: Pick<Replica, 'self' | 'write'> },
+): Promise<void> {
+  const deleted = changed.flatMap(
+    ({ origin, key, value }) => (value === null && origin !== replica.self ? parsePlaylistKey(key) : undefined) ?? [],
+  );
+  if (deleted.length === 0) return;
+  const recorded = new Set(changed.map(({ key }) => parseDeletionKey(key)?.playlist));
+  const records = deleted.flatMap((id) => (recorded.has(id) ? [] : people.playlists.recordsFor(id)));
   if (records.length > 0) await replica.write(records);
 }

@@ -1,6 +1,6 @@
 // The event log as the web address serves it: read in pages, and followed.
 import { type EventJson, type LogJson, PEER_FIELDS } from '../../lib/api/log.ts';
-import type { PeerId } from '../../lib/ids.ts';
+import type { PeerId, PlaylistId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { isEvent, isUserData, kindOf } from '../../lib/protocol/kinds.ts';
 import { compareStamps, type Operation, type Stamp } from '../../lib/protocol/operation.ts';
@@ -36,12 +36,17 @@ export interface LogFollower {
   over(): void;
 }
 
+type Playlists = Pick<People['playlists'], 'deleted'>;
+
 /** The part of a session that is needed here. */
 export interface LoggingSession {
   readonly eventLog: EventLog;
   /** Events up to this time are settled. */
   readonly settledTime: Lamport;
-  readonly people: Pick<People, 'settled'> & { readonly plays: Pick<People['plays'], 'isCleared'> };
+  readonly people: Pick<People, 'settled'> & {
+    readonly plays: Pick<People['plays'], 'isCleared'>;
+    readonly playlists: Playlists;
+  };
 }
 
 export interface EventLogApiOptions {
@@ -66,9 +71,9 @@ export class EventLogApi {
     const told = (events: readonly Operation[]): EventJson[] =>
       events
         .filter((event) => !people.plays.isCleared(event) && (shows?.(factsOf(event)) ?? true))
-        .map((event) => this.#toJson(event, settled));
+        .map((event) => withDeletion(this.#toJson(event, settled), people.playlists));
     if (query.kind === 'last') {
-      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}, shows) });
+      const { events, end } = await eventLog.before(query.before ?? null, { limit: query.count, filter: filterOf(query.only ?? {}, people.playlists, shows) });
       const next = events[0] ? stampToText(events[0]) : null;
       return { events: told(events).reverse(), next, settled, previous: end && stampToText(end) };
     }
@@ -119,7 +124,18 @@ function factsOf(operation: Pick<Operation, 'key' | 'value'>): EventFacts {
   return profile === undefined ? facts : { ...facts, profile };
 }
 
-function filterOf({ kinds, profile, peer }: LogChoice, shows?: (event: EventFacts) => boolean): EventFilter | undefined {
+/** The deletion of a playlist has no value of its own. This adds its name, and who deleted it when. */
+export function withDeletion<Event extends Pick<EventFacts, 'kind' | 'at'> & Readonly<Record<string, unknown>>>(
+  event: Event,
+  playlists: Playlists,
+): Event {
+  const playlist = event.kind === 'playlist' && event['deleted'] ? playlists.deleted(event['playlist'] as PlaylistId) : undefined;
+  if (!playlist) return event;
+  const { at, by } = playlist.deletion;
+  return { ...event, playlistName: playlist.name, at: new Date(at).toJSON(), ...(by && { profile: by }) };
+}
+
+function filterOf({ kinds, profile, peer }: LogChoice, playlists: Playlists, shows?: (event: EventFacts) => boolean): EventFilter | undefined {
   if (kinds === undefined && profile === undefined && peer === undefined && shows === undefined) return undefined;
   const isOf = (facts: EventFacts): boolean => profile === undefined || facts['profile'] === profile;
   return {
@@ -132,7 +148,7 @@ function filterOf({ kinds, profile, peer }: LogChoice, shows?: (event: EventFact
       return parts['profile'] === undefined || isOf(parts);
     },
     has(event) {
-      const facts = factsOf(event);
+      const facts = withDeletion(factsOf(event), playlists);
       if (shows?.(facts) === false) return false;
       return isOf(facts) && (peer === undefined || event.origin === peer || PEER_FIELDS.some((field) => facts[field] === peer));
     },

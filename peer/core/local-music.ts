@@ -19,14 +19,14 @@ import { PlaybackGuard } from '../streaming/playback-guard.ts';
 import { Sample } from '../streaming/sample.ts';
 import type { Session } from './session.ts';
 import { ExchangeStats } from '../sharing/exchange-stats.ts';
+import type { CacheLocation } from './cache-location.ts';
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];
   /** Data folder of this machine. */
   readonly data: string;
   readonly database: Database;
-  /** Bound of the caches of all networks. */
-  readonly cacheBytes: number;
+  readonly cacheLocation: Pick<CacheLocation, 'bytesMax' | 'folder' | 'isFullCopy'>;
   /** Code page of old tags, where their folder does not show it. */
   readonly tagEncoding: CodePage | undefined;
   /** Whether online-only files are read, which downloads them. */
@@ -61,12 +61,23 @@ export class OwnMusic implements MachineMusic {
 
   constructor(options: OwnMusicOptions) {
     this.#options = options;
-    const { folders, data, database, cacheBytes, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
+    const { folders, data, database, cacheLocation, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
     this.graceMs = options.graceMs;
     this.files = new FileStore(database);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
-    this.caches = { data, bytesMax: cacheBytes, database, files: this.#openFiles, log };
+    this.caches = {
+      data,
+      get folder() {
+        return cacheLocation.folder;
+      },
+      get bytesMax() {
+        return cacheLocation.bytesMax;
+      },
+      database,
+      files: this.#openFiles,
+      log,
+    };
     this.#scanner = new Scanner({
       folders,
       files: this.files,
@@ -120,6 +131,12 @@ export class OwnMusic implements MachineMusic {
     return [...this.#scanner.folderProblems, ...this.#scanner.problems()];
   }
 
+  /** Looks for changes in the music folders now. */
+  rescan(): void {
+    if (this.#scanned) this.#scanner.rescan().catch((error: unknown) => this.#cannotRead(error));
+  }
+
+  readonly isFullCopy = (): boolean => this.#options.cacheLocation.isFullCopy;
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();

@@ -41,6 +41,12 @@ import { Transcoder } from '../streaming/transcoding/transcoder.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { People } from '../user-data/user-data.ts';
+import { contentsOf } from '../copies/collections.ts';
+import { changesFavourites, Favourites } from '../copies/favourites.ts';
+import { Trash } from '../copies/trash.ts';
+import type { Readers } from '../recovery/restore-job.ts';
+import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
 
 /** Of files whose tags are read for a picture. Players need what they read for longer, so it is kept apart. */
 const PICTURE_EDGES_BYTES = 1024 * 1024;
@@ -50,6 +56,8 @@ export interface MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
   readonly caches: NetworkCacheOptions;
+  /** Whether this machine keeps a copy of every song. */
+  readonly isFullCopy: () => boolean;
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;
   /** What goes to others now. */
@@ -75,16 +83,20 @@ export interface MusicOptions {
   readonly store: OperationStore;
   readonly catalog: Catalog;
   readonly people: People;
+  readonly smartLists: SmartLists;
   readonly paths: Pick<Paths, 'chunkLink' | 'sync'>;
   readonly duties: Pick<Duties, 'call' | 'holds' | 'holder' | 'admit'>;
   /** Others of this network that are here. */
   readonly network: Pick<OtherNetworks, 'living' | 'lives'>;
+  /** Called when the trash was emptied, or the cache of any machine was resized. */
+  readonly onCacheChange: () => void;
   readonly trouble: (what: string) => (error: unknown) => void;
 }
 
 export class Music {
   readonly ownRegisters: OwnRegisters;
   readonly copies: Copies;
+  readonly trash: Trash;
   readonly pictures: Pictures;
   readonly transcoder: Transcoder;
   readonly #companions: CompanionReader;
@@ -96,6 +108,7 @@ export class Music {
   readonly #encodings: ChosenEncodings;
   readonly #cueTracks: CueTracks;
   readonly #prefetch: Prefetch;
+  readonly #favourites: Favourites;
   readonly #endings: (() => void)[] = [];
 
   constructor(options: MusicOptions) {
@@ -148,6 +161,16 @@ export class Music {
       tags: new TagReader({ edges: new EdgeReader({ ...from, onLiar: (peer, file) => lied({ peer, file }), keptBytes: PICTURE_EDGES_BYTES }), payloads: this.#payloads }),
       chosen: (id) => people.corrections.cover(id),
     });
+    this.trash = new Trash({
+      clock,
+      store,
+      catalog,
+      cache: chunks,
+      write: (changes) => replica.writeForUser(changes),
+      onEmptied: options.onCacheChange,
+      onError: trouble('cannot empty the trash'),
+    });
+    this.#favourites = new Favourites({ clock, catalog, people });
     this.copies = new Copies({
       self,
       clock,
@@ -163,7 +186,14 @@ export class Music {
       companions: this.#companions,
       living: () => network.living(),
       isHere: (peer) => network.lives(peer),
-      plays: () => people.plays.ofAll(),
+      favourites: () => this.#favourites.weights,
+      trash: this.trash,
+      contentsOf: async (collection) => {
+        await people.settled();
+        return contentsOf(collection, { ...options, library: await catalog.library() });
+      },
+      isFullCopy: machine.isFullCopy,
+      onRoomChange: options.onCacheChange,
       ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
       writeForUser: (changes) => replica.writeForUser(changes),
       callService: (method, params) => duties.call('music', method, params),
@@ -229,8 +259,10 @@ export class Music {
     const { machine: { guard }, catalog, trouble } = this.#options;
     this.#endings.push(
       catalog.onChange(() => void this.#sources.refresh().catch(trouble('cannot look up which computers have the song being played'))),
+      catalog.onChange(() => this.trash.catalogChanged()),
       guard.onChange((playing) => this.copies.playing(playing)),
     );
+    this.trash.load();
     this.copies.start();
   }
 
@@ -242,6 +274,7 @@ export class Music {
     this.#prefetch.stop();
     this.#payloads.close();
     await this.copies.stop();
+    await this.trash.settled();
   }
 
   /** After everything that writes has ended. */
@@ -250,6 +283,31 @@ export class Music {
   }
 
   // --- what happens around it
+
+  /** Registers have changed. Call this after the catalog and the user data were told. */
+  refresh(changed: readonly Operation[]): void {
+    this.copies.refresh(changed);
+    this.trash.refresh(changed);
+    const areFavouritesChanged = changesFavourites(changed);
+    void this.#options.people.settled().then(() => {
+      if (areFavouritesChanged) this.#favourites.invalidate();
+      this.copies.userDataChanged({ areFavouritesChanged });
+    });
+  }
+
+  /** Everything that is replicated is another network's. */
+  dropped(): void {
+    this.copies.dropped();
+    this.trash.load();
+    this.#favourites.invalidate();
+  }
+
+  /** The machine has a new limit for its cache. */
+  async resizeCache(): Promise<void> {
+    const { cache, machine } = this.#options;
+    await cache.resize(machine.caches);
+    this.copies.resized();
+  }
 
   /** Connections came or went. */
   linksChanged(): void {
@@ -268,6 +326,15 @@ export class Music {
   }
 
   // --- what is asked of it here
+
+  /** For reading files that the library may no longer list. */
+  get readers(): Readers {
+    return { sources: this.#sources, files: this.#files, companions: this.#companions };
+  }
+
+  get cachedBytes(): number {
+    return this.#options.cache.chunks.bytes;
+  }
 
   /** @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */
   async audio(id: SongId, request: AudioRequest): Promise<AudioSource | null> {

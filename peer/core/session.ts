@@ -34,8 +34,11 @@ import { openDuties } from './open-roles.ts';
 import type { SessionOptions } from './options.ts';
 import { type NetworkStores, openNetworkStores } from './stores.ts';
 import { TableViews } from './views.ts';
-import { recordDeletions } from './deletions-by-older-peers.ts';
+import { ComputerNames } from './computer-names.ts';
+import { CopyWarnings } from './copy-warnings.ts';
+import { recordDeletedPlaylists, recordDeletions } from './deletions-by-older-peers.ts';
 import { Successions } from './successions.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
 
 export interface MemberView extends Neighbour {
   readonly inSync: boolean;
@@ -48,6 +51,7 @@ export class Session {
   readonly neighbours: Neighbourhood;
   readonly replica: Replica;
   readonly eventLog: EventLog;
+  readonly store: Pick<OperationStore, 'registers'>;
   readonly catalog: Catalog;
   readonly people: People;
   readonly smartLists: SmartLists;
@@ -62,6 +66,8 @@ export class Session {
   readonly selfCheck: SelfCheck;
   readonly #options: SessionOptions;
   readonly #successions: Successions;
+  readonly #names: ComputerNames;
+  readonly #warnings: CopyWarnings;
   readonly #views: TableViews;
   readonly #talk: NeighbourTalk;
   readonly #traffic: Traffic;
@@ -96,6 +102,7 @@ export class Session {
     this.network = network;
     this.replica = replica;
     this.eventLog = store.eventLog;
+    this.store = store;
     this.#views = new TableViews({
       self,
       dataFolder: options.music.caches.data,
@@ -198,7 +205,10 @@ export class Session {
       port: options.port,
       dutyTraffic,
       settled: this.#settled,
-      onMembers: () => options.onChange('members'),
+      onMembers: () => {
+        this.#warnings.changed();
+        options.onChange('members');
+      },
     });
     this.music = new Music({
       self,
@@ -210,6 +220,11 @@ export class Session {
       store,
       catalog: this.catalog,
       people: this.people,
+      smartLists: this.smartLists,
+      onCacheChange: () => {
+        this.#warnings.changed();
+        options.onChange('cache');
+      },
       paths: neighbours.paths,
       duties,
       network: this.otherNetworks,
@@ -222,6 +237,15 @@ export class Session {
       scanning: options.music.scanning,
       nameOf: options.nameOf,
       onChange: () => options.onChange('network'),
+    });
+    this.#names = new ComputerNames({ ...options, store, replica, lives: this.lives });
+    this.#warnings = new CopyWarnings({
+      clock,
+      log,
+      trash: this.music.trash,
+      copies: this.copies,
+      onChange: () => options.onChange('cache'),
+      onError: trouble('cannot check the copies'),
     });
     this.suggestions = new Suggestions({
       self,
@@ -255,18 +279,20 @@ export class Session {
     this.replica.listen({
       changed: (changes) => {
         const after = changes.map((change) => change.after);
+        recordDeletedPlaylists(after, this).catch(this.#trouble('cannot record a deleted playlist'));
         this.#views.refresh(after);
+        this.#names.learn(after);
         recordDeletions(changes, { ...this.#options, self, catalog: this.catalog, replica: this.replica }).catch(
           this.#trouble('cannot record deleted songs'),
         );
-        this.music.copies.refresh(after);
+        this.music.refresh(after);
         this.suggestions.refresh(after);
         this.#settled.moved();
         this.#options.onApplied(after, () => this.settledTime);
       },
       dropped: () => {
         this.#views.dropped();
-        this.music.copies.dropped();
+        this.music.dropped();
         this.suggestions.dropped();
         this.#settled.dropped();
         this.#options.onDropped();
@@ -274,6 +300,8 @@ export class Session {
     });
     this.catalog.onChange(() => {
       this.#successions.catalogChanged();
+      this.#warnings.changed();
+      if (this.catalog.counts.ownSongs > 0 && !this.#stopped) this.#names.announce().catch(this.#trouble("cannot share this computer's name"));
       this.#options.onChange('catalog');
     });
     this.#talk.follow();
@@ -304,6 +332,7 @@ export class Session {
   async stop(): Promise<void> {
     this.#stopped = true;
     this.selfCheck.stop();
+    this.#warnings.stop();
     this.#sharedTrust.stop();
     this.household.addOrigins();
     this.neighbours.rest();

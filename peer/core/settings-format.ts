@@ -29,6 +29,13 @@ export interface StartSettings {
   readonly cloudFiles?: boolean | undefined;
 }
 
+export interface CopySettings {
+  /** The folder that contains the folder of copies. Default: they are in the data folder. */
+  readonly folder?: string | undefined;
+  /** Whether this computer keeps a copy of every song. */
+  readonly full?: boolean | undefined;
+}
+
 export interface Stored {
   readonly network?: StoredNetwork;
   /** Where this machine was before. */
@@ -44,6 +51,7 @@ export interface Stored {
   /** The code page of old tags, where their folder does not show it. */
   readonly tagEncoding?: string | undefined;
   readonly start?: StartSettings;
+  readonly copies?: CopySettings;
   /** The LANs on which an open network is, or is not, open. Absent until the computer has been on one. */
   readonly lans?: readonly StoredLan[];
 }
@@ -73,6 +81,9 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['port', (value) => isCount(Number(value)) && Number(value) <= 65_535, 'a number from 0 to 65535'],
   ['tagEncoding', isText, 'a string such as "windows-1251"'],
   ['lans', listOf(isLan), 'a list such as [{ "subnet": "192.168.1.0/24", "trust": "confirmed" }]'],
+  ['copies', isObject, 'an object'],
+  ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
+  ['copies.full', isBoolean, 'true or false'],
   ['start', isObject, 'an object'],
   ['start.folders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
   ['start.realPaths', (value) => isObject(value) && Object.values(value).every(isPath), 'an object of paths'],

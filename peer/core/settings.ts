@@ -15,7 +15,7 @@ import { rename } from '../../storage/rename.ts';
 import { readPlainText } from '../../storage/scanner/tags/plain-text.ts';
 import type { StoredLan } from '../transport/trusted-lans.ts';
 import type { NetworkMove } from './networks/pending-migrations.ts';
-import { parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
+import { type CopySettings, parseSettings, type StartSettings, type Stored, type StoredNetwork } from './settings-format.ts';
 
 const IDENTITY = 'identity.pem';
 const TOKEN = 'token';
@@ -96,6 +96,14 @@ export class Settings {
 
   saveStart(start: StartSettings): Promise<void> {
     return this.#save({ start });
+  }
+
+  get copies(): CopySettings {
+    return this.#stored.copies ?? {};
+  }
+
+  saveCopies(changed: CopySettings): Promise<void> {
+    return this.#save({ copies: { ...this.copies, ...changed } });
   }
 
   get lans(): readonly StoredLan[] | undefined {

@@ -18,6 +18,8 @@ export interface StatusFacts {
   readonly appPassword: string | null;
   readonly exposure: ExposureJson;
   readonly copies: StatusJson['copies'];
+  readonly trash: StatusJson['trash'];
+  readonly disk: StatusJson['disk'];
   readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
@@ -64,6 +66,8 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     },
     sounds: session.suggestions.describedSoFar,
     copies,
+    trash: facts.trash,
+    disk: facts.disk,
     ...session.music.shown(nameOf),
     replication: {
       digest: replica.digest,

@@ -90,6 +90,7 @@ export async function metricsOf({ status, stats, version }: Measured): Promise<{
     gauge('spotify_peer_copies_songs', 'Songs by number of complete copies on online computers, at the last count', by('machines', Object.entries(copies.songs)));
     gauge('spotify_peer_copies_lacking_songs', 'Songs with fewer copies than the target even though enough computers were online, at the last count', copies.toDo);
     gauge('spotify_peer_copies_missing_songs', 'Songs with no complete copy on any online computer, at the last count', copies.missing);
+    gauge('spotify_peer_copies_shortfall_bytes', 'Space that the online computers lack for the missing copies, at the last count', copies.shortfall?.bytes ?? 0);
     gauge('spotify_peer_copies_age_seconds', 'Time since the last count of copies', (copies.ageMs ?? 0) / 1_000);
   }
   gauge('spotify_peer_replication_behind_operations', 'Changes from other computers that have not synced to this one yet', replication.behind);

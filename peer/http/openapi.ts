@@ -29,6 +29,7 @@ const SECURITY = {
   listener: LISTENER,
   member: LISTENER,
   owner: [{ token: [] }, { session: [] }],
+  machine: [{ token: [] }, { session: [] }],
 } as const;
 
 export function openapiOf(version: string): object {

@@ -15,6 +15,8 @@ export interface FileRange {
   readonly end: number;
   /** Caches only this far ahead of the reader, instead of the whole payload. */
   readonly aheadBytes?: number | undefined;
+  /** Adds nothing to the cache. */
+  readonly isUncached?: boolean;
   readonly signal?: AbortSignal;
 }
 
@@ -58,7 +60,7 @@ export class FileReader {
   }
 
   /** @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
-  async *open({ file, start, end, aheadBytes, signal }: FileRange): AsyncGenerator<Uint8Array, void, undefined> {
+  async *open({ file, start, end, aheadBytes, isUncached, signal }: FileRange): AsyncGenerator<Uint8Array, void, undefined> {
     const size = sizeOf(file);
     if (!(0 <= start && start <= end && end <= size)) throw new RangeError(`not a range of ${size} bytes: ${start} to ${end}`);
     if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
@@ -77,7 +79,7 @@ export class FileReader {
       if (start < payloadEnd && end > payloadStart) {
         const range = { start: Math.max(0, start - payloadStart), end: Math.min(file.payloadBytes, end - payloadStart) };
         const { payload, payloadBytes } = file;
-        yield* this.#payloads.open({ payload, payloadBytes, ...range, aheadBytes, signal: stop });
+        yield* this.#payloads.open({ payload, payloadBytes, ...range, aheadBytes, isUncached, signal: stop });
       }
       yield* pieces(await suffix, Math.max(0, start - payloadEnd), end - payloadEnd);
     } finally {

@@ -23,6 +23,8 @@ export interface PayloadRange {
   readonly end: number;
   /** Caches only this far ahead of the reader, because a cue track is a small part of its file. */
   readonly aheadBytes?: number | undefined;
+  /** Adds nothing to the cache, and so evicts nothing. */
+  readonly isUncached?: boolean | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -87,7 +89,7 @@ export class PayloadReader {
 
   /** @throws PeerError SONG_UNAVAILABLE after waiting for a machine that has it, CANCELLED when `signal` says so */
   async *open(range: PayloadRange): AsyncGenerator<Uint8Array, void, undefined> {
-    const { payload, payloadBytes, start, end, aheadBytes, signal } = range;
+    const { payload, payloadBytes, start, end, aheadBytes, isUncached = false, signal } = range;
     if (!(0 <= start && start <= end && end <= payloadBytes)) throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
     if (start === end) return;
     const letGo = this.#cache.hold(payload);
@@ -95,6 +97,7 @@ export class PayloadReader {
       payload,
       last: Math.ceil(end / CHUNK_BYTES) - 1,
       aheadChunks: aheadBytes === undefined ? undefined : Math.ceil(aheadBytes / CHUNK_BYTES) + 1,
+      isUncached,
       join: () => this.#join(payload, payloadBytes),
       leave: (fetch, lingers) => this.#leave(payload, fetch, { lingers }),
     });
@@ -121,7 +124,7 @@ export class PayloadReader {
   }
 
   /** Brings what is missing of a song into the cache. @returns whether all of it is on this machine now @throws PeerError TOO_LARGE */
-  async fill({ payload, payloadBytes, isCopy = false, evict = isCopy ? 'free' : 'wanted', signal }: PayloadFill): Promise<boolean> {
+  async fill({ payload, payloadBytes, isCopy = false, evict = isCopy ? 'trash' : 'wanted', signal }: PayloadFill): Promise<boolean> {
     const letGo = this.#cache.hold(payload);
     try {
       const own = await this.#local.manifestOf(payload).catch(() => null);
@@ -219,6 +222,7 @@ interface ReadingOptions {
   readonly last: number;
   /** Undefined caches the whole song. */
   readonly aheadChunks: number | undefined;
+  readonly isUncached: boolean;
   readonly join: () => Promise<SongFetch>;
   readonly leave: (fetch: SongFetch, lingers: boolean) => void;
 }
@@ -230,6 +234,7 @@ class Reading {
   readonly aheadChunks: number | undefined;
   /** May one's own disk have it? */
   isOwn = true;
+  readonly #isUncached: boolean;
   readonly #join: () => Promise<SongFetch>;
   readonly #leave: (fetch: SongFetch, lingers: boolean) => void;
   readonly #chunks = new Set<number>();
@@ -237,7 +242,8 @@ class Reading {
   #fetch: SongFetch | undefined;
   #isClosed = false;
 
-  constructor({ payload, last, aheadChunks, join, leave }: ReadingOptions) {
+  constructor({ payload, last, aheadChunks, isUncached, join, leave }: ReadingOptions) {
+    this.#isUncached = isUncached;
     this.payload = payload;
     this.last = last;
     this.aheadChunks = aheadChunks;
@@ -250,7 +256,7 @@ class Reading {
   }
 
   get isCached(): boolean {
-    return this.#fetch?.isCached !== false;
+    return !this.#isUncached && this.#fetch?.isCached !== false;
   }
 
   wants(index: number): boolean {
@@ -263,7 +269,7 @@ class Reading {
     await (this.#joining ??= this.#begin());
     if (this.#fetch === undefined || this.#isClosed) throw cancelled();
     // A song on one's own disk needs only its damaged chunks. A fill that nobody could serve goes on when somebody can.
-    if (!this.isOwn && !this.#fetch.isFilling && this.#fetch.isCached) {
+    if (!this.isOwn && !this.#fetch.isFilling && this.isCached) {
       void this.#fetch.fill(index, { chunks: this.aheadChunks });
     }
     this.#chunks.add(index);

@@ -32,6 +32,7 @@ export class Sources implements Providers {
   readonly #options: SourcesOptions;
   /** Songs that somebody listens to. */
   readonly #wanted = new Map<SongId, Wanted>();
+  readonly #given = new Set<{ readonly holders: Holders }>();
   #reads = 0;
   readonly #watchers = new Map<PayloadId | FileId, Set<() => void>>();
 
@@ -41,7 +42,7 @@ export class Sources implements Providers {
 
   holdersOf(id: PayloadId | FileId): readonly ChunkLink[] {
     const links: ChunkLink[] = [];
-    for (const { holders } of this.#wanted.values()) {
+    for (const { holders } of [...this.#wanted.values(), ...this.#given]) {
       for (const peer of holders.get(id) ?? []) {
         const link = peer === this.#options.self ? undefined : this.#options.linkTo(peer);
         if (link && !links.some((known) => known.peer === peer)) links.push(link);
@@ -84,6 +85,13 @@ export class Sources implements Providers {
     return () => void setTimeout(letGo, LINGER_MS).unref();
   }
 
+  /** Names the holders of a file that the catalog may no longer list, until the returned function is called. */
+  use(song: Pick<Song, 'files' | 'copies'>): () => void {
+    const given = { holders: holdersIn(song) };
+    this.#given.add(given);
+    return () => void this.#given.delete(given);
+  }
+
   /** The catalog has changed: who appears while a song plays may have to play it to its end. */
   async refresh(): Promise<void> {
     const failed = (await Promise.allSettled([...this.#wanted.keys()].map((id) => this.#read(id)))).find(({ status }) => status === 'rejected');
@@ -111,7 +119,7 @@ export class Sources implements Providers {
   }
 }
 
-function holdersIn({ files, copies }: Song): Holders {
+function holdersIn({ files, copies }: Pick<Song, 'files' | 'copies'>): Holders {
   const holders = new Map<PayloadId | FileId, Set<PeerId>>();
   const add = (id: PayloadId | FileId, peers: readonly PeerId[]): void => {
     const known = holders.get(id) ?? new Set();

@@ -111,7 +111,7 @@ class CorrectionsOfPeople {
   }
 
   /** All corrections, by the ids that they are stored under. */
-  all(): ReadonlyMap<SongId, ReadonlyMap<Field, CorrectionRecord>> {
+  all(): ReadonlyMap<SongId, ReadonlyMap<Field, Stamped>> {
     return this.#shown();
   }
 

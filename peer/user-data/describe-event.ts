@@ -7,7 +7,7 @@ import { isId } from '../../lib/ids.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import { tokenText } from '../../lib/protocol/roles.ts';
-import { COPIES_SETTING, decodeCopies } from '../../lib/protocol/setting.ts';
+import { COPIES_SETTING, decodeCopies, TRASH_SETTING } from '../../lib/protocol/setting.ts';
 import type { Facts, Register } from './kind.ts';
 import { REGISTERS } from './kinds.ts';
 
@@ -49,8 +49,8 @@ const OF_MACHINES: Readonly<Record<string, Described>> = {
     },
   },
   setting: {
-    parts: (key) => (key === COPIES_SETTING ? { setting: 'copies' } : undefined),
-    facts: (value) => ({ copies: decodeCopies(value) }),
+    parts: (key) => (key === COPIES_SETTING ? { setting: 'copies' } : key === TRASH_SETTING ? { setting: 'trash' } : undefined),
+    facts: (value, { setting }: { readonly setting?: string }) => (setting === 'copies' ? { copies: decodeCopies(value) } : {}),
   },
 };
 /** What a Date can hold. */

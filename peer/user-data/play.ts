@@ -234,6 +234,13 @@ class Plays {
     return times && countOf(times);
   }
 
+  /** Whether a play or skip of this recording that began at this time is recorded, or was cleared. */
+  isKnown(what: PlayOrSkip, { profile, song }: Listening, at: WallClock): boolean {
+    const stored = this.#heard()[what].get(profile);
+    const ids = this.#writer.recordings.storedIds(song);
+    return at <= this.historyOf(profile).clearedAt || ids.some((id) => stored?.get(id)?.includes(at));
+  }
+
   /** The tracks that a person played, the latest first. Other albums with the same recordings are left out. */
   recentTracks(profile: Profile): readonly SongId[] {
     const played = Array.from(this.#heard().play.get(profile) ?? [], ([song, times]) => ({ song, ...countOf(times) }));

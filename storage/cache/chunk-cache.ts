@@ -48,7 +48,6 @@ export interface CacheEvents {
 const CHUNKS_PER_HEADER = 16;
 
 export class ChunkCache {
-  readonly bytesMax: number;
   readonly #clock: Clock;
   readonly #files: CacheFiles;
   readonly #disk: DiskRoom;
@@ -63,7 +62,6 @@ export class ChunkCache {
   #closed = false;
 
   private constructor(folder: string, { bytesMax, judge = () => 'free', files, clock = systemClock, fileSystem: fs = nodeFileSystem }: CacheOptions) {
-    this.bytesMax = bytesMax;
     this.#clock = clock;
     this.#files = new CacheFiles(folder, { fs, files });
     this.#disk = new DiskRoom(folder, { fs, clock, unwritten: () => this.#songs.unwrittenBytes, tell: (error) => this.#tell('trouble', error) });
@@ -144,6 +142,22 @@ export class ChunkCache {
 
   // --- room
 
+  get bytesMax(): number {
+    return this.#songs.bytesMax;
+  }
+
+  /** Changes the limit. Pinned songs and last copies stay even if they exceed it. */
+  async resize(bytesMax: number): Promise<void> {
+    this.#songs.bytesMax = bytesMax;
+    await this.#disk.look();
+    await this.#removeExcess();
+  }
+
+  /** Free space that the cache could use if it had no limit. */
+  get diskFreeBytes(): number {
+    return Math.max(0, this.#disk.leftBytes);
+  }
+
   /** Says from now on which songs may go. Held songs stay whatever it says. */
   judgeWith(judge: Judge): void {
     this.#songs.judge = judge;
@@ -160,10 +174,10 @@ export class ChunkCache {
     return this.#disk.takes;
   }
 
-  /** Bytes that could be taken if only free songs went. */
-  roomFor(): number {
+  /** Bytes that could be taken by evicting songs up to that class. By default, no song loses a spare copy. */
+  roomFor(evict: Evictable = 'trash'): number {
     void this.#disk.look();
-    return this.takes ? this.#songs.roomBytes : 0;
+    return this.takes ? this.#songs.roomBytes(evict) : 0;
   }
 
   /** Songs go until there is room for `song`. @returns what to wait for before the bytes are written; null where too few may go */
@@ -365,13 +379,13 @@ export class ChunkCache {
   // --- companions, which companion-store.ts keeps beside the songs
 
   /**
-   * Takes room for something that belongs to a song and lies beside it. Only songs that are safe elsewhere go for it.
+   * Takes room for something that belongs to a song and lies beside it. No spare copy is evicted for it.
    * @param options.spareBytes room that has to be left for the song itself @returns whether it may be written
    */
   async takeRoom(payload: PayloadId, bytes: number, { spareBytes }: { readonly spareBytes: number }): Promise<boolean> {
     await this.#disk.look();
     const song = this.#songs.all.get(payload);
-    const removed = song === undefined || this.#closed || !this.takes ? null : this.#reserve(song, bytes + spareBytes, 'free');
+    const removed = song === undefined || this.#closed || !this.takes ? null : this.#reserve(song, bytes + spareBytes, 'trash');
     if (removed === null) return false;
     this.#disk.leftBytes += spareBytes;
     this.#songs.companionBytes += bytes;

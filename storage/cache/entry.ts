@@ -22,8 +22,11 @@ const SUM_AT = 16;
 const LAST_USED_AT = 24;
 const BITMAP_AT = 32;
 
-/** Songs that may go to make room: only those that are safe elsewhere, or also those that the network wants here. */
-export type Evictable = 'free' | 'wanted';
+/** Cached songs are evicted in this order: those with enough copies elsewhere, deleted ones, spare copies of songs
+ *  that nobody has liked or played, and the other spare copies. */
+export const EVICTION_ORDER = ['free', 'trash', 'ordinary', 'wanted'] as const;
+/** As a limit on eviction, a class includes those before it. */
+export type Evictable = (typeof EVICTION_ORDER)[number];
 
 export class CacheEntry {
   readonly payload: PayloadId;

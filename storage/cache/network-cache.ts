@@ -1,7 +1,7 @@
 // Music of others that this machine keeps for its present network: the cache, and what people pinned. Caches of networks that were
 // left wait on the same disk, and count towards the same bound (other-caches.ts).
 import { statfs, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { messageOf } from '../../lib/errors.ts';
 import type { PayloadId } from '../../lib/ids.ts';
@@ -16,8 +16,10 @@ import { TranscodedSongs } from './transcoded-songs.ts';
 import { bytesOfCaches, moveCache, OTHERS_SHARE, sweepCaches, USED_FILE } from './other-caches.ts';
 
 export interface NetworkCacheOptions {
-  /** Folder of the machine; the caches are in one of its folders. */
+  /** The data folder. */
   readonly data: string;
+  /** The folder that holds the caches, if it is not the usual one in the data folder. */
+  readonly folder?: string | undefined;
   /** Bound of the caches of all networks. */
   readonly bytesMax: number;
   readonly database: Database;
@@ -29,13 +31,20 @@ const DAMAGED_REMEMBERED_MAX = 1_024;
 const BYTES_MAX = 10e9;
 const BYTES_SHARE = 0.1;
 
-const folderOf = (data: string): string => join(data, 'cache');
+export const cachesFolder = ({ data, folder }: Pick<NetworkCacheOptions, 'data' | 'folder'>): string =>
+  folder ?? join(data, 'cache');
+
+/** The part of the limit that is left for the current network. */
+async function shareOf(network: string, options: NetworkCacheOptions): Promise<number> {
+  const othersBytes = await bytesOfCaches(cachesFolder(options), { except: network });
+  return Math.max(Math.ceil((1 - OTHERS_SHARE) * options.bytesMax), options.bytesMax - othersBytes);
+}
 
 /** @returns a tenth of the disk space that is free or cached music, at most 10 GB. Without the cached music the bound would shrink with
  *  each start. */
 export async function defaultCacheBytes(data: string): Promise<number> {
   const { bavail, bsize } = await statfs(data);
-  return Math.floor(Math.min(BYTES_MAX, BYTES_SHARE * (bavail * bsize + (await bytesOfCaches(folderOf(data))))));
+  return Math.floor(Math.min(BYTES_MAX, BYTES_SHARE * (bavail * bsize + (await bytesOfCaches(cachesFolder({ data }))))));
 }
 
 /** From one network to another, by the hashes of their keys. */
@@ -46,10 +55,11 @@ export interface Move {
 
 /** The network has another key: its cache and pins are those of the new one now. Music that cannot be moved stays where it was. Done a
  *  second time it moves the rest. @returns whether all of it is there now */
-export async function moveNetworkCache({ from, to }: Move, { data, database, log }: NetworkCacheOptions): Promise<boolean> {
+export async function moveNetworkCache({ from, to }: Move, options: NetworkCacheOptions): Promise<boolean> {
+  const { database, log } = options;
   try {
     await PinStore.move(database, from, to);
-    await moveCache(folderOf(data), from, to);
+    await moveCache(cachesFolder(options), from, to);
     return true;
   } catch (error) {
     log('trouble', { what: 'cannot move cached and pinned songs to this network; will retry at the next start', why: messageOf(error) });
@@ -62,11 +72,11 @@ export async function moveNetworkCache({ from, to }: Move, { data, database, log
  *  @param network the hash of its key @param left networks that were just left, or whose music is still to be moved */
 export async function sweepNetworkCaches(
   { network, left = new Set() }: { readonly network: string; readonly left?: ReadonlySet<string> },
-  { data, bytesMax, log }: NetworkCacheOptions,
+  { data, folder, bytesMax, log }: NetworkCacheOptions,
   now: WallClock,
 ): Promise<void> {
   try {
-    await sweepCaches(folderOf(data), { network, left, bytesMax, now });
+    await sweepCaches(cachesFolder({ data, folder }), { network, left, bytesMax, now });
   } catch (error) {
     log('trouble', { what: 'cannot remove the cache of other networks', why: messageOf(error) });
   }
@@ -90,16 +100,16 @@ export class NetworkCache {
   }
 
   /** @param network the hash of its key */
-  static async open(network: string, { data, bytesMax, database, files, log }: NetworkCacheOptions): Promise<NetworkCache> {
-    const folder = join(folderOf(data), network);
+  static async open(network: string, options: NetworkCacheOptions): Promise<NetworkCache> {
+    const { database, files, log } = options;
+    const folder = join(cachesFolder(options), network);
     const pins = await PinStore.open(database, network);
-    const othersBytes = await bytesOfCaches(folderOf(data), { except: network });
     /** A disk that dies damages a song in many places, and each song is told of once. */
     const damaged = new LRUCache<PayloadId, true>({ max: DAMAGED_REMEMBERED_MAX });
     const chunks = await ChunkCache.open(
       folder,
       // nothing goes before it is known who else has the songs
-      { bytesMax: Math.max(Math.ceil((1 - OTHERS_SHARE) * bytesMax), bytesMax - othersBytes), files, judge: () => 'last' },
+      { bytesMax: await shareOf(network, options), files, judge: () => 'last' },
       {
         damaged: (payload) => {
           if (!damaged.has(payload)) log('damaged', { payload });
@@ -113,6 +123,11 @@ export class NetworkCache {
     const cache = new NetworkCache(folder, { chunks, companions, transcoded, pins });
     await cache.#markUsed();
     return cache;
+  }
+
+  /** Applies a changed limit. */
+  async resize(options: NetworkCacheOptions): Promise<void> {
+    await this.chunks.resize(await shareOf(basename(this.#folder), options));
   }
 
   async close(): Promise<void> {

@@ -1,10 +1,11 @@
 // Caches of networks that this machine has left: a folder each, kept for whoever comes back. Nobody reads them, so only files are
 // looked at.
-import { mkdir, readdir, rm, stat } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Millis } from '../../lib/time.ts';
 import { rename } from '../rename.ts';
 import { TRANSCODED } from './transcoded-songs.ts';
+import { codeOf } from '../../lib/errors.ts';
 
 /** Empty; written at each start and stop, so that its time says when the network was left. */
 export const USED_FILE = 'used';
@@ -80,4 +81,25 @@ export async function moveCache(folder: string, from: string, to: string): Promi
     if (bytes >= (there.get(target) ?? 0)) await rename(path, target);
   }
   await rm(join(folder, from), { recursive: true });
+}
+
+/** Copies the caches of all networks to another disk, except files that are already up to date there. The caches may
+ *  be in use meanwhile, because every chunk is verified when it is read. */
+export async function copyCaches(from: string, to: string): Promise<void> {
+  for (const network of await namesIn(from)) {
+    await mkdir(join(to, network), { recursive: true });
+    for (const { path } of await filesIn(join(from, network))) {
+      const target = join(to, network, basename(path));
+      const [source, existing] = await Promise.all([path, target].map((each) => stat(each).catch(() => undefined)));
+      if (!source || (existing && existing.size >= source.size && existing.mtimeMs > source.mtimeMs)) continue;
+      try {
+        await copyFile(path, `${target}.new`);
+        await rename(`${target}.new`, target);
+      } catch (error) {
+        await rm(`${target}.new`, { force: true });
+        // The song may have just been evicted.
+        if (codeOf(error) !== 'ENOENT' || (await stat(path).catch(() => undefined))) throw error;
+      }
+    }
+  }
 }

@@ -1,8 +1,8 @@
-// The songs of one cache, in order of use, and which of them go to make room: free ones first, then those that are wanted here. Songs
-// that somebody reads or fills never go, nor does what the judge calls the last.
+// The songs of one cache, in order of use, and which of them are evicted to make room. Songs that are being read or
+// filled are never evicted, nor are those that the judge calls the last copy.
 import type { PayloadId } from '../../lib/ids.ts';
 import type { DiskRoom } from './disk-room.ts';
-import type { CacheEntry, Evictable } from './entry.ts';
+import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 
 /** Worth of a cached song: it may go at once, only when nothing else can, or never, because it is pinned or nobody else has it. */
 export type Judge = (payload: PayloadId) => Evictable | 'last';
@@ -26,12 +26,12 @@ export class CachedSongs {
   /** Disk space of all extras. */
   extraBytes = 0;
   extras: Extras = { freeBytes: 0, drop: async () => undefined };
-  readonly #bytesMax: number;
+  bytesMax: number;
   readonly #disk: DiskRoom;
   readonly #held = new Map<symbol, PayloadId>();
 
   constructor({ bytesMax, judge, disk }: { readonly bytesMax: number; readonly judge: Judge; readonly disk: DiskRoom }) {
-    this.#bytesMax = bytesMax;
+    this.bytesMax = bytesMax;
     this.judge = judge;
     this.#disk = disk;
   }
@@ -68,9 +68,9 @@ export class CachedSongs {
     return bytes;
   }
 
-  /** Bytes that could be taken if only free songs went. */
-  get roomBytes(): number {
-    return Math.max(0, this.#candidates('free').reduce((sum, { bytes }) => sum + bytes, this.leftBytes));
+  /** Bytes that could be taken by evicting songs up to that class. */
+  roomBytes(evict: Evictable): number {
+    return Math.max(0, this.#candidates(evict).reduce((sum, { bytes }) => sum + bytes, this.leftBytes));
   }
 
   /** Bytes that could be taken if all extras went. Less than 0 where the cache has too much. */
@@ -79,7 +79,7 @@ export class CachedSongs {
   }
 
   get #untakenBytes(): number {
-    return Math.min(this.#bytesMax - this.bytes, this.#disk.leftBytes);
+    return Math.min(this.bytesMax - this.bytes, this.#disk.leftBytes);
   }
 
   /** Extras go until there is room for so many bytes. */
@@ -92,7 +92,7 @@ export class CachedSongs {
   victimsFor(song: CacheEntry, bytes: number, evict: Evictable): CacheEntry[] | null {
     const { victims, missing } = this.#choose(bytes - this.leftBytes, evict, song);
     if (missing <= 0) return victims;
-    if (evict === 'wanted' && this.bytes + bytes - this.extras.freeBytes <= this.#bytesMax) this.#disk.tellFull();
+    if (evict === 'wanted' && this.bytes + bytes - this.extras.freeBytes <= this.bytesMax) this.#disk.tellFull();
     return null;
   }
 
@@ -115,8 +115,9 @@ export class CachedSongs {
   /** In the order in which they go. */
   #candidates(evict: Evictable): CacheEntry[] {
     const held = new Set(this.#held.values());
-    const kinds = { free: [] as CacheEntry[], wanted: [] as CacheEntry[], last: [] as CacheEntry[] };
-    for (const song of this.all.values()) if (!held.has(song.payload)) kinds[this.judge(song.payload)].push(song);
-    return evict === 'free' ? kinds.free : [...kinds.free, ...kinds.wanted];
+    const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
+    const songs = new Map<ReturnType<Judge>, CacheEntry[]>(classes.map((name) => [name, []]));
+    for (const song of this.all.values()) if (!held.has(song.payload)) songs.get(this.judge(song.payload))?.push(song);
+    return [...songs.values()].flat();
   }
 }

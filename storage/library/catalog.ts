@@ -11,7 +11,7 @@ import { corrected } from './correction.ts';
 import { entriesOf } from './entries.ts';
 import { Holdings } from './holdings.ts';
 import { LibraryUpdater, type UpdaterOptions } from './library-updater.ts';
-import type { HeldSong, Library } from './library.ts';
+import type { HeldSong, HolderCount, Library } from './library.ts';
 import type { Recordings } from './recordings.ts';
 import { SongOrders } from './song-orders.ts';
 import { type Copy, type Holders, type Holding, isFile, mergeSong, type Song } from './song-view.ts';
@@ -229,13 +229,23 @@ export class Catalog {
     return (await this.#read([audio])).get(audio)?.[0];
   }
 
+  /** Everything that any computer has announced about an encoding, including cue tracks and deleted files. */
+  holdingsOf(audio: SongId): Promise<readonly Holding[]> {
+    return this.#holdings.of(audio);
+  }
+
+  /** The library as it is now, for decisions that cannot wait; undefined while it is incomplete. */
+  get current(): Library | undefined {
+    return this.#updater.isComplete ? this.#library : undefined;
+  }
+
   /** The encodings that have a file with this payload. Await `complete` first. */
   audiosOf(payload: PayloadId): readonly SongId[] {
     return this.#library.holders.audiosOf(payload);
   }
 
-  /** Each combination of holders with its number of encodings; undefined while the library is incomplete. */
-  get holderCounts(): Iterable<readonly [Holders, number]> | undefined {
+  /** Each combination of holders with the number and size of its encodings; undefined while the library is incomplete. */
+  get holderCounts(): Iterable<HolderCount> | undefined {
     return this.#updater.isComplete ? this.#library.holderCounts : undefined;
   }
 

@@ -26,6 +26,8 @@ export interface LibraryOptions {
 /** An encoding with its files and their holders, as far as the table knows them. */
 export type HeldSong = Song<HeldFile> & { readonly names: { readonly title: string; readonly artist: string } };
 
+export type HolderCount = readonly [holders: Holders, songs: number, bytes: number];
+
 /** Shared by all libraries, so that a cache never mistakes the library of another network for the one before. */
 let latestVersion = 0;
 
@@ -37,8 +39,8 @@ export class Library {
   readonly #self: PeerId;
   readonly #table = new SongTable();
   readonly holders = new HolderTable();
-  /** The number of encodings for each combination of holders. */
-  readonly #holderCounts: number[] = [];
+  /** The number and size of the encodings for each combination of holders. */
+  readonly #holderCounts: { songs: number; bytes: number }[] = [];
   readonly index = new SongIndex();
   readonly #listings = new Listings(this.index);
   readonly #grouping = new Grouping(this.#table, (encodings) => this.#listings.show(encodings));
@@ -166,9 +168,11 @@ export class Library {
     return [...new Set(encodings.flatMap(({ holders }) => [...machinesOf(holders)]))];
   }
 
-  get holderCounts(): readonly (readonly [Holders, number])[] {
+  get holderCounts(): readonly HolderCount[] {
     const { holders } = this.#table.columns;
-    return this.#holderCounts.flatMap((count, number) => (count > 0 ? [[holders.at(number), count] as const] : []));
+    return this.#holderCounts.flatMap(({ songs, bytes }, number) =>
+      songs > 0 ? [[holders.at(number), songs, bytes] as const] : [],
+    );
   }
 
   /** The encodings whose holders are of interest. Each combination of holders is judged only once. */
@@ -259,7 +263,10 @@ export class Library {
 
   #countHolders(song: LibrarySong, by: 1 | -1): void {
     const holders = song.cell(COLUMN.holders);
-    if (holders !== 0 && isEncoding(song)) this.#holderCounts[holders] = (this.#holderCounts[holders] ?? 0) + by;
+    if (holders === 0 || !isEncoding(song)) return;
+    const count = (this.#holderCounts[holders] ??= { songs: 0, bytes: 0 });
+    count.songs += by;
+    count.bytes += by * song.sizeBytes;
   }
 
   /** The audios that inherit corrections from these entries, by the ids of both entries. */

@@ -85,6 +85,11 @@ export class CurrentNetwork {
     return this.#beginAnew(() => this.#options.settings.renewIdentity());
   }
 
+  /** Starts a new session in the same network. */
+  restart(): Promise<void> {
+    return this.#beginAnew(async () => undefined);
+  }
+
   /** Begins anew with what lies on this machine under other keys and belongs here.
    *  @param moves what does not show that it does */
   takeAlong(moves: readonly NetworkMove[] = []): Promise<void> {

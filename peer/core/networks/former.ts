@@ -9,7 +9,9 @@
 //
 // Merging and copying happen between two sessions. A session that began earlier would show other machines one on which
 // nobody ever made anything.
-import { type EpochId, type NetworkId, type PeerId, randomEpochId } from '../../../lib/ids.ts';
+import { decodeCopy, parseDescriptionKey } from '../../../lib/music/song.ts';
+import { HERE_KEY } from '../../../lib/protocol/forget.ts';
+import { type EpochId, type FileId, type NetworkId, type PeerId, randomEpochId } from '../../../lib/ids.ts';
 import { kindOf, uniteKey } from '../../../lib/protocol/kinds.ts';
 import { type Operation, retold } from '../../../lib/protocol/operation.ts';
 import { seededRandom } from '../../../lib/random.ts';
@@ -95,7 +97,8 @@ export class FormerNetworks {
   }
 
   /** Merges what people made, except their accounts. These stay in a closed network, for its next key or the way back,
-   *  and vanish from an open one. Machines tell again what they have themselves. */
+   *  and vanish from an open one. Machines announce their songs again, but one that is lost never will, so the
+   *  descriptions of the songs that are copied here come along. */
   async #mergeWithoutAccounts({ from, to }: Move, { open }: { readonly open: string }): Promise<Made> {
     const [there, here] = [await this.#open(from), await this.#open(to)];
     const { networks } = there.replica;
@@ -103,7 +106,7 @@ export class FormerNetworks {
       const [first] = [...networks].sort();
       if (here.replica.networks.size === 0 && first !== undefined) await here.replica.enter(first);
       if ([...networks].some((id) => !here.replica.networks.has(id))) await uniteIds(here.replica, networks);
-      await retell(there.store, here, { except: ACCOUNT_KINDS });
+      await retell(there.store, here, { except: ACCOUNT_KINDS, copiedBy: this.#options.self() });
       const made = await madeIn({ store: there.store, summaries: summariesOf(there) });
       await there.replica.close();
       if (from === open) await there.store.clear();
@@ -227,6 +230,8 @@ async function uniteIds(here: Replica, networks: ReadonlySet<NetworkId>): Promis
 interface Exceptions {
   /** Kinds that stay where they are. */
   readonly except: ReadonlySet<string>;
+  /** A machine whose copies of other machines' songs move too. */
+  readonly copiedBy?: PeerId;
 }
 
 /** Writes what people made in one network into another. Origins and times stay the same. The new epoch claims nothing of
@@ -246,14 +251,22 @@ async function retell(there: OperationStore, { store, replica }: OfflineState, e
 }
 
 /** The registers that move to another network. */
-async function* portable(store: OperationStore): AsyncGenerator<readonly Operation[]> {
+async function* portable(store: OperationStore, copiedBy: PeerId | undefined): AsyncGenerator<readonly Operation[]> {
   yield* store.userData();
   yield* store.deletionRecords();
+  if (copiedBy === undefined) return;
+  const copied = new Set<FileId | undefined>();
+  for await (const operations of store.registers('copy/'))
+    for (const { origin, value } of operations) if (origin === copiedBy && value) for (const file of decodeCopy(value)) copied.add(file);
+  for await (const operations of store.registers('holding/'))
+    yield operations.filter(({ origin, key }) => origin !== copiedBy && copied.has(parseDescriptionKey(key)?.file));
+  yield* store.registers('forget/');
+  yield* store.registers(`${HERE_KEY}\0`);
 }
 
 /** Operations of people that `here` lacks. A register that has something later here is left out. */
-async function* missing(there: OperationStore, here: Pick<OperationStore, 'held'>, { except }: Exceptions): AsyncGenerator<readonly Operation[]> {
-  for await (const operations of portable(there)) {
+async function* missing(there: OperationStore, here: Pick<OperationStore, 'held'>, { except, copiedBy }: Exceptions): AsyncGenerator<readonly Operation[]> {
+  for await (const operations of portable(there, copiedBy)) {
     const held = await here.held(operations);
     const more = operations.filter(({ key, lamport }, i) => !except.has(kindOf(key)) && (held[i]?.lamport ?? 0) < lamport);
     if (more.length > 0) yield more;

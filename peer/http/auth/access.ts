@@ -41,7 +41,7 @@ export const GUESTS_LISTEN = 'guests can listen but cannot make changes';
 const STRANGER: Visitor = { kind: 'stranger' };
 
 /** Lowest rank of the people that may use a route. */
-const RANK = { anybody: 'guest', party: 'guest', listener: 'guest', member: 'member', owner: 'owner' } satisfies Record<Audience, Rank>;
+const RANK = { anybody: 'guest', party: 'guest', listener: 'guest', member: 'member', owner: 'owner' } satisfies Record<Exclude<Audience, 'machine'>, Rank>;
 const hasRank = ({ rank }: Account, least: Rank): boolean => RANKS.indexOf(rank) >= RANKS.indexOf(least);
 
 const BEARER = /^Bearer +(\S+)$/i;
@@ -121,6 +121,10 @@ export class Access {
     request: FastifyRequest,
     { audience, open }: { readonly audience: Audience; readonly open: boolean },
   ): Promise<Visitor> {
+    if (audience === 'machine') {
+      if (this.isMachine(request)) return { kind: 'machine' };
+      throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${COMMAND} login\` on it`);
+    }
     if (audience === 'anybody' || (audience !== 'owner' && open)) return STRANGER;
     const visitor = await this.visitorOf(request);
     if (visitor.kind === 'machine' || (visitor.kind === 'guest' && audience === 'party')) return visitor;

@@ -1,6 +1,17 @@
-// Routes for copies of songs, pinned songs and machines that leave.
-import type { copyRoutes } from '../../../lib/api/copies.ts';
+// Routes for copies of songs, the space for them, pins, and machines that leave.
+import type { copyRoutes, PinnedCollectionJson } from '../../../lib/api/copies.ts';
+import type { PlaylistId } from '../../../lib/ids.ts';
+import type { Viewer } from '../../user-data/viewer.ts';
+import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
+
+/** An owner doesn't see which private playlists others have pinned with the computer's own login. */
+function visibleTo(viewer: Viewer, pins: readonly PinnedCollectionJson[]): PinnedCollectionJson[] {
+  const playlists = new Set<string>(viewer.playlists().map(({ id }) => id));
+  return pins.filter(({ kind, id }) =>
+    kind === 'likes' ? viewer.seesListeningOf(id) : kind === 'album' || playlists.has(id),
+  );
+}
 
 export const copyHandlers: Handlers<typeof copyRoutes> = {
   'GET /api/safe': async ({ query, core }) => (await core.session()).copies.safe(query.peer),
@@ -8,6 +19,26 @@ export const copyHandlers: Handlers<typeof copyRoutes> = {
   'GET /api/pins': async ({ core }) => (await core.session()).copies.pins(),
 
   'POST /api/pins': async ({ body, core }) => (await core.session()).copies.pin(body.song, body.pinned),
+
+  'GET /api/pins/collections': async (call) =>
+    visibleTo(await viewerOf(call), await (await call.core.session()).music.copies.offline.list()),
+
+  'POST /api/pins/collections': async (call) => {
+    const { kind, pinned } = call.body;
+    const viewer = await viewerOf(call);
+    const id = kind === 'likes' ? await readableProfile(call, call.body.id) : call.body.id;
+    if (kind === 'playlist' && pinned) viewer.playlist(id as PlaylistId);
+    const { offline } = (await call.core.session()).music.copies;
+    await offline.set({ kind, id }, pinned);
+    call.core.emit('cache');
+    return visibleTo(viewer, await offline.list());
+  },
+
+  'GET /api/storage': ({ core }) => core.storage.describe(),
+
+  'POST /api/storage': ({ body, core }) => core.storage.setLimits(body),
+
+  'POST /api/storage/folder': ({ body, core }) => core.storage.moveTo(body.folder),
 
   'GET /api/leave': async ({ core }) => (await core.session()).copies.leaving(),
 

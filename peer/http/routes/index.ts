@@ -19,6 +19,7 @@ import { playHandlers } from './plays.ts';
 import { queueHandlers } from './queues.ts';
 import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
+import { recoveryHandlers } from './recovery.ts';
 import { searchHandlers } from './search.ts';
 import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
@@ -46,6 +47,7 @@ export const handlers: Handlers<Api> = {
   ...queueHandlers,
   ...ratingHandlers,
   ...recommendationHandlers,
+  ...recoveryHandlers,
   ...searchHandlers,
   ...sessionHandlers,
   ...songListHandlers,

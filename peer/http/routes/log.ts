@@ -4,7 +4,7 @@
 import type { logRoutes } from '../../../lib/api/log.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
-import type { LogQuery } from '../../core/event-log.ts';
+import { type LogQuery, withDeletion } from '../../core/event-log.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
@@ -51,7 +51,7 @@ export const logHandlers: Handlers<typeof logRoutes> = {
     call.logStreams.follow(call.reply, (events) =>
       call.core.people((people) => {
         const viewer = new Viewer(people, identity);
-        return events.filter((event) => viewer.seesEvent(event));
+        return events.filter((event) => viewer.seesEvent(event)).map((event) => withDeletion(event, people.playlists));
       }),
     );
   },

@@ -6,6 +6,8 @@ import { urlOf } from '../listen.ts';
 import type { Handlers } from '../route.ts';
 
 export const machineHandlers: Handlers<typeof machineRoutes> = {
+  'GET /api/computers': ({ core }) => core.computers(),
+
   'GET /api/machines': async ({ core, access, request }) => {
     // A page served over HTTPS may not call plain HTTP addresses, so failing over is left to the proxy.
     const secure = isHttps(request);

@@ -224,5 +224,40 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
     };
   },
 
-  'POST /api/playlists/:id/delete': (call) => written(edit(call, (playlists, id) => playlists.delete(id))),
+  'POST /api/playlists/:id/delete': async (call) => {
+    const name = call.body.profile ?? (await viewerOf(call)).profile;
+    const who = name === undefined ? undefined : profileNamed(name);
+    return written(edit(call, (playlists, id) => playlists.delete(id, who)));
+  },
+
+  'GET /api/playlists/deleted': async (call) => {
+    const viewer = await viewerOf(call);
+    return call.core.people(async ({ playlists, profiles }) =>
+      (await playlists.recentlyDeleted())
+        .filter((playlist) => viewer.seesPlaylist(playlist))
+        .map((playlist) => ({
+          id: playlist.id,
+          name: playlist.name,
+          owner: playlist.owner,
+          songs: playlist.rules === null ? playlist.songs : null,
+          deletedAtMs: playlist.deletion.at,
+          deletedBy: playlist.deletion.by === undefined ? null : profiles.nameOf(playlist.deletion.by),
+          restorable: viewer.mayEdit(playlist),
+        })),
+    );
+  },
+
+  'POST /api/playlists/:id/restore': async (call) => {
+    const viewer = await viewerOf(call);
+    return call.core.people(async (people) => {
+      const playlist = people.playlists.deleted(call.params.id);
+      if (!playlist || !viewer.seesPlaylist(playlist))
+        throw new PeerError('NOT_FOUND', 'there is no such deleted playlist');
+      if (!viewer.mayEdit(playlist))
+        throw new PeerError('FORBIDDEN', `only ${playlist.owner} can restore ${playlist.name}`);
+      const restored = await people.playlists.restore(playlist.id);
+      await people.settled();
+      return { ...restored, name: people.playlists.find(restored.id)?.shownName ?? playlist.name };
+    });
+  },
 };

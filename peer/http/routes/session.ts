@@ -36,6 +36,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       open: core.open,
       owner,
       user,
+      ...(access.isMachine(request) && { machine: true }),
       ...(refused && { refused }),
       ...(indexingPercent !== null && { indexingPercent }),
     };

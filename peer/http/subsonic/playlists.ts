@@ -193,7 +193,7 @@ export const playlists: Endpoints = {
   updatePlaylist: update,
   deletePlaylist: async (call) => {
     const { id } = (await viewerOf(call)).editablePlaylist(playlistIdOf(call.parameters.text('id')));
-    await call.peer.people((people) => people.playlists.delete(id));
+    await call.peer.people((people) => people.playlists.delete(id, call.who));
     return {};
   },
 };

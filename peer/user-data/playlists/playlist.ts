@@ -13,7 +13,7 @@ import {
   shortId,
   type SongId,
 } from '../../../lib/ids.ts';
-import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
+import { PLAYLIST_ITEMS_MAX, TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
@@ -47,6 +47,16 @@ import {
 } from './playlist-records.ts';
 import { type NamedProfile, type Profile, profilePart } from '../profile.ts';
 import type { Writer } from '../writer.ts';
+import {
+  type Deletion,
+  deletionChanges,
+  type DeletionKey,
+  type DeletionRecords,
+  parseDeletionKey,
+  putDeletion,
+  readItems,
+  restoredId,
+} from './deleted.ts';
 
 export interface Playlist extends PlaylistRecord, Details {
   readonly id: PlaylistId;
@@ -57,6 +67,10 @@ export interface Playlist extends PlaylistRecord, Details {
   readonly songs: number;
   /** Rules of a smart playlist; null for others. */
   readonly rules: unknown;
+}
+
+export interface DeletedPlaylist extends Playlist {
+  readonly deletion: Deletion;
 }
 
 export interface Item extends ItemRecord {
@@ -85,7 +99,7 @@ export interface Created {
 }
 
 /** Merged data of all playlists. Items may arrive before their playlist. */
-interface Shown extends AllDetails {
+interface Shown extends AllDetails, DeletionRecords {
   readonly playlists: Map<PlaylistId, PlaylistRecord>;
   readonly items: Map<PlaylistId, Map<ItemId, ItemRecord>>;
   /** Deleted playlists by id, and deleted items as `playlist/item`. */
@@ -148,10 +162,14 @@ class Playlists {
     return matching(named, words, 0).map(({ playlist }) => playlist);
   }
 
+  find(id: PlaylistId): Playlist | undefined {
+    const record = this.#shown().playlists.get(id);
+    return record && this.all(record.profile).find((other) => other.id === id);
+  }
+
   /** @throws PeerError NOT_FOUND */
   playlist(id: PlaylistId): Playlist {
-    const record = this.#shown().playlists.get(id);
-    const playlist = record && this.all(record.profile).find((other) => other.id === id);
+    const playlist = this.find(id);
     if (!playlist) throw new PeerError('NOT_FOUND', 'there is no such playlist; it may have been deleted');
     return playlist;
   }
@@ -159,6 +177,41 @@ class Playlists {
   /** Whether a playlist has been deleted, and was not private at the time. */
   wasShared(id: PlaylistId): boolean {
     return this.#shown().gone.has(id) && detailsOf(this.#shown(), id).visibility !== 'private';
+  }
+
+  /** The id under which a playlist exists or would be restored, however often it has been deleted. */
+  currentId(id: PlaylistId): PlaylistId {
+    return this.#shown().gone.has(id) ? this.currentId(restoredId(id)) : id;
+  }
+
+  /** Whether this item was removed. Its id can never be used again. */
+  isRemoved(playlist: PlaylistId, item: ItemId): boolean {
+    return this.#shown().gone.has(`${playlist}/${item}`);
+  }
+
+  /** A deleted playlist as it last was, however long ago that is. `songs` is not counted. */
+  deleted(id: PlaylistId): DeletedPlaylist | undefined {
+    const shown = this.#shown();
+    const [record, deletion] = [shown.lastRecords.get(id), shown.deletions.get(id)];
+    if (!record || !deletion || shown.playlists.has(id)) return undefined;
+    const owner = this.#writer.nameOf(record.profile);
+    return { ...record, ...detailsOf(shown, id), id, shownName: record.name, owner, rules: rulesIn(record), songs: 0, deletion };
+  }
+
+  /** The playlists that can be restored, the latest deletion first. */
+  async recentlyDeleted(): Promise<readonly DeletedPlaylist[]> {
+    const recent: DeletedPlaylist[] = [];
+    for (const id of [...this.#shown().deletions.keys()]) {
+      const playlist = this.#restorable(id);
+      if (playlist) recent.push({ ...playlist, songs: (await readItems(this.#writer, id)).size });
+    }
+    return recent.sort((a, b) => b.deletion.at - a.deletion.at || alphabetically(a.id, b.id));
+  }
+
+  #restorable(id: PlaylistId): DeletedPlaylist | undefined {
+    const { playlists: shown, gone } = this.#shown();
+    const playlist = shown.has(restoredId(id)) || gone.has(restoredId(id)) ? undefined : this.deleted(id);
+    return playlist && this.#writer.wall() - playlist.deletion.at < TRASH_KEPT_MS ? playlist : undefined;
   }
 
   /** Items in the order of the list. */
@@ -304,8 +357,44 @@ class Playlists {
 
   /** Deletes a playlist. The registers of its items stay, but are not shown any more.
    *  @throws PeerError NOT_FOUND */
-  delete(id: PlaylistId): Promise<Acknowledgement> {
-    return this.#inTurn(id, () => this.#writer.write([{ key: playlistKey(id), value: null }, { key: goneKey(id), value: GONE }]));
+  delete(id: PlaylistId, who?: NamedProfile): Promise<Acknowledgement> {
+    return this.#inTurn(id, (playlist) =>
+      this.#writer.write([
+        ...deletionChanges(id, playlist, { at: this.#writer.wall(), by: who?.profile }),
+        { key: playlistKey(id), value: null },
+        { key: goneKey(id), value: GONE },
+      ]),
+    );
+  }
+
+  /** The records for a deletion that another computer is about to report, unless that computer has written them.
+   *  Older versions don't. Call this before the index hears of the deletion. */
+  recordsFor(id: PlaylistId): readonly Change[] {
+    const record = this.#shown().deletions.has(id) ? undefined : this.#shown().playlists.get(id);
+    return record ? deletionChanges(id, record, { at: this.#writer.wall(), by: undefined }) : [];
+  }
+
+  /** Restores a recently deleted playlist under a new id. @throws PeerError NOT_FOUND */
+  restore(id: PlaylistId): Promise<Omit<Created, 'items'>> {
+    return this.#writer.inTurn(playlistKey(id), async () => {
+      const playlist = this.#restorable(id);
+      if (!playlist)
+        throw new PeerError('NOT_FOUND', 'this playlist is not among the recently deleted; it may have been restored');
+      const restored = restoredId(id);
+      const items = Array.from(await readItems(this.#writer, id), ([item, record]) => ({ ...record, id: item }));
+      return { id: restored, acknowledged: await this.#writer.write(this.recreation(restored, playlist, items)) };
+    });
+  }
+
+  /** The changes that create a playlist with a given id and items. */
+  recreation(id: PlaylistId, playlist: Omit<PlaylistRecord, 'born'> & Details, items: readonly Item[]): Change[] {
+    const { visibility, comment } = playlist;
+    const details = detailChanges(this.#shown(), id, {
+      ...(visibility !== 'collaborative' && { visibility }),
+      ...(comment !== '' && { comment }),
+    });
+    const value = encodePlaylist({ ...playlist, born: this.#writer.lamport() + details.length });
+    return [...details, { key: playlistKey(id), value }, ...items.map((item) => changeOf(id, item))];
   }
 
   #inTurn<T>(id: PlaylistId, command: (playlist: Playlist) => Promise<T>): Promise<T> {
@@ -372,9 +461,11 @@ const displaced = (playlist: PlaylistId, items: readonly Item[], moved: ReturnTy
 
 export const playlists = defineKind({
   registers: {
-    gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId | undefined }>({
-      parts: parseGoneKey,
-      put: ({ playlists: shown, items, gone }, { playlist, item }) => {
+    gone: defineRegister<Shown, { readonly playlist: PlaylistId; readonly item: ItemId | undefined } | DeletionKey>({
+      parts: (key) => parseGoneKey(key) ?? parseDeletionKey(key),
+      put: (all, parts, winners) => {
+        if ('part' in parts) return putDeletion(all, parts, winners);
+        const [{ playlists: shown, items, gone }, { playlist, item }] = [all, parts];
         gone.add(item === undefined ? playlist : `${playlist}/${item}`);
         if (item !== undefined) return setWithin(items, playlist, item, undefined);
         shown.delete(playlist);
@@ -408,7 +499,15 @@ export const playlists = defineKind({
       sentence: { needs: ['playlist'], words: itemWords },
     }),
   },
-  empty: (): Shown => ({ playlists: new Map(), items: new Map(), gone: new Set(), visibility: new Map(), comment: new Map() }),
+  empty: (): Shown => ({
+    playlists: new Map(),
+    items: new Map(),
+    gone: new Set(),
+    visibility: new Map(),
+    comment: new Map(),
+    lastRecords: new Map(),
+    deletions: new Map(),
+  }),
   actions: (writer, shown) => new Playlists(writer, shown),
 });
 
@@ -419,7 +518,7 @@ export const isMaking = ({ born, lamport }: Event): boolean => typeof born === '
 
 function playlistWords({ playlist = '', profile, playlistName: name }: Readonly<Record<string, string>>, { event, before, deleted }: Said): string {
   const formerly = typeof before?.['playlistName'] === 'string' ? before['playlistName'] : undefined;
-  if (deleted) return `deleted playlist ${formerly ?? shortId(playlist)}`;
+  if (deleted) return `${profile === undefined ? '' : `${profile} `}deleted playlist ${name ?? formerly ?? shortId(playlist)}`;
   if (name === undefined) return `updated playlist ${shortId(playlist)}`;
   if (formerly !== undefined && formerly !== name) return `renamed playlist ${formerly} to ${name}`;
   if (formerly !== undefined) return `changed the rules of playlist ${name}`;

@@ -8,6 +8,7 @@ import type { Copy, Holding } from '../song-view.ts';
 import { cellOf, Cells } from './cells.ts';
 import { RowIndex } from './row-index.ts';
 import { SharedValues } from './shared-values.ts';
+import type { WallClock } from '../../../lib/time.ts';
 
 export type HeldFile = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
 
@@ -38,6 +39,8 @@ export class HolderTable {
   );
   readonly #copies = new Cells(COPY_CELLS);
   readonly #copiesByPayload = new RowIndex((row) => this.#copies.get(row, COPY.payload) || 1);
+  /** When each deleted file was deleted, by its row. */
+  #goneAt = new Map<number, WallClock>();
   /** Machines that will not return. They hold nothing, but what they said about a file is still true. */
   forgotten: readonly PeerId[] = [];
 
@@ -45,6 +48,7 @@ export class HolderTable {
     const cells = this.#holdings;
     for (const row of this.#holdingRows(audio)) {
       for (const index of [this.#byAudio, this.#byPayload]) index.remove(row);
+      this.#goneAt.delete(row);
       cells.removeRow(row);
     }
     for (const { origin, description } of holdings) {
@@ -59,6 +63,7 @@ export class HolderTable {
       cells.set(row, HOLDING.payloadBytes, description.payloadBytes % 2 ** 32);
       cells.set(row, HOLDING.payloadBytes + 1, Math.floor(description.payloadBytes / 2 ** 32));
       for (const index of [this.#byAudio, this.#byPayload]) index.add(row);
+      if (description.goneAtMs !== undefined && !description.excerpt) this.#goneAt.set(row, description.goneAtMs);
     }
   }
 
@@ -76,19 +81,44 @@ export class HolderTable {
     const cells = this.#holdings;
     const rows = this.#holdingRows(audio).filter((row) => cells.get(row, HOLDING.part) === 0);
     const holdings = rows.map((row): Holding<HeldFile> => {
-      const origin = this.#originOf(row);
-      const description = {
-        file: cells.idAt<FileId>(row, HOLDING.file),
-        payload: cells.hasId(row, HOLDING.payload, audio)
-          ? (audio as string as PayloadId)
-          : cells.idAt<PayloadId>(row, HOLDING.payload),
-        prefixBytes: cells.get(row, HOLDING.prefixBytes),
-        payloadBytes: cells.get(row, HOLDING.payloadBytes) + cells.get(row, HOLDING.payloadBytes, 1) * 2 ** 32,
-        suffixBytes: cells.get(row, HOLDING.suffixBytes),
-      };
+      const [origin, description] = [this.#originOf(row), this.#fileAt(row, audio)];
       return this.forgotten.includes(origin) ? { origin, description, forgotten: true } : { origin, description };
     });
     return holdings.sort((a, b) => (a.description.file + a.origin < b.description.file + b.origin ? -1 : 1));
+  }
+
+  /** The deleted files of an audio, as often as their deletion was recorded. */
+  deletedFilesOf(audio: SongId): (HeldFile & { readonly goneAtMs: WallClock })[] {
+    return this.#holdingRows(audio).flatMap((row) => {
+      const goneAtMs = this.#goneAt.get(row);
+      return goneAtMs === undefined ? [] : { ...this.#fileAt(row, audio), goneAtMs };
+    });
+  }
+
+  /** The audios that have lost a file after this time. They may have other files left. */
+  deletedAfter(time: WallClock): ReadonlySet<SongId> {
+    const audios = new Set<SongId>();
+    for (const [row, atMs] of this.#goneAt) if (atMs > time) audios.add(this.#holdings.idAt(row, HOLDING.audio));
+    return audios;
+  }
+
+  /** The files that a computer has announced, even if it was forgotten since. */
+  *filesOn(peer: PeerId): Generator<HeldFile & { readonly audio: SongId }> {
+    for (let row = 1; row < this.#holdings.end; row++) {
+      if (this.#originOf(row) !== peer || this.#holdings.get(row, HOLDING.part) !== 0) continue;
+      const audio = this.#holdings.idAt<SongId>(row, HOLDING.audio);
+      yield { ...this.#fileAt(row, audio), audio };
+    }
+  }
+
+  /** The number of files that each computer has announced. */
+  fileCounts(): ReadonlyMap<PeerId, number> {
+    const counts = new Map<PeerId, number>();
+    for (let row = 1; row < this.#holdings.end; row++) {
+      const origin = this.#originOf(row);
+      if (origin && this.#holdings.get(row, HOLDING.part) === 0) counts.set(origin, (counts.get(origin) ?? 0) + 1);
+    }
+    return counts;
   }
 
   /** The audios that have a file with this payload. */
@@ -144,6 +174,20 @@ export class HolderTable {
     const parts = [this.#peers, this.#holdings, this.#byAudio, this.#byPayload, this.#copies, this.#copiesByPayload];
     for (const part of parts) part.persist(archive);
     this.forgotten = archive.value(this.forgotten);
+    this.#goneAt = new Map(archive.value([...this.#goneAt]));
+  }
+
+  #fileAt(row: number, audio: SongId): HeldFile {
+    const cells = this.#holdings;
+    return {
+      file: cells.idAt<FileId>(row, HOLDING.file),
+      payload: cells.hasId(row, HOLDING.payload, audio)
+        ? (audio as string as PayloadId)
+        : cells.idAt<PayloadId>(row, HOLDING.payload),
+      prefixBytes: cells.get(row, HOLDING.prefixBytes),
+      payloadBytes: cells.get(row, HOLDING.payloadBytes) + cells.get(row, HOLDING.payloadBytes, 1) * 2 ** 32,
+      suffixBytes: cells.get(row, HOLDING.suffixBytes),
+    };
   }
 
   #originOf(row: number): PeerId {

@@ -9,7 +9,7 @@ import { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
-import { play, programMissing, search, startPeer } from '../peers.ts';
+import { command, play, programMissing, search, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
 const MUSIC = { each: 3, soundBytes: 2_000_000 };
@@ -64,4 +64,23 @@ t.test('a full disk stops the caching with one line, and not the playing', { ski
   t.ok(value.cache.bytes > 0 && value.cache.bytes <= 0.9 * DISK_BYTES, `${value.cache.bytes} bytes of ${DISK_BYTES} are kept`);
   t.equal(peers[1].process.lines().filter((line) => line.includes('"trouble"')).length, 1);
   t.equal(peers[1].process.ended, undefined);
+
+  await t.test('when even the database has no room, status says so, and writing resumes once there is', async (t) => {
+    t.throws(() => writeFileSync(others, Buffer.alloc(DISK_BYTES)), { code: 'ENOSPC' });
+    let attempts = 0;
+    const like = (): Promise<string> =>
+      api.post('/api/stars', { profile: `late-${attempts++}`, songs: songs.map(({ id }) => id), starred: true }).then(() => 'saved', String);
+    await until('a change is refused', PATIENCE_MS, like, (result) => /disk is full/.test(result));
+    t.match((await command(peers[1], ['status'])).stdout, /disk +full: changes can't be saved/);
+    rmSync(others);
+    await peers[1].process.event('disk-recovered', PATIENCE_MS);
+    t.equal(await like(), 'saved');
+    t.equal((await api.status()).disk, 'ok');
+    const last = `late-${attempts - 1}`;
+    const other = await Api.open(owner);
+    await until('the other computer has the change', PATIENCE_MS, () => other.stars(last), (stars) => stars.length === songs.length);
+    await Promise.all(peers.map(({ process }) => process.kill('SIGKILL')));
+    await startPeer(listener, { data: DATA, folders: [musicFolder(listener)] });
+    for (const profile of ['person-19', last]) t.equal((await api.stars(profile)).length, songs.length, 'it is on the disk');
+  });
 });

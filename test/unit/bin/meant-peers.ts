@@ -26,13 +26,16 @@ t.test('of two machines with one name forget takes the one that is gone', async 
   const members: MemberJson[] = [...STATUS.members, { ...studio, id: gone, state: 'dead' }];
   const forgotten: string[] = [];
   replace(t, core, 'status', async () => ({ ...STATUS, members }));
+  replace(t, core, 'computers', async () =>
+    members.map(({ id, name, state }) => ({ id, name, online: state === 'alive', forgotten: false, files: 1 })),
+  );
   replace(t, core, 'forget', async (id) => void forgotten.push(id));
   t.match(await quickly('forget', 'studio', '--data', data), { code: 0, stdout: /^Removed the songs that only studio had/ });
   t.same(forgotten, [gone]);
   const other = 'beef5678'.repeat(4);
   members.push({ ...studio, id: other, state: 'left' });
   const both = await quickly('forget', 'studio', '--data', data);
-  t.match(both, { code: 2, stderr: /more than one computer is named 'studio'; use an ID instead: abcd1234 \(studio, offline\), beef5678 \(studio, left\)\n$/ });
+  t.match(both, { code: 2, stderr: /more than one computer is named 'studio'; use an ID instead: abcd1234 \(studio, offline\), beef5678 \(studio, offline\)\n$/ });
   const shown = (await quickly('status', '--data', data)).stdout;
   t.match(shown, /studio +left .* beef5678$/m, 'status shows the ids');
   t.match(await quickly('forget', 'beef5678', '--data', data), { code: 0 });

@@ -302,7 +302,7 @@ t.test('an event names the song, the playlist and the time of what was done, and
     [{ ...playlist, lamport: 14 }, undefined, 'named playlist Road trip', false],
     [{ ...playlist, lamport: 14, playlistName: 'Autumn' }, playlist, 'renamed playlist Road trip to Autumn', false],
     [{ ...playlist, lamport: 14 }, playlist, 'changed the rules of playlist Road trip', false],
-    [{ ...playlist, lamport: 14, playlistName: undefined, deleted: true }, playlist, 'deleted playlist Road trip', false],
+    [{ ...playlist, lamport: 14, playlistName: undefined, profile: undefined, deleted: true }, playlist, 'deleted playlist Road trip', false],
     [item, undefined, 'added song cc to list aa', true],
     [item, item, 'moved song cc in list aa', false],
     [{ ...item, song: undefined, deleted: true }, item, 'removed song cc from list aa', false],

@@ -144,7 +144,11 @@ async function machine(
     companions: { bring: async () => {}, lacks: () => false },
     living: () => here,
     isHere: (peer) => here.has(peer),
-    plays: () => new Map(),
+    trash: { worthOf: () => undefined },
+    contentsOf: async () => undefined,
+    isFullCopy: () => false,
+    onRoomChange: () => undefined,
+    favourites: () => new Map(),
     ask: async (peer) => {
       const room = await it.rooms.get(peer)?.();
       if (!room) throw new PeerError('UNSUPPORTED', 'there is no method room');

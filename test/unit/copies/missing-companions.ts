@@ -35,7 +35,8 @@ function world(t: Test) {
       kept.add(file);
     },
     missing: new MissingCompanions({
-      cache: { filesOf: (payload) => copied.get(payload) ?? [] },
+      cache: { filesOf: (payload) => copied.get(payload) ?? [], keepEdges: async () => true, roomFor: () => 0 },
+      edges: { read: async () => new Uint8Array() },
       companions: {
         bring: async (file) => {
           asked.push(file.file);

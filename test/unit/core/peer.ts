@@ -41,6 +41,7 @@ import {
   tags,
 } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { parseHoldingKey } from '../../../lib/music/song.ts';
 
 t.setTimeout(120_000);
 // each has a network of its own, and waits for most of the time
@@ -479,12 +480,13 @@ t.test('what was reported before the end is on disk at the end', async (t) => {
   const order: string[] = [];
   // peers of other tests run meanwhile
   Replica.prototype.write = async function (changes) {
-    if (this.self === a.core.id) {
+    const isTheSong = this.self === a.core.id && changes.some(({ key }) => parseHoldingKey(key));
+    if (isTheSong) {
       order.push('reported');
       await new Promise((resolve) => setTimeout(resolve, 300));
     }
     const operations = await write.call(this, changes);
-    if (this.self === a.core.id) order.push('written');
+    if (isTheSong) order.push('written');
     return operations;
   };
   Replica.prototype.close = async function () {

@@ -166,6 +166,8 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('GET /api/playlists/:id', { params });
   await api('GET /api/search', { query: { q: 'song', groups: true } });
   await api('POST /api/playlists/:id/delete', { params });
+  await api('GET /api/playlists/deleted');
+  await api('POST /api/playlists/:id/restore', { params });
   await api('POST /api/playlists/preview', { body: { profile, rules, limit: 1 } });
   const smart = await api('POST /api/playlists', { body: { profile, name: 'Smart', rules } });
   await api('POST /api/playlists/:id/rules', { ...idOf([smart]), body: { rules } });
@@ -187,6 +189,13 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
 
   // This machine.
   await api('POST /api/pins', { body: { song, pinned: true } });
+  await api('POST /api/pins/collections', { body: { kind: 'likes', id: profile, pinned: true } });
+  await api('POST /api/storage', { body: { cacheBytes: 1e9 } });
+  await api('POST /api/storage/folder', { body: { folder: null } });
+  await api('POST /api/restore', { body: { machine: peer.core.id, to: t.testdir() } });
+  await api('POST /api/restore/cancel');
+  await api('POST /api/trash/empty');
+  await api('POST /api/backup/restore', { body: { file: (await peer.core.backups.create()).toString('base64') } });
   await api('POST /api/leave', { body: { leaving: false } });
   await api('POST /api/network/set', { body: { copies: 2 } });
   await api('POST /api/login-link');

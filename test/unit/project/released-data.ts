@@ -175,9 +175,6 @@ t.test(`${SECOND}: reopening the network keeps what people made, except their ac
     await (await peer.core.session()).copies.pins(),
     [{ title: 'Paper Boats', state: 'here' }],
     'the only copy of a song whose machine is gone',
-    {
-      todo: 'a network with accounts forgets the songs of offline machines when it is opened',
-    },
   );
 });
 

@@ -617,7 +617,7 @@ t.test('a fill that is called off before it begins fetches nothing', async (t) =
   t.strictSame(provider.asked.filter(([method]) => method === 'chunk'), []);
 });
 
-t.test('a copy takes the place of what is free only, a resumed one too; a listener’s song that of what is wanted as well', async (t) => {
+t.test('a copy takes the place of free and deleted songs only, a resumed one too; a listener’s song that of what is wanted as well', async (t) => {
   const song = makeSong(20 * CHUNK_BYTES);
   const { listener, holder } = await pair(t, song);
   const begun: (string | undefined)[] = [];
@@ -636,7 +636,7 @@ t.test('a copy takes the place of what is free only, a resumed one too; a listen
   t.equal(await first, false);
   listener.crowd.links = [link(2, holder)];
   t.equal(await listener.payloads.fill({ ...range, isCopy: true }), true);
-  t.ok(begun.length >= 2 && begun.every((evict) => evict === 'free'), `${begun}`);
+  t.ok(begun.length >= 2 && begun.every((evict) => evict === 'trash'), `${begun}`);
   begun.length = 0;
   await listener.cache.delete(song.payload);
   await collect(listener.payloads.open(rangeOf(song)));

@@ -1,0 +1,54 @@
+// Lists and restores recently deleted playlists.
+import { PeerError } from '../../../lib/errors.ts';
+import { shortId } from '../../../lib/ids.ts';
+import { comparable, folded } from '../../../lib/typed-names.ts';
+import { Client } from '../../client.ts';
+import { dataFolder } from '../../options/data-folder.ts';
+import { profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { type Column, lookOf, table } from '../../output/table.ts';
+import { formatAge, printable } from '../../output/text.ts';
+import { tellWritten } from '../../output/user-data.ts';
+import { program } from '../../program.ts';
+import { nameAndId } from '../../resolve/playlist.ts';
+
+export async function list(options: ProfileOptions): Promise<void> {
+  const playlists = await (await Client.any(dataFolder(options))).api('GET /api/playlists/deleted');
+  if (options.json) return void process.stdout.write(`${JSON.stringify(playlists)}\n`);
+  if (playlists.length === 0) return void process.stdout.write('There are no recently deleted playlists.\n');
+  const look = lookOf(process.stdout);
+  const columns: Column[] = [
+    { name: 'NAME', share: 4, paint: look.colors.bold },
+    { name: 'OWNER', share: 2 },
+    { name: 'SONGS', share: 0 },
+    { name: 'DELETED', share: 3 },
+    { name: 'ID', share: 0, paint: look.colors.dim },
+  ];
+  const rows = playlists.map(({ id, name, owner, songs, deletedAtMs, deletedBy }) => [
+    name,
+    owner,
+    songs?.toLocaleString('en') ?? 'smart',
+    `${formatAge(Date.now() - deletedAtMs)} ago${deletedBy === null ? '' : ` by ${deletedBy}`}`,
+    shortId(id),
+  ]);
+  process.stdout.write(
+    `${table(columns, rows, look).join('\n')}\n\nTo restore one, run: ${program} playlist restore NAME\n`,
+  );
+}
+
+/** Of several playlists with the name, the profile's own comes first, and then the one that was deleted last. */
+export async function restore(words: readonly string[], options: ProfileOptions): Promise<void> {
+  const [asked, profile] = [words.join(' '), comparable(profileOf(options))];
+  const client = await Client.any(dataFolder(options));
+  const found = (await client.api('GET /api/playlists/deleted')).filter(
+    ({ id, name }) =>
+      comparable(name) === comparable(folded(asked)) || (asked.length >= 4 && id.startsWith(asked.toLowerCase())),
+  );
+  const playlist = found.find(({ owner }) => comparable(owner) === profile) ?? found[0];
+  if (!playlist)
+    throw new PeerError(
+      'NOT_FOUND',
+      printable(`no recently deleted playlist is named '${asked}'; see: ${program} playlist list --deleted`),
+    );
+  const restored = await client.api('POST /api/playlists/:id/restore', { params: { id: playlist.id } });
+  tellWritten(options, restored, `Restored ${printable(playlist.owner)}'s playlist ${nameAndId(restored)}`);
+}

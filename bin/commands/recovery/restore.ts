@@ -1,0 +1,144 @@
+// Restores deleted songs or a lost computer's songs from their copies, and empties the trash.
+import { resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
+import { findableWords, matching } from '../../../storage/library/matching.ts';
+import { Client } from '../../client.ts';
+import { confirm } from '../../confirm.ts';
+import { FAILED } from '../../exit.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { deletedSongsText, progressText, restoredText } from '../../output/recovery.ts';
+import { lookOf } from '../../output/table.ts';
+import { plural, printable, quoted } from '../../output/text.ts';
+import { tellWritten } from '../../output/user-data.ts';
+import { program } from '../../program.ts';
+import { findComputer } from '../../resolve/peer.ts';
+import { onStopSignal } from '../../stop-signals.ts';
+
+export interface RestoreOptions extends DataOptions {
+  readonly deleted?: boolean;
+  readonly machine?: string;
+  readonly backup?: string;
+  readonly cancel?: boolean;
+  readonly to?: string;
+  readonly json?: boolean;
+}
+
+const POLL_MS = 250;
+/** Time between progress lines where there is no terminal. */
+const LINE_MS = 5_000;
+
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
+
+function checkUsage(words: readonly string[], { deleted, machine, backup, cancel, to }: RestoreOptions): void {
+  const fail = (message: string): never => {
+    throw new PeerError('BAD_USAGE', message);
+  };
+  if ([deleted, machine, backup, cancel].filter((option) => option !== undefined).length !== 1)
+    fail('specify one of --deleted, --machine NAME or --backup FILE');
+  if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
+  if (to === '' || (machine !== undefined && to === undefined)) fail('specify a folder for the songs with --to DIR');
+  if (to !== undefined && !deleted && machine === undefined) fail('--to only works with --deleted or --machine');
+}
+
+export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {
+  checkUsage(words, options);
+  const { machine, backup, cancel, to, json } = options;
+  if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
+  const client = await Client.local(dataFolder(options));
+  if (cancel) {
+    const wasRunning = (await client.api('GET /api/restore'))?.state === 'running';
+    const stopped = await client.api('POST /api/restore/cancel');
+    return print(json ? JSON.stringify(stopped) : wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
+  }
+  if (to === undefined) return listDeleted(await deletedSongs(client, words), words, options);
+
+  const lost =
+    machine === undefined
+      ? undefined
+      : await findComputer(client, machine, [({ files }) => files > 0, ({ online }) => !online]);
+  const songs = words.length > 0 ? (await deletedSongs(client, words)).map(({ id }) => id) : undefined;
+  if (songs && songs.length > RESTORE_SONGS_MAX)
+    throw new PeerError(
+      'BAD_USAGE',
+      `more than ${plural(RESTORE_SONGS_MAX, 'song')} match; add search terms, or leave them out`,
+    );
+  const started = await client.api('POST /api/restore', { body: { to: resolve(to), machine: lost?.id, songs } });
+  const result = await follow(client, started, { isQuiet: json === true });
+  print(json ? JSON.stringify(result) : restoredText(result));
+  if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
+}
+
+/** Shows the progress on stderr until the restore has ended. Ctrl-C cancels it. */
+async function follow(
+  client: Client,
+  started: RestoreJson,
+  { isQuiet }: { readonly isQuiet: boolean },
+): Promise<RestoreJson> {
+  const isTerminal = process.stderr.isTTY && process.env['TERM'] !== 'dumb';
+  let isCancelled = false;
+  onStopSignal(() => (isCancelled = true));
+  let shownAt = performance.now();
+  let progress: RestoreJson | null = started;
+  try {
+    while (progress?.state === 'running') {
+      if (!isQuiet && (isTerminal || performance.now() - shownAt > LINE_MS)) {
+        process.stderr.write(isTerminal ? `\r${progressText(progress)}\x1b[K` : `${progressText(progress)}\n`);
+        shownAt = performance.now();
+      }
+      await setTimeout(POLL_MS);
+      progress = await (isCancelled ? client.api('POST /api/restore/cancel') : client.api('GET /api/restore'));
+    }
+  } finally {
+    if (isTerminal && !isQuiet) process.stderr.write('\r\x1b[K');
+  }
+  if (!progress) throw new PeerError('CLOSED', 'spotify-peer was restarted; to continue, run this command again');
+  return progress;
+}
+
+/** @throws PeerError NOT_FOUND if there are words and no song matches them */
+async function deletedSongs(client: Client, words: readonly string[]): Promise<readonly DeletedSongJson[]> {
+  const all: DeletedSongJson[] = [];
+  for (let isMore = true; isMore;) {
+    const { songs, total } = await client.api('GET /api/trash', { query: { offset: all.length } });
+    all.push(...songs);
+    isMore = songs.length > 0 && all.length < total;
+  }
+  const findable = all.map((song) => ({
+    song,
+    name: '',
+    words: findableWords(song.title, song.artist, song.album, song.format),
+  }));
+  const found = matching(findable, words.join(' '), 0).map(({ song }) => song);
+  if (words.length === 0 || found.length > 0) return found;
+  throw new PeerError(
+    'NOT_FOUND',
+    printable(`no recently deleted song matches '${words.join(' ')}'; see: ${program} restore --deleted`),
+  );
+}
+
+function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[], { json }: RestoreOptions): void {
+  if (json) return print(JSON.stringify(songs));
+  if (songs.length === 0) return print('There are no recently deleted songs.');
+  print(deletedSongsText(songs, lookOf(process.stdout)));
+  const command = printable([program, 'restore --deleted', ...words.map(quoted), '--to DIR'].join(' '));
+  const canRestore = songs.some(({ copy }) => copy !== 'none');
+  print(
+    canRestore
+      ? `\nTo restore the songs that have a copy, run: ${command}`
+      : '\nNo computer has a copy of these songs.',
+  );
+}
+
+export async function emptyTrash(
+  options: DataOptions & { readonly yes?: boolean; readonly json?: boolean },
+): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  const { total } = await client.api('GET /api/trash', { query: { limit: 1 } });
+  if (total > 0)
+    await confirm(`Permanently delete the copies of ${plural(total, 'song')} from all computers?`, options);
+  const emptied = await client.api('POST /api/trash/empty');
+  tellWritten(options, emptied, total > 0 ? `Removed ${plural(total, 'song')} from the trash` : 'The trash is empty');
+}

@@ -1,0 +1,60 @@
+// Shows and changes where this computer stores copies, and how much space they may take.
+import { resolve } from 'node:path';
+import type { StorageJson } from '../../lib/api/copies.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { Client } from '../client.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { parseSize } from '../options/sizes.ts';
+import { formatBytes, plural, printable } from '../output/text.ts';
+
+export interface StorageOptions extends DataOptions {
+  readonly cache?: string;
+  readonly fullCopy?: boolean;
+  /** False for --no-folder. */
+  readonly folder?: string | false;
+  readonly json?: boolean;
+}
+
+function fullCopyText({
+  fullCopy,
+  isFolderMissing,
+  songsHere,
+  songsElsewhere,
+  bytesElsewhere,
+  freeBytes,
+}: StorageJson): string {
+  if (!fullCopy) return 'off';
+  if (isFolderMissing) return 'paused until its disk is connected';
+  if (songsElsewhere === 0) return `complete, ${plural(songsHere, 'song')}`;
+  const progress = `${songsHere.toLocaleString('en')} of ${plural(songsHere + songsElsewhere, 'song')}`;
+  return `${progress}, ${formatBytes(bytesElsewhere)} to go${bytesElsewhere > freeBytes ? ', which is more than the disk has free' : ''}`;
+}
+
+function storageText(storage: StorageJson): string {
+  const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy } = storage;
+  const limit = fullCopy && !isFolderMissing ? '' : ` of ${formatBytes(cacheBytes)}`;
+  return [
+    `folder     ${printable(folder)}${isFolderMissing ? ' (missing, so the data folder is used for now)' : ''}`,
+    `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`,
+    `full copy  ${fullCopyText(storage)}`,
+  ].join('\n');
+}
+
+export async function storage({ cache, fullCopy, folder, json, ...options }: StorageOptions): Promise<void> {
+  if (folder === '') throw new PeerError('BAD_USAGE', 'the folder is empty; check that any variable you used is set');
+  // A mistyped size is refused before anything is moved.
+  if (cache !== undefined) parseSize(cache, 0);
+  const client = await Client.local(dataFolder(options));
+  let current = await client.api('GET /api/storage');
+  if (folder !== undefined) {
+    if (!json && current.usedBytes > 0) process.stderr.write(`Moving ${formatBytes(current.usedBytes)} of copies…\n`);
+    current = await client.api('POST /api/storage/folder', {
+      body: { folder: folder === false ? null : resolve(folder) },
+    });
+  }
+  if (cache !== undefined || fullCopy !== undefined) {
+    const cacheBytes = cache === undefined ? undefined : parseSize(cache, current.freeBytes);
+    current = await client.api('POST /api/storage', { body: { cacheBytes, fullCopy } });
+  }
+  process.stdout.write(`${json ? JSON.stringify(current) : storageText(current)}\n`);
+}

@@ -1,0 +1,108 @@
+// Text for the trash, restores and backups.
+import type {
+  AddedJson,
+  DeletedSongJson,
+  MergedJson,
+  RestoreJson,
+  RestoreProblemJson,
+} from '../../lib/api/recovery.ts';
+import { program } from '../program.ts';
+import { type Colors, type Column, table } from './table.ts';
+import { formatAge, formatBytes, plural, printable } from './text.ts';
+
+const COPIES = { online: 'yes', offline: 'offline', none: 'none' } as const;
+
+export const massDeletionText = ({ songs, atMs }: { readonly songs: number; readonly atMs: number }): string =>
+  `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago. ` +
+  `If that was a mistake, run: ${program} restore --deleted`;
+
+export function deletedSongsText(
+  songs: readonly DeletedSongJson[],
+  look: { readonly width: number; readonly colors: Colors },
+): string {
+  const columns: Column[] = [
+    { name: 'TITLE', share: 4, paint: look.colors.bold },
+    { name: 'ARTIST', share: 3 },
+    { name: 'ALBUM', share: 3 },
+    { name: 'FORMAT', share: 0 },
+    { name: 'DELETED', share: 0 },
+    { name: 'COPY', share: 0 },
+  ];
+  const rows = songs.map(({ title, artist, album, format, deletedAtMs, copy }) => [
+    title,
+    artist || '-',
+    album || '-',
+    format.toUpperCase(),
+    `${formatAge(Date.now() - deletedAtMs)} ago`,
+    COPIES[copy],
+  ]);
+  return table(columns, rows, look).join('\n');
+}
+
+export const progressText = ({ songs, bytes, doneBytes, restored, existing, missing }: RestoreJson): string =>
+  `Restoring: ${(restored + existing + missing).toLocaleString('en')} of ${plural(songs, 'song')}, ` +
+  `${formatBytes(doneBytes)} of ${formatBytes(bytes)}`;
+
+function problemLines(problems: readonly RestoreProblemJson[]): string[] {
+  const section = (reason: RestoreProblemJson['reason'], heading: (computers: string) => string): string[] => {
+    const some = problems.filter((problem) => problem.reason === reason);
+    const computers = [...new Set(some.flatMap((problem) => problem.computers))].join(' or ');
+    return some.length === 0
+      ? []
+      : ['', printable(heading(computers)), ...some.map(({ path }) => `  ${printable(path)}`)];
+  };
+  return [
+    ...section('other-tags', () => "Restored with the tags of another computer's file (the audio is identical):"),
+    ...section('offline', (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`),
+    ...section('no-copy', () => 'Not restored, because no computer has a copy:'),
+  ];
+}
+
+export function restoredText(restore: RestoreJson): string {
+  const { state, error, to, shared, songs, restored, existing, problems } = restore;
+  const lines = [
+    `Restored ${(restored + existing).toLocaleString('en')} of ${plural(songs, 'song')} to ${printable(to)}`,
+  ];
+  if (existing > 0) lines[0] += ` (${existing.toLocaleString('en')} ${existing === 1 ? 'was' : 'were'} already there)`;
+  if (state !== 'done')
+    lines.push(
+      `${error === null ? 'Cancelled' : `Stopped: ${printable(error)}`}. To continue, run this command again.`,
+    );
+  if (!shared && restored + existing > 0)
+    lines.push('This is not one of your music folders. To share the files, move them into one.');
+  return [...lines, ...problemLines(problems)].join('\n');
+}
+
+const ADDED: Readonly<Record<keyof AddedJson, readonly [one: string, many?: string]>> = {
+  playlists: ['playlist'],
+  playlistSongs: ['playlist entry', 'playlist entries'],
+  likes: ['like'],
+  ratings: ['rating'],
+  hidden: ['hidden song or artist', 'hidden songs or artists'],
+  plays: ['play'],
+  skips: ['skip'],
+  edits: ['edit'],
+  settings: ['privacy setting'],
+};
+
+export function mergedText({ createdAtMs, added, unknownSongs, exposed }: MergedJson): string {
+  const counts = (Object.keys(ADDED) as (keyof AddedJson)[]).flatMap((name) =>
+    added[name] > 0 ? plural(added[name], ...ADDED[name]) : [],
+  );
+  const backup = `the backup of ${new Date(createdAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' })}`;
+  const lines = [
+    counts.length > 0
+      ? `Restored from ${backup}: ${counts.join(', ')}`
+      : `Your library already has everything in ${backup}.`,
+  ];
+  if (unknownSongs > 0)
+    lines.push(
+      `${plural(unknownSongs, 'song')} in the backup ${unknownSongs === 1 ? 'is' : 'are'} not in your library. ` +
+        'After you add the music, run this command again.',
+    );
+  if (exposed)
+    lines.push(
+      `Private playlists and listening are visible to everyone until you set up accounts with: ${program} network close`,
+    );
+  return lines.join('\n');
+}

@@ -1,0 +1,141 @@
+// Recovering from accidents: recently deleted songs, restoring files from copies, and backups of user data.
+import { BACKUP_BYTES_MAX, RESTORE_SONGS_MAX } from '../limits.ts';
+import { acknowledged, count, diskPath, id, paging, peerId, songId, text, time, WrittenSchema } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
+
+const DeletedSongSchema = object({
+  id,
+  title: text,
+  artist: text,
+  album: text,
+  format: { ...text, description: 'File extension, such as flac' },
+  bytes: count,
+  deletedAtMs: time,
+  copy: { ...oneOf(['online', 'offline', 'none']), description: 'Whether a computer has a copy to restore it from' },
+  replaced: { ...flag, description: 'Whether the library still has the song in another encoding' },
+});
+export type DeletedSongJson = Infer<typeof DeletedSongSchema>;
+
+const TrashSchema = object({
+  total: count,
+  withCopy: count,
+  songs: array(DeletedSongSchema, { description: 'The latest deletion first' }),
+});
+export type TrashJson = Infer<typeof TrashSchema>;
+
+const RestoreProblemSchema = object({
+  path: { ...text, description: 'Relative to the target folder' },
+  reason: {
+    ...oneOf(['no-copy', 'offline', 'other-tags']),
+    description:
+      'no-copy: no computer has a copy. offline: only computers that could not be reached have one. ' +
+      "other-tags: the audio was restored exactly, but with the tags of another computer's file.",
+  },
+  computers: array(text, { description: 'For offline, the computers that have a copy' }),
+});
+export type RestoreProblemJson = Infer<typeof RestoreProblemSchema>;
+
+const RestoreSchema = object({
+  state: oneOf(['running', 'done', 'cancelled', 'failed']),
+  error: { ...nullable(text), description: 'Why it failed' },
+  to: text,
+  shared: {
+    ...flag,
+    description: 'Whether the target is inside a music folder, so that the songs return to the library',
+  },
+  songs: count,
+  bytes: count,
+  doneBytes: count,
+  restored: count,
+  existing: { ...count, description: 'Songs that were in the target folder already' },
+  missing: { ...count, description: 'Songs that could not be restored' },
+  problems: array(RestoreProblemSchema, { description: 'Songs, covers and lyrics; empty while it is running' }),
+});
+export type RestoreJson = Infer<typeof RestoreSchema>;
+
+const AddedSchema = object({
+  playlists: count,
+  playlistSongs: count,
+  likes: count,
+  ratings: count,
+  hidden: count,
+  plays: count,
+  skips: count,
+  edits: count,
+  settings: count,
+});
+export type AddedJson = Infer<typeof AddedSchema>;
+
+const MergedSchema = object({
+  createdAtMs: { ...time, description: 'When the backup was made' },
+  added: AddedSchema,
+  unknownSongs: { ...count, description: 'Songs in the backup that are not in the library. Their data is kept.' },
+  exposed: { ...flag, description: 'Whether it has private data that everyone can see, because there are no accounts' },
+  acknowledged: nullable(acknowledged),
+});
+export type MergedJson = Infer<typeof MergedSchema>;
+
+const BackupsSchema = array(object({ name: text, path: text, createdAtMs: time, bytes: count }));
+export type BackupsJson = Infer<typeof BackupsSchema>;
+
+export const recoveryRoutes = {
+  'GET /api/trash': {
+    summary: 'List the songs whose last original file was deleted in the last 30 days',
+    audience: 'member',
+    query: input({}, paging),
+    response: TrashSchema,
+  },
+  'POST /api/trash/empty': {
+    summary: 'Permanently delete the copies of all recently deleted songs, on every computer',
+    audience: 'owner',
+    response: WrittenSchema,
+  },
+  'GET /api/restore': {
+    summary: 'Show the progress of the latest restore on this computer; null if there was none',
+    audience: 'machine',
+    response: nullable(RestoreSchema),
+  },
+  'POST /api/restore': {
+    summary: "Start writing recently deleted songs, or a lost computer's songs, into a folder on this computer",
+    audience: 'machine',
+    body: input(
+      { to: diskPath },
+      {
+        machine: { ...peerId, description: 'The lost computer. Without it, recently deleted songs are restored.' },
+        songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Restore only these deleted songs' }),
+      },
+    ),
+    bodyBytesMax: 40 * RESTORE_SONGS_MAX,
+    response: RestoreSchema,
+  },
+  'POST /api/restore/cancel': {
+    summary: 'Stop the running restore. Files that are complete stay.',
+    audience: 'machine',
+    response: nullable(RestoreSchema),
+  },
+  'GET /api/backup': {
+    summary: 'Download a backup of all playlists, likes, ratings, listening history and edits',
+    audience: 'machine',
+    type: 'application/gzip',
+    noHead: true,
+  },
+  'GET /api/backups': {
+    summary: "List this computer's automatic backups, the latest first",
+    audience: 'machine',
+    response: BackupsSchema,
+  },
+  'POST /api/backup/restore': {
+    summary: 'Add whatever a backup has and the library lacks. A damaged backup changes nothing.',
+    audience: 'machine',
+    body: input(
+      {},
+      {
+        file: string({ description: 'The backup, in Base64' }),
+        automatic: string({ maxLength: 256, description: 'Instead of `file`, the name of an automatic backup' }),
+      },
+    ),
+    bodyBytesMax: Math.ceil(BACKUP_BYTES_MAX / 3) * 4 + 1_024,
+    response: MergedSchema,
+  },
+} as const satisfies Routes;

@@ -1,0 +1,67 @@
+// The songs that get spare copies first when there isn't room for all: those that anyone has liked, put in a playlist
+// or played.
+import type { SongId } from '../../lib/ids.ts';
+import { kindOf } from '../../lib/protocol/kinds.ts';
+import type { Operation } from '../../lib/protocol/operation.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { People } from '../user-data/user-data.ts';
+
+/** Plays and new files are frequent, and a pass over a long history is slow, so its result is reused for a while. */
+const AGE_MS_MIN: Millis = 1_000;
+const BUSY_SHARE = 1 / 1_000;
+/** Puts liked and listed songs before those that were only played. */
+const CHOSEN_WEIGHT = 1_000_000;
+const CHOSEN_KINDS: ReadonlySet<string> = new Set(['star', 'item', 'playlist']);
+
+export interface FavouritesOptions {
+  readonly clock: Pick<Clock, 'now'>;
+  readonly catalog: Pick<Catalog, 'current'>;
+  readonly people: People;
+}
+
+/** Whether any of these changes is a like or an edit of a playlist. */
+export const changesFavourites = (changed: readonly Operation[]): boolean =>
+  changed.some(({ key }) => CHOSEN_KINDS.has(kindOf(key)));
+
+function* chosenSongs({ profiles, stars, playlists }: People, library: Library): Generator<SongId> {
+  for (const { profile } of profiles.all()) {
+    for (const { song } of stars.of(profile)) yield song;
+    for (const { id } of stars.albumsOf(profile)) for (const song of library.album(id)?.songs ?? []) yield song.id;
+  }
+  for (const { id } of playlists.all()) for (const { song } of playlists.items(id)) yield song;
+}
+
+export class Favourites {
+  readonly #options: FavouritesOptions;
+  #latest:
+    | { readonly weights: ReadonlyMap<SongId, number>; readonly at: Millis; readonly maxAgeMs: Millis }
+    | undefined;
+
+  constructor(options: FavouritesOptions) {
+    this.#options = options;
+  }
+
+  /** A weight for each favourite, by the id of its best encoding. Heavier ones are copied first. */
+  get weights(): ReadonlyMap<SongId, number> {
+    const { clock, catalog, people } = this.#options;
+    const library = catalog.current;
+    if (!library) return new Map();
+    if (this.#latest && clock.now() - this.#latest.at < this.#latest.maxAgeMs) return this.#latest.weights;
+    const startedAt = clock.now();
+    const weights = new Map<SongId, number>();
+    const add = (song: SongId, weight: number): void => {
+      const audio = library.song(library.recordings.idOf(song))?.audio ?? song;
+      weights.set(audio, (weights.get(audio) ?? 0) + weight);
+    };
+    for (const [song, plays] of people.plays.ofAll()) add(song, plays);
+    for (const song of new Set(chosenSongs(people, library))) add(song, CHOSEN_WEIGHT);
+    this.#latest = { weights, at: clock.now(), maxAgeMs: Math.max(AGE_MS_MIN, (clock.now() - startedAt) / BUSY_SHARE) };
+    return weights;
+  }
+
+  invalidate(): void {
+    this.#latest = undefined;
+  }
+}

@@ -1,0 +1,259 @@
+// Keeps pinned albums and playlists on this computer as they change, and the whole library if it keeps a full copy.
+// Downloads are queued a few at a time, and the queue is topped up as they finish.
+import type { Collection, PinnedCollectionJson } from '../../lib/api/copies.ts';
+import { formatBytes } from '../../lib/bytes-text.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import { PINNED_COLLECTIONS_MAX } from '../../lib/limits.ts';
+import { sizeOf } from '../../lib/music/song.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
+import type { HeldFile } from '../../storage/library/table/holder-table.ts';
+import type { PinStore } from '../../storage/pin-store.ts';
+import type { Contents } from './collections.ts';
+import type { Job } from './copier.ts';
+import type { Copying } from './copying.ts';
+import type { Machines } from './machines.ts';
+
+/** Leaves most of the queue for the copies that protect other songs. */
+const QUEUED_MAX = 64;
+/** With a full disk, a pass gives up after this many songs that don't fit. */
+const SKIPPED_MAX = 1_000;
+const DELAY_MS: Millis = 200;
+/** With large collections, passes take no more than this share of the time. */
+const BUSY_SHARE = 1 / 20;
+/** Nothing announces that a disk has space again, so incomplete downloads are retried. */
+const RETRY_MS: Millis = 60_000;
+
+export interface OfflineOptions {
+  readonly self: PeerId;
+  readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
+  readonly cache: Pick<ChunkCache, 'bytesMax' | 'has' | 'roomFor'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'library'>;
+  readonly machines: Pick<Machines, 'lives'>;
+  readonly copying: Pick<Copying, 'comes' | 'has' | 'jobs' | 'takes' | 'unwant' | 'want'>;
+  readonly contentsOf: (collection: Collection) => Promise<Contents | undefined>;
+  readonly isFullCopy: () => boolean;
+  /** Whether this song is also pinned on its own. */
+  readonly isPinned: (payload: PayloadId) => boolean;
+  readonly onError: (error: unknown) => void;
+}
+
+interface Resolved {
+  readonly collection: Collection;
+  readonly contents: Contents | undefined;
+  /** The encoding to keep for each song that is in the library. */
+  readonly audios: readonly SongId[];
+}
+
+export class Offline {
+  readonly #options: OfflineOptions;
+  #resolved: readonly Resolved[] = [];
+  #kept: ReadonlySet<SongId> = new Set();
+  readonly #requested = new Map<SongId, PayloadId>();
+  #work: Promise<unknown> = Promise.resolve();
+  #timer: NodeJS.Timeout | undefined;
+  #retry: NodeJS.Timeout | undefined;
+  #delayMs = DELAY_MS;
+  #isStopped = false;
+
+  constructor(options: OfflineOptions) {
+    this.#options = options;
+  }
+
+  /** Whether an encoding belongs to a pinned collection. Await `update` once before relying on this. */
+  keeps(audio: SongId): boolean {
+    return this.#kept.has(audio);
+  }
+
+  /** Songs, user data or computers have changed. */
+  changed(): void {
+    if (this.#isIdle) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      this.update().catch(this.#options.onError);
+    }, this.#delayMs).unref();
+  }
+
+  update(): Promise<void> {
+    return this.#inTurn(() => this.#update());
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+    clearTimeout(this.#retry);
+    await this.#work;
+  }
+
+  /** A deleted album or playlist is not listed. It stays pinned in case it is restored. */
+  async list(): Promise<PinnedCollectionJson[]> {
+    await this.update();
+    const library = await this.#options.catalog.library();
+    return this.#resolved.flatMap(({ contents, ...resolved }) =>
+      contents ? this.#describe(resolved, contents, library) : [],
+    );
+  }
+
+  /** @throws PeerError NOT_FOUND, TOO_LARGE, DISK_FULL */
+  set(asked: Collection, isPinned: boolean): Promise<void> {
+    const { store, catalog } = this.#options;
+    return this.#inTurn(async () => {
+      await this.#update();
+      const { contents, audios } = await this.#resolve(asked);
+      const id = contents?.id ?? asked.id;
+      const pins = this.#resolved.filter(
+        (each) => each.collection.kind === asked.kind && (each.contents?.id ?? each.collection.id) === id,
+      );
+      if (!isPinned && pins.length === 0) throw new PeerError('NOT_FOUND', 'this is not pinned on this computer');
+      if (!isPinned) for (const { collection } of pins) await store.setCollection(collection, false);
+      else if (pins.length === 0) {
+        if (!contents) throw new PeerError('NOT_FOUND', `there is no such ${asked.kind}`);
+        await this.#checkCount();
+        this.#checkRoom(audios, await catalog.library());
+        await store.setCollection({ kind: asked.kind, id }, true);
+      }
+      await this.#update();
+    });
+  }
+
+  get #isIdle(): boolean {
+    const { store, isFullCopy } = this.#options;
+    return this.#isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !isFullCopy());
+  }
+
+  async #checkCount(): Promise<void> {
+    if (this.#resolved.length < PINNED_COLLECTIONS_MAX) return;
+    const deleted = this.#resolved.find(({ contents }) => !contents);
+    if (!deleted)
+      throw new PeerError('TOO_LARGE', `no more than ${PINNED_COLLECTIONS_MAX} albums and playlists can be pinned`);
+    await this.#options.store.setCollection(deleted.collection, false);
+  }
+
+  #checkRoom(audios: readonly SongId[], library: Library): void {
+    const { cache } = this.#options;
+    const bytesOf = (some: Iterable<SongId>): number =>
+      [...some].reduce((sum, audio) => sum + (library.entry(audio)?.sizeBytes ?? 0), 0);
+    const added = [...new Set(audios)].filter((audio) => !this.#kept.has(audio) && !library.entry(audio)?.is('own'));
+    // Songs that are cached already still count, because they can be evicted until they are pinned.
+    const roomBytes =
+      cache.roomFor('wanted') - bytesOf([...this.#kept].filter((audio) => !this.#isHere(audio, library)));
+    const neededBytes = bytesOf(added);
+    if (neededBytes === 0 || neededBytes <= roomBytes || added.every((audio) => this.#isHere(audio, library))) return;
+    throw new PeerError(
+      'TOO_LARGE',
+      `these songs need ${formatBytes(neededBytes)}, but only ${formatBytes(Math.max(0, roomBytes))} of this computer's ` +
+        `${formatBytes(cache.bytesMax)} cache is available; unpin something or raise the cache limit`,
+    );
+  }
+
+  #isHere(audio: SongId, library: Library): boolean {
+    const holders = library.entry(audio)?.holders;
+    return holders !== undefined && machinesOf(holders).has(this.#options.self);
+  }
+
+  #describe(
+    { collection, audios }: Omit<Resolved, 'contents'>,
+    contents: Contents,
+    library: Library,
+  ): PinnedCollectionJson {
+    const { cache, machines } = this.#options;
+    const missing = audios.filter((audio) => !this.#isHere(audio, library)).flatMap((id) => library.entry(id) ?? []);
+    const online = missing.filter(({ holders }) => [...machinesOf(holders)].some(machines.lives));
+    const roomBytes = online.length > 0 ? cache.roomFor('wanted') : 0;
+    const fits = online.some(({ audio, sizeBytes }) => sizeBytes <= roomBytes || this.#requested.has(audio));
+    const waiting = online.length === 0 ? 'offline' : fits ? 'downloading' : 'no-space';
+    return {
+      kind: collection.kind,
+      id: contents.id,
+      name: contents.name,
+      songs: audios.length,
+      downloaded: audios.length - missing.length,
+      state: missing.length === 0 ? 'downloaded' : waiting,
+    };
+  }
+
+  async #resolve(collection: Collection): Promise<Resolved> {
+    const { catalog, contentsOf } = this.#options;
+    const contents = await contentsOf(collection);
+    const library = await catalog.library();
+    const audios = (contents?.songs ?? []).flatMap((id) => {
+      const encodings = library.recordings.encodingsOf(id).flatMap((each) => library.song(each) ?? []);
+      // A song that this computer has as a file of its own needs no download.
+      return (encodings.find((song) => song.is('own')) ?? encodings[0])?.audio ?? [];
+    });
+    return { collection, contents, audios };
+  }
+
+  async #update(): Promise<void> {
+    if (this.#isIdle) return;
+    const { self, store, catalog, copying, machines, isFullCopy, isPinned } = this.#options;
+    await catalog.complete();
+    const startedAt = performance.now();
+    const resolved: Resolved[] = [];
+    for (const collection of store.collections) resolved.push(await this.#resolve(collection));
+    const library = await catalog.library();
+    this.#resolved = resolved;
+    this.#kept = new Set(resolved.flatMap(({ audios }) => audios));
+    for (const [audio, payload] of this.#requested) {
+      if (!this.#kept.has(audio) && !isPinned(payload)) copying.unwant(payload);
+      if (!this.#kept.has(audio) || !copying.has(payload)) this.#requested.delete(audio);
+    }
+
+    const isLacking = (holders: Holders): boolean =>
+      !machinesOf(holders).has(self) && [...machinesOf(holders)].some(machines.lives);
+    const pinned = [...this.#kept]
+      .flatMap((audio) => library.entry(audio) ?? [])
+      .filter((song) => isLacking(song.holders));
+    const isWaiting = this.#enqueue('pin', filesOf(pinned, library));
+    const isCopying = isFullCopy() && this.#enqueue('copy', library.encodings(isLacking));
+    clearTimeout(this.#retry);
+    if (isWaiting || isCopying) this.#retry = setTimeout(() => this.changed(), RETRY_MS).unref();
+    this.#delayMs = Math.max(DELAY_MS, (performance.now() - startedAt) / BUSY_SHARE);
+  }
+
+  /** Queues the first songs that fit. @returns whether there were any songs */
+  #enqueue(why: 'pin' | 'copy', songs: Iterable<Song<HeldFile>>): boolean {
+    const { cache, copying, machines } = this.#options;
+    const queued = copying.jobs.filter((job) => job.why === why && copying.comes(job.payload));
+    const unreserved = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
+    let roomBytes = queued.reduce(
+      (left, job) => left - unreserved(job),
+      cache.roomFor(why === 'pin' ? 'wanted' : 'trash'),
+    );
+    let [slots, skips, isAny] = [QUEUED_MAX - queued.length, SKIPPED_MAX, false];
+    for (const { id, shown, files } of songs) {
+      isAny = true;
+      if (slots <= 0 || skips <= 0) break;
+      const { description } = [shown, ...files].find(({ providers }) => providers.some(machines.lives)) ?? shown;
+      const job = { payload: description.payload, song: id, file: description.file, why, bytes: sizeOf(description) };
+      if (queued.some(({ payload }) => payload === job.payload)) continue;
+      if (unreserved(job) > roomBytes || (why === 'copy' && !copying.takes(job.payload, why))) {
+        skips -= 1;
+        continue;
+      }
+      if (why === 'pin') this.#requested.set(id, job.payload);
+      roomBytes -= unreserved(job);
+      slots -= 1;
+      copying.want(job);
+    }
+    return isAny;
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#work.then(work);
+    this.#work = result.catch(() => undefined);
+    return result;
+  }
+}
+
+function* filesOf(songs: readonly LibrarySong[], library: Library): Generator<Song<HeldFile>> {
+  for (const song of songs) {
+    const held = library.filesOf(song);
+    if (held) yield held;
+  }
+}

@@ -1,0 +1,26 @@
+// All computers that somebody may want to name: those that this one has met, and those that it only knows by their songs.
+import type { ComputerJson } from '../../lib/api/machines.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Session } from './session.ts';
+
+export async function computersOf(session: Session, nameOf: (peer: PeerId) => string): Promise<ComputerJson[]> {
+  const { catalog, household, replica } = session;
+  const library = await catalog.library();
+  const files = library.holders.fileCounts();
+  const members = session.members();
+  const ids = new Set([
+    replica.self,
+    ...members.map(({ peer }) => peer),
+    ...household.joining.map(({ peer }) => peer as PeerId),
+    ...files.keys(),
+    ...library.holderCounts.flatMap(([{ copiers }]) => copiers),
+    ...[...replica.origins.keys()].filter((peer) => nameOf(peer) !== ''),
+  ]);
+  return Array.from(ids, (id) => ({
+    id,
+    name: nameOf(id) || (members.find(({ peer }) => peer === id)?.name ?? ''),
+    online: id === replica.self || members.some(({ peer, state }) => peer === id && state === 'alive'),
+    forgotten: catalog.isForgotten(id),
+    files: files.get(id) ?? 0,
+  }));
+}

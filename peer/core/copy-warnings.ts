@@ -1,0 +1,60 @@
+// Logs when many songs have been deleted at once, and when there isn't enough space for copies.
+import type { Log } from '../../lib/log.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { CopiesApi } from '../copies/copies-api.ts';
+import { massDeletionIn, type Trash } from '../copies/trash.ts';
+
+/** Gives a moved folder time to reappear, and a deletion time to finish. */
+const DELAY_MS: Millis = 5_000;
+const REPEAT_MS: Millis = 86_400_000;
+
+export interface CopyWarningsOptions {
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly trash: Pick<Trash, 'songs'>;
+  readonly copies: Pick<CopiesApi, 'shortfall'>;
+  /** Called when the shortfall has changed. */
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+export class CopyWarnings {
+  readonly #options: CopyWarningsOptions;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+  #reportedMs = 0;
+  #missingBytes: number | undefined;
+  #shortfallAt: Millis = -Infinity;
+
+  constructor(options: CopyWarningsOptions) {
+    this.#options = options;
+  }
+
+  changed(): void {
+    if (this.#isStopped) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      this.#check().catch(this.#options.onError);
+    }, DELAY_MS).unref();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  async #check(): Promise<void> {
+    const { clock, log, trash, copies, onChange } = this.#options;
+    const deletion = massDeletionIn(trash.songs, clock.wall());
+    if (deletion && deletion.atMs > this.#reportedMs) {
+      this.#reportedMs = deletion.atMs;
+      log('mass-deletion', { ...deletion });
+    }
+    const shortfall = await copies.shortfall();
+    if (shortfall?.bytes !== this.#missingBytes) onChange();
+    this.#missingBytes = shortfall?.bytes;
+    if (!shortfall || this.#isStopped || clock.now() - this.#shortfallAt < REPEAT_MS) return;
+    this.#shortfallAt = clock.now();
+    log('shortfall', { ...shortfall });
+  }
+}

@@ -1,0 +1,158 @@
+// Changes to where this computer stores copies and how much space they may take, while it is running.
+import { existsSync } from 'node:fs';
+import { access, mkdir, statfs } from 'node:fs/promises';
+import type { StorageJson } from '../../lib/api/copies.ts';
+import { formatBytes } from '../../lib/bytes-text.ts';
+import { messageOf, PeerError } from '../../lib/errors.ts';
+import type { Log } from '../../lib/log.ts';
+import type { Millis } from '../../lib/time.ts';
+import { bytesOfCaches, copyCaches } from '../../storage/cache/other-caches.ts';
+import { machinesOf } from '../../storage/library/song-view.ts';
+import { isWithin, writableFolder } from '../recovery/writable-folder.ts';
+import { type CacheLocation, fullCopyBytes } from './cache-location.ts';
+import type { CurrentNetwork } from './networks/current.ts';
+import type { Settings } from './settings.ts';
+
+/** How often a chosen disk is checked for being connected. */
+const CHECK_MS: Millis = 5_000;
+
+export interface StorageSettingsOptions {
+  readonly location: CacheLocation;
+  readonly settings: Pick<Settings, 'copies' | 'identity' | 'saveCopies' | 'saveStart' | 'start'>;
+  readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
+  readonly log: Log;
+  readonly onChange: () => void;
+}
+
+export class StorageSettings {
+  readonly #options: StorageSettingsOptions;
+  #work: Promise<unknown> = Promise.resolve();
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(options: StorageSettingsOptions) {
+    this.#options = options;
+  }
+
+  /** Switches folders when a chosen disk is connected or disconnected. */
+  watch(): void {
+    const { location, current, log } = this.#options;
+    clearTimeout(this.#timer);
+    if (!location.isChosen || this.#isStopped) return;
+    const check = async (): Promise<void> => {
+      const isMissing = await access(location.chosenFolder).then(
+        () => false,
+        () => location.isChosen,
+      );
+      if (isMissing !== location.isMissing) await current.restart();
+    };
+    this.#timer = setTimeout(() => {
+      this.#inTurn(check)
+        .catch((error: unknown) =>
+          log('trouble', { what: 'cannot switch the folder for copies', why: messageOf(error) }),
+        )
+        .finally(() => this.watch());
+    }, CHECK_MS).unref();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  async describe(): Promise<StorageJson> {
+    const { location, settings, current } = this.#options;
+    const { catalog, music } = await current.session();
+    await catalog.complete();
+    const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
+    for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
+      const isHere = machinesOf(holders).has(settings.identity.peer);
+      totals[isHere ? 'songsHere' : 'songsElsewhere'] += songs;
+      if (!isHere) totals.bytesElsewhere += bytes;
+    }
+    const disk = await statfs(location.folder).catch(() => undefined);
+    return {
+      folder: location.chosenFolder,
+      isFolderChosen: location.isChosen,
+      isFolderMissing: location.isMissing,
+      cacheBytes: location.cacheBytes,
+      usedBytes: music.cachedBytes,
+      freeBytes: disk ? disk.bavail * disk.bsize : 0,
+      fullCopy: settings.copies.full === true,
+      ...totals,
+    };
+  }
+
+  /** @throws PeerError TOO_LARGE if a full copy doesn't fit */
+  setLimits({
+    cacheBytes,
+    fullCopy,
+  }: {
+    readonly cacheBytes?: number;
+    readonly fullCopy?: boolean;
+  }): Promise<StorageJson> {
+    const { location, settings, current } = this.#options;
+    return this.#change(async () => {
+      if (fullCopy && !settings.copies.full && !location.isMissing) {
+        const { usedBytes, bytesElsewhere } = await this.describe();
+        await checkFits('a full copy', usedBytes + bytesElsewhere, location.folder);
+      }
+      if (fullCopy !== undefined) await settings.saveCopies({ full: fullCopy });
+      if (cacheBytes !== undefined) {
+        await settings.saveStart({ ...settings.start, cacheBytes });
+        location.cacheBytes = cacheBytes;
+      }
+      await location.updateLimit();
+      await (await current.session()).music.resizeCache();
+    });
+  }
+
+  /** @param typed null for the data folder @throws PeerError BAD_USAGE, TOO_LARGE, DATA_FOLDER_UNUSABLE */
+  moveTo(typed: string | null): Promise<StorageJson> {
+    const { location, current } = this.#options;
+    return this.#change(async () => {
+      const parent = typed === null ? null : await writableFolder(typed);
+      const folder = location.folderIn(parent);
+      if (folder === location.chosenFolder && existsSync(folder)) return;
+      // The old folder is deleted afterwards.
+      if (parent !== null && (await isWithin(parent, [location.folder, location.folderIn(null)])))
+        throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
+      await mkdir(folder, { recursive: true, mode: 0o700 });
+      if (folder !== location.folder) {
+        if (await isWithin(folder, [location.folder])) return;
+        await checkFits('the copies', await bytesOfCaches(location.folder), folder);
+        // Most of the copying is done first, so that the music only stops for the rest.
+        await copyCaches(location.folder, folder).catch((cause: unknown) => {
+          throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot copy to ${folder} (${messageOf(cause)})`, { cause });
+        });
+      }
+      location.prepareMove(parent);
+      await current.restart();
+      this.watch();
+      if (location.folder !== folder)
+        throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot move the copies to ${folder}`);
+    });
+  }
+
+  async #change(work: () => Promise<void>): Promise<StorageJson> {
+    await this.#inTurn(work);
+    this.#options.onChange();
+    return this.describe();
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const result = this.#work.then(work);
+    this.#work = result.catch(() => undefined);
+    return result;
+  }
+}
+
+async function checkFits(what: string, neededBytes: number, folder: string): Promise<void> {
+  const roomBytes = await fullCopyBytes(folder);
+  if (neededBytes <= roomBytes) return;
+  const sizes = `${formatBytes(neededBytes)} needed, ${formatBytes(roomBytes)} available`;
+  throw new PeerError(
+    'TOO_LARGE',
+    `not enough space for ${what} in ${folder} (${sizes}); choose a folder on a larger disk`,
+  );
+}

@@ -1,0 +1,37 @@
+// Routes for the trash, for restoring files, and for backups.
+import type { recoveryRoutes } from '../../../lib/api/recovery.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { backupName } from '../../recovery/backup/automatic.ts';
+import { toTrashJson } from '../../recovery/trash-json.ts';
+import type { Handlers } from '../route.ts';
+import { pageOf, written } from './shared.ts';
+
+export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
+  'GET /api/trash': async ({ query, core }) => {
+    const { catalog, music, lives } = await core.session();
+    const library = await catalog.library();
+    return toTrashJson(music.trash.songs, { library, lives, page: (songs) => pageOf(songs, query) });
+  },
+
+  'POST /api/trash/empty': async ({ core }) => written((await core.session()).music.trash.empty()),
+
+  'GET /api/restore': ({ core }) => core.restore.latest,
+
+  'POST /api/restore': ({ body, core }) => core.restore.start(body),
+
+  'POST /api/restore/cancel': ({ core }) => core.restore.cancel(),
+
+  'GET /api/backup': async ({ core, reply }) =>
+    reply
+      .type('application/gzip')
+      .header('content-disposition', `attachment; filename="${backupName(Date.now())}"`)
+      .send(await core.backups.create()),
+
+  'GET /api/backups': ({ core }) => core.backups.automatic.list(),
+
+  'POST /api/backup/restore': async ({ body: { file, automatic }, core: { backups } }) => {
+    if (file !== undefined && automatic === undefined) return backups.merge(Buffer.from(file, 'base64'));
+    if (automatic !== undefined && file === undefined) return backups.merge(await backups.automatic.read(automatic));
+    throw new PeerError('BAD_USAGE', 'specify either file or automatic');
+  },
+};

@@ -1,0 +1,100 @@
+// A backup of the user data is saved in the data folder once a day, and older ones are thinned out.
+import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { BackupsJson } from '../../../lib/api/recovery.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
+import { makeFolder } from '../../../storage/database.ts';
+import { rename } from '../../../storage/rename.ts';
+
+const NAME = /^spotify-peer-(\d{4}-\d\d-\d\d)\.jsonl\.gz$/;
+const WEEK_MS: Millis = 7 * 86_400_000;
+const DAILY_KEPT = 3;
+const WEEKLY_KEPT = 4;
+/** The first backup waits until a start and its sync are over. */
+const FIRST_MS: Millis = 300_000;
+const CHECK_MS: Millis = 3_600_000;
+
+export const backupName = (at: WallClock): string => `spotify-peer-${new Date(at).toISOString().slice(0, 10)}.jsonl.gz`;
+
+/** The latest few, and the first of each of the latest weeks. @param names the latest first */
+function keptOf(names: readonly string[]): ReadonlySet<string> {
+  const byWeek = new Map(names.map((name) => [Math.floor(Date.parse(NAME.exec(name)?.[1] ?? '') / WEEK_MS), name]));
+  return new Set([...names.slice(0, DAILY_KEPT), ...[...byWeek.values()].slice(0, WEEKLY_KEPT)]);
+}
+
+export interface AutomaticBackupsOptions {
+  readonly folder: string;
+  readonly clock: Pick<Clock, 'wall'>;
+  /** Resolves to undefined if there is no user data. */
+  readonly create: () => Promise<Buffer | undefined>;
+  readonly onError: (error: unknown) => void;
+}
+
+export class AutomaticBackups {
+  readonly #options: AutomaticBackupsOptions;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(options: AutomaticBackupsOptions) {
+    this.#options = options;
+  }
+
+  start(delayMs = FIRST_MS): void {
+    if (this.#isStopped) return;
+    this.#timer = setTimeout(() => {
+      this.saveToday()
+        .catch((error: unknown) => this.#isStopped || this.#options.onError(error))
+        .finally(() => this.start(CHECK_MS));
+    }, delayMs).unref();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  /** Does nothing if today's backup exists. */
+  async saveToday(): Promise<void> {
+    const { folder, clock, create } = this.#options;
+    const name = backupName(clock.wall());
+    const bytes = (await this.#names()).includes(name) ? undefined : await create();
+    if (!bytes) return;
+    await makeFolder(folder);
+    const temporary = join(folder, 'unfinished');
+    try {
+      await writeFile(temporary, bytes, { mode: 0o600, flush: true });
+      await rename(temporary, join(folder, name));
+    } finally {
+      await rm(temporary, { force: true });
+    }
+    const names = await this.#names();
+    const kept = keptOf(names);
+    for (const old of names) if (old !== name && !kept.has(old)) await rm(join(folder, old), { force: true });
+  }
+
+  async list(): Promise<BackupsJson> {
+    return Promise.all(
+      (await this.#names()).map(async (name) => {
+        const path = join(this.#options.folder, name);
+        const { mtimeMs, size } = await stat(path);
+        return { name, path, createdAtMs: Math.round(mtimeMs), bytes: size };
+      }),
+    );
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  async read(name: string): Promise<Buffer> {
+    if (!(await this.#names()).includes(name)) throw new PeerError('NOT_FOUND', 'there is no such automatic backup');
+    return readFile(join(this.#options.folder, name));
+  }
+
+  /** The latest first. */
+  async #names(): Promise<string[]> {
+    const names = await readdir(this.#options.folder).catch((): string[] => []);
+    return names
+      .filter((name) => NAME.test(name))
+      .sort()
+      .reverse();
+  }
+}

@@ -1,0 +1,65 @@
+// Makes and merges backups of the current network's user data.
+import { join } from 'node:path';
+import type { MergedJson } from '../../../lib/api/recovery.ts';
+import { messageOf } from '../../../lib/errors.ts';
+import type { Log } from '../../../lib/log.ts';
+import type { Clock } from '../../../lib/time.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Replica } from '../../replication/replica.ts';
+import { AutomaticBackups } from './automatic.ts';
+import { exportUserData, type UserData } from './export.ts';
+import { encodeBackup } from './file.ts';
+import { mergeBackup, type MergeOptions } from './merge.ts';
+
+interface BackupSession extends Omit<UserData, 'library'> {
+  readonly catalog: Pick<Catalog, 'complete' | 'library'>;
+  readonly replica: Pick<Replica, 'writeForUser'>;
+}
+
+export interface BackupsOptions {
+  readonly data: string;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly session: () => Promise<BackupSession>;
+  readonly match: MergeOptions['match'];
+}
+
+async function userDataOf({ catalog, people, store }: BackupSession): Promise<UserData> {
+  await catalog.complete();
+  await people.settled();
+  return { people, store, library: await catalog.library() };
+}
+
+export class Backups {
+  readonly automatic: AutomaticBackups;
+  readonly #options: BackupsOptions;
+  #merging: Promise<unknown> = Promise.resolve();
+
+  constructor(options: BackupsOptions) {
+    const { data, clock, log, session } = options;
+    this.#options = options;
+    this.automatic = new AutomaticBackups({
+      folder: join(data, 'backups'),
+      clock,
+      create: async () =>
+        (await userDataOf(await session())).people.profiles.all().length > 0 ? this.create() : undefined,
+      onError: (error) => log('trouble', { what: 'cannot save the daily backup', why: messageOf(error) }),
+    });
+  }
+
+  async create(): Promise<Buffer> {
+    const { clock, session } = this.#options;
+    return encodeBackup(exportUserData(await userDataOf(await session())), Math.round(clock.wall()));
+  }
+
+  /** @throws PeerError BAD_FILE, DISK_FULL */
+  merge(file: Buffer): Promise<MergedJson> {
+    const merged = this.#merging.then(async () => {
+      const session = await this.#options.session();
+      const write: MergeOptions['write'] = (changes) => session.replica.writeForUser(changes);
+      return mergeBackup(file, { ...(await userDataOf(session)), write, match: this.#options.match });
+    });
+    this.#merging = merged.catch(() => undefined);
+    return merged;
+  }
+}

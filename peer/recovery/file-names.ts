@@ -1,0 +1,48 @@
+// Names for restored files. They come from tags, so they are made safe for Windows, macOS, Linux and FAT disks alike.
+import type { FileDescription } from '../../lib/music/song.ts';
+
+/** Leaves room for a number and an extension within the 143 bytes that encrypted home folders allow. */
+const NAME_BYTES_MAX = 120;
+const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Cs}\p{Co}\p{Cn}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+const WINDOWS_DEVICE = /^(?=(?:con|prn|aux|nul|com[\d¹²³]|lpt[\d¹²³]|conin\$|conout\$) *(?:\.|$))/i;
+
+export interface SongPath {
+  readonly folders: readonly [artist: string, album: string];
+  readonly stem: string;
+  readonly extension: string;
+}
+
+function truncated(name: string): string {
+  let [kept, bytes] = ['', 0];
+  for (const character of name) {
+    if ((bytes += Buffer.byteLength(character)) > NAME_BYTES_MAX) break;
+    kept += character;
+  }
+  return kept;
+}
+
+/** A leading dot would hide the file from the scanner, and Windows drops trailing dots and spaces. */
+export function safeName(text: string, fallback: string): string {
+  const name = truncated(text.normalize('NFC').replace(FORBIDDEN, '_').trim());
+  return (
+    name
+      .replace(/^\./, '_')
+      .replace(/[.\s]+$/, '')
+      .replace(WINDOWS_DEVICE, '_') || fallback
+  );
+}
+
+/** `Artist/Album/NN Title.ext`. The image of a cue sheet is named after its album.
+ *  @param tracks the file's cue tracks, if it has any */
+export function songPathOf(file: FileDescription, tracks: readonly FileDescription[]): SongPath {
+  const { tags, details } = tracks[0] ?? file;
+  const artist = tags.albumArtist || (details.compilation ? 'Various Artists' : tags.artist);
+  const disc = tags.disc > 1 || (tags.disc === 1 && details.discs > 1) ? tags.disc : 0;
+  const number = tags.track > 0 ? `${disc ? `${disc}-` : ''}${String(tags.track).padStart(2, '0')} ` : '';
+  const stem = tracks.length > 0 ? `${tags.album}${disc ? ` CD${disc}` : ''}` : number + tags.title;
+  return {
+    folders: [safeName(artist, 'Unknown Artist'), safeName(tags.album, 'Unknown Album')],
+    stem: safeName(stem, 'Untitled'),
+    extension: /^[a-z\d]{1,8}$/.test(file.suffix) ? file.suffix : 'audio',
+  };
+}

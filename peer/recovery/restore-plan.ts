@@ -1,0 +1,107 @@
+// Decides which files a restore writes, and which computers can supply each.
+import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
+import type { WallClock } from '../../lib/time.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import { compareFullness } from '../../storage/library/fullest.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { type Holding, isFile, type Song } from '../../storage/library/song-view.ts';
+
+export interface PlannedFile {
+  readonly audio: SongId;
+  readonly file: FileId;
+  readonly bytes: number;
+}
+
+export interface Plan {
+  readonly files: readonly PlannedFile[];
+  /** The computer that was lost. Its own files are not asked for, even if it is online. */
+  readonly lost?: PeerId;
+}
+
+export interface Source extends Pick<Song, 'files' | 'copies'> {
+  /** The file to write. It is another file with the same audio if nobody has the tags of the planned one. */
+  readonly description: FileDescription;
+  /** The description that the names, the cover and the lyrics come from. */
+  readonly planned: FileDescription;
+  readonly cueTracks: readonly FileDescription[];
+  /** Empty if no computer has a copy. */
+  readonly providers: readonly PeerId[];
+}
+
+/** Album by album, so that an interrupted restore leaves whole albums. */
+function inOrder(files: readonly PlannedFile[], library: Library): PlannedFile[] {
+  const keyed = files.map((planned) => {
+    const song = library.entry(planned.audio);
+    const position = String(song?.place ?? 0).padStart(9, '0');
+    return { planned, key: `${song?.albumTags.name}\0${position}\0${planned.file}` };
+  });
+  return keyed.sort((a, b) => (a.key < b.key ? -1 : 1)).map(({ planned }) => planned);
+}
+
+export function planForComputer(lost: PeerId, library: Library): Plan {
+  const files = Array.from(library.holders.filesOn(lost), (held) => ({
+    audio: held.audio,
+    file: held.file,
+    bytes: sizeOf(held),
+  }));
+  return { files: inOrder(files, library), lost };
+}
+
+/** @param cutoffMs files that were deleted before this time are left out */
+export function planForDeleted(audios: readonly SongId[], library: Library, cutoffMs: WallClock): Plan {
+  const files = new Map<FileId, PlannedFile>();
+  for (const audio of audios) {
+    for (const held of library.holders.deletedFilesOf(audio))
+      if (held.goneAtMs > cutoffMs) files.set(held.file, { audio, file: held.file, bytes: sizeOf(held) });
+  }
+  return { files: inOrder([...files.values()], library) };
+}
+
+function cueTracksOf(holdings: readonly Holding[]): FileDescription[] {
+  const all = holdings.map(({ description }) => description).filter(({ excerpt }) => excerpt);
+  // Tracks that were removed from the sheet earlier have records too. The last track is the one without an end.
+  const byIndex = new Map<number, FileDescription>();
+  for (const track of all.sort((a, b) => (a.goneAtMs ?? Number.MAX_VALUE) - (b.goneAtMs ?? Number.MAX_VALUE)))
+    byIndex.set(track.excerpt?.index ?? 0, track);
+  const tracks = [...byIndex].sort(([a], [b]) => a - b).map(([, track]) => track);
+  return tracks.slice(0, tracks.findIndex(({ excerpt }) => excerpt?.endFrames === null) + 1);
+}
+
+/** @returns undefined if the catalog no longer describes the file */
+export async function sourceOf(
+  { audio, file }: PlannedFile,
+  { lost }: Plan,
+  catalog: Pick<Catalog, 'holdingsOf' | 'library'>,
+): Promise<Source | undefined> {
+  const [all, { holders }] = await Promise.all([catalog.holdingsOf(audio), catalog.library()]);
+  const same = all.filter(({ description }) => description.file === file);
+  const own = same.some(({ origin }) => origin === lost) ? same.filter(({ origin }) => origin === lost) : same;
+  const whole = (some: readonly Holding[]): FileDescription[] =>
+    some.flatMap(({ description }) => (description.excerpt ? [] : description)).sort(compareFullness);
+  const [planned] = whole(own);
+  if (!planned) return undefined;
+
+  const files = whole(all).map((description) => {
+    const owners = all.flatMap((each) =>
+      isFile(each) && !each.forgotten && each.origin !== lost && each.description.file === description.file
+        ? each.origin
+        : [],
+    );
+    const copiers = holders.copiesOf(description.payload).filter((copy) => copy.files.includes(description.file));
+    return { description, owners, providers: [...new Set([...owners, ...copiers.map(({ peer }) => peer)])] };
+  });
+  const available = files.filter(({ providers }) => providers.length > 0);
+  const exact = available.find(({ description }) => description.file === file);
+  const chosen = exact ?? available[0];
+  const description = exact || !chosen ? planned : chosen.description;
+  const providers = chosen?.providers ?? [];
+  return {
+    description,
+    planned,
+    cueTracks: cueTracksOf(own),
+    providers,
+    files: [{ description, owners: [], providers }, ...available],
+    copies: new Map([[description.payload, holders.copiesOf(description.payload)]]),
+  };
+}

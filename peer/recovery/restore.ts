@@ -1,0 +1,80 @@
+// Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
+import type { RestoreJson } from '../../lib/api/recovery.ts';
+import { COMMAND } from '../../lib/command.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Trash } from '../copies/trash.ts';
+import { type Readers, RestoreJob } from './restore-job.ts';
+import { type Plan, planForComputer, planForDeleted } from './restore-plan.ts';
+import { isWithin, writableFolder } from './writable-folder.ts';
+
+export interface RestoreRequest {
+  readonly to: string;
+  /** The lost computer. Without it, recently deleted songs are restored. */
+  readonly machine?: PeerId | undefined;
+  readonly songs?: readonly SongId[] | undefined;
+}
+
+export interface RestoreOptions {
+  readonly session: () => Promise<{
+    readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'library'>;
+    readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'cutoffMs' | 'songs'> };
+  }>;
+  readonly musicFolders: readonly string[];
+  readonly nameOf: (peer: PeerId) => string;
+  /** Called when a restore into a music folder has ended. */
+  readonly rescan: () => void;
+}
+
+export class Restore {
+  readonly #options: RestoreOptions;
+  #job: RestoreJob | undefined;
+
+  constructor(options: RestoreOptions) {
+    this.#options = options;
+  }
+
+  get latest(): RestoreJson | null {
+    return this.#job?.progress ?? null;
+  }
+
+  /** @throws PeerError BAD_USAGE, BUSY, NOT_FOUND */
+  async start(request: RestoreRequest): Promise<RestoreJson> {
+    const { session, musicFolders, nameOf, rescan } = this.#options;
+    const plan = await this.#plan(request);
+    const to = await writableFolder(request.to);
+    const isShared = await isWithin(to, musicFolders);
+    const running = this.latest;
+    if (running?.state === 'running')
+      throw new PeerError(
+        'BUSY',
+        `a restore into ${running.to} is still running; wait for it, or run: ${COMMAND} restore --cancel`,
+      );
+    this.#job = new RestoreJob({ plan, to, isShared, session, nameOf });
+    if (isShared) void this.#job.finished.then(rescan);
+    return this.#job.progress;
+  }
+
+  async cancel(): Promise<RestoreJson | null> {
+    await this.#job?.cancel();
+    return this.latest;
+  }
+
+  async #plan({ machine, songs }: RestoreRequest): Promise<Plan> {
+    if (machine && songs) throw new PeerError('BAD_USAGE', 'specify either a computer or songs, not both');
+    const { catalog, music } = await this.#options.session();
+    await catalog.complete();
+    const library = await catalog.library();
+    const chosen = songs && new Set(songs);
+    const deleted = music.trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
+    const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, music.trash.cutoffMs);
+    if (plan.files.length > 0) return plan;
+    if (!machine) throw new PeerError('NOT_FOUND', 'there are no recently deleted songs to restore');
+    const name = this.#options.nameOf(machine) || shortId(machine);
+    throw new PeerError(
+      'NOT_FOUND',
+      `${name} has no songs of its own; if they were deleted, run: ${COMMAND} restore --deleted`,
+    );
+  }
+}

@@ -1,0 +1,112 @@
+// The folder that a restore writes into. A file appears under its name only when it is complete, and no existing
+// file is ever replaced. Running a restore again finds its files by their contents.
+import { link, lstat, open, rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { contentId } from '../../lib/ids.ts';
+import { CHUNK_BYTES } from '../../lib/limits.ts';
+import { fileIdOf, payloadIdOf, sha256 } from '../../lib/music/content.ts';
+import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
+import { makeFolder } from '../../storage/database.ts';
+import { readAt } from '../../storage/open-files.ts';
+import { rename } from '../../storage/rename.ts';
+import type { SongPath } from './file-names.ts';
+
+export interface Place {
+  /** Relative to the target folder. */
+  readonly path: string;
+  /** Whether the file is there already. */
+  readonly exists: boolean;
+}
+
+const sizeAt = (path: string): Promise<number | undefined> =>
+  lstat(path).then(
+    (stats) => (stats.isFile() ? stats.size : -1),
+    (error: unknown) => (codeOf(error) === 'ENOENT' ? undefined : Promise.reject(error)),
+  );
+
+async function hasContentsOf(path: string, file: FileDescription): Promise<boolean> {
+  const { prefixBytes, payloadBytes, suffixBytes } = file;
+  const handle = await open(path);
+  try {
+    const hashAt = async (position: number, length: number): Promise<Buffer> =>
+      sha256(await readAt(handle, position, length));
+    const hashes: Buffer[] = [];
+    for (let at = 0; at < payloadBytes; at += CHUNK_BYTES)
+      hashes.push(await hashAt(prefixBytes + at, Math.min(CHUNK_BYTES, payloadBytes - at)));
+    const prefixHash = await hashAt(0, prefixBytes);
+    const suffixHash = await hashAt(prefixBytes + payloadBytes, suffixBytes);
+    return fileIdOf({ prefixHash, payload: payloadIdOf(Buffer.concat(hashes)), suffixHash }) === file.file;
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Renaming would replace an existing file, whereas linking fails. FAT disks and some network drives have no links. */
+async function publish(temporary: string, path: string): Promise<void> {
+  try {
+    await link(temporary, path);
+  } catch (error) {
+    if (codeOf(error) === 'EEXIST' || (await sizeAt(path)) !== undefined)
+      throw new PeerError('EXISTS', `another program has just created ${path}`, { cause: error });
+    await rename(temporary, path);
+  }
+}
+
+export class TargetFolder {
+  readonly #root: string;
+  /** Names that differ only in case are the same on Windows and macOS, so the first spelling of a folder is kept. */
+  readonly #spellings = new Map<string, string>();
+  /** The paths of this run's songs, in lower case. */
+  readonly #taken = new Set<string>();
+
+  constructor(root: string) {
+    this.#root = root;
+  }
+
+  /** Chooses the path of a song. Call this for one song at a time, in the same order in every run. */
+  async placeOf({ folders: [artist, album], stem, extension }: SongPath, file: FileDescription): Promise<Place> {
+    const folder = this.#spelled(join(this.#spelled(artist), album));
+    for (let number = 1; ; number++) {
+      const path = join(folder, `${stem}${number === 1 ? '' : ` (${number})`}.${extension}`);
+      if (this.#taken.has(path.toLowerCase())) continue;
+      const size = await sizeAt(join(this.#root, path));
+      const exists = size === sizeOf(file) && (await hasContentsOf(join(this.#root, path), file));
+      if (size !== undefined && !exists) continue;
+      this.#taken.add(path.toLowerCase());
+      return { path, exists };
+    }
+  }
+
+  async has(path: string): Promise<boolean> {
+    return (await sizeAt(join(this.#root, path))) !== undefined;
+  }
+
+  /** @throws PeerError EXISTS, and whatever `contents` or the disk throws */
+  async write(path: string, contents: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, changedMs = 0): Promise<void> {
+    const whole = join(this.#root, path);
+    // The name is the same in every run, so that the next one removes what a kill has left.
+    const temporary = join(dirname(whole), `.spotify-peer-${contentId('name', basename(path)).slice(0, 16)}.part`);
+    await makeFolder(dirname(whole), 0o777);
+    await rm(temporary, { force: true });
+    try {
+      const handle = await open(temporary, 'wx');
+      try {
+        for await (const bytes of contents) await handle.appendFile(bytes);
+        if (changedMs > 0) await handle.utimes(new Date(), new Date(changedMs)).catch(() => undefined);
+        await handle.sync();
+      } finally {
+        await handle.close();
+      }
+      await publish(temporary, whole);
+    } finally {
+      await rm(temporary, { force: true });
+    }
+  }
+
+  #spelled(path: string): string {
+    const spelling = this.#spellings.get(path.toLowerCase()) ?? path;
+    this.#spellings.set(path.toLowerCase(), spelling);
+    return spelling;
+  }
+}

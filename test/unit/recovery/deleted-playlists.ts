@@ -1,0 +1,110 @@
+// Deleted playlists can be restored from any computer, whichever client deleted them.
+import t from 'tap';
+import type { PlaylistId } from '../../../lib/ids.ts';
+import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
+import { systemClock } from '../../../lib/time.ts';
+import { GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
+import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { type Computer, computer } from '../../fixtures/computer.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { MusicApp } from '../../fixtures/music-app.ts';
+import { privateHouse, SECRET } from '../../fixtures/private-house.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+
+t.setTimeout(120_000);
+
+const deletedOn = async ({ api }: Computer): Promise<string[]> =>
+  (await api.get('playlists/deleted')).map(({ name, songs, deletedBy }: any) => `${name}, ${songs}, ${deletedBy}`);
+
+async function contentsOn({ api }: Computer): Promise<string[]> {
+  const playlists = await Promise.all(
+    (await api.get('playlists')).map(({ id }: any) => api.get(`playlists/${id}`).catch(() => ({ items: [] }))),
+  );
+  return playlists.map(
+    ({ name, comment, items }) => `${name} (${comment}): ${items.map(({ song }: any) => song?.title).join(' ')}`,
+  );
+}
+
+t.test(
+  'a playlist is restored on another computer as it last was, and can be deleted and restored again',
+  async (t) => {
+    const folders = await home(t);
+    await writeAlbum(folders.music, STANDARD);
+    let aheadMs = 0;
+    const attic = await computer(t, 'attic', folders, { clock: { ...systemClock, wall: () => Date.now() + aheadMs } });
+    let hall = await computer(t, 'hall');
+    const songs = (await attic.api.album('Updraft', 4)).map(({ id }) => id);
+    const { id, items } = await attic.api.act('playlists', { name: 'Road trip', comment: 'North', songs });
+    await attic.api.post(`playlists/${id}/remove`, { items: [items[1]] });
+    await attic.api.post(`playlists/${id}/move`, { item: items[3], to: 0 });
+    const contents = ['Road trip (North): Landing String Tail'];
+    await eventually(() => contentsOn(hall), contents);
+
+    t.match((await attic.run('playlist', 'delete', id, '--profile', 'Ben')).stdout, /To undo this within 30 days/);
+    await eventually(() => deletedOn(hall), ['Road trip, 3, ben']);
+    await hall.peer.stop();
+    hall = await computer(t, 'hall', hall);
+    t.match((await hall.run('playlist', 'list', '--deleted')).stdout, /Road trip +Anna +3 +\d+ s ago by ben/);
+    const event = (await hall.api.get('log?last=50')).events.find(
+      (each: any) => each.kind === 'playlist' && each.deleted,
+    );
+    t.match(event, { profile: 'ben', playlistName: 'Road trip', at: /^20/ });
+    t.match((await hall.run('events')).stdout, /ben deleted playlist Road trip/);
+    t.match(await hall.run('playlist', 'restore', 'road', 'trip'), {
+      code: 0,
+      stdout: /Restored Anna's playlist Road trip/,
+    });
+    t.same(...(await eventually(() => contentsOn(attic), contents)));
+    t.same(await deletedOn(attic), []);
+    t.match(await hall.run('playlist', 'restore', 'road', 'trip'), { code: 4 });
+
+    const [restored] = await attic.api.get('playlists');
+    await (await MusicApp.of(attic.peer)).ask('deletePlaylist', { id: `pl-${restored.id}` });
+    t.same(await deletedOn(attic), ['Road trip, 3, Anna'], 'a music app names its user');
+    aheadMs = TRASH_KEPT_MS;
+    t.same(await deletedOn(attic), [], 'after 30 days it is gone');
+    aheadMs = 0;
+    await attic.api.post(`playlists/${restored.id}/restore`, {});
+    t.same(...(await eventually(() => contentsOn(hall), contents)));
+  },
+);
+
+t.test('a deletion without a record, as released versions write it, is restored once by two computers', async (t) => {
+  const folders = await home(t);
+  await writeAlbum(folders.music, STANDARD);
+  let [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  const songs = (await attic.api.album('Updraft', 4)).map(({ id }) => id).slice(0, 2);
+  const id: PlaylistId = (await attic.api.act('playlists', { name: 'Old', comment: 'Kept', songs })).id;
+  await eventually(() => contentsOn(hall), ['Old (Kept): String Gust']);
+  await (
+    await attic.peer.core.session()
+  ).replica.write([
+    { key: playlistKey(id), value: null },
+    { key: goneKey(id), value: GONE },
+  ]);
+  for (const each of [attic, hall]) t.same(...(await eventually(() => deletedOn(each), ['Old, 2, null'])));
+
+  await hall.peer.stop();
+  await attic.api.post(`playlists/${id}/restore`, {});
+  await attic.peer.stop();
+  hall = await computer(t, 'hall', hall);
+  await hall.api.post(`playlists/${id}/restore`, {});
+  attic = await computer(t, 'attic', attic);
+  await eventually(async () => (await attic.peer.core.status()).members.map(({ inSync }) => inSync), [true]);
+  for (const each of [attic, hall]) t.same(await contentsOn(each), ['Old (Kept): String Gust']);
+});
+
+t.test('a private playlist stays private in the trash and after it is restored', async (t) => {
+  const { as, secret } = await privateHouse(t);
+  const params = { id: secret };
+  await as.Anna.ask('POST /api/playlists/:id/delete', { params });
+  t.match((await as.Anna.ask('GET /api/playlists/deleted')).json, [
+    { name: SECRET.name, deletedBy: 'Anna', restorable: true },
+  ]);
+  t.same((await as.Ben.ask('GET /api/playlists/deleted')).json, []);
+  t.notMatch((await as.Ben.ask('GET /api/log', { query: { last: 200 } })).text, SECRET.name);
+  t.equal((await as.Ben.ask('POST /api/playlists/:id/restore', { params })).status, 404);
+  t.equal((await as.Anna.ask('POST /api/playlists/:id/restore', { params })).status, 200);
+  t.match((await as.Anna.ask('GET /api/playlists')).text, SECRET.name);
+  t.notMatch((await as.Ben.ask('GET /api/playlists')).text, SECRET.name);
+});

@@ -1,0 +1,233 @@
+// Deleted songs and the songs of a lost computer are restored from their copies, on real peers.
+import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import t from 'tap';
+import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
+import { systemClock } from '../../../lib/time.ts';
+import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
+import { flac, ogg } from '../../fixtures/audio.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { cueSheet } from '../../fixtures/cue.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { wav } from '../../lab/music.ts';
+import { until } from '../../lab/until.ts';
+
+t.setTimeout(240_000);
+
+const PNG = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
+  'base64',
+);
+const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice', 'Weir', 'Eel'] };
+
+const trashOf = async ({ api }: Computer): Promise<string[]> =>
+  (await api.get('trash')).songs.map(({ title, format, copy }: any) => `${title}.${format}: ${copy}`).sort();
+const titlesOn = async ({ peer }: Computer): Promise<string[]> =>
+  (await songsOf(peer)).map(({ title }) => title).sort();
+const beside = ({ music }: Computer, name: string): string => join(dirname(music), name);
+
+t.test('an album that was deleted by mistake comes back with its cover, lyrics and likes', async (t) => {
+  const folders = await home(t);
+  const album = await writeAlbum(folders.music, { ...REEDS, format: 'flac' });
+  await writeFile(join(album, 'folder.png'), PNG);
+  await writeFile(join(album, 'Heron.lrc'), '[00:01.00]Grey on grey\n');
+  await writeFile(join(album, 'Punt.txt'), 'Slowly down the cut\n');
+  const before = await hashesIn(album);
+  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  await protectedSongs(attic, 5);
+  const [heron] = await attic.api.album('Reeds', 5);
+  await attic.api.act('stars', { songs: [heron?.id], starred: true });
+
+  await rm(album, { recursive: true });
+  for (const each of [attic, hall])
+    t.same(...(await eventually(() => trashOf(each), REEDS.titles.map((title) => `${title}.flac: online`).sort())));
+  t.same(await titlesOn(hall), [], 'the songs have left the library');
+  t.match((await hall.run('status')).stdout, /5 songs disappeared from the library .* restore --deleted/);
+  await until(
+    'the log warns',
+    SOON_MS,
+    async () => hall.events,
+    (events) => events.some(({ event }) => event === 'mass-deletion'),
+  );
+  t.match((await attic.run('restore', '--deleted')).stdout, /Heron +Ida Marsh +Reeds +FLAC .* yes/);
+
+  t.match(await attic.run('restore', '--deleted', 'heron', '--to', attic.music), {
+    code: 0,
+    stdout: /Restored 1 of 1 song/,
+  });
+  await eventually(() => titlesOn(attic), ['Heron']);
+  t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 0, stdout: /Restored 4 of 4 songs/ });
+  t.strictSame(await hashesIn(join(attic.music, 'Ida Marsh', 'Reeds')), {
+    ...Object.fromEntries(REEDS.titles.map((title, i) => [`0${i + 1} ${title}.flac`, before[`${title}.flac`]])),
+    '01 Heron.lrc': before['Heron.lrc'],
+    '02 Punt.txt': before['Punt.txt'],
+    'cover.png': before['folder.png'],
+  });
+  t.same(...(await eventually(() => titlesOn(hall), REEDS.titles.toSorted())));
+  t.same(await trashOf(hall), []);
+  t.same((await hall.peer.core.status()).trash, { songs: 0, massDeletion: null });
+  t.equal((await hall.api.get('stars?profile=Anna')).stars[0].song.title, 'Heron');
+});
+
+t.test('the trash holds encodings, and no moved or retagged files', async (t) => {
+  const folders = await home(t);
+  const album = { ...REEDS, titles: ['Heron'] };
+  const flacs = await writeAlbum(folders.music, { ...album, format: 'flac' });
+  await writeAlbum(folders.music, { ...album, format: 'mp3' });
+  const song = (title: string, frequency: number): Buffer =>
+    flac({ frequency, tags: { title, artist: 'Else', album: 'Other' } });
+  await writeFile(join(folders.music, 'moved.flac'), song('Moved', 300));
+  await writeFile(join(folders.music, 'retagged.flac'), song('Before', 310));
+  await writeFile(join(folders.music, 'given.flac'), song('Given', 320));
+  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  await protectedSongs(attic, 5);
+  const original = await readFile(join(flacs, 'Heron.flac'));
+
+  await rename(join(attic.music, 'moved.flac'), join(attic.music, 'elsewhere.flac'));
+  await writeFile(join(attic.music, 'retagged.flac'), song('After', 310));
+  await rename(join(attic.music, 'given.flac'), join(hall.music, 'given.flac'));
+  await rm(flacs, { recursive: true });
+  t.same(
+    ...(await eventually(
+      async () => [await titlesOn(hall), await trashOf(hall)],
+      [['After', 'Given', 'Heron', 'Moved'], ['Heron.flac: online']],
+    )),
+  );
+  t.match(await hall.api.get('trash'), { songs: [{ replaced: true }] });
+
+  const to = beside(hall, 'out');
+  t.match(await hall.run('restore', '--deleted', '--to', to), { code: 0, stdout: /not one of your music folders/ });
+  t.ok(original.equals(await readFile(join(to, 'Ida Marsh', 'Reeds', '01 Heron.flac'))));
+});
+
+t.test('the trash survives a restart, expires after 30 days, and can be emptied for an offline computer', async (t) => {
+  const folders = await home(t);
+  const album = await writeAlbum(folders.music, STANDARD);
+  const attic = await computer(t, 'attic', folders);
+  let hall = await computer(t, 'hall');
+  await protectedSongs(attic, 4);
+  await rm(album, { recursive: true });
+  await eventually(async () => (await trashOf(hall)).length, 4);
+
+  await hall.peer.stop();
+  let aheadMs = 0;
+  hall = await computer(t, 'hall', hall, { clock: { ...systemClock, wall: () => Date.now() + aheadMs } });
+  t.equal((await trashOf(hall)).length, 4);
+  aheadMs = TRASH_KEPT_MS;
+  t.same(await trashOf(hall), []);
+  t.match(await hall.run('restore', '--deleted', '--to', hall.music), { code: 4 });
+  await hall.peer.stop();
+
+  t.same(...(await eventually(async () => (await trashOf(attic))[0], 'Gust.flac: offline')));
+  t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 1, stdout: /Turn on hall, then run/ });
+  t.match(await attic.run('empty-trash'), { code: 0, stdout: /Removed 4 songs from the trash/ });
+  t.same(await trashOf(attic), []);
+  hall = await computer(t, 'hall', hall);
+  t.same(...(await eventually(async () => (await hall.peer.core.status()).cache.songs, 0)));
+  t.match((await hall.run('events')).stdout, /emptied the trash/);
+});
+
+t.test('the trash gives way to a song that needs a spare copy, but only as far as necessary', async (t) => {
+  const folders = await home(t);
+  const write = (title: string): Promise<void> =>
+    writeFile(join(folders.music, `${title}.wav`), wav({ title, artist: 'Noise', album: 'Static' }, title, 200_000));
+  for (const title of ['Kept', 'Old 1', 'Old 2']) await write(title);
+  const [attic, hall] = [
+    await computer(t, 'attic', folders),
+    await computer(t, 'hall', undefined, { cacheBytes: 700_000 }),
+  ];
+  await protectedSongs(attic, 3);
+  for (const title of ['Old 1', 'Old 2']) await rm(join(attic.music, `${title}.wav`));
+  await eventually(() => trashOf(hall), ['Old 1.wav: online', 'Old 2.wav: online']);
+  await write('New');
+  await eventually(() => titlesOn(attic), ['Kept', 'New']);
+  await protectedSongs(attic, 2);
+  t.same((await trashOf(hall)).map((line) => line.split(': ')[1]).sort(), ['none', 'online']);
+});
+
+t.test('a lost computer is restored by name after a restart, and nothing is overwritten', async (t) => {
+  const folders = await home(t);
+  await writeAlbum(folders.music, STANDARD);
+  await writeAlbum(folders.music, BEST_OF);
+  const odd = { artist: '../..', album: 'CON', title: 'a/b:c?', track: 1 };
+  await writeFile(join(folders.music, 'odd.ogg'), await ogg({ frequency: 333, tags: odd }));
+  await mkdir(join(folders.music, 'image'));
+  await writeFile(join(folders.music, 'image', 'CDImage.flac'), flac({ seconds: 3, frequency: 555 }));
+  await writeFile(
+    join(folders.music, 'image', 'CDImage.cue'),
+    cueSheet('CDImage.flac', ['Quay', 'Say "Ahoy"', 'Buoy']),
+  );
+  const before = await hashesIn(folders.music);
+  const nas = await computer(t, 'nas', folders);
+  let hall = await computer(t, 'hall');
+  await protectedSongs(nas, 7);
+  const titles = await titlesOn(nas);
+  const ids = (await songsOf(nas.peer)).map(({ id }) => id).sort();
+  // Two of the songs are also on the compilation, with other tags, which the copy gets a moment later.
+  const copiedFiles = async (): Promise<number> =>
+    Object.keys(await hashesIn(join(hall.data, 'cache'))).filter((name) => name.endsWith('.edges')).length;
+  await eventually(copiedFiles, 9);
+
+  await hall.peer.stop();
+  await nas.peer.stop();
+  hall = await computer(t, 'hall', hall);
+  t.match(await hall.run('safe', 'nas'), { code: 0, stdout: /no songs would be lost without nas/ });
+  t.match(await hall.run('forget', 'nas'), { code: 0 });
+  const to = beside(hall, 'out');
+  await mkdir(join(to, 'Windlass Club', 'Updraft'), { recursive: true });
+  await writeFile(join(to, 'Windlass Club', 'Updraft', '01 String.flac'), 'mine');
+  t.match(await hall.run('restore', '--machine', 'nas', '--to', to), { code: 0, stdout: /Restored 9 of 9 songs/ });
+  const restored = await hashesIn(to);
+  const audio = (hashes: Record<string, string>): string[] =>
+    Object.entries(hashes)
+      .flatMap(([path, hash]) => (path.endsWith('.cue') || path.endsWith('Updraft/01 String.flac') ? [] : hash))
+      .sort();
+  t.strictSame(audio(restored), audio(before));
+  t.equal(await readFile(join(to, 'Windlass Club', 'Updraft', '01 String.flac'), 'utf8'), 'mine');
+  t.hasProps(restored, [
+    'Windlass Club/Updraft/01 String (2).flac',
+    '_._/_CON/01 a_b_c_.ogg',
+    'Nora Feld/Harbour/Harbour.cue',
+  ]);
+
+  await rm(join(to, 'Windlass Club', 'Updraft', '02 Gust.flac'));
+  t.match(
+    (await hall.run('restore', '--machine', 'nas', '--to', to)).stdout,
+    /9 of 9 songs .* \(8 were already there\)/,
+  );
+  t.strictSame(await hashesIn(to), restored, 'a second run only adds what is missing');
+
+  await hall.peer.stop();
+  const fresh = await computer(t, 'fresh', { ...(await home(t)), music: to });
+  t.strictSame(await titlesOn(fresh), titles, 'the cue sheet divides its image as before');
+  t.strictSame((await songsOf(fresh.peer)).map(({ id }) => id).sort(), ids);
+});
+
+t.test('a computer that is only known through another can be named, and songs without a copy are listed', async (t) => {
+  const folders = await home(t);
+  await writeAlbum(folders.music, STANDARD);
+  const [nas, hall] = [await computer(t, 'nas', folders), await computer(t, 'hall', undefined, { cacheBytes: 0 })];
+  await eventually(async () => (await hall.peer.core.status()).members.map(({ inSync }) => inSync), [true]);
+  await hall.api.album('Updraft', 4);
+  await nas.peer.stop();
+  const laptop = await computer(t, 'laptop');
+  await eventually(
+    async () => (await laptop.run('safe', 'nas')).stdout.split('\n')[0]?.split(' (')[0],
+    'Without nas, 4 songs would be lost',
+  );
+  const { code, stdout } = await laptop.run('restore', '--machine', 'nas', '--to', laptop.music);
+  t.equal(code, 1);
+  t.match(stdout, /Restored 0 of 4 songs.*no computer has a copy:\n {2}Windlass Club.Updraft.01 String.flac/s);
+  t.strictSame(await hashesIn(laptop.music), {});
+  t.match(await laptop.run('restore', '--machine', 'cellar', '--to', laptop.music), {
+    code: 4,
+    stderr: /choose from: .*nas/,
+  });
+  await writeFile(beside(laptop, 'file'), '');
+  t.match(await laptop.run('restore', '--machine', 'nas', '--to', beside(laptop, 'file')), {
+    code: 2,
+    stderr: /not a folder/,
+  });
+  t.match(await laptop.run('restore', '--machine', 'nas'), { code: 2, stderr: /--to DIR/ });
+});

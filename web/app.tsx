@@ -12,6 +12,7 @@ import { SheetPlace } from './components/sheet.tsx';
 import { tellTrouble } from './components/toast.tsx';
 import { IndexingBanner } from './layout/indexing-banner.tsx';
 import { NetworkBanner } from './layout/network-banner.tsx';
+import { StorageBanner } from './layout/storage-banner.tsx';
 import { PlayerBar } from './player/player-bar.tsx';
 import './app.css';
 
@@ -45,6 +46,7 @@ const Charts = page(() => import('./recommendations/charts.tsx'), 'Charts');
 const Similar = page(() => import('./recommendations/similar.tsx'), 'Similar');
 const Settings = page(() => import('./settings/settings.tsx'), 'Settings');
 const MusicApp = page(() => import('./settings/music-app.tsx'), 'MusicApp');
+const Recovery = page(() => import('./recovery/recovery.tsx'), 'Recovery');
 
 later(() => import('./devices/told.ts'));
 later(() => import('./notices/notices.ts'));
@@ -79,6 +81,7 @@ function Page() {
         </div>
       )}
       <NetworkBanner />
+      <StorageBanner />
       <IndexingBanner />
       <ErrorBoundary onError={tellTrouble}>
         <Router onRouteChange={arrive}>
@@ -104,6 +107,7 @@ function Page() {
           <Route path="/house" component={House} />
           <Route path="/settings" component={Settings} />
           <Route path="/music-app" component={MusicApp} />
+          <Route path="/recovery" component={Recovery} />
           <Route default component={NoPage} />
         </Router>
       </ErrorBoundary>

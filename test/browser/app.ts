@@ -13,6 +13,7 @@ import { testPages } from './app-parts/pages.ts';
 import { testParty } from './app-parts/party.ts';
 import { testPrivacy } from './app-parts/privacy.ts';
 import { testRecordings } from './app-parts/recordings.ts';
+import { testRecovery } from './app-parts/recovery.ts';
 import { testSettings } from './app-parts/settings.ts';
 import { Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
@@ -51,6 +52,7 @@ t.test('the web app', { skip }, async (t) => {
   await testSettings(t, { page, watch });
   await testNext(t, page);
   await testRecordings(t, page);
+  await testRecovery(t, page);
   // This page is not watched, because the test makes a request fail.
   await testChanges(t, await new Watch().open(browser));
   await testLongTable(t, page);

@@ -70,6 +70,19 @@ export const api = <Name extends JsonRoute>(
     throw error;
   }) as Promise<Output<Name>>;
 
+/** Calls a route on the computer that served this page, without failover or a time limit. Use it for anything that
+ *  concerns that computer's disks. */
+export async function apiHere<Name extends JsonRoute>(
+  name: Name,
+  ...[input]: InputArguments<Name>
+): Promise<Output<Name>> {
+  const { method, path, body } = prepare(name, input);
+  const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
+  const response = await fetch(path, { ...content }).catch((error: unknown) => Promise.reject(new NoAnswer(error)));
+  if (!response.ok) throw Object.assign(await refusalOf(response), { route: name });
+  return response.json() as Promise<Output<Name>>;
+}
+
 /** The path and query of a GET request, for media, event streams and cache keys. */
 export const urlOf = <Name extends GetRoute>(name: Name, ...[input]: InputArguments<Name>): string =>
   prepare(name, input).path;

@@ -40,7 +40,7 @@ const askStatus = oneAtATime(async () => {
 const askMachines = oneAtATime(lookAround);
 
 effect(() => {
-  for (const kind of ['members', 'network', 'scan', 'catalog'] as const) void changes[kind].value;
+  for (const kind of ['members', 'network', 'scan', 'catalog', 'cache'] as const) void changes[kind].value;
   if (isIn.value) askStatus();
 });
 

@@ -10,6 +10,7 @@ import { number } from '../i18n/language.ts';
 import { JOB_ICONS } from './window.tsx';
 import { jobs as jobNames } from '../i18n/jobs.ts';
 import { words } from './words.ts';
+import { Protection } from '../settings/shortfall.tsx';
 
 function Keeps() {
   const copies = status.value?.copies;
@@ -33,6 +34,7 @@ function Keeps() {
           </div>
         ))}
       </dl>
+      {copies != null && <Protection copies={copies} />}
       {apart.map(({ id, name }) => (
         <p key={id} class="small" dir="auto">
           {words.apart(name)}

@@ -13,6 +13,8 @@ import { common } from '../i18n/common.ts';
 import { jobsAfter } from './rehearsal.ts';
 import { jobs as jobNames } from '../i18n/jobs.ts';
 import { words } from './words.ts';
+import { size } from '../i18n/language.ts';
+import { copies as copyWords } from '../settings/words/copies.ts';
 
 /** What would happen without this computer, asked again whenever the house changes. */
 export function useOff(id: string): OffJson | undefined {
@@ -47,6 +49,13 @@ function sentencesOf(off: OffJson, room: Room): readonly string[] {
   return sentences.length > 0 || room.only > 0 ? sentences : [words.nobodyNotices];
 }
 
+/** Whether the songs that are on only one computer are going to be copied. */
+function outlook(): string {
+  const copies = status.value?.copies;
+  if (copies?.shortfall) return copyWords.shortfall(copies.shortfall.songs, size(copies.shortfall.bytes));
+  return (copies?.toDo ?? 0) > 0 ? words.copying : words.noCopies;
+}
+
 function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | undefined }) {
   const isLast = computers.value.every(({ id, isOn }) => !isOn || id === room.id);
   const isSafe = room.only === 0 && !(room.isOn && isLast);
@@ -58,9 +67,7 @@ function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | un
         {room.isOn && isLast ? words.lastOne : verdict}
       </p>
       {!room.isOn && <p>{room.only > 0 ? words.missingWithout(common.songs(room.only)) : words.noneMissing}</p>}
-      {room.isOn && !isLast && room.only > 0 && (
-        <p>{(status.value?.copies?.toDo ?? 0) > 0 ? words.copying : words.noCopies}</p>
-      )}
+      {room.isOn && !isLast && room.only > 0 && <p>{outlook()}</p>}
       {room.isOn && !isLast && off !== undefined && sentencesOf(off, room).map((one) => <p key={one}>{one}</p>)}
     </>
   );

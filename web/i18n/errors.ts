@@ -13,8 +13,8 @@ const en = {
   CLONE: 'This computer is reconnecting. Try again in a moment.',
   CLOSED: 'spotify-peer is starting or stopping. Try again in a moment.',
   CUT_OFF: 'This song’s file is incomplete.',
-  DATA_FOLDER_UNUSABLE: 'This computer can’t save changes. Restart spotify-peer on it.',
-  DISK_FULL: 'This computer’s disk is full. Free up some space, then restart spotify-peer on it.',
+  DATA_FOLDER_UNUSABLE: 'This computer can’t write to its disk. Check the disk and try again.',
+  DISK_FULL: 'This computer’s disk is full. Free up some space and try again.',
   EXISTS: 'That name is already taken. Choose another one.',
   FILE_CHANGED: 'This song’s file has just changed. Try again in a moment.',
   FORBIDDEN: 'You don’t have permission to do that.',
@@ -43,8 +43,8 @@ const es: typeof en = {
   CLONE: 'Este ordenador se está reconectando. Vuelve a intentarlo en un momento.',
   CLOSED: 'spotify-peer se está iniciando o deteniendo. Vuelve a intentarlo en un momento.',
   CUT_OFF: 'El archivo de esta canción está incompleto.',
-  DATA_FOLDER_UNUSABLE: 'Este ordenador no puede guardar cambios. Reinicia spotify-peer en él.',
-  DISK_FULL: 'El disco de este ordenador está lleno. Libera espacio y reinicia spotify-peer en él.',
+  DATA_FOLDER_UNUSABLE: 'Este ordenador no puede escribir en su disco. Revisa el disco y vuelve a intentarlo.',
+  DISK_FULL: 'El disco de este ordenador está lleno. Libera espacio y vuelve a intentarlo.',
   EXISTS: 'Ese nombre ya está en uso. Elige otro.',
   FILE_CHANGED: 'El archivo de esta canción acaba de cambiar. Vuelve a intentarlo en un momento.',
   FORBIDDEN: 'No tienes permiso para hacer eso.',
@@ -73,6 +73,13 @@ const routesEn = {
     TOO_LARGE: 'This party is full.',
   },
   'POST /api/party/songs': { EXISTS: 'That song is playing right now.' },
+  'POST /api/restore': {
+    BUSY: 'Another restore is still running. Wait for it to finish, or cancel it.',
+    NOT_FOUND: 'There’s nothing left to restore.',
+  },
+  'POST /api/backup/restore': {
+    BAD_FILE: 'That file is damaged, incomplete or not a backup that this version can read. Nothing was changed.',
+  },
 } satisfies Partial<Record<RouteName, Texts>>;
 
 const routesEs = {
@@ -84,6 +91,14 @@ const routesEs = {
   'POST /api/party/songs': {
     EXISTS: 'Esa canción está sonando ahora mismo.',
     FORBIDDEN: 'No se ha podido añadir. Has llegado a tu límite de canciones o alguien de la fiesta la ha ocultado.',
+  },
+  'POST /api/restore': {
+    BUSY: 'Hay otra restauración en curso. Espera a que termine o cancélala.',
+    NOT_FOUND: 'No queda nada por restaurar.',
+  },
+  'POST /api/backup/restore': {
+    BAD_FILE:
+      'El archivo está dañado o incompleto, o no es una copia de seguridad compatible con esta versión. No se ha cambiado nada.',
   },
   'POST /api/playlists/import': { UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF o NSP.' },
 } satisfies Record<keyof typeof routesEn, Texts> & Partial<Record<RouteName, Texts>>;

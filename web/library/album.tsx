@@ -22,8 +22,10 @@ import { PlayButtons } from './play-lamp.tsx';
 import { SongList } from './song-list.tsx';
 import { addToPlaylist, addToQueue } from './song-menu.ts';
 import { albumPage as words, songMenu } from './words.ts';
+import { usePinItems } from './pins.ts';
 
 function Actions({ album, tracks }: AlbumPageJson) {
+  const pinItems = usePinItems({ kind: 'album', id: album.id });
   const source = sourceOf(album);
   return (
     <div class="line wrap actions">
@@ -47,7 +49,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
         icon="more"
         label={songMenu.moreAbout(album.name)}
         aria-haspopup="menu"
-        onClick={(event) => openMenu(event, album.name, albumMenuOf(album, tracks))}
+        onClick={(event) => openMenu(event, album.name, [...albumMenuOf(album, tracks), ...pinItems])}
       />
     </div>
   );

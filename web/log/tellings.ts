@@ -86,7 +86,7 @@ function playlistSentence(read: Read): Sentence {
   const list = listIn(read);
   if (!isEdit && !event.deleted) return say(words.made, { who: who(event), list });
   const formerly = textIn(before, 'playlistName');
-  const parts = { who: somebodyAt(event), list };
+  const parts = { who: event.deleted ? who(event) : somebodyAt(event), list };
   if (formerly === event['playlistName']) return say(words.changedRules, parts);
   if (formerly === undefined && event['smart']) return say(words.changed, parts);
   return say(words.renamed, { ...parts, before: formerly === undefined ? say(words.aPlaylist) : { name: formerly } });
@@ -167,8 +167,11 @@ export const TELLINGS: Readonly<Record<string, Telling>> = {
   ),
   setting: alone(
     'album',
-    'copies',
-    ({ event }) => say(words.copies(common.computers(Number(event['copies']))), { who: somebodyAt(event) }),
+    'setting',
+    ({ event }) =>
+      say(event['setting'] === 'trash' ? words.emptiedTrash : words.copies(common.computers(Number(event['copies']))), {
+        who: somebodyAt(event),
+      }),
     words.copiesNoMore,
   ),
   profile: alone('key', 'profile', ({ event }) => say(words.isNew, { who: who(event) })),

@@ -86,6 +86,7 @@ const en = {
   appPasswordNoMore: 'An app password was revoked',
   copies: (computers: string): string => `{who} chose to keep each song on ${computers}`,
   copiesNoMore: '{who} reset the number of copies',
+  emptiedTrash: '{who} emptied the trash',
 };
 
 export const log = inLanguage({
@@ -174,5 +175,6 @@ export const log = inLanguage({
     appPasswordNoMore: 'Se revocó una contraseña de aplicación',
     copies: (computers) => `{who} eligió guardar cada canción en ${computers}`,
     copiesNoMore: '{who} restableció el número de copias',
+    emptiedTrash: '{who} vació la papelera',
   } satisfies typeof en,
 });

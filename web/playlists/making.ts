@@ -2,6 +2,7 @@
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../api/client.ts';
 import { isGuest, profile } from '../api/session.ts';
+import { navigate } from '../components/navigate.ts';
 import { tell } from '../components/toast.tsx';
 import { lastUsed, use } from './last-used.ts';
 import { playlists as words } from './words.ts';
@@ -61,31 +62,28 @@ export async function takeOut(playlist: string, items: readonly string[]): Promi
     await api('POST /api/playlists/:id/remove', { params: { id: playlist }, body: { items: some } });
 }
 
-interface NewPlaylist extends Pick<PlaylistJson, 'comment' | 'visibility'> {
+interface NewPlaylist extends Pick<PlaylistJson, 'visibility'> {
   readonly name: string;
   readonly songs?: readonly Addable[];
   readonly rules?: object;
-  readonly owner?: string;
 }
 
 /** @returns the id of the new playlist */
-export async function makePlaylist({
-  name,
-  songs = [],
-  rules,
-  owner = profile.value,
-  comment,
-  visibility,
-}: NewPlaylist): Promise<string> {
+export async function makePlaylist({ name, songs = [], rules, visibility }: NewPlaylist): Promise<string> {
   // Computers with an older version refuse fields that they don't know, so defaults are left out.
-  const details = { comment, visibility: visibility === 'collaborative' ? undefined : visibility };
-  const { id } = await api('POST /api/playlists', { body: { profile: owner, name, rules, ...details } });
+  const details = { visibility: visibility === 'collaborative' ? undefined : visibility };
+  const { id } = await api('POST /api/playlists', { body: { profile: profile.value, name, rules, ...details } });
   await addSongs(id, songs);
   return id;
 }
 
 export const removePlaylist = (id: string): Promise<unknown> =>
-  api('POST /api/playlists/:id/delete', { params: { id } });
+  api('POST /api/playlists/:id/delete', { params: { id }, body: { profile: profile.value } });
+
+/** Restores a deleted playlist, and opens it. */
+export async function restorePlaylist(id: string): Promise<void> {
+  navigate(`/playlists/${(await api('POST /api/playlists/:id/restore', { params: { id } })).id}`);
+}
 
 /** Adds songs that somebody chose, and tells it. */
 export async function addChosen(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {

@@ -11,11 +11,14 @@ import { openSheet } from '../components/sheet.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
 import { detailsSheet } from './details-sheet.tsx';
 import { lastUsed, use } from './last-used.ts';
-import { addable, canEdit, makePlaylist, removePlaylist } from './making.ts';
+import { canEdit, removePlaylist, restorePlaylist } from './making.ts';
 import { editName } from './name.tsx';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
 import { playlists as words } from './words.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import { profile } from '../api/session.ts';
+import { askFirst } from '../settings/ask-sheet.tsx';
 
 export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
   const save = (text: string): Promise<unknown> =>
@@ -29,24 +32,30 @@ export async function rename({ id, name }: PlaylistJson, wanted: string): Promis
   }
 }
 
-/** Deletes a playlist. Undo makes a new one with the same songs. */
-async function remove(playlist: PlaylistJson): Promise<void> {
-  const { id, name, owner, rules, comment, visibility } = playlist;
-  const songs = rules === undefined ? addable(await allItems(playlist)) : [];
+async function remove({ id, name }: PlaylistJson): Promise<void> {
   // The page must not look for a playlist that is gone.
   navigate('/playlists');
   await removePlaylist(id);
-  tell(words.deleted(name), async () =>
-    navigate(`/playlists/${await makePlaylist({ name, owner, songs, comment, visibility, ...(rules && { rules }) })}`),
-  );
+  tell(words.deleted(name), () => restorePlaylist(id));
 }
 
-export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
+function askToRemove(playlist: PlaylistJson): Promise<void> | void {
+  const { name, owner } = playlist;
+  if (comparable(owner) === comparable(profile.value)) return remove(playlist);
+  askFirst({
+    title: words.deleteTitle(name),
+    text: words.deleteMore(owner),
+    action: words.delete,
+    act: () => remove(playlist),
+  });
+}
+
+export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem[]): MenuItem[] {
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
   const own: MenuItem[] = [
     { icon: 'pen', text: words.rename, act: editName },
     { icon: 'key', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
-    { icon: 'close', text: words.delete, act: () => remove(playlist) },
+    { icon: 'close', text: words.delete, act: () => askToRemove(playlist) },
   ];
   return [
     ...(playlist.songs === 0
@@ -61,6 +70,7 @@ export function playlistMenu(playlist: PlaylistJson): MenuItem[] {
           },
           { icon: 'folder', text: words.saveFile, act: () => saveFile(playlist) },
         ] satisfies MenuItem[])),
+    ...pinItems,
     ...(canEdit(playlist) ? own : []),
   ];
 }

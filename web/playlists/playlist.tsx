@@ -24,6 +24,7 @@ import './playlist.css';
 import { NoPlaylist, Waiting } from './states.tsx';
 import { inWords } from './rule-words.tsx';
 import { playlists as words } from './words.ts';
+import { usePinItems } from '../library/pins.ts';
 
 const editor = later(() => import('./smart-editor.tsx'));
 const SmartEditor = lazy(() => editor().then((module) => module.SmartEditor));
@@ -56,6 +57,7 @@ function OnePlaylist({ id }: { readonly id: string }) {
 }
 
 function Head({ about }: { readonly about: PlaylistJson }) {
+  const pinItems = usePinItems({ kind: 'playlist', id: about.id });
   const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
   const isMine = owner === profile.value;
   const isSmart = rules !== undefined;
@@ -96,7 +98,7 @@ function Head({ about }: { readonly about: PlaylistJson }) {
             icon="more"
             label={words.moreAbout(name)}
             aria-haspopup="menu"
-            onClick={(event) => openMenu(event, name, playlistMenu(about))}
+            onClick={(event) => openMenu(event, name, playlistMenu(about, pinItems))}
           />
         </div>
       </div>

@@ -12,6 +12,7 @@ import { openSheet } from '../components/sheet.tsx';
 import { common } from '../i18n/common.ts';
 import { ArchedTile } from './arched-tile.tsx';
 import { ArchedWindow } from './arched-window.tsx';
+import { DeletedPlaylists } from './deleted.tsx';
 import { newSheet } from './new-sheet.tsx';
 import './playlists.css';
 import './states.css';
@@ -123,6 +124,7 @@ export function Playlists() {
             playlists={all.filter((one) => !isOwn(one))}
           />
           <Tiles title={words.yours} playlists={all.filter(isOwn)} />
+          <DeletedPlaylists />
         </>
       )}
     </>

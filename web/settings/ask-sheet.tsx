@@ -4,16 +4,19 @@ import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { useAttempt } from './attempt.tsx';
 import { page as words } from './words/page.ts';
+import './settings.css';
 
 interface Question {
   readonly title: string;
   readonly text: string;
   /** What the button says that does it. */
   readonly action: string;
+  /** Whether nothing is lost by it, so that the button needn't be red. */
+  readonly isHarmless?: boolean;
   readonly act: () => Promise<unknown>;
 }
 
-function AskSheet({ title, text, action, act }: Question): VNode {
+function AskSheet({ title, text, action, isHarmless, act }: Question): VNode {
   const { isBusy, attempt, fault } = useAttempt();
   const agree = async (): Promise<void> => {
     if (await attempt(act)) closeSheet();
@@ -23,7 +26,7 @@ function AskSheet({ title, text, action, act }: Question): VNode {
       <p>{text}</p>
       {fault}
       <div class="line wrap">
-        <Button class="bad" aria-disabled={isBusy} onClick={() => void agree()}>
+        <Button class={isHarmless ? 'main' : 'bad'} aria-disabled={isBusy} onClick={() => void agree()}>
           {action}
         </Button>
         <Button onClick={closeSheet}>{words.cancel}</Button>

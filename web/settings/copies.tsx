@@ -9,6 +9,9 @@ import { useAttempt } from './attempt.tsx';
 import { Meter } from './meter.tsx';
 import { Part } from './part.tsx';
 import { copies as words } from './words/copies.ts';
+import { Pinned } from './pinned.tsx';
+import { pendingCopies, Protection } from './shortfall.tsx';
+import { Storage } from './storage.tsx';
 
 const COPIES_MAX = 8;
 
@@ -56,12 +59,16 @@ export function Copies() {
       {copies != null && (
         <>
           {session.value?.owner ? <Wanted wanted={copies.wanted} /> : <p>{words.wantedIs(copies.wanted)}</p>}
+          <Protection copies={copies} />
           <p class="soft">
-            {copies.toDo > 0 ? words.toDo(copies.toDo) : words.done} {on < copies.wanted && words.tooFew(on)}
+            {pendingCopies(copies) > 0 ? words.toDo(pendingCopies(copies)) : !copies.shortfall && words.done}{' '}
+            {on < copies.wanted && words.tooFew(on)}
           </p>
           {copies.missing > 0 && <p class="setting-fault">{words.missing(copies.missing)}</p>}
         </>
       )}
+      {session.value?.owner && <Storage />}
+      <Pinned />
     </Part>
   );
 }

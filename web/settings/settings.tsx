@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks';
 import { isGuest, session } from '../api/session.ts';
 import { HistoryChoice } from '../recommendations/history-choice.tsx';
 import { history } from '../recommendations/words.ts';
+import { words as recovery } from '../recovery/words.ts';
 import { NoticeChoices } from '../notices/notice-choices.tsx';
 import { notices } from '../notices/words.ts';
 import { common } from '../i18n/common.ts';
@@ -50,6 +51,13 @@ export function Settings() {
               {!session.value?.owner && <HowToManage />}
               <Folders />
               <Copies />
+              <Part id="recovery" title={recovery.title} about={recovery.about}>
+                <p>
+                  <a class="button" href="/recovery">
+                    {recovery.open}
+                  </a>
+                </p>
+              </Part>
               <Network />
             </>
           )}

@@ -83,7 +83,7 @@ t.test('events that belong together are one sentence, with names', async (t) => 
 t.test('no sentence has an empty place, in either language', async (t) => {
   const kinds = {
     ...{ play: {}, skip: {}, star: {}, rating: { rating: 4 }, hidden: {}, item: { playlist: 'p' }, correction: { field: 'year' } },
-    ...{ playlist: { playlistName: 'Food' }, forget: { peer: ATTIC }, setting: { copies: 2 }, profile: {}, app: { label: 'Car' } },
+    ...{ playlist: { playlistName: 'Food' }, forget: { peer: ATTIC }, setting: { setting: 'copies', copies: 2 }, profile: {}, app: { label: 'Car' } },
     ...{ account: { accountName: 'Ben', rank: 'guest' }, removed: { accountName: 'Ben' }, password: { accountName: 'Ben' } },
     ...{ election: { coordinator: KITCHEN }, handover: { role: 'music', from: ATTIC, to: KITCHEN, why: 'silent' } },
   };

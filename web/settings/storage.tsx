@@ -1,0 +1,117 @@
+// Where the computer that serves this page stores its copies, and how much space they may take.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { StorageJson } from '../../lib/api/copies.ts';
+import { apiHere } from '../api/client.ts';
+import { session } from '../api/session.ts';
+import { useAnswer } from '../api/use-query.ts';
+import { Button } from '../components/controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
+import { size } from '../i18n/language.ts';
+import { useAttempt } from './attempt.tsx';
+import { copies as words } from './words/copies.ts';
+
+const GIGABYTE = 1e9;
+
+function LocationSheet(): VNode {
+  const folder = useSignal('');
+  const { isBusy, attempt, fault } = useAttempt();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    const body = { folder: folder.value.trim() || null };
+    if (await attempt(() => apiHere('POST /api/storage/folder', { body }))) closeSheet();
+  };
+  return (
+    <Sheet title={words.locationTitle} onClose={closeSheet}>
+      <form class="setting-form" onSubmit={(event) => void submit(event)}>
+        <label class="setting-field">
+          {words.folder}
+          <span class="field">
+            <input value={folder.value} onInput={(event) => (folder.value = event.currentTarget.value)} />
+          </span>
+        </label>
+        <p class="soft small">{words.folderMore}</p>
+        {fault}
+        <Button type="submit" class="main" aria-disabled={isBusy}>
+          {isBusy ? words.moving : words.move}
+        </Button>
+      </form>
+    </Sheet>
+  );
+}
+
+function Limit({ cacheBytes }: { readonly cacheBytes: number }): VNode {
+  const typed = useSignal<string | undefined>(undefined);
+  const { isBusy, attempt, fault } = useAttempt();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (typed.value === undefined) return;
+    const body = { cacheBytes: Math.round(Number(typed.value) * GIGABYTE) };
+    if (await attempt(() => apiHere('POST /api/storage', { body }))) typed.value = undefined;
+  };
+  return (
+    <form onSubmit={(event) => void submit(event)}>
+      <div class="line wrap">
+        <label class="line wrap">
+          {words.limit}
+          <span class="field storage-limit">
+            <input
+              type="number"
+              required
+              min="0"
+              step="any"
+              value={typed.value ?? Number((cacheBytes / GIGABYTE).toPrecision(3))}
+              onInput={(event) => (typed.value = event.currentTarget.value)}
+            />
+          </span>
+        </label>
+        <Button type="submit" aria-disabled={isBusy || typed.value === undefined}>
+          {words.save}
+        </Button>
+      </div>
+      {fault}
+    </form>
+  );
+}
+
+function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, freeBytes }: StorageJson): string {
+  if (songsElsewhere === 0) return songsHere > 0 ? words.fullCopyDone : '';
+  if (!fullCopy) return words.fullCopyMore(size(bytesElsewhere), size(freeBytes));
+  const progress = words.fullCopyProgress(songsHere, songsHere + songsElsewhere, size(bytesElsewhere));
+  return bytesElsewhere > freeBytes ? `${progress} ${words.fullCopyNoSpace}` : progress;
+}
+
+export function Storage(): VNode | null {
+  const storage = useAnswer('GET /api/storage', {}, ['cache', 'catalog', 'network']).value.value;
+  const { attempt, fault } = useAttempt();
+  if (storage === undefined) return null;
+  const setFullCopy = (fullCopy: boolean): void =>
+    void attempt(() => apiHere('POST /api/storage', { body: { fullCopy } }));
+  return (
+    <>
+      {!storage.fullCopy && <Limit cacheBytes={storage.cacheBytes} />}
+      <div>
+        <label class="line">
+          <input
+            type="checkbox"
+            role="switch"
+            class="switch"
+            checked={storage.fullCopy}
+            onChange={({ currentTarget }) => setFullCopy(currentTarget.checked)}
+          />
+          {words.fullCopy}
+        </label>
+        <p class="soft small">{fullCopyText(storage)}</p>
+        {fault}
+      </div>
+      <div class="setting">
+        <span class="setting-text">
+          <b>{words.location}</b>
+          <span class="small soft">{storage.folder}</span>
+          {storage.isFolderMissing && <span class="small setting-fault">{words.folderMissing}</span>}
+        </span>
+        {session.value?.machine && <Button onClick={() => openSheet(<LocationSheet />)}>{words.change}</Button>}
+      </div>
+    </>
+  );
+}

@@ -12,6 +12,7 @@ const all = [
   'first-byte',
   'own-file',
   'meet',
+  'restore',
   'library/scan',
   'sound',
   'suggestions',

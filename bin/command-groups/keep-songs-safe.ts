@@ -50,6 +50,7 @@ export function declareKeepSongsSafe(program: Command): void {
     .option('--no-full-copy', 'Stop keeping a full copy')
     .option('--folder <dir>', 'Move the copies to this folder, such as one on an external disk', filePath)
     .option('--no-folder', 'Move the copies back to the data folder')
+    .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('storage --cache 50GB', 'storage --full-copy --folder /mnt/usb'))
     .action(async (options) => (await import('../commands/storage.ts')).storage(all(options)));

@@ -4,6 +4,8 @@ import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { printable } from '../output/text.ts';
 import { findComputer } from '../resolve/peer.ts';
+import { shortId } from '../../lib/ids.ts';
+import { program } from '../program.ts';
 
 export async function forget(words: readonly string[], options: DataOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
@@ -15,5 +17,8 @@ export async function forget(words: readonly string[], options: DataOptions): Pr
   if (computer.online)
     throw new PeerError('BAD_USAGE', `${name} is still online; stop spotify-peer on that computer first`);
   await client.api('POST /api/forget', { body: { peer: computer.id } });
-  process.stdout.write(`Removed the songs that only ${name} had. They will reappear if it comes back online.\n`);
+  const restore = `${program} restore --machine ${shortId(computer.id)} --to DIR`;
+  const hint =
+    computer.files > 0 ? `Songs that have a copy still play. To turn them back into files, run: ${restore}\n` : '';
+  process.stdout.write(`Removed the songs that only ${name} had. They will reappear if it comes back online.\n${hint}`);
 }

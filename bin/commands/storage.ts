@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { StorageJson } from '../../lib/api/copies.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
+import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { parseSize } from '../options/sizes.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
@@ -10,6 +11,7 @@ import { formatBytes, plural, printable } from '../output/text.ts';
 export interface StorageOptions extends DataOptions {
   readonly cache?: string;
   readonly fullCopy?: boolean;
+  readonly yes?: boolean;
   /** False for --no-folder. */
   readonly folder?: string | false;
   readonly json?: boolean;
@@ -41,11 +43,20 @@ function storageText(storage: StorageJson): string {
 }
 
 export async function storage({ cache, fullCopy, folder, json, ...options }: StorageOptions): Promise<void> {
-  if (folder === '') throw new PeerError('BAD_USAGE', 'the folder is empty; check that any variable you used is set');
+  if (folder === '')
+    throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
   // A mistyped size is refused before anything is moved.
-  if (cache !== undefined) parseSize(cache, 0);
+  if (cache !== undefined && parseSize(cache, 0) > 0 && /^[\d.\s]+$/.test(cache))
+    throw new PeerError('BAD_USAGE', `add a unit to the size, as in ${cache.trim()}GB`);
   const client = await Client.local(dataFolder(options));
   let current = await client.api('GET /api/storage');
+  const limitBytes = cache === undefined ? current.cacheBytes : parseSize(cache, current.freeBytes);
+  const isLowered =
+    (cache !== undefined || fullCopy === false) && !(fullCopy ?? current.fullCopy) && limitBytes < current.usedBytes;
+  if (isLowered && current.trashBytes > 0)
+    await confirm('This may permanently remove the last copies of recently deleted songs. Continue?', options);
+  if (folder !== undefined && current.isFolderMissing)
+    process.stderr.write(`The copies in ${printable(current.folder)} can't be moved while its disk is disconnected.\n`);
   if (folder !== undefined) {
     if (!json && current.usedBytes > 0) process.stderr.write(`Moving ${formatBytes(current.usedBytes)} of copies…\n`);
     current = await client.api('POST /api/storage/folder', {

@@ -25,12 +25,12 @@ function songsByMachines({ songs }: Pick<Counted, 'songs'>): string {
 const COMPUTERS_SHOWN = 3;
 
 function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
-  const offer = `${printable(name) || shortId(id)} could store ${formatBytes(bytes)} of it`;
-  if (suggestedCacheBytes === null) return `${offer}; restart it with a larger --cache`;
+  const [computer, offer] = [printable(name) || shortId(id), `To make room for ${formatBytes(bytes)}`];
+  if (suggestedCacheBytes === null) return `${offer}, restart ${computer} with a larger --cache`;
   const size = formatBytes(suggestedCacheBytes).replace(' ', '');
   return isDiskTooSmall
-    ? `${offer} on a larger disk; run there: ${program} storage --folder DIR --cache ${size}`
-    : `${offer}; run there: ${program} storage --cache ${size}`;
+    ? `${offer}, connect a larger disk to ${computer} and run: ${program} storage --folder DIR --cache ${size}`
+    : `${offer}, run this on ${computer}: ${program} storage --cache ${size}`;
 }
 
 /** How much space is missing, and where to grant it. */
@@ -120,7 +120,7 @@ export function safeText(safe: SafeJson, name?: string): string {
   const lines = [
     ...(Object.keys(safe.songs).length > 0 ? [protectedText(safe)] : []),
     songsByMachines(safe),
-    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall ? '' : ', if there are enough computers'}`,
+    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall || Object.keys(safe.songs).every((count) => Number(count) >= wanted) ? '' : ', if there are enough computers'}`,
     ...(shortfall ? shortfallLines(shortfall) : []),
     ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
@@ -163,7 +163,7 @@ function whyStuck(leaving: LeavingJson): string {
   if (silent === others) return `No other computers are responding (${others.toLocaleString('en')} online)`;
   if (total === 0) return `${leavingText(leaving)}${silent > 0 ? ` (${plural(silent, 'computer')} not responding)` : ''}`;
   if (busy > 0 && busy + silent === others) return "The other computers don't copy songs while they are playing music";
-  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (to grant more, run there: ${program} storage --cache SIZE)`;
+  if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (to make room, run this on one: ${program} storage --cache SIZE)`;
   if (underWay > 0) return 'Other computers are copying these songs, but none has finished for a while';
   return "Other computers have space but couldn't copy these songs (check their logs)";
 }
@@ -184,6 +184,7 @@ export function pinsText(pins: readonly PinJson[], { width, colors }: { readonly
 const OBSTACLES: Partial<Record<PinnedCollectionJson['state'], string>> = {
   offline: ', waiting for an offline computer',
   'no-space': ', not enough space for the rest',
+  incomplete: ', the rest are not in your library',
 };
 
 export const collectionName = ({ kind, name }: PinnedCollectionJson): string =>

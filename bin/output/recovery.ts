@@ -10,7 +10,10 @@ import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatAge, formatBytes, plural, printable } from './text.ts';
 
-const COPIES = { online: 'yes', offline: 'offline', none: 'none' } as const;
+const COPIES = { online: 'yes', offline: 'offline', none: 'no' } as const;
+
+export const COPIES_DISK_MISSING =
+  "The disk that holds this computer's copies is disconnected. Connect it to use them.";
 
 export const massDeletionText = ({ songs, atMs }: { readonly songs: number; readonly atMs: number }): string =>
   `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago. ` +
@@ -54,7 +57,7 @@ function problemLines(problems: readonly RestoreProblemJson[]): string[] {
   return [
     ...section('other-tags', () => "Restored with the tags of another computer's file (the audio is identical):"),
     ...section('offline', (computers) => `Not restored yet. Turn on ${computers}, then run this command again:`),
-    ...section('no-copy', () => 'Not restored, because no computer has a copy:'),
+    ...section('no-copy', () => 'Not restored, because no copy was found:'),
   ];
 }
 

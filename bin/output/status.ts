@@ -9,7 +9,7 @@ import { copiesLines } from './copies.ts';
 import { exposureNotices } from './exposure.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
-import { massDeletionText } from './recovery.ts';
+import { COPIES_DISK_MISSING, massDeletionText } from './recovery.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
   multicast: 'using multicast',
@@ -189,6 +189,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
     ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
     shown('cache', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)}, ${plural(cache.songs, 'song')}`),
+    ...(status.copiesDiskMissing ? [shown('', colors.yellow(COPIES_DISK_MISSING))] : []),
     ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'playback' : '', line)),
     shown('sync', replicationText(status)),
     ...(replication.transfer ? [shown('', colors.cyan(transferText(replication.transfer)))] : []),

@@ -144,8 +144,8 @@ const PinnedCollectionsSchema = array(
     songs: count,
     downloaded: count,
     state: {
-      ...oneOf(['downloaded', 'downloading', 'offline', 'no-space']),
-      description: 'With offline, the remaining songs are only on computers that are offline',
+      ...oneOf(['downloaded', 'downloading', 'offline', 'no-space', 'incomplete']),
+      description: 'The remaining songs are only on offline computers (offline), or not in the library (incomplete)',
     },
   }),
 );
@@ -157,9 +157,13 @@ const StorageSchema = object({
   isFolderMissing: { ...flag, description: 'Whether its disk is disconnected, so that the default is used for now' },
   cacheBytes: { ...count, description: 'The cache limit. It does not apply to a full copy.' },
   usedBytes: count,
+  trashBytes: { ...count, description: 'Space used by recently deleted songs, which a lower limit removes' },
   freeBytes: { ...count, description: 'Free space on the disk' },
   fullCopy: { ...flag, description: 'Whether this computer keeps a copy of every song' },
-  songsHere: { ...count, description: 'Songs that this computer has as a file or as a complete copy' },
+  songsHere: {
+    ...count,
+    description: "Songs with a complete copy here. This computer's own files count too, unless a folder was chosen.",
+  },
   songsElsewhere: count,
   bytesElsewhere: count,
 });

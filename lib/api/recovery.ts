@@ -9,6 +9,7 @@ const DeletedSongSchema = object({
   title: text,
   artist: text,
   album: text,
+  albumArtist: text,
   format: { ...text, description: 'File extension, such as flac' },
   bytes: count,
   deletedAtMs: time,
@@ -20,7 +21,7 @@ export type DeletedSongJson = Infer<typeof DeletedSongSchema>;
 const TrashSchema = object({
   total: count,
   withCopy: count,
-  songs: array(DeletedSongSchema, { description: 'The latest deletion first' }),
+  songs: array(DeletedSongSchema, { description: 'By album, the latest deletion first' }),
 });
 export type TrashJson = Infer<typeof TrashSchema>;
 
@@ -48,7 +49,10 @@ const RestoreSchema = object({
   bytes: count,
   doneBytes: count,
   restored: count,
-  existing: { ...count, description: 'Songs that were in the target folder already' },
+  existing: {
+    ...count,
+    description: 'Songs that were in the target folder already, or elsewhere in the music folders',
+  },
   missing: { ...count, description: 'Songs that could not be restored' },
   problems: array(RestoreProblemSchema, { description: 'Songs, covers and lyrics; empty while it is running' }),
 });

@@ -257,6 +257,10 @@ const StatusSchema = object(
       ...oneOf(['ok', 'full', 'failing']),
       description: 'Whether this computer can save changes. It resumes by itself once its disk is writable again.',
     },
+    copiesDiskMissing: {
+      ...flag,
+      description: "Whether the disk that was chosen for this computer's copies is disconnected",
+    },
     playback: PlaybackSchema,
     sample: {
       ...nullable(object({ title: text, artist: text, durationMs: count })),

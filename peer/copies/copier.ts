@@ -106,6 +106,11 @@ export class Copier {
     return this.has(payload) || (!this.isFull(why) && !this.#refuses(payload, now));
   }
 
+  /** Songs that were given up may fit now. */
+  forgetRefusals(): void {
+    this.#refused.clear();
+  }
+
   /** Was it given up a while ago? */
   #refuses(payload: PayloadId, now: Millis): boolean {
     return (this.#refused.get(payload) ?? 0) > now;

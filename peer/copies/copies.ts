@@ -32,7 +32,7 @@ import { MissingCompanions } from './missing-companions.ts';
 import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
 import type { Worth } from './judge.ts';
-import { Offline, type OfflineOptions } from './offline.ts';
+import { type FullCopy, Offline, type OfflineOptions } from './offline.ts';
 import { Space } from './space.ts';
 import type { Trash } from './trash.ts';
 
@@ -57,8 +57,7 @@ export interface CopiesOptions {
   readonly favourites: () => ReadonlyMap<SongId, number>;
   readonly trash: Pick<Trash, 'worthOf'>;
   readonly contentsOf: OfflineOptions['contentsOf'];
-  /** Whether this computer keeps a copy of every song. */
-  readonly isFullCopy: () => boolean;
+  readonly fullCopy: () => FullCopy;
   readonly onRoomChange: () => void;
   readonly ask: (peer: PeerId, method: string, params: unknown) => Promise<unknown>;
   readonly writeForUser: (changes: readonly Change[]) => Promise<Acknowledgement>;
@@ -149,6 +148,7 @@ export class Copies {
       songOf: (payload) => this.keeping.songOf(payload),
       note: (song) => this.keeping.note(song),
       isFavourite: (song) => favourites().has(song),
+      copiesOwn: () => options.fullCopy() === 'all',
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
     });
     this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping });
@@ -242,15 +242,16 @@ export class Copies {
   }
 
   readonly #judge = (payload: PayloadId): Worth => {
-    const { favourites, isFullCopy, self, catalog } = this.#options;
+    const { favourites, fullCopy, self, catalog } = this.#options;
     const song = this.keeping.songOf(payload);
     if (this.pins.has(payload) || this.offline.keeps(song)) return 'last';
     const worth = this.keeping.judge(payload);
     if (worth === 'wanted') return favourites().has(song) ? 'wanted' : 'ordinary';
-    if (worth !== 'free' || !isFullCopy()) return worth;
+    if (worth !== 'free' || fullCopy() === 'off') return worth;
     // A full copy on a disk that is too small would otherwise replace its songs with each other for ever.
     const entry = catalog.current?.entry(song);
-    return entry?.exists && entry.holders.copiers.includes(self) && !entry.is('own') ? 'ordinary' : 'free';
+    const isKept = entry?.exists && entry.holders.copiers.includes(self) && (fullCopy() === 'all' || !entry.is('own'));
+    return isKept ? 'ordinary' : 'free';
   };
 
   // --- what happens
@@ -278,6 +279,7 @@ export class Copies {
   #roomChanged(): void {
     this.space.invalidate();
     this.#director.forgetRefusals();
+    this.#copying.forgetRefusals();
     this.#options.onRoomChange();
     this.#changed();
   }

@@ -27,12 +27,14 @@ export interface CopyingOptions {
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'hold' | 'keepEdges' | 'roomFor' | 'takes'>;
   readonly catalog: Pick<Catalog, 'encoding'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
-  readonly payloads: Pick<PayloadReader, 'fill'>;
+  readonly payloads: Pick<PayloadReader, 'cacheOwn' | 'fill'>;
   readonly edges: Pick<EdgeReader, 'read'>;
   readonly companions: Pick<CompanionReader, 'bring'>;
   readonly songOf: (payload: PayloadId) => SongId;
   readonly note: (song: Song) => void;
   readonly isFavourite: (song: SongId) => boolean;
+  /** Whether this machine's own songs are copied too, because the cache is on another disk. */
+  readonly copiesOwn: () => boolean;
   readonly onGaveUp: (job: Job, why: string) => void;
 }
 
@@ -99,6 +101,10 @@ export class Copying {
     return this.#driver.state.slots;
   }
 
+  forgetRefusals(): void {
+    this.#driver.state.forgetRefusals();
+  }
+
   /** Whether it is being fetched or is queued. */
   has(payload: PayloadId): boolean {
     return this.#driver.state.has(payload);
@@ -160,7 +166,8 @@ export class Copying {
     const song = await catalog.encoding(job.song ?? songOf(payload));
     if (!song) throw new PeerError('NOT_FOUND', 'no computer has this song any more');
     // its own file has come meanwhile
-    if (song.owners.includes(self)) return;
+    const isOwn = song.owners.includes(self);
+    if (isOwn && !this.#options.copiesOwn()) return;
     const file = chooseFile(song, job, sources);
     if (!file) throw new PeerError('NOT_FOUND', 'no file of this song contains this audio any more');
     const { description } = file;
@@ -175,7 +182,8 @@ export class Copying {
     // whole, it is not to go before it has what surrounds it
     const letGo = cache.hold(payload);
     try {
-      const whole = cache.complete(payload) || (await payloads.fill({ payload, payloadBytes: description.payloadBytes, isCopy: true, evict, signal }));
+      const fill = { payload, payloadBytes: description.payloadBytes, isCopy: true, evict, signal } as const;
+      const whole = cache.complete(payload) || (await (isOwn ? payloads.cacheOwn(fill) : payloads.fill(fill)));
       if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
       if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the cache is full');
       if (cache.filesOf(payload).includes(description.file)) return;

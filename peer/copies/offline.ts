@@ -29,6 +29,9 @@ const BUSY_SHARE = 1 / 20;
 /** Nothing announces that a disk has space again, so incomplete downloads are retried. */
 const RETRY_MS: Millis = 60_000;
 
+/** The songs that a computer keeps a copy of. On a disk of its own, a full copy includes that computer's songs. */
+export type FullCopy = 'off' | 'others' | 'all';
+
 export interface OfflineOptions {
   readonly self: PeerId;
   readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
@@ -37,7 +40,7 @@ export interface OfflineOptions {
   readonly machines: Pick<Machines, 'lives'>;
   readonly copying: Pick<Copying, 'comes' | 'has' | 'jobs' | 'takes' | 'unwant' | 'want'>;
   readonly contentsOf: (collection: Collection) => Promise<Contents | undefined>;
-  readonly isFullCopy: () => boolean;
+  readonly fullCopy: () => FullCopy;
   /** Whether this song is also pinned on its own. */
   readonly isPinned: (payload: PayloadId) => boolean;
   readonly onError: (error: unknown) => void;
@@ -122,8 +125,8 @@ export class Offline {
   }
 
   get #isIdle(): boolean {
-    const { store, isFullCopy } = this.#options;
-    return this.#isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !isFullCopy());
+    const { store, fullCopy } = this.#options;
+    return this.#isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && fullCopy() === 'off');
   }
 
   async #checkCount(): Promise<void> {
@@ -171,9 +174,9 @@ export class Offline {
       kind: collection.kind,
       id: contents.id,
       name: contents.name,
-      songs: audios.length,
+      songs: contents.songs.length,
       downloaded: audios.length - missing.length,
-      state: missing.length === 0 ? 'downloaded' : waiting,
+      state: missing.length > 0 ? waiting : audios.length < contents.songs.length ? 'incomplete' : 'downloaded',
     };
   }
 
@@ -191,7 +194,7 @@ export class Offline {
 
   async #update(): Promise<void> {
     if (this.#isIdle) return;
-    const { self, store, catalog, copying, machines, isFullCopy, isPinned } = this.#options;
+    const { self, store, catalog, copying, machines, fullCopy, isPinned } = this.#options;
     await catalog.complete();
     const startedAt = performance.now();
     const resolved: Resolved[] = [];
@@ -206,11 +209,13 @@ export class Offline {
 
     const isLacking = (holders: Holders): boolean =>
       !machinesOf(holders).has(self) && [...machinesOf(holders)].some(machines.lives);
+    const isUncopied = (holders: Holders): boolean =>
+      isLacking(holders) || (fullCopy() === 'all' && holders.owners.includes(self) && !holders.copiers.includes(self));
     const pinned = [...this.#kept]
       .flatMap((audio) => library.entry(audio) ?? [])
       .filter((song) => isLacking(song.holders));
     const isWaiting = this.#enqueue('pin', filesOf(pinned, library));
-    const isCopying = isFullCopy() && this.#enqueue('copy', library.encodings(isLacking));
+    const isCopying = fullCopy() !== 'off' && this.#enqueue('copy', library.encodings(isUncopied));
     clearTimeout(this.#retry);
     if (isWaiting || isCopying) this.#retry = setTimeout(() => this.changed(), RETRY_MS).unref();
     this.#delayMs = Math.max(DELAY_MS, (performance.now() - startedAt) / BUSY_SHARE);

@@ -1,16 +1,15 @@
 // Where this computer's copies are stored, and how much space they may take. A chosen disk can be disconnected, and
 // the data folder stands in for it until it returns.
 import { existsSync } from 'node:fs';
-import { mkdir, rm, statfs } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, statfs } from 'node:fs/promises';
 import { messageOf } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
 import type { Log } from '../../lib/log.ts';
 import { cachesFolder } from '../../storage/cache/network-cache.ts';
-import { bytesOfCaches, copyCaches } from '../../storage/cache/other-caches.ts';
+import { bytesOfCaches, copyCaches, removeCaches } from '../../storage/cache/other-caches.ts';
 import type { Settings } from './settings.ts';
+import type { FullCopy } from '../copies/offline.ts';
 
-const FOLDER_NAME = 'spotify-peer copies';
 /** A full copy has no limit of its own, but leaves this much of its disk to other programs. */
 const FULL_COPY_RESERVE = { bytes: 2e9, share: 0.05 };
 
@@ -36,8 +35,8 @@ export class CacheLocation {
   folder: string;
   bytesMax: number;
   readonly #options: CacheLocationOptions;
-  /** The folder that was chosen while a session was running; null is the default. */
-  #next: string | null | undefined;
+  /** The folder that was chosen while a session was running. */
+  #next: string | undefined;
 
   constructor(options: CacheLocationOptions) {
     this.#options = options;
@@ -45,13 +44,13 @@ export class CacheLocation {
     this.cacheBytes = this.bytesMax = options.cacheBytes;
   }
 
-  /** @param parent a folder that somebody has chosen, or null for the default */
-  folderIn(parent: string | null): string {
-    return parent === null ? cachesFolder({ data: this.#options.data }) : join(expandHome(parent), FOLDER_NAME);
+  get defaultFolder(): string {
+    return cachesFolder({ data: this.#options.data });
   }
 
   get chosenFolder(): string {
-    return this.folderIn(this.#options.settings.copies.folder ?? null);
+    const { folder } = this.#options.settings.copies;
+    return folder === undefined ? this.defaultFolder : expandHome(folder);
   }
 
   get isChosen(): boolean {
@@ -62,32 +61,33 @@ export class CacheLocation {
     return this.folder !== this.chosenFolder;
   }
 
-  get isFullCopy(): boolean {
-    return this.#options.settings.copies.full === true && !this.isMissing;
+  get fullCopy(): FullCopy {
+    if (!this.#options.settings.copies.full || this.isMissing) return 'off';
+    return this.isChosen ? 'all' : 'others';
   }
 
   /** Makes the next session use this folder. */
-  prepareMove(parent: string | null): void {
-    this.#next = parent;
+  prepareMove(folder: string): void {
+    this.#next = folder;
   }
 
   /** Chooses the folder for a session, and moves any other copies there. Call this while no session is running. */
   async open(): Promise<void> {
     const { settings, log } = this.#options;
-    const [parent, fallback] = [this.#next, this.folderIn(null)];
+    const [next, fallback] = [this.#next, this.defaultFolder];
     this.#next = undefined;
     const left = new Set([fallback]);
     try {
-      if (parent !== undefined) {
-        await copyCaches(this.folder, this.folderIn(parent));
-        await settings.saveCopies({ folder: parent ?? undefined });
+      if (next !== undefined) {
+        await copyCaches(this.folder, next);
+        await settings.saveCopies({ folder: next === fallback ? undefined : next });
         left.add(this.folder);
       }
       // A mount point without its disk is an empty folder on the system disk, which must not be filled.
       this.folder = existsSync(this.chosenFolder) ? this.chosenFolder : fallback;
       left.delete(this.folder);
       if (left.has(fallback)) await copyCaches(fallback, this.folder);
-      for (const folder of left) await rm(folder, { recursive: true, force: true });
+      for (const folder of left) await removeCaches(folder);
     } catch (error) {
       log('trouble', { what: 'cannot move the copies to their folder', why: messageOf(error) });
     }
@@ -97,7 +97,7 @@ export class CacheLocation {
   }
 
   async updateLimit(): Promise<void> {
-    const fullBytes = this.isFullCopy ? await fullCopyBytes(this.folder).catch(() => 0) : 0;
+    const fullBytes = this.fullCopy === 'off' ? 0 : await fullCopyBytes(this.folder).catch(() => 0);
     this.bytesMax = Math.max(this.cacheBytes, fullBytes);
   }
 }

@@ -117,7 +117,13 @@ export class Core {
       files: music.files,
       catalog: async () => (await session()).catalog,
     });
-    this.restore = new Restore({ session, musicFolders: folders, nameOf, rescan: () => music.rescan() });
+    this.restore = new Restore({
+      session,
+      musicFolders: folders,
+      nameOf,
+      files: music.files,
+      rescan: () => music.rescan(),
+    });
     this.backups = new Backups({
       data: music.caches.data,
       clock,
@@ -126,6 +132,7 @@ export class Core {
       match: (entries) => this.playlistFiles.match(entries),
     });
     this.storage = new StorageSettings({
+      name: () => this.name,
       location: options.cacheLocation,
       settings: machine.settings,
       current,
@@ -216,6 +223,7 @@ export class Core {
       copies: counted,
       trash: { songs: deleted.length, massDeletion: massDeletionIn(deleted, clock.wall()) ?? null },
       disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
+      copiesDiskMissing: this.#options.cacheLocation.isMissing,
       music,
       nameOf: this.nameOf,
     });

@@ -1,6 +1,6 @@
 // Released versions leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
 // They leave none of a deleted playlist either. A computer that sees such a deletion writes the record on their behalf.
-import type { PeerId } from '../../lib/ids.ts';
+import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Clock } from '../../lib/time.ts';
@@ -10,6 +10,7 @@ import type { Replica } from '../replication/replica.ts';
 import { parseDeletionKey } from '../user-data/playlists/deleted.ts';
 import { parsePlaylistKey } from '../user-data/playlists/playlist-records.ts';
 import type { People } from '../user-data/user-data.ts';
+import type { Library } from '../../storage/library/library.ts';
 
 export interface DeletionWatcher {
   readonly self: PeerId;
@@ -18,20 +19,34 @@ export interface DeletionWatcher {
   readonly replica: Pick<Replica, 'write'>;
 }
 
+/** Whether a song was retagged and then deleted while this computer was offline. Its copy has the earlier tags, and
+ *  can only be restored if their description is kept. */
+function isOnlyCopyOutdated(
+  library: Library,
+  { song, file, self }: { readonly song: SongId; readonly file: FileId; readonly self: PeerId },
+): boolean {
+  const recorded = library.entry(song)?.exists ? [] : library.holders.deletedFilesOf(song);
+  const copied = recorded.flatMap(
+    ({ payload }) => library.holders.copiesOf(payload).find(({ peer }) => peer === self)?.files ?? [],
+  );
+  return copied.includes(file) && !recorded.some((each) => copied.includes(each.file));
+}
+
 /** Call this after the catalog was told about the changes. */
 export async function recordDeletions(
   changes: readonly { readonly before?: Operation | undefined; readonly after: Operation }[],
   { self, clock, catalog, replica }: DeletionWatcher,
 ): Promise<void> {
   const deleted = changes.flatMap(({ before, after: { origin, key, value } }) => {
-    const song = value === null && origin !== self ? parseHoldingKey(key)?.song : undefined;
-    return song && before?.value ? [{ song, key, description: before.value }] : [];
+    const ids = value === null && origin !== self ? parseHoldingKey(key) : undefined;
+    return ids && before?.value ? [{ ...ids, key, description: before.value }] : [];
   });
   if (deleted.length === 0) return;
   const library = await catalog.library();
-  // The library still knows the audio if the file was only retagged, or if somebody has written a record.
-  const records = deleted.flatMap(({ song, key, description }) => {
-    const value = library.entry(song) ? undefined : recordOf(key, description, clock.wall());
+  const records = deleted.flatMap(({ song, file, key, description }) => {
+    // The library still knows the audio if the file was only retagged, or if somebody has written a record.
+    const isRecorded = library.entry(song) !== undefined && !isOnlyCopyOutdated(library, { song, file, self });
+    const value = isRecorded ? undefined : recordOf(key, description, clock.wall());
     return value ? [{ key: key + GONE_SUFFIX, value }] : [];
   });
   if (records.length > 0) await replica.write(records);

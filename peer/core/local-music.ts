@@ -20,13 +20,14 @@ import { Sample } from '../streaming/sample.ts';
 import type { Session } from './session.ts';
 import { ExchangeStats } from '../sharing/exchange-stats.ts';
 import type { CacheLocation } from './cache-location.ts';
+import type { FullCopy } from '../copies/offline.ts';
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];
   /** Data folder of this machine. */
   readonly data: string;
   readonly database: Database;
-  readonly cacheLocation: Pick<CacheLocation, 'bytesMax' | 'folder' | 'isFullCopy'>;
+  readonly cacheLocation: Pick<CacheLocation, 'bytesMax' | 'folder' | 'fullCopy'>;
   /** Code page of old tags, where their folder does not show it. */
   readonly tagEncoding: CodePage | undefined;
   /** Whether online-only files are read, which downloads them. */
@@ -136,7 +137,7 @@ export class OwnMusic implements MachineMusic {
     if (this.#scanned) this.#scanner.rescan().catch((error: unknown) => this.#cannotRead(error));
   }
 
-  readonly isFullCopy = (): boolean => this.#options.cacheLocation.isFullCopy;
+  readonly fullCopy = (): FullCopy => this.#options.cacheLocation.fullCopy;
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();

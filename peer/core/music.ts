@@ -47,6 +47,7 @@ import { Trash } from '../copies/trash.ts';
 import type { Readers } from '../recovery/restore-job.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
+import type { FullCopy } from '../copies/offline.ts';
 
 /** Of files whose tags are read for a picture. Players need what they read for longer, so it is kept apart. */
 const PICTURE_EDGES_BYTES = 1024 * 1024;
@@ -56,8 +57,7 @@ export interface MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
   readonly caches: NetworkCacheOptions;
-  /** Whether this machine keeps a copy of every song. */
-  readonly isFullCopy: () => boolean;
+  readonly fullCopy: () => FullCopy;
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;
   /** What goes to others now. */
@@ -192,7 +192,7 @@ export class Music {
         await people.settled();
         return contentsOf(collection, { ...options, library: await catalog.library() });
       },
-      isFullCopy: machine.isFullCopy,
+      fullCopy: machine.fullCopy,
       onRoomChange: options.onCacheChange,
       ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
       writeForUser: (changes) => replica.writeForUser(changes),
@@ -332,8 +332,10 @@ export class Music {
     return { sources: this.#sources, files: this.#files, companions: this.#companions };
   }
 
-  get cachedBytes(): number {
-    return this.#options.cache.chunks.bytes;
+  get cacheUse(): { readonly usedBytes: number; readonly trashBytes: number } {
+    const { chunks } = this.#options.cache;
+    const deleted = chunks.completed().filter((payload) => this.trash.worthOf(payload) === 'trash');
+    return { usedBytes: chunks.bytes, trashBytes: deleted.reduce((sum, payload) => sum + chunks.bytesOf(payload), 0) };
   }
 
   /** @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */

@@ -30,7 +30,7 @@ export interface StartSettings {
 }
 
 export interface CopySettings {
-  /** The folder that contains the folder of copies. Default: they are in the data folder. */
+  /** The folder that holds the copies, and nothing else. Default: `cache` in the data folder. */
   readonly folder?: string | undefined;
   /** Whether this computer keeps a copy of every song. */
   readonly full?: boolean | undefined;

@@ -20,6 +20,7 @@ export interface StatusFacts {
   readonly copies: StatusJson['copies'];
   readonly trash: StatusJson['trash'];
   readonly disk: StatusJson['disk'];
+  readonly copiesDiskMissing: boolean;
   readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
   /** Name of a machine; empty where it is not known. */
   readonly nameOf: (peer: PeerId) => string;
@@ -68,6 +69,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     copies,
     trash: facts.trash,
     disk: facts.disk,
+    copiesDiskMissing: facts.copiesDiskMissing,
     ...session.music.shown(nameOf),
     replication: {
       digest: replica.digest,

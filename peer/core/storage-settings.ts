@@ -1,13 +1,15 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
-import { existsSync } from 'node:fs';
 import { access, mkdir, statfs } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import type { StorageJson } from '../../lib/api/copies.ts';
 import { formatBytes } from '../../lib/bytes-text.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
+import { expandHome } from '../../lib/home-path.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Millis } from '../../lib/time.ts';
 import { bytesOfCaches, copyCaches } from '../../storage/cache/other-caches.ts';
 import { machinesOf } from '../../storage/library/song-view.ts';
+import { safeName } from '../recovery/file-names.ts';
 import { isWithin, writableFolder } from '../recovery/writable-folder.ts';
 import { type CacheLocation, fullCopyBytes } from './cache-location.ts';
 import type { CurrentNetwork } from './networks/current.ts';
@@ -17,6 +19,8 @@ import type { Settings } from './settings.ts';
 const CHECK_MS: Millis = 5_000;
 
 export interface StorageSettingsOptions {
+  /** The name of this computer. */
+  readonly name: () => string;
   readonly location: CacheLocation;
   readonly settings: Pick<Settings, 'copies' | 'identity' | 'saveCopies' | 'saveStart' | 'start'>;
   readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
@@ -66,7 +70,7 @@ export class StorageSettings {
     await catalog.complete();
     const totals = { songsHere: 0, songsElsewhere: 0, bytesElsewhere: 0 };
     for (const [holders, songs, bytes] of catalog.holderCounts ?? []) {
-      const isHere = machinesOf(holders).has(settings.identity.peer);
+      const isHere = (location.isChosen ? new Set(holders.copiers) : machinesOf(holders)).has(settings.identity.peer);
       totals[isHere ? 'songsHere' : 'songsElsewhere'] += songs;
       if (!isHere) totals.bytesElsewhere += bytes;
     }
@@ -76,7 +80,7 @@ export class StorageSettings {
       isFolderChosen: location.isChosen,
       isFolderMissing: location.isMissing,
       cacheBytes: location.cacheBytes,
-      usedBytes: music.cachedBytes,
+      ...music.cacheUse,
       freeBytes: disk ? disk.bavail * disk.bsize : 0,
       fullCopy: settings.copies.full === true,
       ...totals,
@@ -111,12 +115,8 @@ export class StorageSettings {
   moveTo(typed: string | null): Promise<StorageJson> {
     const { location, current } = this.#options;
     return this.#change(async () => {
-      const parent = typed === null ? null : await writableFolder(typed);
-      const folder = location.folderIn(parent);
-      if (folder === location.chosenFolder && existsSync(folder)) return;
-      // The old folder is deleted afterwards.
-      if (parent !== null && (await isWithin(parent, [location.folder, location.folderIn(null)])))
-        throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
+      const folder = typed === null ? location.defaultFolder : await this.#folderIn(typed);
+      if (folder === location.chosenFolder) return;
       await mkdir(folder, { recursive: true, mode: 0o700 });
       if (folder !== location.folder) {
         if (await isWithin(folder, [location.folder])) return;
@@ -126,12 +126,28 @@ export class StorageSettings {
           throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot copy to ${folder} (${messageOf(cause)})`, { cause });
         });
       }
-      location.prepareMove(parent);
+      location.prepareMove(folder);
       await current.restart();
       this.watch();
       if (location.folder !== folder)
         throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot move the copies to ${folder}`);
     });
+  }
+
+  /** Each computer gets a folder of its own, because several may choose the same network drive. */
+  async #folderIn(typed: string): Promise<string> {
+    const { location, name } = this.#options;
+    const isSame = location.isChosen && resolve(expandHome(typed)) === dirname(location.chosenFolder);
+    if (isSame && location.isMissing)
+      throw new PeerError(
+        'BAD_USAGE',
+        `${location.chosenFolder} is missing; connect its disk, or choose another folder`,
+      );
+    if (isSame) return location.chosenFolder;
+    const parent = await writableFolder(typed);
+    if (await isWithin(parent, [location.folder, location.defaultFolder]))
+      throw new PeerError('BAD_USAGE', 'this is inside the folder that holds the copies now; choose another folder');
+    return join(parent, `spotify-peer copies (${safeName(name(), 'computer')})`);
   }
 
   async #change(work: () => Promise<void>): Promise<StorageJson> {

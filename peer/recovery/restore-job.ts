@@ -1,7 +1,7 @@
 // One run of a restore: fetches the planned files from their copies, and writes them into a folder.
 import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
-import { type PeerId, shortId } from '../../lib/ids.ts';
+import { type FileId, type PeerId, shortId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
@@ -25,6 +25,8 @@ export interface RestoreJobOptions {
   readonly plan: Plan;
   readonly to: string;
   readonly isShared: boolean;
+  /** Whether a music folder has this file. It is not written into a music folder again. */
+  readonly isOnDisk: (file: FileId) => Promise<boolean>;
   /** The parts of the current session, which may change during a long restore. */
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
@@ -114,13 +116,15 @@ export class RestoreJob {
   }
 
   async *#tasks(): AsyncGenerator<Task> {
-    for (const planned of this.#options.plan.files) {
+    const { plan, isShared, isOnDisk } = this.#options;
+    for (const planned of plan.files) {
       const source = await this.#sourceOf(planned);
-      if (source) {
-        const name = songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
-        yield { planned, source, ...(await this.#target.placeOf(name, source.description)) };
+      const name = source && songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
+      const place = name && (await this.#target.placeOf(name, source.description));
+      if (place && (place.exists || !isShared || !(await isOnDisk(source.description.file)))) {
+        yield { planned, source, ...place };
       } else {
-        this.#counts.missing += 1;
+        this.#counts[source ? 'existing' : 'missing'] += 1;
         this.#counts.doneBytes += planned.bytes;
       }
     }

@@ -52,8 +52,13 @@ export function planForComputer(lost: PeerId, library: Library): Plan {
 export function planForDeleted(audios: readonly SongId[], library: Library, cutoffMs: WallClock): Plan {
   const files = new Map<FileId, PlannedFile>();
   for (const audio of audios) {
-    for (const held of library.holders.deletedFilesOf(audio))
-      if (held.goneAtMs > cutoffMs) files.set(held.file, { audio, file: held.file, bytes: sizeOf(held) });
+    const deleted = library.holders.deletedFilesOf(audio).filter(({ goneAtMs }) => goneAtMs > cutoffMs);
+    const copied = deleted.filter(({ file, payload }) =>
+      library.holders.copiesOf(payload).some((copy) => copy.files.includes(file)),
+    );
+    // The files differ only in their tags, so those without a copy would be duplicates of the others.
+    for (const held of copied.length > 0 ? copied : deleted)
+      files.set(held.file, { audio, file: held.file, bytes: sizeOf(held) });
   }
   return { files: inOrder([...files.values()], library) };
 }

@@ -1,8 +1,11 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
+import { existsSync } from 'node:fs';
 import type { RestoreJson } from '../../lib/api/recovery.ts';
 import { COMMAND } from '../../lib/command.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
+import { type FileId, type PeerId, shortId, type SongId } from '../../lib/ids.ts';
+import { pathOnDisk } from '../../lib/path-bytes.ts';
+import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Trash } from '../copies/trash.ts';
 import { type Readers, RestoreJob } from './restore-job.ts';
@@ -22,6 +25,7 @@ export interface RestoreOptions {
     readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'cutoffMs' | 'songs'> };
   }>;
   readonly musicFolders: readonly string[];
+  readonly files: Pick<FileStore, 'pathsOfFile'>;
   readonly nameOf: (peer: PeerId) => string;
   /** Called when a restore into a music folder has ended. */
   readonly rescan: () => void;
@@ -51,7 +55,7 @@ export class Restore {
         'BUSY',
         `a restore into ${running.to} is still running; wait for it, or run: ${COMMAND} restore --cancel`,
       );
-    this.#job = new RestoreJob({ plan, to, isShared, session, nameOf });
+    this.#job = new RestoreJob({ plan, to, isShared, session, nameOf, isOnDisk: (file) => this.#isOnDisk(file) });
     if (isShared) void this.#job.finished.then(rescan);
     return this.#job.progress;
   }
@@ -59,6 +63,11 @@ export class Restore {
   async cancel(): Promise<RestoreJson | null> {
     await this.#job?.cancel();
     return this.latest;
+  }
+
+  /** The scanner also remembers the files of a disk that has failed. */
+  async #isOnDisk(file: FileId): Promise<boolean> {
+    return (await this.#options.files.pathsOfFile(file)).some(({ path }) => existsSync(pathOnDisk(path)));
   }
 
   async #plan({ machine, songs }: RestoreRequest): Promise<Plan> {

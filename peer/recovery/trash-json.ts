@@ -21,6 +21,7 @@ function toJson({ id, deletedAtMs, bytes, copiers, vanished }: DeletedSong, cont
     title: track ? album : (entry?.title ?? ''),
     artist: (track ?? entry)?.credit.text ?? '',
     album,
+    albumArtist: (track ?? entry)?.albumCredit.text ?? '',
     format: entry?.format.suffix ?? '',
     bytes,
     deletedAtMs,
@@ -29,8 +30,20 @@ function toJson({ id, deletedAtMs, bytes, copiers, vanished }: DeletedSong, cont
   };
 }
 
+/** Keeps the order of the albums, and sorts each by its tracks. */
+function byAlbum(songs: readonly DeletedSong[], library: Library): DeletedSong[] {
+  const albums = new Map<string, { readonly song: DeletedSong; readonly place: number }[]>();
+  for (const song of songs) {
+    const entry = library.entry(song.id);
+    const key = `${entry?.albumCredit.text}\0${entry?.albumTags.name}\0${entry?.format.suffix}`;
+    const track = { song, place: entry?.place ?? 0 };
+    if (!albums.get(key)?.push(track)) albums.set(key, [track]);
+  }
+  return [...albums.values()].flatMap((tracks) => tracks.sort((a, b) => a.place - b.place).map(({ song }) => song));
+}
+
 export const toTrashJson = (songs: readonly DeletedSong[], context: Context): TrashJson => ({
   total: songs.length,
   withCopy: songs.filter(({ copiers }) => copiers.length > 0).length,
-  songs: context.page(songs).map((song) => toJson(song, context)),
+  songs: context.page(byAlbum(songs, context.library)).map((song) => toJson(song, context)),
 });

@@ -4,6 +4,7 @@ import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, CONNECTIONS_MAX, READ_AHEAD_CHUNKS } from '../../lib/limits.ts';
+import { chunkCount } from '../../lib/music/content.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
@@ -137,6 +138,18 @@ export class PayloadReader {
       }
     } finally {
       letGo();
+    }
+    return this.#cache.complete(payload);
+  }
+
+  /** Copies the audio of one of this machine's own files into the cache. @returns whether all of it is there now */
+  async cacheOwn({ payload, payloadBytes, evict, signal }: PayloadFill): Promise<boolean> {
+    const manifest = await this.#local.manifestOf(payload);
+    if (!manifest || !(await this.#cache.begin(payload, payloadBytes, manifest, { evict }))) return false;
+    for (let index = 0; index < chunkCount(payloadBytes) && !signal?.aborted; index++) {
+      if (this.#cache.hasChunk(payload, index)) continue;
+      const chunk = await this.#local.read(payload, index);
+      if (!chunk || !(await this.#cache.write(payload, index, chunk))) break;
     }
     return this.#cache.complete(payload);
   }

@@ -1,11 +1,12 @@
 // Caches of networks that this machine has left: a folder each, kept for whoever comes back. Nobody reads them, so only files are
 // looked at.
-import { copyFile, mkdir, readdir, rm, stat } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { Millis } from '../../lib/time.ts';
 import { rename } from '../rename.ts';
 import { TRANSCODED } from './transcoded-songs.ts';
 import { codeOf } from '../../lib/errors.ts';
+import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
 
 /** Empty; written at each start and stop, so that its time says when the network was left. */
 export const USED_FILE = 'used';
@@ -22,6 +23,10 @@ interface CachedFile {
 }
 
 const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() => []);
+
+/** Each cache is named after the hash of its network's key. */
+const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
+const cachesIn = async (folder: string): Promise<string[]> => (await namesIn(folder)).filter((name) => CACHE_NAME.test(name));
 
 async function filesIn(folder: string): Promise<CachedFile[]> {
   const files: CachedFile[] = [];
@@ -86,7 +91,7 @@ export async function moveCache(folder: string, from: string, to: string): Promi
 /** Copies the caches of all networks to another disk, except files that are already up to date there. The caches may
  *  be in use meanwhile, because every chunk is verified when it is read. */
 export async function copyCaches(from: string, to: string): Promise<void> {
-  for (const network of await namesIn(from)) {
+  for (const network of await cachesIn(from)) {
     await mkdir(join(to, network), { recursive: true });
     for (const { path } of await filesIn(join(from, network))) {
       const target = join(to, network, basename(path));
@@ -102,4 +107,10 @@ export async function copyCaches(from: string, to: string): Promise<void> {
       }
     }
   }
+}
+
+/** Removes the caches in a folder. Anything else that somebody has put there stays. */
+export async function removeCaches(folder: string): Promise<void> {
+  for (const name of await cachesIn(folder)) await rm(join(folder, name), { recursive: true, force: true });
+  await rmdir(folder).catch(() => undefined);
 }

@@ -12,6 +12,8 @@ import { without } from './rehearsal.ts';
 import { NetworkTrouble } from './trouble.tsx';
 import { useOff, WhatIf } from './what-if.tsx';
 import { words } from './words.ts';
+import { size } from '../i18n/language.ts';
+import { copies as copyWords } from '../settings/words/copies.ts';
 
 const peopleIn = (all: readonly Room[]): readonly string[] => [
   ...new Set(all.flatMap(({ listeners }) => listeners.map(({ person }) => person))),
@@ -20,6 +22,7 @@ const peopleIn = (all: readonly Room[]): readonly string[] => [
 function Say({ all }: { readonly all: readonly Room[] }) {
   const on = all.filter(({ isOn }) => isOn).length;
   const missing = status.value?.copies?.missing ?? 0;
+  const shortfall = status.value?.copies?.shortfall;
   const people = peopleIn(all);
   return (
     <>
@@ -29,6 +32,7 @@ function Say({ all }: { readonly all: readonly Room[] }) {
         {missing === 0 ? words.nothingLost : words.away(missing)}
       </h1>
       {missing > 0 && <p class="house-away">{on < all.length ? words.awayMore : words.awayElsewhere}</p>}
+      {shortfall && <p class="house-away">{copyWords.shortfall(shortfall.songs, size(shortfall.bytes))}</p>}
       <NetworkTrouble />
       {people.length > 0 && (
         <p class="house-people">

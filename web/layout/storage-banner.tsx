@@ -1,6 +1,7 @@
 // A notice above every page when many songs have just been deleted, or when this computer can't save changes.
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
+import { useLocation } from 'preact-iso';
 import { isGuest } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { store, stored } from '../api/stored.ts';
@@ -38,9 +39,10 @@ function dismiss(atMs: number): void {
 }
 
 export function StorageBanner(): VNode | null {
+  const { path } = useLocation();
   if (status.value === undefined || isGuest.value) return null;
   const { peer, disk = 'ok', trash } = status.value;
-  const deletion = trash?.massDeletion;
+  const deletion = path === '/recovery' ? null : trash?.massDeletion;
   return (
     <>
       {disk !== 'ok' && (

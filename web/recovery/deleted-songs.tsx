@@ -18,7 +18,7 @@ type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 function byAlbum(songs: readonly DeletedSongJson[]): readonly Album[] {
   const albums = new Map<string, [DeletedSongJson, ...DeletedSongJson[]]>();
   for (const song of songs) {
-    const key = `${song.album || song.id} ${song.format}`;
+    const key = JSON.stringify([song.albumArtist, song.album || song.id, song.format]);
     if (!albums.get(key)?.push(song)) albums.set(key, [song]);
   }
   return [...albums.values()];
@@ -75,7 +75,7 @@ export function DeletedSongs(): VNode {
         <>
           <div class="line wrap">
             {session.value?.machine && trash.withCopy > 0 && (
-              <Button class="main" onClick={() => askWhereToRestore(common.songs(trash.total), {})}>
+              <Button class="main" onClick={() => askWhereToRestore(common.songs(trash.withCopy), {})}>
                 {words.restoreAll}
               </Button>
             )}

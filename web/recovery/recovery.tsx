@@ -1,5 +1,6 @@
 // The Recovery page: recently deleted songs, lost computers and backups.
 import type { VNode } from 'preact';
+import type { ComputerJson } from '../../lib/api/machines.ts';
 import { COMMAND } from '../../lib/command.ts';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
@@ -13,30 +14,40 @@ import './recovery.css';
 import { askWhereToRestore, RestoreProgress } from './restore.tsx';
 import { words } from './words.ts';
 
+function Computers({ computers }: { readonly computers: readonly ComputerJson[] }): VNode {
+  return (
+    <ul>
+      {computers.map(({ id, name, files }) => {
+        const shown = name || id.slice(0, 8);
+        return (
+          <li key={id} class="setting">
+            <span class="setting-text" dir="auto">
+              <b>{shown}</b>
+              <span class="small soft">{words.files(files)}</span>
+            </span>
+            <Button aria-label={words.restoreTitle(shown)} onClick={() => askWhereToRestore(shown, { machine: id })}>
+              {words.restore}
+            </Button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
 function LostComputers(): VNode {
-  const all = useAnswer('GET /api/computers', {}, ['members']).value.value;
-  const computers = all?.filter(({ files }) => files > 0).sort((a, b) => Number(a.online) - Number(b.online));
+  const all = useAnswer('GET /api/computers', {}, ['members']).value.value?.filter(({ files }) => files > 0);
+  const online = all?.filter((computer) => computer.online) ?? [];
+  const offline = all?.filter((computer) => !computer.online);
   return (
     <Part id="computers" title={words.computers} about={words.computersMore}>
-      {computers?.length === 0 && <p>{words.noComputers}</p>}
-      <ul>
-        {computers?.map(({ id, name, online, files }) => {
-          const shown = name || id.slice(0, 8);
-          return (
-            <li key={id} class="setting">
-              <span class="setting-text" dir="auto">
-                <b>{shown}</b>
-                <span class="small soft">
-                  {words.files(files)} · {online ? words.online : words.isOffline}
-                </span>
-              </span>
-              <Button aria-label={words.restoreTitle(shown)} onClick={() => askWhereToRestore(shown, { machine: id })}>
-                {words.restore}
-              </Button>
-            </li>
-          );
-        })}
-      </ul>
+      {offline?.length === 0 ? <p>{words.noComputers}</p> : <Computers computers={offline ?? []} />}
+      {online.length > 0 && (
+        <details>
+          <summary>{words.failedDisk}</summary>
+          <Computers computers={online} />
+        </details>
+      )}
     </Part>
   );
 }

@@ -80,7 +80,7 @@ function Problems({
   return (
     <details>
       <summary>
-        {words.problems[reason](computers)} ({problems.length})
+        {words.files(problems.length)}: {words.problems[reason](computers)}
       </summary>
       <ul class="small">
         {problems.slice(0, PROBLEMS_SHOWN).map(({ path }, i) => (

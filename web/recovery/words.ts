@@ -8,7 +8,7 @@ const en = {
   about: 'Restore deleted songs or a lost computer, and back up your playlists, likes and listening history.',
   open: 'Open Recovery',
   needsLogin: (computer: string): string =>
-    `To restore files or use backups, open this page with the login of the computer that should store them. On ${computer}, run:`,
+    `To restore files or use backups, log in on the computer that you want to restore to. On ${computer}, run:`,
 
   deleted: 'Recently deleted songs',
   deletedMore:
@@ -30,10 +30,9 @@ const en = {
 
   computers: 'Restore a computer',
   computersMore: 'If a computer or its disk is lost, you can rebuild its music from the copies on the others.',
-  noComputers: 'No computer has shared any music yet.',
+  noComputers: 'No computer with music is offline.',
   files: (files: number): string => (files === 1 ? '1 file' : `${number(files)} files`),
-  online: 'Online',
-  isOffline: 'Offline',
+  failedDisk: 'The computer is online, but its music disk has failed',
 
   restoreTitle: (what: string): string => `Restore ${what}`,
   folder: (computer: string): string => `Folder on ${computer}`,
@@ -48,7 +47,7 @@ const en = {
   failed: (why: string): string => `The restore stopped: ${why}. Start it again to continue.`,
   notShared: 'This isn’t one of your music folders. To share the files, move them into one.',
   problems: {
-    'no-copy': (): string => 'Not restored, because no computer has a copy',
+    'no-copy': (): string => 'Not restored, because no copy was found',
     offline: (computers: string): string => `Not restored yet. Turn on ${computers}, then restore again`,
     'other-tags': (): string => 'Restored with the tags of another computer’s file',
   },
@@ -89,7 +88,7 @@ const es: typeof en = {
     'Restaura canciones eliminadas o un ordenador perdido, y guarda una copia de tus listas, me gusta e historial.',
   open: 'Abrir Recuperación',
   needsLogin: (computer) =>
-    `Para restaurar archivos o usar copias de seguridad, abre esta página con la sesión del ordenador que vaya a guardarlos. En ${computer}, ejecuta:`,
+    `Para restaurar archivos o usar copias de seguridad, inicia sesión en el ordenador en el que quieras restaurar. En ${computer}, ejecuta:`,
 
   deleted: 'Canciones eliminadas recientemente',
   deletedMore:
@@ -111,10 +110,9 @@ const es: typeof en = {
 
   computers: 'Restaurar un ordenador',
   computersMore: 'Si pierdes un ordenador o su disco, puedes recuperar su música a partir de las copias de los demás.',
-  noComputers: 'Ningún ordenador ha compartido música todavía.',
+  noComputers: 'No hay ningún ordenador con música sin conexión.',
   files: (files) => (files === 1 ? '1 archivo' : `${number(files)} archivos`),
-  online: 'En línea',
-  isOffline: 'Sin conexión',
+  failedDisk: 'El ordenador está en línea, pero ha fallado su disco de música',
 
   restoreTitle: (what) => `Restaurar ${what}`,
   folder: (computer) => `Carpeta en ${computer}`,
@@ -128,7 +126,7 @@ const es: typeof en = {
   failed: (why) => `La restauración se ha detenido (${why}). Iníciala de nuevo para continuar.`,
   notShared: 'Esta no es una de tus carpetas de música. Para compartir los archivos, muévelos a una.',
   problems: {
-    'no-copy': () => 'Sin restaurar, porque ningún ordenador tiene una copia',
+    'no-copy': () => 'Sin restaurar, porque no se ha encontrado ninguna copia',
     offline: (computers) => `Pendientes. Enciende ${computers} y vuelve a restaurar`,
     'other-tags': () => 'Restauradas con las etiquetas del archivo de otro ordenador',
   },
@@ -137,9 +135,9 @@ const es: typeof en = {
   backups: 'Copias de seguridad',
   backupsMore:
     'Una copia de seguridad contiene las listas, los me gusta, las valoraciones, el historial y las ediciones de todos, incluidos los datos privados. No contiene música, cuentas ni contraseñas.',
-  download: 'Descargar copia',
+  download: 'Descargar copia de seguridad',
   upload: 'Restaurar desde un archivo',
-  automatic: 'Copias automáticas',
+  automatic: 'Copias de seguridad automáticas',
   noAutomatic: 'Todavía no hay ninguna. Este ordenador guarda una cada día.',
   mergeTitle: '¿Restaurar esta copia de seguridad?',
   mergeMore:

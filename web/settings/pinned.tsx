@@ -32,7 +32,7 @@ export function Pinned(): VNode | null {
             <span class="setting-text" dir="auto">
               <b>{kind === 'likes' ? words.likesOf(name) : name}</b>
               <span class="small soft">{words.downloaded(downloaded, songs)}</span>
-              {(state === 'offline' || state === 'no-space') && (
+              {state !== 'downloaded' && state !== 'downloading' && (
                 <span class="small setting-fault">{words.obstacles[state]}</span>
               )}
             </span>

@@ -2,12 +2,13 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { StorageJson } from '../../lib/api/copies.ts';
-import { apiHere } from '../api/client.ts';
+import { apiHere, type BodyOf } from '../api/client.ts';
 import { session } from '../api/session.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { size } from '../i18n/language.ts';
+import { askFirst } from './ask-sheet.tsx';
 import { useAttempt } from './attempt.tsx';
 import { copies as words } from './words/copies.ts';
 
@@ -40,14 +41,23 @@ function LocationSheet(): VNode {
   );
 }
 
-function Limit({ cacheBytes }: { readonly cacheBytes: number }): VNode {
+/** Asks first if the new limit could evict recently deleted songs. */
+async function save(storage: StorageJson, body: BodyOf<'POST /api/storage'>): Promise<void> {
+  const act = (): Promise<unknown> => apiHere('POST /api/storage', { body });
+  const isLowered = !(body.fullCopy ?? storage.fullCopy) && (body.cacheBytes ?? storage.cacheBytes) < storage.usedBytes;
+  if (isLowered && storage.trashBytes > 0)
+    askFirst({ title: words.lowerTitle, text: words.lowerMore, action: words.lower, act });
+  else await act();
+}
+
+function Limit({ storage }: { readonly storage: StorageJson }): VNode {
   const typed = useSignal<string | undefined>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (typed.value === undefined) return;
     const body = { cacheBytes: Math.round(Number(typed.value) * GIGABYTE) };
-    if (await attempt(() => apiHere('POST /api/storage', { body }))) typed.value = undefined;
+    if (await attempt(() => save(storage, body))) typed.value = undefined;
   };
   return (
     <form onSubmit={(event) => void submit(event)}>
@@ -60,7 +70,7 @@ function Limit({ cacheBytes }: { readonly cacheBytes: number }): VNode {
               required
               min="0"
               step="any"
-              value={typed.value ?? Number((cacheBytes / GIGABYTE).toPrecision(3))}
+              value={typed.value ?? Number((storage.cacheBytes / GIGABYTE).toFixed(3))}
               onInput={(event) => (typed.value = event.currentTarget.value)}
             />
           </span>
@@ -75,7 +85,7 @@ function Limit({ cacheBytes }: { readonly cacheBytes: number }): VNode {
 }
 
 function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, freeBytes }: StorageJson): string {
-  if (songsElsewhere === 0) return songsHere > 0 ? words.fullCopyDone : '';
+  if (songsElsewhere === 0) return fullCopy && songsHere > 0 ? words.fullCopyDone : '';
   if (!fullCopy) return words.fullCopyMore(size(bytesElsewhere), size(freeBytes));
   const progress = words.fullCopyProgress(songsHere, songsHere + songsElsewhere, size(bytesElsewhere));
   return bytesElsewhere > freeBytes ? `${progress} ${words.fullCopyNoSpace}` : progress;
@@ -85,11 +95,10 @@ export function Storage(): VNode | null {
   const storage = useAnswer('GET /api/storage', {}, ['cache', 'catalog', 'network']).value.value;
   const { attempt, fault } = useAttempt();
   if (storage === undefined) return null;
-  const setFullCopy = (fullCopy: boolean): void =>
-    void attempt(() => apiHere('POST /api/storage', { body: { fullCopy } }));
+  const setFullCopy = (fullCopy: boolean): void => void attempt(() => save(storage, { fullCopy }));
   return (
     <>
-      {!storage.fullCopy && <Limit cacheBytes={storage.cacheBytes} />}
+      {!storage.fullCopy && <Limit storage={storage} />}
       <div>
         <label class="line">
           <input

@@ -9,7 +9,7 @@ import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { FAILED } from '../../exit.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { deletedSongsText, progressText, restoredText } from '../../output/recovery.ts';
+import { COPIES_DISK_MISSING, deletedSongsText, progressText, restoredText } from '../../output/recovery.ts';
 import { lookOf } from '../../output/table.ts';
 import { plural, printable, quoted } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
@@ -68,6 +68,7 @@ export async function restore(words: readonly string[], options: RestoreOptions)
   const started = await client.api('POST /api/restore', { body: { to: resolve(to), machine: lost?.id, songs } });
   const result = await follow(client, started, { isQuiet: json === true });
   print(json ? JSON.stringify(result) : restoredText(result));
+  if (!json && result.missing > 0 && (await client.status()).copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
   if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
 }
 

@@ -31,13 +31,13 @@ export async function testRecovery(t: Test, page: Page): Promise<void> {
     await page.locator('.what-if').getByText('5 songs can’t be copied').waitFor();
     await page.locator('.cellar').getByText('On hall, raise the limit for copies').waitFor();
     await page.goto(`${attic.peer.httpUrl}/recovery`);
-    await page.getByText('open this page with the login').waitFor();
+    await page.getByText('log in on the computer that you want to restore to').waitFor();
     t.equal(await page.getByRole('link', { name: 'Download backup' }).count(), 0);
 
     await logIn(page, hall, '/settings');
     await page.getByText('5 songs can’t be copied').waitFor();
     await page.getByRole('switch', { name: 'Keep a full copy' }).click();
-    await page.getByText('Every song is on this computer').waitFor();
+    await page.getByText('The full copy is complete').waitFor();
     await page.getByText('5 of 5 songs protected').waitFor();
     await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
     // The menu has this item once the page knows what is pinned.

@@ -100,7 +100,7 @@ t.test('with 200 MB of music and a 10 MB cache, every report names the shortfall
       const { stdout } = await command(peer, argv);
       t.match(
         stdout,
-        /191 songs can't be copied: 191 MB more space is needed\s+h2 could store 191 MB of it.*--cache 220MB/,
+        /191 songs can't be copied: 191 MB more space is needed\s+To make room for 191 MB, run this on h2.*--cache 220MB/,
         argv.join(' '),
       );
       t.notMatch(stdout, 'to copy');

@@ -146,7 +146,7 @@ async function machine(
     isHere: (peer) => here.has(peer),
     trash: { worthOf: () => undefined },
     contentsOf: async () => undefined,
-    isFullCopy: () => false,
+    fullCopy: () => 'off',
     onRoomChange: () => undefined,
     favourites: () => new Map(),
     ask: async (peer) => {

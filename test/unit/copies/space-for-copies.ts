@@ -1,10 +1,10 @@
 // Too little space is reported and goes to favourites first; pins and a full copy keep songs on one computer.
-import { readdir, rename, writeFile } from 'node:fs/promises';
+import { readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { shortfallOf } from '../../../peer/copies/shortfall.ts';
-import { type Computer, computer, protectedSongs } from '../../fixtures/computer.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
@@ -66,7 +66,7 @@ t.test('a shortfall is named everywhere, favourites get the space, and the sugge
       const { stdout } = await each.run(command);
       t.match(
         stdout,
-        /5 songs can't be copied: 500 kB more space is needed\s+laptop could store 500 kB of it; run there: .* storage --cache 980kB/,
+        /5 songs can't be copied: 500 kB more space is needed\s+To make room for 500 kB, run this on laptop: .* storage --cache 980kB/,
       );
       t.match(stdout, /3 (of 8 )?songs protected/);
       t.notMatch(stdout, /to copy/);
@@ -136,7 +136,10 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   await protectedSongs(nas, 3);
   await nas.api.post('network/set', { copies: 1 });
   const disk = join(dirname(laptop.music), 'usb');
-  t.match(await laptop.run('storage', '--full-copy', '--folder', disk), { code: 0, stdout: /usb.spotify-peer copies/ });
+  t.match(await laptop.run('storage', '--full-copy', '--folder', disk), {
+    code: 0,
+    stdout: /usb.spotify-peer copies \(laptop\)/,
+  });
   await t.rejects(readdir(join(laptop.data, 'cache')), { code: 'ENOENT' }, 'the earlier copies have moved');
   await addSong(nas.music, 'I');
   t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')));
@@ -147,6 +150,8 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   laptop = await computer(t, 'laptop', laptop);
   t.match((await laptop.run('storage')).stdout, /missing.*of 370 kB.*paused until its disk is connected/s);
   t.same(...(await eventually(() => heldBy(laptop), '')));
+  t.match((await laptop.run('status')).stdout, /disk that holds this computer's copies is disconnected/);
+  t.match(await laptop.run('storage', '--folder', disk), { code: 2, stderr: /connect its disk/ });
   await t.rejects(readdir(disk), { code: 'ENOENT' }, 'nothing is written where the disk was');
   await nas.peer.stop();
   await rename(`${disk}-unplugged`, disk);
@@ -156,3 +161,26 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   t.same(await readdir(disk), []);
   t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')), 'last copies are kept beyond the limit');
 });
+
+t.test(
+  "a full copy on another disk includes the computer's own songs, and computers can share that disk",
+  async (t) => {
+    const nas = await nasOf(t);
+    const before = await hashesIn(nas.music);
+    const disk = join(dirname(nas.music), 'usb');
+    t.match(await nas.run('storage', '--cache', '50'), { code: 2, stderr: /add a unit to the size, as in 50GB/ });
+    await nas.run('storage', '--full-copy', '--folder', disk);
+    await eventually(async () => /complete, 8 songs/.test((await nas.run('storage')).stdout), true);
+    const laptop = await computer(t, 'laptop', undefined, { cacheBytes: 0 });
+    await laptop.run('storage', '--folder', disk);
+    await laptop.run('storage', '--no-folder');
+    await laptop.peer.stop();
+
+    t.match((await nas.run('restore', '--machine', 'nas', '--to', nas.music)).stdout, /8 were already there/);
+    t.strictSame(await hashesIn(nas.music), before, 'files that the computer still has are not duplicated');
+    await rm(nas.music, { recursive: true });
+    const to = join(dirname(nas.music), 'new');
+    t.match(await nas.run('restore', '--machine', 'nas', '--to', to), { code: 0 });
+    t.strictSame(Object.values(await hashesIn(to)).sort(), Object.values(before).sort());
+  },
+);

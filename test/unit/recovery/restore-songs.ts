@@ -1,9 +1,11 @@
 // Deleted songs and the songs of a lost computer are restored from their copies, on real peers.
+import { once } from 'node:events';
 import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { systemClock } from '../../../lib/time.ts';
+import type { FileRange } from '../../../peer/sharing/file-reader.ts';
 import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
@@ -218,7 +220,7 @@ t.test('a computer that is only known through another can be named, and songs wi
   );
   const { code, stdout } = await laptop.run('restore', '--machine', 'nas', '--to', laptop.music);
   t.equal(code, 1);
-  t.match(stdout, /Restored 0 of 4 songs.*no computer has a copy:\n {2}Windlass Club.Updraft.01 String.flac/s);
+  t.match(stdout, /Restored 0 of 4 songs.*no copy was found:\n {2}Windlass Club.Updraft.01 String.flac/s);
   t.strictSame(await hashesIn(laptop.music), {});
   t.match(await laptop.run('restore', '--machine', 'cellar', '--to', laptop.music), {
     code: 4,
@@ -230,4 +232,59 @@ t.test('a computer that is only known through another can be named, and songs wi
     stderr: /not a folder/,
   });
   t.match(await laptop.run('restore', '--machine', 'nas'), { code: 2, stderr: /--to DIR/ });
+});
+
+t.test(
+  'a song that was retagged and then deleted while its copy was offline comes back with its earlier tags',
+  async (t) => {
+    const folders = await home(t);
+    const [path, before] = [
+      join(folders.music, 'song.flac'),
+      flac({ tags: { title: 'Before', artist: 'A', album: 'B' } }),
+    ];
+    await writeFile(path, before);
+    const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+    await protectedSongs(hall, 1);
+    await hall.peer.stop();
+    await writeFile(path, flac({ tags: { title: 'After', artist: 'A', album: 'B' } }));
+    await eventually(() => titlesOn(attic), ['After']);
+    await rm(path);
+    await eventually(() => trashOf(attic), ['After.flac: none']);
+    await computer(t, 'hall', hall);
+    await eventually(async () => (await attic.api.get('trash')).withCopy, 1);
+    t.match(await attic.run('restore', '--deleted', '--to', attic.music), { code: 0, stdout: /Restored 1 of 1 song/ });
+    t.ok(before.equals(await readFile(join(attic.music, 'A', 'B', 'Before.flac'))));
+  },
+);
+
+t.test("a cancelled restore leaves no partial file, and another computer's tags stand in for lost ones", async (t) => {
+  const [first, second] = [await home(t), await home(t)];
+  const theirs = flac({ tags: { title: 'Theirs', artist: 'A', album: 'B' } });
+  await writeFile(join(first.music, 'song.flac'), flac({ tags: { title: 'Ours', artist: 'A', album: 'B' } }));
+  await writeFile(join(second.music, 'song.flac'), theirs);
+  const [nas, hall] = [await computer(t, 'nas', first), await computer(t, 'hall', second)];
+  await protectedSongs(hall, 1);
+  await nas.peer.stop();
+  const to = beside(hall, 'out');
+
+  const { files } = (await hall.peer.core.session()).music.readers;
+  let isReading = false;
+  const { restore } = t.capture(files, 'open', async function* ({ signal }: FileRange) {
+    yield new Uint8Array(10);
+    isReading = true;
+    await once(signal as AbortSignal, 'abort');
+    throw new Error('cancelled');
+  });
+  await hall.api.post('restore', { machine: nas.peer.core.id, to });
+  await eventually(async () => isReading, true);
+  t.match(await hall.run('restore', '--machine', 'nas', '--to', to), { code: 1, stderr: /is still running/ });
+  t.match(await hall.run('restore', '--cancel'), { code: 0, stdout: 'Cancelled the restore.' });
+  t.strictSame(await hashesIn(to), {});
+  restore();
+
+  t.match(
+    (await hall.run('restore', '--machine', 'nas', '--to', to)).stdout,
+    /tags of another computer's file.*\n {2}A.B.Ours.flac/,
+  );
+  t.ok(theirs.equals(await readFile(join(to, 'A', 'B', 'Ours.flac'))));
 });

@@ -20,7 +20,7 @@ const copiesEn = {
     `${number(safe)} of ${common.songs(songs)} protected on at least two online computers.`,
   shortfall: (songs: number, space: string): string =>
     `${common.songs(songs)} can’t be copied: ${space} more space is needed.`,
-  priority: 'Liked, listed and played songs are copied first.',
+  priority: 'Liked songs, songs in playlists and songs you’ve played are copied first.',
   raiseLimit: (computer: string, limit: string): string =>
     `On ${computer}, raise the limit for copies to ${limit} in Settings.`,
   largerDisk: (computer: string, space: string): string =>
@@ -31,9 +31,12 @@ const copiesEn = {
   fullCopy: 'Keep a full copy of the library on this computer',
   fullCopyMore: (space: string, free: string): string => `Needs another ${space}. The disk has ${free} free.`,
   fullCopyProgress: (here: number, songs: number, space: string): string =>
-    `${number(here)} of ${common.songs(songs)} on this computer, with ${space} to go.`,
+    `${number(here)} of ${common.songs(songs)} copied, with ${space} to go.`,
   fullCopyNoSpace: 'The disk doesn’t have enough free space for the rest.',
-  fullCopyDone: 'Every song is on this computer.',
+  fullCopyDone: 'The full copy is complete.',
+  lowerTitle: 'Use less space?',
+  lowerMore: 'This may permanently remove the last copies of recently deleted songs.',
+  lower: 'Continue',
   location: 'Location',
   change: 'Change',
   locationTitle: 'Where to store copies',
@@ -47,7 +50,11 @@ const copiesEn = {
   pinLikes: 'Keep my Liked Songs on this computer',
   likesOf: (person: string): string => `${person}’s Liked Songs`,
   downloaded: (done: number, songs: number): string => `${number(done)} of ${common.songs(songs)} downloaded`,
-  obstacles: { offline: 'Waiting for an offline computer', 'no-space': 'Not enough space for the rest' },
+  obstacles: {
+    offline: 'Waiting for an offline computer',
+    'no-space': 'Not enough space for the rest',
+    incomplete: 'The rest aren’t in your library',
+  },
   remove: 'Remove',
 };
 export const copies = inLanguage({
@@ -81,7 +88,10 @@ export const copies = inLanguage({
     fullCopyProgress: (here, songs, space) =>
       `${number(here)} de ${common.songs(songs)} en este ordenador; faltan ${space}.`,
     fullCopyNoSpace: 'El disco no tiene espacio libre suficiente para el resto.',
-    fullCopyDone: 'Todas las canciones están en este ordenador.',
+    fullCopyDone: 'La copia está completa.',
+    lowerTitle: '¿Usar menos espacio?',
+    lowerMore: 'Puede que se borren definitivamente las últimas copias de canciones eliminadas recientemente.',
+    lower: 'Continuar',
     location: 'Ubicación',
     change: 'Cambiar',
     locationTitle: 'Dónde guardar las copias',
@@ -96,7 +106,11 @@ export const copies = inLanguage({
     pinLikes: 'Guardar las canciones que me gustan en este ordenador',
     likesOf: (person) => `Canciones que le gustan a ${person}`,
     downloaded: (done, songs) => `Descargadas: ${number(done)} de ${common.songs(songs)}`,
-    obstacles: { offline: 'Esperando a un ordenador sin conexión', 'no-space': 'No hay espacio para el resto' },
+    obstacles: {
+      offline: 'Esperando a un ordenador sin conexión',
+      'no-space': 'No hay espacio para el resto',
+      incomplete: 'El resto no está en tu biblioteca',
+    },
     remove: 'Quitar',
   } satisfies typeof copiesEn,
 });

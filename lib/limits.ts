@@ -354,6 +354,8 @@ export const PLAYLIST_FILE_BYTES_MAX = 16 * MiB;
 export const PLAYLIST_FILE_ENTRIES_MAX = 5 * PLAYLIST_ITEMS_MAX;
 /** Path of a song in such a file: Linux opens no longer one, and other systems hardly any. */
 export const PATH_CHARACTERS_MAX = 4_096;
+/** Folders that the picker shows at once. People pick the folder above their artists; any other can be typed. */
+export const BROWSED_FOLDERS_MAX = 2_000;
 
 // --- discovery
 

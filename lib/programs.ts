@@ -2,6 +2,7 @@
 import { constants } from 'node:fs';
 import { access, readFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
+import { PeerError } from './errors.ts';
 
 export interface System {
   readonly platform: NodeJS.Platform;
@@ -36,20 +37,37 @@ export async function findProgram(name: string, system: System = thisSystem, { a
   return undefined;
 }
 
-/** What os-release (5) calls a distribution or its parent, and its way to install mpv. */
-const INSTALL: readonly (readonly [ids: readonly string[], line: string])[] = [
-  [['debian', 'ubuntu'], 'sudo apt install mpv'],
-  [['fedora', 'rhel', 'centos'], 'sudo dnf install mpv'],
-  [['arch'], 'sudo pacman -S mpv'],
-  [['suse', 'opensuse'], 'sudo zypper install mpv'],
-  [['alpine'], 'sudo apk add mpv'],
+export const WEBSITES = { ffmpeg: 'https://ffmpeg.org/download.html', mpv: 'https://mpv.io/installation/' } as const;
+
+/** What os-release (5) calls a distribution or its parent, and its command to install a package. */
+const INSTALL: readonly (readonly [ids: readonly string[], command: string])[] = [
+  [['debian', 'ubuntu'], 'sudo apt install'],
+  [['fedora', 'rhel', 'centos'], 'sudo dnf install'],
+  [['arch'], 'sudo pacman -S'],
+  [['suse', 'opensuse'], 'sudo zypper install'],
+  [['alpine'], 'sudo apk add'],
 ];
 
-/** The line that installs a player here, or undefined on a system that we do not know. */
-export async function installLine(system: System = thisSystem): Promise<string | undefined> {
-  if (system.platform === 'darwin') return 'brew install mpv';
-  if (system.platform === 'win32') return 'winget install Gyan.FFmpeg';
+/** The command that installs a program here, or undefined if we don't know one. */
+export async function installCommand(name: keyof typeof WEBSITES, system: System): Promise<string | undefined> {
+  if (system.platform === 'darwin') return `brew install ${name}`;
+  if (system.platform === 'win32') return name === 'ffmpeg' ? 'winget install Gyan.FFmpeg' : undefined;
   const release = (await system.read('/etc/os-release')) ?? '';
   const ids = [...release.matchAll(/^(?:ID|ID_LIKE)=["']?([^"'\n]*)/gm)].flatMap(([, value]) => (value as string).split(/\s+/));
-  return INSTALL.find(([names]) => names.some((name) => ids.includes(name)))?.[1];
+  const command = INSTALL.find(([names]) => names.some((each) => ids.includes(each)))?.[1];
+  // Fedora's own repositories have ffmpeg under another name.
+  return command && `${command} ${name === 'ffmpeg' && command.includes('dnf') ? 'ffmpeg-free' : name}`;
+}
+
+/** The line that installs a player here, or undefined on a system that we do not know. On Windows that is ffplay. */
+export const installLine = (system: System = thisSystem): Promise<string | undefined> =>
+  installCommand(system.platform === 'win32' ? 'ffmpeg' : 'mpv', system);
+
+/** @returns the path of mpv @throws PeerError NO_PLAYER with the way to install it */
+export async function findMpv(): Promise<string> {
+  const mpv = await findProgram('mpv');
+  if (mpv !== undefined) return mpv;
+  const command = await installCommand('mpv', thisSystem);
+  const advice = command ? `install it with: ${command}` : `get it from ${WEBSITES.mpv} and add its folder to PATH`;
+  throw new PeerError('NO_PLAYER', `a speaker needs mpv; ${advice}`);
 }

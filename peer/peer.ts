@@ -1,7 +1,6 @@
 // A peer, whole: everything that it needs is opened here, and closed here in the opposite order. The web address serves
 // the core.
 import { unlink, writeFile } from 'node:fs/promises';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
@@ -9,7 +8,6 @@ import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
 import { type Network, openNetwork } from '../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../lib/errors.ts';
-import { shortId } from '../lib/ids.ts';
 import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
 import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep } from '../lib/steps.ts';
@@ -27,7 +25,7 @@ import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
 import { Session } from './core/session.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
-import { mayBeGateway } from './http/listen.ts';
+import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
 
@@ -87,7 +85,6 @@ export class Peer {
       onChange: () => this.core.emit('network'),
       log,
     });
-    const name = (plan.settings.name ?? hostname()).slice(0, 63) || shortId(settings.identity.peer);
     const lans = new TrustedLans({
       watcher: new LanWatcher(options.interfaces),
       store: settings,
@@ -95,7 +92,19 @@ export class Peer {
       advertised: options.advertise.map(({ host }) => host),
     });
     lans.on('change', () => this.core.emit('network'));
-    this.core = new Core({ name, folders, clock, machine, music, belongings, current, lans, cacheLocation, log });
+    this.core = new Core({
+      clock,
+      machine,
+      music,
+      belongings,
+      current,
+      lans,
+      cacheLocation,
+      log,
+      defaultFolder: options.defaultFolder ?? (async () => undefined),
+      lanUrls: () => this.#lanUrls(),
+      onStopRequest: () => options.onStopRequest?.(),
+    });
     this.#cacheLocation = cacheLocation;
     this.#options = options;
     this.#clock = clock;
@@ -202,6 +211,10 @@ export class Peer {
     const { interfaces, defaultRoute } = this.#interfaces;
     const peers = this.#latest?.neighbours.members.flatMap(({ address }) => address?.host ?? []);
     return lanAddresses(interfaces, { bound: this.#options.http?.host, defaultRoute, peers });
+  }
+
+  #lanUrls(): string[] {
+    return this.isLocalOnly ? [] : this.addresses.map((host) => urlOf({ host, port: this.httpPort }));
   }
 
   loginLink(): string {

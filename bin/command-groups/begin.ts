@@ -1,69 +1,68 @@
-// Commands that start a peer.
+// Commands that start and stop a peer, and choose what it shares.
 import type { Command } from 'commander';
-import { allOptions, collect, examples, filePath } from './shared.ts';
+import { allOptions, examples, filePath } from './shared.ts';
+import { addStartOptions } from './start-options.ts';
 
 export function declareBegin(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Getting started:');
 
-  program
-    .command('start')
+  addStartOptions(program.command('start'))
     .description('Share your music and connect to your other computers')
-    .argument('[folders...]', "Music folders to share (default: last used, or your Music folder)")
-    .option('--name <nick>', 'Name of this computer (default: last used, or the hostname)')
-    .option('--network <name>', 'Network to join (default: last used, or home)')
-    .option(
-      '--network-key <file>',
-      `Read a private network's join code or passphrase from a file, or from stdin with "-". You can also set ` +
-        'SPOTIFY_PEER_NETWORK_KEY to the code',
-      filePath,
-    )
-    .option('--port <n>', 'TCP and UDP port for other computers to connect to (default: 17784, or the next free port)')
-    .option(
-      '--http <[host:]port>',
-      'Port for the web app and API (default: 7700, or the next free port). Use 127.0.0.1:7700 to allow access ' +
-        'from this computer only',
-    )
-    .option('--group <addr:port>', 'Multicast address and port, which must match on all computers', '239.255.83.80:17783')
-    .option('--interface <name>', 'Use only this network interface (repeatable)', collect)
-    .option('--join <host[:port]>', 'Connect to a computer by address, for networks that block multicast (repeatable)', collect)
-    .option(
-      '--advertise <host[:port]>',
-      'Name or address that others use to reach this computer through NAT, a container or a proxy (repeatable). ' +
-        'A public one lets anyone on the internet use an open network',
-      collect,
-    )
-    .option(
-      '--roles <list>',
-      'Roles this computer may take on: any of gateway,users,music,recommendations, or none (default: all)',
-    )
-    .option(
-      '--cache <size>',
-      'Disk space for songs from other computers, such as 10GB or 5%, or 0 to disable (default: last used, or ' +
-        '10% of free space up to 10GB)',
-    )
-    .option(
-      '--tag-encoding <page>',
-      'Encoding for old tags that look garbled, such as gbk or windows-1251 (default: last used, or auto)',
-    )
-    .option('--speaker', 'Use this computer as a speaker that other devices can play to (requires mpv)')
-    .option('--no-speaker', 'Stop using this computer as a speaker')
-    .option('--sound-card <name>', 'Audio output for --speaker, as listed by `mpv --audio-device=help`')
-    .option('--cloud-files', 'Download and share online-only files (OneDrive, iCloud)')
-    .option('--no-cloud-files', 'Skip online-only files')
-    .option(
-      '--reset <setting>',
-      'Reset a saved setting: folders, name, cache, speaker, sound-card, cloud-files or all (repeatable)',
-      collect,
-    )
     .option('--json', 'Log as JSON, one object per line')
     .addHelpText('after', '\nThe folders, name, cache size, speaker, sound card and --cloud-files are saved for next time.')
     .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen', 'start', 'start --reset name'))
     .action(async (folders, options) => (await import('../commands/start.ts')).start(folders, all(options)));
 
   program
+    .command('stop')
+    .description('Stop spotify-peer on this computer')
+    .addHelpText('after', examples('stop'))
+    .action(async (options) => (await import('../commands/stop.ts')).stop(all(options)));
+
+  declareFolders(program);
+
+  program
     .command('demo')
     .description('Try spotify-peer with three simulated computers and sample music')
     .addHelpText('after', examples('demo'))
     .action(async () => (await import('../commands/demo.ts')).demo());
+}
+
+function declareFolders(program: Command): void {
+  const all = allOptions(program);
+  const folders = program
+    .command('folders')
+    .description("Manage this computer's music folders while it is running")
+    .addHelpText('after', examples('folders', 'folders add /mnt/usb/Music'));
+
+  folders
+    .command('list', { isDefault: true })
+    .description('List the music folders')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('folders list'))
+    .action(async (options) => (await import('../commands/folders.ts')).list(all(options)));
+
+  folders
+    .command('add')
+    .description('Share a folder until you remove it, even if `start` is given other folders')
+    .argument('<dir>', 'Folder with music', filePath)
+    .option('-y, --yes', "Don't ask before sharing a whole home folder")
+    .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', examples('folders add ~/Downloads/Albums'))
+    .action(async (dir, options) => (await import('../commands/folders.ts')).add(dir, all(options)));
+
+  folders
+    .command('remove')
+    .description('Stop sharing a folder, without deleting its files')
+    .argument('<dir>', 'One of the music folders', filePath)
+    .option('--json', 'Output the folders as JSON')
+    .addHelpText('after', examples('folders remove ~/Downloads/Albums'))
+    .action(async (dir, options) => (await import('../commands/folders.ts')).remove(dir, all(options)));
+
+  folders
+    .command('rescan')
+    .description('Check the music folders for changes now')
+    .addHelpText('after', examples('folders rescan'))
+    .action(async (options) => (await import('../commands/folders.ts')).rescan(all(options)));
 }

@@ -1,5 +1,6 @@
 // Every route of the HTTP API. The server registers this table, /api/openapi.json prints it, and clients take their types from it.
 import { artworkRoutes } from './artwork.ts';
+import { computerRoutes } from './computer.ts';
 import { copyRoutes } from './copies.ts';
 import { correctionRoutes } from './corrections.ts';
 import { eventRoutes } from './events.ts';
@@ -28,6 +29,7 @@ import { userRoutes } from './users.ts';
 
 export const routes = {
   ...artworkRoutes,
+  ...computerRoutes,
   ...copyRoutes,
   ...correctionRoutes,
   ...eventRoutes,

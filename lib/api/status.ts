@@ -321,11 +321,6 @@ export const statusRoutes = {
     audience: 'listener',
     response: RolesSchema,
   },
-  'GET /api/folders': {
-    summary: "List this computer's music folders",
-    audience: 'machine',
-    response: array(object({ path: text })),
-  },
   'GET /api/files': {
     summary: 'List the files on this computer that cannot be shared, with the reasons',
     audience: 'owner',

@@ -40,13 +40,15 @@ import { Restore } from '../recovery/restore.ts';
 import type { CacheLocation } from './cache-location.ts';
 import { computersOf } from './computers.ts';
 import { StorageSettings } from './storage-settings.ts';
+import { ComputerSettings } from './this-computer/computer-settings.ts';
+import { MusicFolders } from './this-computer/music-folders.ts';
 
 export interface CoreOptions {
-  readonly name: string;
-  /** Music folders. */
-  readonly folders: readonly string[];
   readonly clock: Clock;
-  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former'>;
+  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan'>;
+  readonly defaultFolder: () => Promise<string | undefined>;
+  readonly lanUrls: () => readonly string[];
+  readonly onStopRequest: () => void;
   readonly cacheLocation: CacheLocation;
   readonly log: Log;
   readonly music: OwnMusic;
@@ -56,7 +58,12 @@ export interface CoreOptions {
 }
 
 export class Core {
-  readonly name: string;
+  readonly computer: ComputerSettings;
+  readonly folders: MusicFolders;
+  /** The addresses at which other devices can open the web app, the most likely first. */
+  readonly lanUrls: () => readonly string[];
+  /** Asks the program that runs this peer to stop it. */
+  readonly requestStop: () => void;
   /** Who is listening, and on which devices. */
   readonly house: House;
   /** Control of what the devices of the house play. */
@@ -78,10 +85,25 @@ export class Core {
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { name, folders, clock, machine, music, belongings, current, lans, log } = options;
+    const { clock, machine, music, belongings, current, lans, log } = options;
     const session = this.session;
     const nameOf = this.nameOf;
-    this.name = name;
+    const folders = (): readonly string[] => this.folders.paths;
+    this.lanUrls = options.lanUrls;
+    this.requestStop = options.onStopRequest;
+    this.computer = new ComputerSettings({
+      initial: machine.plan.settings,
+      settings: machine.settings,
+      current,
+      onChange: () => this.emit('members'),
+    });
+    this.folders = new MusicFolders({
+      paths: machine.plan.folders,
+      defaultFolder: options.defaultFolder,
+      settings: machine.settings,
+      music,
+      onChange: () => this.emit('scan'),
+    });
     this.#startedAt = clock.now();
     this.house = new House({
       self: () => this.id,
@@ -164,8 +186,8 @@ export class Core {
     return this.#options.music.stats;
   }
 
-  get folders(): readonly string[] {
-    return this.#options.folders;
+  get name(): string {
+    return this.computer.name;
   }
 
   /** Files here that cannot be shared, and why. */

@@ -137,6 +137,16 @@ export class OwnMusic implements MachineMusic {
     if (this.#scanned) this.#scanner.rescan().catch((error: unknown) => this.#cannotRead(error));
   }
 
+  /** The music folders that cannot be read at the moment, by their real paths. */
+  get folderProblems(): readonly Problem[] {
+    return this.#scanner.folderProblems;
+  }
+
+  /** Scans these folders from now on, and withdraws the songs of any others. */
+  setFolders(folders: readonly string[]): Promise<void> {
+    return this.#scanner.setFolders(folders);
+  }
+
   readonly fullCopy = (): FullCopy => this.#options.cacheLocation.fullCopy;
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;

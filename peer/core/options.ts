@@ -42,6 +42,8 @@ export interface PeerOptions extends StartRequest {
   readonly programs?: Programs | undefined;
   /** Time before the songs of a machine that went are copied elsewhere. Only tests set it. */
   readonly graceMs?: Millis | undefined;
+  /** Called when somebody runs `stop`. */
+  readonly onStopRequest?: (() => void) | undefined;
   readonly version: string;
   readonly log: Log;
   readonly clock?: Clock;

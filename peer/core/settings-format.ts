@@ -16,6 +16,8 @@ export interface StoredNetwork {
 export interface StartSettings {
   /** Absolute paths of the music folders. */
   readonly folders?: readonly string[] | undefined;
+  /** The real paths of the folders that were added while running. They stay when `start` is given other folders. */
+  readonly addedFolders?: readonly string[] | undefined;
   /** The real paths of folders that are links or mapped drives. Their songs are recorded under these, and the link can't be
    *  followed while its disk is unplugged. */
   readonly realPaths?: Readonly<Record<string, string>> | undefined;
@@ -86,6 +88,7 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['copies.full', isBoolean, 'true or false'],
   ['start', isObject, 'an object'],
   ['start.folders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
+  ['start.addedFolders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
   ['start.realPaths', (value) => isObject(value) && Object.values(value).every(isPath), 'an object of paths'],
   ['start.name', isText, 'a string'],
   ['start.cacheBytes', isCount, 'a whole number of bytes'],

@@ -98,6 +98,13 @@ export class Settings {
     return this.#save({ start });
   }
 
+  /** Changes some of the options that `start` remembers. */
+  async changeStart(changed: StartSettings): Promise<void> {
+    // An earlier save may be changing other options.
+    for (let saving; saving !== this.#saving; ) await (saving = this.#saving).catch(() => undefined);
+    await this.saveStart({ ...this.start, ...changed });
+  }
+
   get copies(): CopySettings {
     return this.#stored.copies ?? {};
   }

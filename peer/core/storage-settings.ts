@@ -22,7 +22,7 @@ export interface StorageSettingsOptions {
   /** The name of this computer. */
   readonly name: () => string;
   readonly location: CacheLocation;
-  readonly settings: Pick<Settings, 'copies' | 'identity' | 'saveCopies' | 'saveStart' | 'start'>;
+  readonly settings: Pick<Settings, 'changeStart' | 'copies' | 'identity' | 'saveCopies'>;
   readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
   readonly log: Log;
   readonly onChange: () => void;
@@ -103,7 +103,7 @@ export class StorageSettings {
       }
       if (fullCopy !== undefined) await settings.saveCopies({ full: fullCopy });
       if (cacheBytes !== undefined) {
-        await settings.saveStart({ ...settings.start, cacheBytes });
+        await settings.changeStart({ cacheBytes });
         location.cacheBytes = cacheBytes;
       }
       await location.updateLimit();

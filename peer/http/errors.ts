@@ -17,6 +17,7 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   FORBIDDEN: 403,
   NEEDS_FFMPEG: 503,
   NO_PEER: 503,
+  NO_PLAYER: 409,
   NOT_FOUND: 404,
   ROLE_UNAVAILABLE: 503,
   SONG_UNAVAILABLE: 503,

@@ -12,7 +12,7 @@ import { matchEntries } from '../user-data/playlists/files/match.ts';
 
 export interface PlaylistFilesOptions {
   /** Music folders. */
-  readonly folders: readonly string[];
+  readonly folders: () => readonly string[];
   readonly files: Pick<FileStore, 'get' | 'paths' | 'pathsOfFile'>;
   readonly catalog: () => Promise<Pick<Catalog, 'library' | 'search' | 'song'>>;
 }
@@ -29,7 +29,7 @@ export class PlaylistFiles {
   /** Paths of the playlist files in the music folders. */
   async offered(): Promise<string[]> {
     const found: string[] = [];
-    const folders = [...this.#options.folders];
+    const folders = [...this.#options.folders()];
     for (const folder of folders) {
       // a folder that cannot be read is skipped, since the scanner has reported it
       for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {

@@ -24,7 +24,7 @@ export interface RestoreOptions {
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'library'>;
     readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'cutoffMs' | 'songs'> };
   }>;
-  readonly musicFolders: readonly string[];
+  readonly musicFolders: () => readonly string[];
   readonly files: Pick<FileStore, 'pathsOfFile'>;
   readonly nameOf: (peer: PeerId) => string;
   /** Called when a restore into a music folder has ended. */
@@ -48,7 +48,7 @@ export class Restore {
     const { session, musicFolders, nameOf, rescan } = this.#options;
     const plan = await this.#plan(request);
     const to = await writableFolder(request.to);
-    const isShared = await isWithin(to, musicFolders);
+    const isShared = await isWithin(to, musicFolders());
     const running = this.latest;
     if (running?.state === 'running')
       throw new PeerError(

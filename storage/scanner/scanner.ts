@@ -92,6 +92,7 @@ export class Scanner {
   readonly #rereader = new Rereader({ whenIdle: () => this.#drained(), read: (file) => this.#reread(file) });
   readonly #pool = new ScanPool({ workersMax: Math.max(1, Math.min(WORKERS_MAX, availableParallelism() - 1)) });
   readonly #watch: FolderWatch;
+  #folders: readonly string[];
   #roots: readonly string[] = [];
   #tree: FolderTree | undefined;
 
@@ -118,6 +119,7 @@ export class Scanner {
   readonly #unrecorded: Unrecorded;
   /** Whether the store failed since the last look at all folders began. */
   #storeFailed = false;
+  #isLoaded = false;
   #closed = false;
 
   #counts = { ...EMPTY };
@@ -125,6 +127,7 @@ export class Scanner {
 
   constructor(options: ScannerOptions) {
     this.#options = options;
+    this.#folders = options.folders;
     this.#known = new KnownFiles({
       store: options.files,
       listener: options,
@@ -174,6 +177,17 @@ export class Scanner {
       .then(() => this.#look(undefined))
       .then(() => this.#drained());
     return this.#awaited;
+  }
+
+  /** Switches to other folders, or with the same ones checks them without the pause that `rescan` takes.
+   *  @returns when files outside them have been dropped and new ones are queued */
+  async setFolders(folders: readonly string[]): Promise<void> {
+    const isSame = folders === this.#folders;
+    this.#folders = folders;
+    if (!this.#isLoaded) return;
+    if (!isSame) this.#looking = this.#looking.then(() => this.#openTree());
+    await this.#look(undefined);
+    await this.#known.settled;
   }
 
   /** A file is not what it was when it was read, and neither its size nor its time shows it: the next look reads it anew. */
@@ -245,7 +259,17 @@ export class Scanner {
 
   async #start(): Promise<boolean> {
     await this.#known.load(() => this.#closed);
-    this.#roots = await rootsOf(this.#options.folders);
+    this.#isLoaded = true;
+    this.#looking = this.#looking.then(() => this.#openTree());
+    await this.rescan();
+    return !this.#closed;
+  }
+
+  /** Starts over with the current folders. The next full look finds which known files are no longer in any of them. */
+  async #openTree(): Promise<void> {
+    this.#roots = await rootsOf(this.#folders);
+    this.#watch.close();
+    this.#dequeue();
     this.#tree = new FolderTree({
       roots: this.#roots,
       index: this.#known.index,
@@ -254,8 +278,6 @@ export class Scanner {
         if (!this.#closed) this.#watch.add(folder);
       },
     });
-    await this.rescan();
-    return !this.#closed;
   }
 
   // --- looking
@@ -399,6 +421,16 @@ export class Scanner {
     this.#reportProgress();
   }
 
+  /** Empties the queue. @returns the files that were waiting */
+  #dequeue(): SeenFile[] {
+    const dropped = this.#queue.clear();
+    for (const { sizeBytes } of dropped) {
+      this.#counts.filesTotal -= 1;
+      this.#counts.bytesTotal -= sizeBytes;
+    }
+    return dropped;
+  }
+
   #startLanes(): void {
     for (const device of this.#queue.devices()) {
       if (this.#lanes.has(device)) continue;
@@ -439,6 +471,8 @@ export class Scanner {
 
   #takeResult(file: SeenFile, result: ScannedFile | { readonly error: unknown }): void {
     const { path } = file;
+    // Its folder may have been removed while the file was being read.
+    if (!this.#roots.some((root) => isBelow(path, root))) return;
     if (!('error' in result)) return this.#known.learn(file, result);
     const { error } = result;
     if (isLasting(error)) return this.#known.refuse(file, messageOf(error));
@@ -461,11 +495,7 @@ export class Scanner {
 
   /** The store did not take a change: the next look sees it once more. */
   #takenBack(paths: readonly string[], error: unknown): void {
-    const dropped = isStoreShut(error) ? this.#queue.clear() : [];
-    for (const { sizeBytes } of dropped) {
-      this.#counts.filesTotal -= 1;
-      this.#counts.bytesTotal -= sizeBytes;
-    }
+    const dropped = isStoreShut(error) ? this.#dequeue() : [];
     this.#storeFailed = true;
     this.#scheduleLook(LOOK_SOON_MS);
     // a file that was renamed counts once, as what it is called now

@@ -1,5 +1,5 @@
 // The rules of a smart playlist, as its editor holds them. The format stands in peer/user-data/playlists/smart/rules.ts.
-import type { FieldKind, FieldName } from '../../lib/api/smart-fields.ts';
+import type { FieldKind, FieldName } from '../../lib/music/smart-fields.ts';
 
 /** Comparisons for each field. */
 export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {

@@ -27,7 +27,7 @@ export interface FolderChoice {
   readonly source: FolderSource;
   /** The paths to scan. */
   readonly paths: readonly string[];
-  readonly remember: Pick<StartSettings, 'folders' | 'realPaths'>;
+  readonly remember: Pick<StartSettings, 'addedFolders' | 'folders' | 'realPaths'>;
   readonly warnings: readonly string[];
 }
 
@@ -41,6 +41,21 @@ interface Folder {
 }
 
 export async function chooseFolders(request: FolderRequest): Promise<FolderChoice> {
+  const choice = await chooseStartFolders(request);
+  if (request.last.addedFolders === undefined) return choice;
+  if (request.reset) return { ...choice, remember: { ...choice.remember, addedFolders: undefined } };
+  const listed = await inspect(choice.paths, request);
+  const added = (await addedFolders(request)).filter(
+    (one) => !listed.some(({ realPath }) => realPath === one.realPath),
+  );
+  return { ...choice, paths: [...choice.paths, ...added.map(({ path }) => path)] };
+}
+
+const addedFolders = (request: FolderRequest): Promise<Folder[]> =>
+  inspect(request.reset ? [] : (request.last.addedFolders ?? []), request);
+
+/** The folders apart from those that were added while running. */
+async function chooseStartFolders(request: FolderRequest): Promise<FolderChoice> {
   const { given, reset, last } = request;
   if (given !== undefined) return keepingSongs('given', await inspect(given, request), request);
   if (reset) return choiceOf('default', await defaultFolders(request), []);
@@ -107,8 +122,9 @@ async function inferOutside(
   withFiles: readonly string[],
   request: FolderRequest,
 ): Promise<Folder[]> {
+  const covered = [...folders, ...(await addedFolders(request))];
   return inspect(
-    await inferRoots(withFiles.filter((path) => !folders.some((folder) => contains(folder, path)))),
+    await inferRoots(withFiles.filter((path) => !covered.some((folder) => contains(folder, path)))),
     request,
   );
 }

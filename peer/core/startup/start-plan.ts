@@ -3,9 +3,9 @@ import { PeerError } from '../../../lib/errors.ts';
 import { chooseFolders, type FolderSource, type KnownPaths } from './folder-choice.ts';
 import type { StartSettings } from '../settings-format.ts';
 
-export type SettingName = Exclude<keyof StartSettings, 'realPaths'>;
+export type SettingName = Exclude<keyof StartSettings, 'addedFolders' | 'realPaths'>;
 
-export interface StartRequest extends Omit<StartSettings, 'realPaths'> {
+export interface StartRequest extends Pick<StartSettings, SettingName> {
   /** Settings that go back to their default, unless they are given too. */
   readonly reset?: readonly SettingName[] | undefined;
   /** Finds the folder to share when none is given or remembered. */

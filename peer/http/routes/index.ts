@@ -2,6 +2,7 @@
 import type { Api } from '../../../lib/api/index.ts';
 import type { Handlers } from '../route.ts';
 import { artworkHandlers } from './artwork.ts';
+import { computerHandlers } from './computer.ts';
 import { copyHandlers } from './copies.ts';
 import { correctionHandlers } from './corrections.ts';
 import { eventHandlers } from './events.ts';
@@ -30,6 +31,7 @@ import { userHandlers } from './users.ts';
 
 export const handlers: Handlers<Api> = {
   ...artworkHandlers,
+  ...computerHandlers,
   ...copyHandlers,
   ...correctionHandlers,
   ...eventHandlers,

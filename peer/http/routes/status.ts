@@ -20,8 +20,6 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
 
   'GET /api/roles': ({ core }) => core.roles(),
 
-  'GET /api/folders': ({ core }) => core.folders.map((path) => ({ path })),
-
   'GET /api/files': ({ core }) => core.files(),
 
   'GET /api/openapi.json': ({ version }) => openapiOf(version),

@@ -129,7 +129,7 @@ const REASONS: Record<string, string> = {
 /** Why the operating system does not let us look at a file or folder. */
 export const reasonOf = (error: unknown): string => REASONS[codeOf(error) ?? ''] ?? `cannot be read (${codeOf(error) ?? 'unknown error'})`;
 
-const isAudioName = (name: string): boolean =>
+export const isAudioName = (name: string): boolean =>
   isAudioExtension(extname(name).slice(1)) || unsupportedFormatOf(name) !== undefined;
 
 /** Whether a file only shares its extension with an audio format, like an ISO image that is not an SACD. */
@@ -156,7 +156,7 @@ export const isHidden = (name: string): boolean => name.startsWith('.') && !name
 type Entry = Pick<Dirent, 'name' | 'isFile' | 'isSymbolicLink'>;
 
 /** @throws the operating system's error when the folder cannot be listed */
-async function entriesOf(folder: string): Promise<Entry[]> {
+export async function entriesOf(folder: string): Promise<Entry[]> {
   const path = pathOnDisk(folder);
   const entries = await readdir(path, { withFileTypes: true });
   if (!entries.some(({ name }) => isDoubtful(name))) return entries;
@@ -164,7 +164,7 @@ async function entriesOf(folder: string): Promise<Entry[]> {
   return exact.map((entry) => ({ name: pathFromBytes(entry.name), isFile: () => entry.isFile(), isSymbolicLink: () => entry.isSymbolicLink() }));
 }
 
-const isMusic = (entry: Entry): boolean => !isHidden(entry.name) && (entry.isFile() ? isAudioName(entry.name) : !SYSTEM_FOLDERS.has(entry.name));
+export const isMusic = (entry: Entry): boolean => !isHidden(entry.name) && (entry.isFile() ? isAudioName(entry.name) : !SYSTEM_FOLDERS.has(entry.name));
 
 /** @returns whether a folder holds nothing that may be music @throws the operating system's error when it cannot be listed */
 export async function isEmptyOfMusic(folder: string): Promise<boolean> {

@@ -227,7 +227,7 @@ t.test('only playlist files in the music folders are offered and read', async (t
   const folder = t.testdir({ 'private.m3u': 'no', music: { 'a.m3u': 'a.mp3', 'a.mp3': 'sound', more: { 'b.PLS': '[playlist]' } } });
   const folders = [join(folder, 'missing'), join(folder, 'music')];
   const unused = () => Promise.reject(new Error('not asked for'));
-  const playlists = new PlaylistFiles({ folders, files: { get: unused, paths: unused, pathsOfFile: unused } as never, catalog: unused });
+  const playlists = new PlaylistFiles({ folders: () => folders, files: { get: unused, paths: unused, pathsOfFile: unused } as never, catalog: unused });
   t.same(await playlists.offered(), [join(folder, 'music/a.m3u'), join(folder, 'music/more/b.PLS')], 'those of one folder, though another is missing');
   t.equal(Buffer.from(await playlists.read(join(folder, 'music/a.m3u'))).toString(), 'a.mp3');
   for (const path of ['private.m3u', 'music/../private.m3u', 'music/a.mp3']) await t.rejects(playlists.read(`${folder}/${path}`), { code: 'NOT_FOUND' }, path);

@@ -1,7 +1,7 @@
 // The fields of songs that smart playlists can use in rules and orders. A new field is one line in this table, one
-// in lib/api/smart-fields.ts, and one in navidrome-names.ts if Navidrome has it too. Rules, orders and typed words
+// in lib/music/smart-fields.ts, and one in navidrome-names.ts if Navidrome has it too. Rules, orders and typed words
 // derive from the table.
-import type { FieldKind, FieldName } from '../../../../lib/api/smart-fields.ts';
+import type { FieldKind, FieldName } from '../../../../lib/music/smart-fields.ts';
 import type { FileDetails, Loudness } from '../../../../lib/music/file-details.ts';
 import type { SongId } from '../../../../lib/ids.ts';
 import type { Tags } from '../../../../lib/music/song.ts';

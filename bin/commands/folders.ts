@@ -1,0 +1,60 @@
+// Lists, adds, removes and rescans this computer's music folders.
+import { resolve } from 'node:path';
+import type { FolderJson } from '../../lib/api/computer.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { Client } from '../client.ts';
+import { confirm } from '../confirm.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { plural, printable } from '../output/text.ts';
+import { program } from '../program.ts';
+
+interface FolderOptions extends DataOptions {
+  readonly json?: boolean;
+  readonly yes?: boolean;
+}
+
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+/** An empty path would mean the current folder, which is often the home folder. */
+function pathOf(typed: string): string {
+  if (typed === '')
+    throw new PeerError('BAD_USAGE', 'the folder path is empty; check that any variable you used is set');
+  return resolve(typed);
+}
+
+const folderLine = ({ label, problem }: FolderJson): string => printable(problem ? `${label} (${problem})` : label);
+
+async function scanText(client: Client): Promise<string> {
+  const { scan, scanning, ownSongs } = (await client.status()).catalog;
+  if (!scanning) return `This computer shares ${plural(ownSongs, 'song')}.`;
+  return `Scanning${scan ? ` ${plural(scan.total, 'file')}` : ''} in the background; to see the progress, run: ${program} status`;
+}
+
+export async function list(options: FolderOptions): Promise<void> {
+  const folders = await (await Client.local(dataFolder(options))).api('GET /api/folders');
+  if (options.json) return print(JSON.stringify(folders));
+  print(folders.map(folderLine).join('\n') || `No music folders yet. To add one, run: ${program} folders add DIR`);
+}
+
+export async function add(typed: string, options: FolderOptions): Promise<void> {
+  const body = { path: pathOf(typed) };
+  const client = await Client.local(dataFolder(options));
+  const { label, containsHome } = await client.api('POST /api/folders/browse', { body });
+  if (containsHome)
+    await confirm('This shares every audio file in your home folder, including private recordings. Continue?', options);
+  const folders = await client.api('POST /api/folders/add', { body });
+  print(options.json ? JSON.stringify(folders) : `Added ${printable(label)}. ${await scanText(client)}`);
+}
+
+export async function remove(typed: string, options: FolderOptions): Promise<void> {
+  const path = pathOf(typed);
+  const client = await Client.local(dataFolder(options));
+  const folders = await client.api('POST /api/folders/remove', { body: { path } });
+  print(options.json ? JSON.stringify(folders) : `Stopped sharing ${printable(path)}. Its files were not deleted.`);
+}
+
+export async function rescan(options: FolderOptions): Promise<void> {
+  const client = await Client.local(dataFolder(options));
+  await client.api('POST /api/folders/rescan');
+  print(await scanText(client));
+}

@@ -1,0 +1,50 @@
+// Stops the peer of a data folder, however it was started.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import type { Millis } from '../../lib/time.ts';
+import { type Running, RUNNING_FILE } from '../../peer/core/running.ts';
+import { Client } from '../client.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+
+/** A peer gives up on a clean shutdown after six seconds. */
+const EXIT_WAIT_MS: Millis = 30_000;
+const POLL_MS: Millis = 50;
+
+async function isAlive(pid: number): Promise<boolean> {
+  try {
+    process.kill(pid, 0);
+  } catch (error) {
+    if (codeOf(error) !== 'EPERM') return false;
+  }
+  // A process that has exited remains as a zombie until its parent collects it.
+  return !/\) Z /.test(await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ''));
+}
+
+/** Resolves once the peer has exited. @returns false if none was running @throws PeerError TIMED_OUT */
+export async function stopPeer(data: string): Promise<boolean> {
+  let client: Client;
+  try {
+    client = await Client.local(data);
+    // After a crash, the peer of another data folder may have taken the port. That one refuses our token.
+    await client.api('GET /api/files');
+  } catch (error) {
+    if (codeOf(error) === 'NO_PEER' || codeOf(error) === 'FORBIDDEN') return false;
+    throw error;
+  }
+  const { pid } = JSON.parse(await readFile(join(data, RUNNING_FILE), 'utf8')) as Running;
+  await client.api('POST /api/stop').catch((error: unknown) => {
+    // Earlier versions have no such route.
+    if (codeOf(error) !== 'NOT_FOUND') throw error;
+    process.kill(pid, 'SIGTERM');
+  });
+  for (const deadline = performance.now() + EXIT_WAIT_MS; await isAlive(pid); await sleep(POLL_MS))
+    if (performance.now() > deadline) throw new PeerError('TIMED_OUT', `still running; end process ${pid} by hand`);
+  return true;
+}
+
+export async function stop(options: DataOptions): Promise<void> {
+  if (!(await stopPeer(dataFolder(options)))) throw new PeerError('NO_PEER', 'not running on this computer');
+  process.stdout.write('Stopped spotify-peer on this computer.\n');
+}

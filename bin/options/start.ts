@@ -1,0 +1,120 @@
+// Checks the options of `start`.
+import { readFile, statfs } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { createInterface } from 'node:readline/promises';
+import { buffer as readAll } from 'node:stream/consumers';
+import { parseNetworkName } from '../../lib/crypto/network-key.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { PeerOptions } from '../../peer/core/options.ts';
+import type { SettingName } from '../../peer/core/startup/start-plan.ts';
+import { parseHttpAddress } from '../../peer/http/listen.ts';
+import { type CodePage, codePageNamed } from '../../storage/scanner/tags/code-page.ts';
+import { RESET_WORDS } from '../start/plan-lines.ts';
+import { parseGroup, parsePeer, parsePort } from './addresses.ts';
+import { dataFolder, type DataOptions } from './data-folder.ts';
+import { parseRoles } from './roles.ts';
+import { parseSize } from './sizes.ts';
+
+export interface StartOptions extends DataOptions {
+  readonly name?: string;
+  readonly network?: string;
+  readonly networkKey?: string;
+  readonly port?: string;
+  readonly http?: string;
+  readonly group: string;
+  readonly interface?: readonly string[];
+  readonly join?: readonly string[];
+  readonly advertise?: readonly string[];
+  readonly roles?: string;
+  readonly cache?: string;
+  readonly tagEncoding?: string;
+  readonly speaker?: boolean;
+  readonly soundCard?: string;
+  readonly cloudFiles?: boolean;
+  readonly reset?: readonly string[];
+  readonly json?: boolean;
+}
+
+/** @throws PeerError BAD_USAGE */
+export async function parseStart(
+  folders: readonly string[],
+  options: StartOptions,
+): Promise<Omit<PeerOptions, 'version' | 'log'>> {
+  // An empty path would mean the current folder, which is often the home folder.
+  if (folders.includes(''))
+    throw new PeerError('BAD_USAGE', 'a folder path is empty; check that any variable you used is set');
+  const data = dataFolder(options);
+  return {
+    data,
+    folders: folders.length > 0 ? folders : undefined,
+    name: options.name,
+    speaker: options.speaker,
+    soundCard: options.soundCard,
+    cloudFiles: options.cloudFiles,
+    reset: (options.reset ?? []).flatMap((list) => list.split(',')).flatMap(parseReset),
+    network: options.network === undefined ? undefined : parseNetworkName(options.network),
+    networkKey: await networkKey(options.networkKey),
+    port: options.port === undefined ? undefined : parsePort(options.port),
+    http: options.http === undefined ? undefined : parseHttpAddress(options.http),
+    group: parseGroup(options.group),
+    interfaces: options.interface ?? [],
+    join: (options.join ?? []).map(parsePeer),
+    advertise: (options.advertise ?? []).map(parsePeer),
+    roles: options.roles === undefined ? undefined : parseRoles(options.roles),
+    cacheBytes: options.cache === undefined ? undefined : parseSize(options.cache, await freeBytes(data)),
+    tagEncoding: options.tagEncoding === undefined ? undefined : parseTagEncoding(options.tagEncoding),
+  };
+}
+
+function parseReset(word: string): SettingName[] {
+  const names = (Object.keys(RESET_WORDS) as SettingName[]).filter(
+    (name) => word === 'all' || word === RESET_WORDS[name],
+  );
+  if (names.length === 0)
+    throw new PeerError(
+      'BAD_USAGE',
+      `can't reset '${word}'; choose from ${Object.values(RESET_WORDS).join(', ')} or all`,
+    );
+  return names;
+}
+
+function parseTagEncoding(text: string): CodePage | 'auto' {
+  const page = text.toLowerCase() === 'auto' ? 'auto' : codePageNamed(text);
+  if (page === undefined)
+    throw new PeerError(
+      'BAD_USAGE',
+      `unknown tag encoding '${text}'; try windows-1251, gbk, big5, shift_jis, euc-kr or auto`,
+    );
+  return page;
+}
+
+async function networkKey(file: string | undefined): Promise<string | Uint8Array | undefined> {
+  if (file === undefined) return process.env.SPOTIFY_PEER_NETWORK_KEY || undefined;
+  try {
+    return file === '-' ? await fromStdin() : await readFile(file);
+  } catch (cause) {
+    throw new PeerError('BAD_USAGE', `cannot read the join code from ${file}`, { cause });
+  }
+}
+
+/** All of it from a pipe, one line from a person. */
+async function fromStdin(): Promise<string | Uint8Array> {
+  if (!process.stdin.isTTY) return readAll(process.stdin);
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const line = await terminal.question('Join code: ');
+  terminal.close();
+  return line;
+}
+
+/** Of the disk that the data folder is on, or will be. */
+async function freeBytes(folder: string): Promise<number> {
+  for (let at = folder; ; at = resolve(at, '..')) {
+    try {
+      const { bavail, bsize } = await statfs(at);
+      return bavail * bsize;
+    } catch (cause) {
+      if (at === resolve(at, '..'))
+        throw new PeerError('DATA_FOLDER_UNUSABLE', `cannot check the free disk space for ${folder}`, { cause });
+    }
+  }
+}

@@ -1,0 +1,113 @@
+// Settings of the computer that serves the API: its music folders, its name and its speaker.
+import { NAME_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { count, diskPath, OkSchema, text } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf, orNull, string } from './schema.ts';
+
+const path = { ...text, description: 'Full path, to be passed back to other routes' };
+const label = { ...text, description: 'The path as readable text' };
+
+const FoldersSchema = array(
+  object({
+    path,
+    label,
+    problem: { ...nullable(text), description: 'Why the folder cannot be read at the moment; null if it can' },
+  }),
+);
+export type FolderJson = Infer<typeof FoldersSchema>[number];
+
+const PlaceSchema = object({ kind: oneOf(['music', 'downloads', 'home', 'disk']), path, name: text });
+export type PlaceJson = Infer<typeof PlaceSchema>;
+
+const ListingSchema = object({
+  path,
+  label,
+  parent: nullable(path),
+  folders: array(object({ path, name: text })),
+  moreFolders: { ...count, description: 'Folders that were left out because the list is too long' },
+  audioFiles: { ...count, description: 'Audio files directly in this folder' },
+  containsHome: { ...flag, description: "Whether this is the user's home folder, or a folder above it" },
+  places: array(PlaceSchema, { description: 'Shortcuts to common folders and to disks' }),
+});
+export type ListingJson = Infer<typeof ListingSchema>;
+
+const ProgramSchema = object({
+  installed: flag,
+  install: { ...nullable(text), description: 'The command that installs it on this system, if one is known' },
+  website: text,
+});
+export type ProgramJson = Infer<typeof ProgramSchema>;
+
+const SoundCardSchema = object({ id: text, name: text });
+export type SoundCardJson = Infer<typeof SoundCardSchema>;
+
+const ComputerSchema = object({
+  name: text,
+  speaker: { ...flag, description: 'Whether other devices can play music on this computer' },
+  speakerProblem: { ...nullable(text), description: 'The last error of the speaker since it was turned on' },
+  soundCard: { ...nullable(text), description: 'ID of the audio output; null for the default' },
+  soundCards: array(SoundCardSchema),
+  ffmpeg: ProgramSchema,
+  mpv: ProgramSchema,
+});
+export type ComputerSettingsJson = Infer<typeof ComputerSchema>;
+
+export const computerRoutes = {
+  'GET /api/folders': {
+    summary: "List this computer's music folders",
+    audience: 'machine',
+    response: FoldersSchema,
+  },
+  'POST /api/folders/browse': {
+    summary: "List the folders inside a folder on this computer, by default the user's Music or home folder",
+    audience: 'machine',
+    body: input({}, { path: diskPath }),
+    response: ListingSchema,
+    uncounted: true,
+  },
+  'POST /api/folders/add': {
+    summary: 'Share a music folder until it is removed. The scan continues after the response.',
+    audience: 'machine',
+    body: input({ path: diskPath }),
+    response: FoldersSchema,
+  },
+  'POST /api/folders/remove': {
+    summary: 'Stop sharing a music folder. Its files are not touched.',
+    audience: 'machine',
+    body: input({ path: diskPath }),
+    response: FoldersSchema,
+  },
+  'POST /api/folders/rescan': {
+    summary: 'Check the music folders for changes. The scan continues after the response.',
+    audience: 'owner',
+    response: OkSchema,
+  },
+  'GET /api/computer': {
+    summary: "Show this computer's name and speaker settings, and whether ffmpeg and mpv are installed",
+    audience: 'owner',
+    response: ComputerSchema,
+  },
+  'POST /api/computer': {
+    summary: "Change this computer's name or speaker settings",
+    audience: 'owner',
+    body: input(
+      {},
+      {
+        name: string({ maxLength: 4 * NAME_CHARACTERS_MAX }),
+        speaker: flag,
+        soundCard: orNull(string({ maxLength: QUERY_CHARACTERS_MAX })),
+      },
+    ),
+    response: ComputerSchema,
+  },
+  'GET /api/addresses': {
+    summary: 'List the addresses at which other devices can open the web app of this computer, the most likely first',
+    audience: 'listener',
+    response: array(object({ url: text })),
+  },
+  'POST /api/stop': {
+    summary: 'Stop spotify-peer on this computer',
+    audience: 'machine',
+    response: OkSchema,
+  },
+} as const satisfies Routes;

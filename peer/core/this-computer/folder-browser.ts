@@ -1,0 +1,105 @@
+// Lists this computer's folders for the folder picker.
+import { realpath, stat } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import type { ListingJson, PlaceJson } from '../../../lib/api/computer.ts';
+import { codeOf, PeerError } from '../../../lib/errors.ts';
+import { expandHome } from '../../../lib/home-path.ts';
+import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
+import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import type { Millis } from '../../../lib/time.ts';
+import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
+import { entriesOf, isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
+
+/** A network drive that is offline can take a minute to say so. */
+const SHORTCUT_WAIT_MS: Millis = 1_000;
+
+const byName = new Intl.Collator(undefined, { numeric: true });
+
+/** @throws PeerError BAD_USAGE */
+export function fullPath(typed: string): string {
+  const path = expandHome(typed);
+  if (isAbsolute(path) && !path.includes('\0')) return resolve(path);
+  throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
+}
+
+export const realPathOf = (path: string, fallback = path): Promise<string> =>
+  realpath(pathOnDisk(path), { encoding: 'buffer' }).then(pathFromBytes, () => fallback);
+
+/** The audio files and folders that a scan would consider. @throws PeerError BAD_USAGE, NOT_FOUND */
+export async function readFolder(path: string): ReturnType<typeof entriesOf> {
+  try {
+    return (await entriesOf(path)).filter(isMusic);
+  } catch (cause) {
+    if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${pathShown(path)}`);
+    throw new PeerError('BAD_USAGE', `${pathShown(path)} ${reasonOf(cause)}; choose another folder`, { cause });
+  }
+}
+
+function isFolder(path: string): Promise<boolean> {
+  return new Promise((done) => {
+    const timer = setTimeout(() => done(false), SHORTCUT_WAIT_MS).unref();
+    void stat(pathOnDisk(path))
+      .then((stats) => done(stats.isDirectory()))
+      .catch(() => done(false))
+      .finally(() => clearTimeout(timer));
+  });
+}
+
+async function filterAsync<T>(items: readonly T[], test: (item: T) => boolean | Promise<boolean>): Promise<T[]> {
+  const passed = await Promise.all(items.map(test));
+  return items.filter((_, index) => passed[index]);
+}
+
+/** The paths at which this system may have disks. */
+async function disks(home: string): Promise<string[]> {
+  if (process.platform === 'win32') return [...'CDEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`);
+  const user = basename(home);
+  const parents = ['/Volumes', '/mnt', '/media', `/media/${user}`, `/run/media/${user}`];
+  const mounts = await Promise.all(
+    parents.map(async (parent) => (await readFolder(parent).catch(() => [])).map(({ name }) => join(parent, name))),
+  );
+  return [...mounts.flat().filter((path) => !parents.includes(path)), '/'];
+}
+
+async function places(home: string, music: string | undefined): Promise<PlaceJson[]> {
+  const place = (kind: PlaceJson['kind'], path: string): PlaceJson => ({
+    kind,
+    path,
+    name: pathShown(basename(path) || path),
+  });
+  const candidates = [
+    ...(music === undefined ? [] : [place('music', music)]),
+    place('downloads', join(home, 'Downloads')),
+    place('home', home),
+    ...(await disks(home)).map((path) => place('disk', path)),
+  ];
+  return filterAsync(candidates, ({ path }) => isAbsolute(path) && isFolder(path));
+}
+
+/** @param typed by default the Music folder, or else the first shortcut that exists
+ *  @throws PeerError BAD_USAGE, NOT_FOUND */
+export async function browse(
+  typed: string | undefined,
+  { music }: { readonly music: string | undefined },
+): Promise<ListingJson> {
+  const home = homedir();
+  const shortcuts = await places(home, music);
+  const path = fullPath(typed ?? shortcuts.find(({ kind }) => kind !== 'downloads')?.path ?? home);
+  const entries = await readFolder(path);
+  const folders = await filterAsync(entries, (entry) =>
+    entry.isSymbolicLink() ? isFolder(join(path, entry.name)) : !entry.isFile(),
+  );
+  const names = folders.map(({ name }) => name).sort(byName.compare);
+  const [realPath, realHome] = await Promise.all([realPathOf(path), realPathOf(home)]);
+  return {
+    path,
+    label: pathShown(path),
+    parent: dirname(path) === path ? null : dirname(path),
+    folders: names.slice(0, BROWSED_FOLDERS_MAX).map((name) => ({ path: join(path, name), name: pathShown(name) })),
+    moreFolders: Math.max(0, names.length - BROWSED_FOLDERS_MAX),
+    audioFiles: entries.filter((entry) => entry.isFile()).length,
+    containsHome: realPath === realHome || isBelow(realHome, realPath),
+    places: shortcuts,
+  };
+}

@@ -1,0 +1,120 @@
+// Adds and removes this computer's music folders while it is running.
+import { resolve } from 'node:path';
+import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { expandHome } from '../../../lib/home-path.ts';
+import { pathShown } from '../../../lib/path-bytes.ts';
+import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
+import type { OwnMusic } from '../local-music.ts';
+import type { Settings } from '../settings.ts';
+import { browse, fullPath, readFolder, realPathOf } from './folder-browser.ts';
+
+export interface MusicFoldersOptions {
+  /** The folders that this run started with. */
+  readonly paths: readonly string[];
+  readonly defaultFolder: () => Promise<string | undefined>;
+  readonly settings: Pick<Settings, 'changeStart' | 'start'>;
+  readonly music: Pick<OwnMusic, 'folderProblems' | 'setFolders'>;
+  readonly onChange: () => void;
+}
+
+interface Folder {
+  readonly path: string;
+  readonly realPath: string;
+}
+
+export class MusicFolders {
+  readonly #options: MusicFoldersOptions;
+  #paths: readonly string[];
+  #defaultFolder: Promise<string | undefined> | undefined;
+  #changing: Promise<unknown> = Promise.resolve();
+
+  constructor(options: MusicFoldersOptions) {
+    this.#options = options;
+    this.#paths = options.paths;
+  }
+
+  get paths(): readonly string[] {
+    return this.#paths;
+  }
+
+  async list(): Promise<FolderJson[]> {
+    const { folderProblems } = this.#options.music;
+    return (await this.#resolve(this.#paths)).map(({ path, realPath }) => ({
+      path,
+      label: pathShown(path),
+      problem: folderProblems.find((problem) => problem.path === realPath)?.reason ?? null,
+    }));
+  }
+
+  async browse(typed: string | undefined): Promise<ListingJson> {
+    // On Windows, finding the Music folder takes a PowerShell.
+    this.#defaultFolder ??= this.#options.defaultFolder();
+    return browse(typed, { music: await this.#defaultFolder });
+  }
+
+  /** The new folder replaces any shared folders inside it. @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
+  add(typed: string): Promise<FolderJson[]> {
+    return this.#change(async () => {
+      const path = fullPath(typed);
+      await readFolder(path);
+      const realPath = await realPathOf(path);
+      const parent = await this.#sharedAbove(realPath);
+      if (parent) throw new PeerError('EXISTS', `${pathShown(path)} is already shared as part of ${parent}`);
+      await this.#save({ drop: (other) => other === realPath || isBelow(other, realPath), add: [realPath] });
+    });
+  }
+
+  /** @throws PeerError BAD_USAGE, NOT_FOUND */
+  remove(typed: string): Promise<FolderJson[]> {
+    return this.#change(async () => {
+      const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
+      const parent = await this.#sharedAbove(realPath);
+      if (parent)
+        throw new PeerError('BAD_USAGE', `${pathShown(path)} is shared as part of ${parent}; remove that folder first`);
+      if (!(await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath))
+        throw new PeerError('NOT_FOUND', `${pathShown(path)} is not one of this computer's music folders`);
+      await this.#save({ drop: (other) => other === realPath, add: [] });
+    });
+  }
+
+  /** Resolves when the changes have been found. Reading the new files takes longer. */
+  async rescan(): Promise<void> {
+    await this.#options.music.setFolders(this.#paths);
+    this.#options.onChange();
+  }
+
+  async #change(work: () => Promise<void>): Promise<FolderJson[]> {
+    const change = this.#changing.then(work);
+    this.#changing = change.catch(() => undefined);
+    await change;
+    await this.rescan();
+    return this.list();
+  }
+
+  /** @param change.drop is given the real path of each current folder */
+  async #save(change: { drop(realPath: string): boolean; readonly add: readonly string[] }): Promise<void> {
+    const { settings } = this.#options;
+    const kept = async (paths: readonly string[] = []): Promise<string[]> =>
+      (await this.#resolve(paths)).filter(({ realPath }) => !change.drop(realPath)).map(({ path }) => path);
+    // `folders` is saved even when it is empty, or the next start would go back to the default folder.
+    await settings.changeStart({
+      folders: await kept(settings.start.folders),
+      addedFolders: [...(await kept(settings.start.addedFolders)), ...change.add],
+    });
+    this.#paths = [...(await kept(this.#paths)), ...change.add];
+  }
+
+  async #sharedAbove(realPath: string): Promise<string | undefined> {
+    const folders = await this.#resolve(this.#paths);
+    const parent = folders.find((folder) => folder.realPath !== realPath && isBelow(realPath, folder.realPath));
+    return parent && pathShown(parent.path);
+  }
+
+  /** A link whose disk is unplugged can't be followed, so its last known target is used. */
+  #resolve(paths: readonly string[]): Promise<Folder[]> {
+    const { realPaths } = this.#options.settings.start;
+    const resolved = paths.map((path) => resolve(expandHome(path)));
+    return Promise.all(resolved.map(async (path) => ({ path, realPath: await realPathOf(path, realPaths?.[path]) })));
+  }
+}

@@ -1,0 +1,29 @@
+// Routes for the settings of this computer.
+import type { computerRoutes } from '../../../lib/api/computer.ts';
+import type { Handlers } from '../route.ts';
+
+export const computerHandlers: Handlers<typeof computerRoutes> = {
+  'GET /api/folders': ({ core }) => core.folders.list(),
+
+  'POST /api/folders/browse': ({ core, body }) => core.folders.browse(body.path),
+
+  'POST /api/folders/add': ({ core, body }) => core.folders.add(body.path),
+
+  'POST /api/folders/remove': ({ core, body }) => core.folders.remove(body.path),
+
+  'POST /api/folders/rescan': async ({ core }) => {
+    await core.folders.rescan();
+    return { ok: true };
+  },
+
+  'GET /api/computer': ({ core }) => core.computer.describe(),
+
+  'POST /api/computer': ({ core, body }) => core.computer.change(body),
+
+  'GET /api/addresses': ({ core }) => core.lanUrls().map((url) => ({ url })),
+
+  'POST /api/stop': ({ core, reply }) => {
+    reply.raw.once('close', core.requestStop);
+    return { ok: true };
+  },
+};

@@ -1,12 +1,15 @@
 // Runs the command line and turns its outcome into an exit code.
 import { CommanderError } from 'commander';
+import { setCommand } from '../lib/command.ts';
 import { codeOf } from '../lib/errors.ts';
 import { createCommandLine } from './command-line.ts';
 import { FAILED, fail, USAGE } from './exit.ts';
+import { program as name } from './program.ts';
 
 // A reader such as `head` closes the pipe when it has seen enough.
 process.stdout.on('error', (error) => process.exit(codeOf(error) === 'EPIPE' ? 0 : FAILED));
 
+setCommand(name);
 const program = createCommandLine();
 
 try {

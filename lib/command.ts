@@ -1,5 +1,11 @@
-/**
- * How to run the program, for hints in the web app and in API errors. This form works in a clone and with every kind of
- * installation. The command line knows how it was started, so it uses `program` from bin/program.ts instead.
- */
-export const COMMAND = 'npx spotify-peer';
+// How to run the program on this computer, for hints in API errors and in the web app.
+
+/** This form works in a clone and in an npm installation. */
+let current = 'npx spotify-peer';
+
+export const command = (): string => current;
+
+/** The program calls this when it starts, and the web app when a computer has told it. */
+export function setCommand(text: string): void {
+  current = text;
+}

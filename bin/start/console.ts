@@ -222,6 +222,8 @@ export async function peopleConsole(): Promise<Console> {
       const isOnLan = isShared(peer) && peer.addresses.length > 0;
       label('web app', `${colors.cyan(url)}${isOnLan ? ` or http://${hostName}:${peer.httpPort}` : ''}`);
       if (peer.addresses.length === 0) label('', 'no network connection; other computers will be found once this one is connected');
+      // The link is a key to this computer, so it stays out of log files.
+      label('set up', process.stdout.isTTY ? `to choose folders and change settings, open ${peer.loginLink()}` : `for a link to this computer's settings, run: ${program} login`);
       const where = peer.core.open ? (peer.networkName === 'home' ? '' : `--network ${peer.networkName}`) : '--network-key -';
       label('next', `to add a computer, run this ${isClone ? 'in its clone of the repository' : 'on it'}: ${startLine(where)}`);
       if (terminal && isOnLan) print(`\n${terminal[1].renderUnicodeCompact(url)}\n`);

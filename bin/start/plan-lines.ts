@@ -26,7 +26,7 @@ export function planLines({
   if (folderSource === 'inferred') {
     lines.push([
       '',
-      `detected from the songs you shared before upgrading; to change them, run: ${program} start FOLDER...`,
+      `detected from the songs you shared before upgrading; to change them, see: ${program} folders --help`,
     ]);
   }
   if (reused.length > 0) {
@@ -48,7 +48,8 @@ export function planLines({
 }
 
 function folderList(folders: readonly string[]): string {
-  if (folders.length === 0) return `no music folder; to share one, press Ctrl-C and run: ${program} start FOLDER`;
+  if (folders.length === 0)
+    return `no music folder; to share one, use the web app or run: ${program} folders add FOLDER`;
   const shown = folders.slice(0, FOLDERS_SHOWN_MAX).map((folder) => printable(pathShown(folder)));
   return `${shown.join(', ')}${folders.length > shown.length ? ` and ${folders.length - shown.length} more` : ''}`;
 }

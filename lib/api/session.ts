@@ -21,6 +21,7 @@ const SessionSchema = object(
   },
   {
     machine: { ...flag, description: "Whether this request has the computer's own token or login" },
+    command: { ...text, description: 'How to run spotify-peer in a terminal on this computer' },
     refused: { ...RefusedSchema, description: 'Why the open network is not open to this client; absent if it is' },
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
   },
@@ -71,6 +72,11 @@ export const sessionRoutes = {
   'POST /api/login-link': {
     summary: 'Create a link that logs in one browser',
     audience: 'owner',
+    response: LoginLinkSchema,
+  },
+  'POST /api/login-link/own': {
+    summary: 'Create a link that logs one browser in to this computer as the person who is asking',
+    audience: 'listener',
     response: LoginLinkSchema,
   },
 } as const satisfies Routes;

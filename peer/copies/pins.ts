@@ -13,7 +13,7 @@ import type { Song, SongFile } from '../../storage/library/song-view.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { Copying } from './copying.ts';
 import type { Keeping } from './keeping.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 
@@ -185,7 +185,7 @@ export class Pins {
     const { payload } = description;
     const bytes = diskBytesOf(description);
     if (this.all.size >= PINS_MAX) throw new PeerError('TOO_LARGE', `no more than ${PINS_MAX} songs can be pinned`);
-    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but this computer's cache is limited to ${megabytes(bytesMax)}; raise the limit with: ${COMMAND} storage --cache SIZE`);
+    if (bytes > bytesMax) throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but this computer's cache is limited to ${megabytes(bytesMax)}; raise the limit with: ${command()} storage --cache SIZE`);
     let pinnedBytes = 0;
     for (const [id, pinned] of this.all) {
       const other = await catalog.encoding(id);
@@ -199,7 +199,7 @@ export class Pins {
     if (pinnedBytes + lastBytes + bytes <= bytesMax) return;
     const copies = lastBytes > 0 ? `, and ${megabytes(lastBytes)} is used by songs that no other computer has` : '';
     const taken = `this computer's cache is limited to ${megabytes(bytesMax)}, of which ${megabytes(pinnedBytes)} is pinned${copies}`;
-    throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but ${taken}; unpin a song, or raise the limit with: ${COMMAND} storage --cache SIZE`);
+    throw new PeerError('TOO_LARGE', `the song needs ${megabytes(bytes)}, but ${taken}; unpin a song, or raise the limit with: ${command()} storage --cache SIZE`);
   }
 
   /** The one that is pinned, one that is reachable, else the first. */

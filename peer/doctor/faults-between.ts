@@ -3,7 +3,7 @@ import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
 import { type MachineSeen, percentLost } from './machine-seen.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 
 const WEAK_PERCENT = 20;
 /** Peers join their groups anew every minute (discovery/multicast-socket.ts). */
@@ -16,7 +16,7 @@ const hearsCalls = ({ callsHeard }: MachineSeen): boolean => (callsHeard ?? 0) >
 const isSilent = (machine: MachineSeen): boolean => !machine.answers && !machine.isHeard;
 
 const joinLine = ({ address }: MachineSeen): string =>
-  commandLine(`${COMMAND} start --join ${address?.host ?? 'ADDRESS'}`);
+  commandLine(`${command()} start --join ${address?.host ?? 'ADDRESS'}`);
 
 /** A system inside another one may have a network that ends at its border. */
 const INSIDE = {
@@ -72,7 +72,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const told = (those: readonly MachineSeen[], cause: string, evidence: string) => ({
     cause,
     evidence,
-    advice: `Run "${COMMAND} doctor" on ${named(those)} too: the usual cause is a firewall there.`,
+    advice: `Run "${command()} doctor" on ${named(those)} too: the usual cause is a firewall there.`,
   });
   const notHeardBy = (those: readonly MachineSeen[]): string =>
     `This computer receives traffic from ${named(those)}, but its own traffic does not get through.`;
@@ -172,7 +172,7 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   return {
     cause: 'The other computers are in a different spotify-peer network.',
     evidence: `Computers with a different network name or key: ${moved.length > 0 ? named(moved) : elsewhere.size}.`,
-    advice: `If they are yours, run the first command on a computer whose network is private, then run the second on the others with the join code it shows:${commandLine(`${COMMAND} network show`)}${commandLine(`${COMMAND} network join`)}`,
+    advice: `If they are yours, run the first command on a computer whose network is private, then run the second on the others with the join code it shows:${commandLine(`${command()} network show`)}${commandLine(`${command()} network join`)}`,
   };
 };
 

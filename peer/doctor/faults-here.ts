@@ -1,6 +1,6 @@
 // Faults of this computer.
 import { interfaceTowards } from '../../discovery/interfaces.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 import { quotePowerShell } from '../../lib/powershell.ts';
 import { CALLS_MIN, commandLine, lanOf, type Rule } from './evidence.ts';
 
@@ -126,7 +126,7 @@ export const untrustedLan: Rule = ({ untrusted: [lan] = [] }) =>
   lan && {
     cause: "This computer is on a local network that it doesn't trust, so other devices here can't use your library.",
     evidence: `${lan.subnet} on ${lan.interface}, with ${lan.router ? `router ${lan.router}` : 'no router'}, is not a trusted network.`,
-    advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run this on one of your computers:${commandLine(`${COMMAND} network trust`)}`,
+    advice: `If you are away from home, nothing is wrong. If this is your home, for example with a new router, run this on one of your computers:${commandLine(`${command()} network trust`)}`,
   };
 
 export const receiveBuffer: Rule = ({ dropped, platform }) =>

@@ -1,7 +1,7 @@
 // Starts and stops restores on this computer, one at a time. A restore goes on when its page is closed.
 import { existsSync } from 'node:fs';
 import type { RestoreJson } from '../../lib/api/recovery.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type FileId, type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
@@ -53,7 +53,7 @@ export class Restore {
     if (running?.state === 'running')
       throw new PeerError(
         'BUSY',
-        `a restore into ${running.to} is still running; wait for it, or run: ${COMMAND} restore --cancel`,
+        `a restore into ${running.to} is still running; wait for it, or run: ${command()} restore --cancel`,
       );
     this.#job = new RestoreJob({ plan, to, isShared, session, nameOf, isOnDisk: (file) => this.#isOnDisk(file) });
     if (isShared) void this.#job.finished.then(rescan);
@@ -83,7 +83,7 @@ export class Restore {
     const name = this.#options.nameOf(machine) || shortId(machine);
     throw new PeerError(
       'NOT_FOUND',
-      `${name} has no songs of its own; if they were deleted, run: ${COMMAND} restore --deleted`,
+      `${name} has no songs of its own; if they were deleted, run: ${command()} restore --deleted`,
     );
   }
 }

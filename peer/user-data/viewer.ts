@@ -3,7 +3,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { textTest } from './playlists/smart/fits.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
@@ -50,7 +50,7 @@ export class Viewer {
     if (this.hasAccounts) return;
     throw new PeerError(
       'BAD_USAGE',
-      `${what} requires accounts, because without them anyone can use any profile; to set them up, run: ${COMMAND} network close`,
+      `${what} requires accounts, because without them anyone can use any profile; to set them up, run: ${command()} network close`,
     );
   }
 

@@ -25,7 +25,7 @@ import { profileNamed } from '../../user-data/profile.ts';
 import { cookieIn, cookieSet } from './cookies.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
-import { COMMAND } from '../../../lib/command.ts';
+import { command } from '../../../lib/command.ts';
 
 /** Who sends a request. */
 export type Visitor =
@@ -123,7 +123,7 @@ export class Access {
   ): Promise<Visitor> {
     if (audience === 'machine') {
       if (this.isMachine(request)) return { kind: 'machine' };
-      throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${COMMAND} login\` on it`);
+      throw new PeerError('FORBIDDEN', `only this computer's own login can do this: run \`${command()} login\` on it`);
     }
     if (audience === 'anybody' || (audience !== 'owner' && open)) return STRANGER;
     const visitor = await this.visitorOf(request);
@@ -135,8 +135,8 @@ export class Access {
     throw new PeerError(
       'FORBIDDEN',
       audience === 'owner'
-        ? `log in to manage this computer: run \`${COMMAND} login\` on it`
-        : `this network is private: log in to the web app, or run \`${COMMAND} login\` on this computer`,
+        ? `log in to manage this computer: run \`${command()} login\` on it`
+        : `this network is private: log in to the web app, or run \`${command()} login\` on this computer`,
     );
   }
 
@@ -171,7 +171,7 @@ export class Access {
    *  FORBIDDEN. */
   login(key: string): string[] {
     const login = this.#links.get(key);
-    if (login === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${COMMAND} login\` for a new one`);
+    if (login === undefined) throw new PeerError('FORBIDDEN', `this login link has expired or was already used: run \`${command()} login\` for a new one`);
     this.#links.delete(key);
     if (login !== MACHINE) return [this.#persons.cookieOf(login), this.forget()];
     const expires = String(Math.floor(this.#clock.wall() + HTTP_SESSION_LIFE_MS));

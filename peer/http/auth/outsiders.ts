@@ -1,15 +1,17 @@
 // Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, or on the internet.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Refused } from '../../../lib/api/session.ts';
-import { COMMAND } from '../../../lib/command.ts';
+import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { RunningAnswers } from './open-responses.ts';
 import { forwardedAddresses } from './proxy.ts';
 
-const MESSAGES: Readonly<Record<Refused, string>> = {
-  'untrusted-lan': `this computer doesn't trust the local network that it is on; if this is your home, run \`${COMMAND} network trust\` on it`,
-  internet: `an open network can't be used from the internet; make it private with \`${COMMAND} network close\``,
+const MESSAGES: Readonly<Record<Refused, () => string>> = {
+  'untrusted-lan': () =>
+    `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} network trust\` on it`,
+  internet: () =>
+    `an open network can't be used from the internet; make it private with \`${command()} network close\``,
 };
 
 export class Outsiders {
@@ -39,7 +41,7 @@ export class Outsiders {
    *  @throws PeerError FORBIDDEN */
   async check(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     const refusal = await this.refusalOf(request);
-    if (refusal) throw new PeerError('FORBIDDEN', MESSAGES[refusal]);
+    if (refusal) throw new PeerError('FORBIDDEN', MESSAGES[refusal]());
     if (!this.#core.open || this.#isFromHere(request)) return;
     this.#running.add(reply.raw, { endsAt: 0, counts: async () => (await this.refusalOf(request)) === undefined });
   }

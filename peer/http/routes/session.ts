@@ -2,6 +2,8 @@
 import type { sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers } from '../route.ts';
+import { command } from '../../../lib/command.ts';
+import { PeerError } from '../../../lib/errors.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
 
@@ -36,6 +38,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       open: core.open,
       owner,
       user,
+      command: command(),
       ...(access.isMachine(request) && { machine: true }),
       ...(refused && { refused }),
       ...(indexingPercent !== null && { indexingPercent }),
@@ -45,5 +48,11 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
   'POST /api/login-link': async ({ access, request }) => {
     const visitor = await access.visitorOf(request);
     return access.createLoginLink(visitor.kind === 'person' ? visitor.login : undefined);
+  },
+
+  'POST /api/login-link/own': async ({ access, request }) => {
+    const visitor = await access.visitorOf(request);
+    if (visitor.kind !== 'person') throw new PeerError('BAD_USAGE', 'only a person with an account can use this link');
+    return access.createLoginLink(visitor.login);
   },
 };

@@ -12,7 +12,7 @@ import type { People } from '../../user-data/user-data.ts';
 import type { Visitor } from '../auth/access.ts';
 import type { Handlers } from '../route.ts';
 import { written } from './shared.ts';
-import { COMMAND } from '../../../lib/command.ts';
+import { command } from '../../../lib/command.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -60,7 +60,7 @@ function inClosed<T>(core: Core, work: (people: People) => T | Promise<T>): Prom
   if (!core.open) return core.people(work);
   throw new PeerError(
     'BAD_USAGE',
-    `accounts require a private network; make this one private with: ${COMMAND} network close`,
+    `accounts require a private network; make this one private with: ${command()} network close`,
   );
 }
 

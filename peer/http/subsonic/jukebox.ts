@@ -12,7 +12,7 @@ import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { songsShown } from './shown.ts';
-import { COMMAND } from '../../../lib/command.ts';
+import { command } from '../../../lib/command.ts';
 import { viewerOf } from './viewer.ts';
 
 interface Jukebox {
@@ -38,7 +38,10 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   const used = own.flatMap((device) => speakers.find(({ id }) => id === device) ?? []);
   const speaker = used[0] ?? speakers.find(({ machine }) => machine === peer.id) ?? speakers[0];
   if (speaker === undefined)
-    throw refuse(call, `no speaker is available: run \`${COMMAND} start --speaker\` on a computer`);
+    throw refuse(
+      call,
+      `no speaker is available: turn one on in a computer's Settings, or run \`${command()} start --speaker\``,
+    );
   const queue = queues.find((one) => one.devices.includes(speaker.id));
   const found = await peer.songs(queue?.queue.songs ?? []);
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };

@@ -8,7 +8,7 @@ import type { Core } from '../../core/core.ts';
 import type { AppLogin } from '../../user-data/accounts/logins.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
 import { Refusal } from './answer.ts';
-import { COMMAND } from '../../../lib/command.ts';
+import { command } from '../../../lib/command.ts';
 
 const digest = (text: string): Buffer => hash('sha256', text, 'buffer');
 const same = (a: string, b: string): boolean => timingSafeEqual(digest(a), digest(b));
@@ -48,8 +48,8 @@ export async function logIn(parameters: URLSearchParams, peer: LoginPeer): Promi
   if (listener) return listener;
   await sleep(WRONG_PASSWORD_MS);
   const help = ofNetwork
-    ? `\`${COMMAND} status\` shows the app password`
-    : `each app needs its own, from \`${COMMAND} user app-password\``;
+    ? `\`${command()} status\` shows the app password`
+    : `each app needs its own, from \`${command()} user app-password\``;
   throw new Refusal(login.name === undefined ? 'badKey' : 'wrongLogin', `wrong password; ${help}`);
 }
 

@@ -62,6 +62,7 @@ export const lists = {
       'scanner',
       'search',
       'services',
+      'setup',
       'song-fetch',
       'transcoding',
       'windows-and-mac-files',

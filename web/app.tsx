@@ -11,6 +11,7 @@ import { MenuPlace } from './components/menu.tsx';
 import { SheetPlace } from './components/sheet.tsx';
 import { tellTrouble } from './components/toast.tsx';
 import { IndexingBanner } from './layout/indexing-banner.tsx';
+import { MovedBanner } from './layout/moved-banner.tsx';
 import { NetworkBanner } from './layout/network-banner.tsx';
 import { StorageBanner } from './layout/storage-banner.tsx';
 import { PlayerBar } from './player/player-bar.tsx';
@@ -80,6 +81,7 @@ function Page() {
           <strong>{words.noAnswer}</strong> {words.noAnswerMore}
         </div>
       )}
+      <MovedBanner />
       <NetworkBanner />
       <StorageBanner />
       <IndexingBanner />

@@ -4,6 +4,7 @@ import { App } from './app.tsx';
 import { followKeys } from './layout/keys.tsx';
 import './api/look.ts';
 import { listen } from './api/live.ts';
+import { arriveFromMove } from './layout/move.ts';
 import { entered, openSession } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './player/media-keys.ts';
 import { loadParts } from './components/later.ts';
@@ -29,6 +30,7 @@ async function start(): Promise<void> {
 }
 
 document.documentElement.lang = language;
+arriveFromMove().catch(console.warn);
 render(<App />, document.body);
 void start();
 followMediaKeys();

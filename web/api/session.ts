@@ -4,6 +4,7 @@ import type { Output } from '../../lib/api/request.ts';
 import { api } from './client.ts';
 import { learnMachines, pass } from './machines.ts';
 import { store, stored } from './stored.ts';
+import { setCommand } from '../../lib/command.ts';
 
 /** For a listener who has not said who it is. */
 export const NOBODY = 'Guest';
@@ -59,6 +60,7 @@ export async function openSession(): Promise<void> {
     now = await api('GET /api/session');
   }
   indexingPercent.value = null;
+  if (now.command !== undefined) setCommand(now.command);
   // A QR code leads guests to the party, who are none of the house.
   if (now.open && !now.refused && chosen.peek() === null && location.pathname !== '/party') {
     const names = await api('GET /api/profiles');

@@ -1,6 +1,5 @@
 // Texts about devices: what they are called, and where the music sounds.
 import { inLanguage } from '../i18n/language.ts';
-import { COMMAND } from '../../lib/command.ts';
 
 const en = {
   title: 'Connect to a device',
@@ -27,7 +26,8 @@ const en = {
   rename: (device: string): string => `Rename ${device}`,
   name: 'Device name',
   save: 'Save',
-  alone: `No other devices found. Open the web app on another computer or phone, or run “${COMMAND} start --speaker” on a computer with speakers.`,
+  alone:
+    'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings on a computer with speakers.',
   pressPlay: (person: string): string =>
     `${person} wants to play music on this device. Press play once to allow sound in this browser.`,
   taken: (person: string, device: string): string =>
@@ -60,7 +60,8 @@ export const devices = inLanguage({
     rename: (device) => `Cambiar el nombre de ${device}`,
     name: 'Nombre del dispositivo',
     save: 'Guardar',
-    alone: `No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil, o ejecuta «${COMMAND} start --speaker» en un ordenador con altavoces.`,
+    alone:
+      'No se han encontrado más dispositivos. Abre la aplicación web en otro ordenador o móvil, o activa «Usar como altavoz» en los Ajustes de un ordenador con altavoces.',
     pressPlay: (person) =>
       `${person} quiere poner música en este dispositivo. Pulsa reproducir una vez para permitir el sonido en este navegador.`,
     taken: (person, device) => `${person} está poniendo música en ${device}. La tuya está en pausa.`,

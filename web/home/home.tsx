@@ -10,11 +10,14 @@ import { MixesShelf } from '../recommendations/mixes-shelf.tsx';
 import { useRowKeys } from '../components/row-keys.ts';
 import { WaitingTile } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
-import { First } from './first.tsx';
+import { later } from '../components/later.ts';
+import { isFirstRun } from '../setup/first-run.ts';
 import { GoOn } from './go-on.tsx';
 import './home.css';
 import { othersListening, SoundingNow } from './sounding-now.tsx';
 import { home as words } from './words.ts';
+import { ErrorBoundary, lazy } from 'preact-iso';
+import { tellTrouble } from '../components/toast.tsx';
 
 const ALBUMS = 6;
 const DAY_MS = 24 * 60 * 60_000;
@@ -43,6 +46,9 @@ const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => 
   );
 };
 
+const loadWelcome = later(() => import('../setup/welcome.tsx'));
+const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
+
 /** Time in which a page that opens may still move. */
 const OPENING_MS = 1_500;
 
@@ -52,7 +58,12 @@ export function Home() {
   const soundsOnTop = useRef(false);
   if (othersListening.value.length > 0 && performance.now() - openedAt.current < OPENING_MS) soundsOnTop.current = true;
   if (status.value === undefined || status.value.catalog.indexingPercent != null) return null;
-  if (status.value.catalog.songs === 0) return <First />;
+  if (isFirstRun.value)
+    return (
+      <ErrorBoundary onError={tellTrouble}>
+        <Welcome />
+      </ErrorBoundary>
+    );
   return (
     <>
       <GoOn key={profile.value} />

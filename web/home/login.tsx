@@ -7,7 +7,7 @@ import { Icon } from '../components/icon.tsx';
 import { hueOf } from '../components/hue.ts';
 import './login.css';
 import { login as words } from './words.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 
 const Door = ({
   name,
@@ -108,7 +108,7 @@ export function Login() {
           {names.length > 0 ? words.before : words.new} {words.forgotten}
         </p>
         <p class="soft small">
-          {words.noAccount} <code>{COMMAND} login</code>
+          {words.noAccount} <code>{command()} login</code>
         </p>
       </div>
     </main>

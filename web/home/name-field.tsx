@@ -1,7 +1,7 @@
 // Asks for a name, on a network without logins.
 import { hasName, profile } from '../api/session.ts';
 import { IconButton } from '../components/controls.tsx';
-import { first as words } from './words.ts';
+import { nameField as words } from './words.ts';
 
 const CHARACTERS_MAX = 32;
 

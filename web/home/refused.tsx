@@ -1,7 +1,7 @@
 // The page for visitors who reach an open network from outside its home.
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 import { openSession, session } from '../api/session.ts';
 import { access as words } from '../layout/network-words.ts';
 
@@ -19,7 +19,7 @@ export function Refused(): VNode {
       <h1>{words.unavailable}</h1>
       <p class="soft">{isInternet ? words.internet : `${words.untrusted} ${words.ifHome}`}</p>
       <p class="line">
-        <code>{`${COMMAND} network ${isInternet ? 'close' : 'trust'}`}</code>
+        <code>{`${command()} network ${isInternet ? 'close' : 'trust'}`}</code>
       </p>
     </main>
   );

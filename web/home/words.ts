@@ -1,4 +1,4 @@
-// Texts of the first page, the login and the house.
+// Text for the home page and the login.
 import { inLanguage } from '../i18n/language.ts';
 
 const homeEn = {
@@ -43,44 +43,10 @@ export const home = inLanguage({
   } satisfies typeof homeEn,
 });
 
-const firstEn = {
-  title: ['Welcome home.', 'Let’s add your music.'],
-  titleMany: ['You’re connected.', 'Now add your music.'],
-  intro:
-    'Choose a music folder on this computer, then start spotify-peer on another one. They find each other automatically and share one library.',
-  name: 'What’s your name?',
-  yourName: 'Your name',
-  save: 'Save',
-  folder: 'Where is your music?',
-  folderMore: 'Restart spotify-peer with your music folder. Your files are never modified.',
-  second: 'Add another computer',
-  secondMore: 'On another computer on the same network, run:',
-  reading: (done: string, total: string): string => `Scanning your music: ${done} of about ${total} files.`,
-  syncing: (done: string, total: string): string => `Syncing your library: ${done} of ${total} changes.`,
-  sample: 'Play test sound',
-  sampleMore: 'Check that you can hear audio on this device.',
-  house: 'A house at night, with a lit window for each computer',
-};
-export const first = inLanguage({
-  en: firstEn,
-  es: {
-    title: ['Estás en casa.', 'Añade tu música.'],
-    titleMany: ['Todo conectado.', 'Ahora añade tu música.'],
-    intro:
-      'Elige una carpeta de música en este ordenador y después inicia spotify-peer en otro. Se encontrarán automáticamente y compartirán una sola biblioteca.',
-    name: '¿Cómo te llamas?',
-    yourName: 'Tu nombre',
-    save: 'Guardar',
-    folder: '¿Dónde está tu música?',
-    folderMore: 'Reinicia spotify-peer indicando tu carpeta de música. Tus archivos nunca se modifican.',
-    second: 'Añade otro ordenador',
-    secondMore: 'En otro ordenador de la misma red, ejecuta:',
-    reading: (done, total) => `Analizando tu música: ${done} de unos ${total} archivos.`,
-    syncing: (done, total) => `Sincronizando tu biblioteca: ${done} de ${total} cambios.`,
-    sample: 'Probar el sonido',
-    sampleMore: 'Comprueba que se oye en este dispositivo.',
-    house: 'Una casa de noche, con una ventana iluminada por cada ordenador',
-  } satisfies typeof firstEn,
+const nameFieldEn = { yourName: 'Your name', save: 'Save' };
+export const nameField = inLanguage({
+  en: nameFieldEn,
+  es: { yourName: 'Tu nombre', save: 'Guardar' } satisfies typeof nameFieldEn,
 });
 
 const loginEn = {

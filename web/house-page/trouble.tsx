@@ -2,7 +2,7 @@
 import type { FindingId } from '../../lib/api/status.ts';
 import { status } from '../api/status.ts';
 import { inLanguage } from '../i18n/language.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 
 /** Causes that a machine finds by itself. */
 type Causes = Readonly<Record<Exclude<FindingId, 'no-network' | 'untrusted-lan' | 'nobody-answers'>, string>>;
@@ -63,7 +63,7 @@ export function NetworkTrouble() {
         <b>{words.trouble(peer.name)}</b> {words.causes[network.finding.id as keyof Causes]}
       </p>
       <p class="small">{words.whatToDo(peer.name)}</p>
-      <code>{COMMAND} doctor</code>
+      <code>{command()} doctor</code>
     </div>
   );
 }

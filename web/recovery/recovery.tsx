@@ -1,7 +1,7 @@
 // The Recovery page: recently deleted songs, lost computers and backups.
 import type { VNode } from 'preact';
 import type { ComputerJson } from '../../lib/api/machines.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
@@ -64,7 +64,7 @@ export function Recovery(): VNode {
           ) : (
             <section class="setting-note">
               <p>{words.needsLogin(status.value?.peer.name ?? '')}</p>
-              <code>{COMMAND} login</code>
+              <code>{command()} login</code>
             </section>
           )}
           <DeletedSongs />

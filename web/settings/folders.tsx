@@ -1,14 +1,19 @@
 // Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
+import type { VNode } from 'preact';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { Trouble } from '../components/nothing.tsx';
 import { number } from '../i18n/language.ts';
-import { Meter } from './meter.tsx';
+import { apiHere } from '../api/client.ts';
+import { Button } from '../components/controls.tsx';
+import { tell } from '../components/toast.tsx';
+import { FolderList, HowToLogIn, ScanProgress } from '../setup/folder-list.tsx';
+import { useAttempt } from './attempt.tsx';
 import { Part } from './part.tsx';
 import { folders as words } from './words/folders.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
 
 const SHOWN_MAX = 100;
 
@@ -31,7 +36,7 @@ function Problems({ count }: { readonly count: number }) {
       </ul>
       {files.length > SHOWN_MAX && (
         <p>
-          {words.others(files.length - SHOWN_MAX)} <code>{COMMAND} status --files</code>
+          {words.others(files.length - SHOWN_MAX)} <code>{command()} status --files</code>
         </p>
       )}
     </details>
@@ -49,33 +54,51 @@ function Sounds({ sounds, songs }: { readonly sounds: NonNullable<StatusJson['so
   );
 }
 
-export function Folders() {
+function Rescan(): VNode {
+  const { isBusy, attempt, fault } = useAttempt();
+  const rescan = async (): Promise<void> => {
+    await apiHere('POST /api/folders/rescan');
+    tell(words.rescanned);
+  };
+  return (
+    <>
+      <Button aria-disabled={isBusy} onClick={() => void attempt(rescan)}>
+        {words.rescan}
+      </Button>
+      {fault}
+    </>
+  );
+}
+
+export function Folders(): VNode | null {
   if (status.value === undefined) return null;
   const { peer, catalog, sounds } = status.value;
-  const { scan, scanning, problems = 0, ownSongs } = catalog;
+  const { scanning, problems = 0, ownSongs } = catalog;
+  const { owner, machine } = session.value ?? {};
   return (
     <Part id="folders" title={words.title} about={words.more(peer.name)}>
-      <p>
-        {words.shared(ownSongs)}{' '}
-        {scan == null
-          ? scanning && words.looking
-          : scan.total === 0
-            ? words.looking
-            : words.reading(number(scan.done), number(scan.total))}
-      </p>
-      {scan != null && scan.total > 0 && <Meter label={words.progress} value={scan.done} max={scan.total} />}
+      <p>{words.shared(ownSongs)}</p>
+      <ScanProgress />
+      {machine && (
+        <FolderList>
+          <Rescan />
+        </FolderList>
+      )}
+      {owner && !machine && (
+        <>
+          <div class="line wrap">
+            <Rescan />
+          </div>
+          <HowToLogIn />
+        </>
+      )}
       {sounds !== undefined && <Sounds sounds={sounds} songs={catalog.songs} />}
-      {session.value?.owner &&
+      {owner &&
         (problems > 0 ? (
           <Problems count={problems} />
         ) : (
           !scanning && ownSongs > 0 && <p class="soft">{words.allFine}</p>
         ))}
-      {session.value?.owner && (
-        <p class="soft">
-          {words.add} <code>{words.addCommand}</code>
-        </p>
-      )}
     </Part>
   );
 }

@@ -79,7 +79,7 @@ function Manage() {
             <CopyButton text={network.code} what={words.code} />
           </div>
           <p class="soft">
-            {words.codeMore} <code>{words.joinCommand}</code>
+            {words.codeMore} <code>{words.joinCommand()}</code>
           </p>
         </>
       )}

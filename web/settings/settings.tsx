@@ -22,12 +22,15 @@ import { PrivateListening } from './privacy.tsx';
 import './settings.css';
 import { You } from './you.tsx';
 import { page as words } from './words/page.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { command } from '../../lib/command.ts';
+import { AddComputer, AddPhone } from '../setup/add-devices.tsx';
+import { ThisComputer } from '../setup/this-computer.tsx';
+import { devices } from '../setup/words.ts';
 
 /** Tells how to get the rights of an owner. */
 const HowToManage = () => (
   <Part id="manage" title={words.manage} about={words.manageMore}>
-    <code>{COMMAND} login</code>
+    <code>{command()} login</code>
   </Part>
 );
 
@@ -48,7 +51,12 @@ export function Settings() {
           {!isGuest.value && (
             <>
               <Apps />
-              {!session.value?.owner && <HowToManage />}
+              <Part id="add" title={devices.title}>
+                <AddPhone />
+                <h3>{devices.computer}</h3>
+                <AddComputer />
+              </Part>
+              {session.value?.owner ? <ThisComputer /> : <HowToManage />}
               <Folders />
               <Copies />
               <Part id="recovery" title={recovery.title} about={recovery.about}>

@@ -1,18 +1,25 @@
-// The first visit, while there is no music yet.
+// The first run: choose folders, enter a name, play, and add more devices.
 import { useSignal } from '@preact/signals';
-import { urlOf } from '../api/client.ts';
-import { Mark } from '../layout/mark.tsx';
-import { beCalled, session } from '../api/session.ts';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { api, urlOf } from '../api/client.ts';
+import { beCalled, hasName, profile, session } from '../api/session.ts';
 import { computers, status } from '../api/status.ts';
-import { Button } from '../components/controls.tsx';
+import { Button, Lamp } from '../components/controls.tsx';
+import { tellTrouble } from '../components/toast.tsx';
+import { NameField } from '../home/name-field.tsx';
 import { number } from '../i18n/language.ts';
-import './first.css';
-import { NameField } from './name-field.tsx';
-import { first as words } from './words.ts';
-import { COMMAND } from '../../lib/command.ts';
+import { Mark } from '../layout/mark.tsx';
+import { openJoin } from '../settings/network-sheets.tsx';
+import { playWhenHere } from '../player/player.ts';
+import { AddComputer, AddPhone } from './add-devices.tsx';
+import { finishFirstRun } from './first-run.ts';
+import { FolderList, HowToLogIn, ScanProgress } from './folder-list.tsx';
+import './welcome.css';
+import { devices, welcome as words } from './words.ts';
 
 /** A dark house. The lit windows are the computers that are on. */
-const DarkHouse = ({ lit }: { readonly lit: number }) => (
+const DarkHouse = ({ lit }: { readonly lit: number }): VNode => (
   <svg class="first-house wide" viewBox="0 0 420 420" role="img" aria-label={words.house}>
     <path fill="var(--ground)" d="M50 420V170H24L210 40l62 43V50h34v57l90 63h-26v250z" />
     {[3, 0, 4, 1, 2, 5].map((window, i) => (
@@ -26,7 +33,7 @@ const DarkHouse = ({ lit }: { readonly lit: number }) => (
 );
 
 /** The generated tune. It needs no queue, since nothing else can be played yet. */
-function Sample() {
+function Sample(): VNode {
   const isPlaying = useSignal(false);
   return (
     <div class="line wrap">
@@ -42,11 +49,43 @@ function Sample() {
   );
 }
 
-export function First() {
-  const on = computers.value.filter(({ isOn }) => isOn).length;
-  const scan = status.value?.catalog.scan;
+function PrivateNetwork(): VNode | null {
+  const nearby = status.value?.network.privateNearby ?? [];
+  if (nearby.length === 0 || computers.value.length > 1) return null;
+  return (
+    <div class="setting-note" role="status">
+      <p>
+        <strong>{words.privateFound(nearby.map(({ name }) => name).join(', '))}</strong> {words.privateMore}
+      </p>
+      {session.value?.owner && (
+        <Button icon="key" class="main" onClick={openJoin}>
+          {words.enterCode}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+const playSomething = (): Promise<void> =>
+  playWhenHere(api('GET /api/songs', { query: { limit: 200 } }).then(({ songs }) => ({ songs, isShuffled: true })));
+
+function Listen({ songs }: { readonly songs: number }): VNode {
+  if (songs === 0) return <Sample />;
+  return (
+    <>
+      <span class="soft">{words.found(songs)}</span>
+      <Lamp onClick={() => void playSomething().catch(tellTrouble)}>{words.play}</Lamp>
+    </>
+  );
+}
+
+export function Welcome(): VNode {
+  const online = computers.value.filter(({ isOn }) => isOn).length;
+  const songs = status.value?.catalog.songs ?? 0;
   const transfer = status.value?.replication.transfer;
-  const title = on > 1 ? words.titleMany : words.title;
+  const title = songs > 0 ? words.titleReady : online > 1 ? words.titleMany : words.title;
+  // Opening another page also ends the setup, once there is music.
+  useEffect(() => () => void (status.peek()?.catalog.songs && finishFirstRun()), []);
   return (
     <div class="first">
       <div>
@@ -59,29 +98,44 @@ export function First() {
           {title[1]}
         </h1>
         <p class="first-intro">{words.intro}</p>
-        {scan != null && <p role="status">{words.reading(number(scan.done), number(scan.total))}</p>}
+        <PrivateNetwork />
         {transfer != null && <p role="status">{words.syncing(number(transfer.done), number(transfer.total))}</p>}
         <ol class="first-steps">
+          <li>
+            <b>{words.folder}</b>
+            <span class="soft">{words.folderMore}</span>
+            {session.value?.machine ? <FolderList /> : <HowToLogIn />}
+            <ScanProgress />
+          </li>
           {session.value?.user == null && (
             <li>
               <b>{words.name}</b>
+              <span class="soft" role="status">
+                {hasName.value ? words.hello(profile.value) : words.nameMore}
+              </span>
               <NameField onName={beCalled} />
             </li>
           )}
           <li>
-            <b>{words.folder}</b>
-            <span class="soft">{words.folderMore}</span>
-            <code>{COMMAND} start ~/Music</code>
+            <b>{words.listen}</b>
+            <Listen songs={songs} />
           </li>
           <li>
-            <b>{words.second}</b>
-            <span class="soft">{words.secondMore}</span>
-            <code>{COMMAND} start</code>
+            <b>{devices.phone}</b>
+            <AddPhone />
+          </li>
+          <li>
+            <b>{devices.computer}</b>
+            <AddComputer />
           </li>
         </ol>
-        <Sample />
+        {songs > 0 && (
+          <Button class="main" onClick={finishFirstRun}>
+            {words.done}
+          </Button>
+        )}
       </div>
-      <DarkHouse lit={on} />
+      <DarkHouse lit={online} />
     </div>
   );
 }

@@ -193,6 +193,11 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/storage', { body: { cacheBytes: 1e9 } });
   await api('POST /api/storage/folder', { body: { folder: null } });
   await api('POST /api/restore', { body: { machine: peer.core.id, to: t.testdir() } });
+  const folder = { body: { path: (await home(t)).music } };
+  for (const action of ['browse', 'add', 'remove'] as const) await api(`POST /api/folders/${action}`, folder);
+  await api('POST /api/folders/rescan');
+  await api('POST /api/computer', { body: { speaker: false } });
+  await api('POST /api/stop');
   await api('POST /api/restore/cancel');
   await api('POST /api/trash/empty');
   await api('POST /api/backup/restore', { body: { file: (await peer.core.backups.create()).toString('base64') } });
@@ -227,6 +232,7 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   const asAnna = clientOf(peer, (await api('POST /api/login', { body: { name: profile, password } })).pass);
   await asAnna('POST /api/users/add', { body: { name: 'Ben', password } });
   await asAnna('POST /api/users/app-password', { body: { user: 'Ben', label: 'Phone' } });
+  await asAnna('POST /api/login-link/own');
   await asAnna('GET /api/users');
   await asAnna('POST /api/users/app-remove', { body: { user: 'Ben', app: 'Phone' } });
   await asAnna('POST /api/users/password', { body: { user: 'Ben', password } });

@@ -52,6 +52,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/login': ['anybody', DRY],
   'POST /api/logout': ['anybody', DRY],
   'POST /api/login-link': ['owner'],
+  'POST /api/login-link/own': ['guest'],
   'GET /api/machines': ['party'],
 
   // Managing computers and the network.
@@ -79,6 +80,14 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/playlists/:id/restore': ['member', ofSecret()],
   'GET /api/computers': ['guest'],
   'GET /api/folders': ['machine'],
+  'POST /api/folders/browse': ['machine', DRY],
+  'POST /api/folders/add': ['machine', DRY],
+  'POST /api/folders/remove': ['machine', DRY],
+  'POST /api/folders/rescan': ['owner'],
+  'GET /api/computer': ['owner'],
+  'POST /api/computer': ['owner', DRY],
+  'GET /api/addresses': ['guest'],
+  'POST /api/stop': ['machine', DRY],
   'POST /api/storage/folder': ['machine', DRY],
   'GET /api/restore': ['machine'],
   'POST /api/restore': ['machine', DRY],

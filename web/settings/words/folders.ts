@@ -1,7 +1,6 @@
 // Text for the Music folders section of Settings.
 import { common } from '../../i18n/common.ts';
 import { inLanguage, number } from '../../i18n/language.ts';
-import { COMMAND } from '../../../lib/command.ts';
 
 const foldersEn = {
   title: 'Music folders',
@@ -21,8 +20,17 @@ const foldersEn = {
   problems: (count: number): string =>
     count === 1 ? '1 file or folder can’t be shared' : `${number(count)} files or folders can’t be shared`,
   others: (count: number): string => `And ${number(count)} more. To see them all, run:`,
-  add: 'To add a folder, restart spotify-peer and list all your folders:',
-  addCommand: `${COMMAND} start ~/Music ~/Downloads`,
+  add: 'Add folder',
+  rescan: 'Rescan',
+  rescanned: 'Folders checked for changes',
+  unavailable: (reason: string): string => `This folder ${reason}.`,
+  remove: 'Remove',
+  removeOne: (folder: string): string => `Remove ${folder}`,
+  removeTitle: 'Remove this folder?',
+  removeMore: (folder: string): string =>
+    `Songs that are only in ${folder} will leave the library for everyone. Your files won’t be deleted. Copies on other computers can be restored for up to 30 days.`,
+  logIn: (computer: string): string =>
+    `To choose folders, open spotify-peer from the app menu on ${computer}. If it isn’t listed, run this there and open the link it prints:`,
 };
 export const folders = inLanguage({
   en: foldersEn,
@@ -45,7 +53,16 @@ export const folders = inLanguage({
         ? 'No se puede compartir 1 archivo o carpeta'
         : `No se pueden compartir ${number(count)} archivos o carpetas`,
     others: (count) => `Y ${number(count)} más. Para verlos todos, ejecuta:`,
-    add: 'Para añadir una carpeta, reinicia spotify-peer indicando todas tus carpetas:',
-    addCommand: `${COMMAND} start ~/Música ~/Descargas`,
+    add: 'Añadir carpeta',
+    rescan: 'Volver a analizar',
+    rescanned: 'Carpetas comprobadas',
+    unavailable: () => 'No se puede leer esta carpeta. Comprueba que su disco está conectado.',
+    remove: 'Quitar',
+    removeOne: (folder) => `Quitar ${folder}`,
+    removeTitle: '¿Quitar esta carpeta?',
+    removeMore: (folder) =>
+      `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Las copias de otros ordenadores se pueden restaurar durante un máximo de 30 días.`,
+    logIn: (computer) =>
+      `Para elegir carpetas, abre spotify-peer desde el menú de aplicaciones de ${computer}. Si no está, ejecuta allí este comando y abre el enlace que aparece:`,
   } satisfies typeof foldersEn,
 });

@@ -1,7 +1,7 @@
 // Text for the Network section of Settings.
 import { common } from '../../i18n/common.ts';
 import { inLanguage, number } from '../../i18n/language.ts';
-import { COMMAND } from '../../../lib/command.ts';
+import { command } from '../../../lib/command.ts';
 
 const networkEn = {
   title: 'Network',
@@ -10,7 +10,7 @@ const networkEn = {
   code: 'Join code',
   codeMore:
     'Anyone with this code has full access. On the new computer, enter it under “Join another network”, or run:',
-  joinCommand: `${COMMAND} network join CODE`,
+  joinCommand: (): string => `${command()} network join CODE`,
   close: 'Make private',
   closeTitle: 'Make your network private?',
   closeMore: 'People will need an account to listen, and computers will need the join code.',
@@ -26,7 +26,8 @@ const networkEn = {
     `You’ll need to do the same on ${computers === 1 ? 'your other computer' : `your ${number(computers)} other computers`}.`,
   join: 'Join another network',
   joinMore: 'This computer will leave its current network and share its music with the new one.',
-  joinLogin: `If you don’t have an account there, run “${COMMAND} login” on this computer to log back in.`,
+  joinLogin: (): string =>
+    `If you don’t have an account there, run “${command()} login” on this computer to log back in.`,
   joinCode: 'Join code or passphrase',
   joinIt: 'Join',
   badCode: 'That join code isn’t valid. Copy the whole code, or enter the passphrase exactly.',
@@ -51,7 +52,7 @@ export const network = inLanguage({
     code: 'Código de acceso',
     codeMore:
       'Quien tenga este código tendrá acceso total. En el ordenador nuevo, introdúcelo en «Unirse a otra red» o ejecuta:',
-    joinCommand: `${COMMAND} network join CÓDIGO`,
+    joinCommand: () => `${command()} network join CÓDIGO`,
     close: 'Hacer privada',
     closeTitle: '¿Hacer privada tu red?',
     closeMore: 'Para escuchar hará falta una cuenta, y los ordenadores necesitarán el código de acceso.',
@@ -67,7 +68,7 @@ export const network = inLanguage({
       `Tendrás que hacer lo mismo en ${computers === 1 ? 'tu otro ordenador' : `tus otros ${common.computers(computers)}`}.`,
     join: 'Unirse a otra red',
     joinMore: 'Este ordenador saldrá de su red actual y compartirá su música con la nueva.',
-    joinLogin: `Si no tienes cuenta allí, ejecuta «${COMMAND} login» en este ordenador para volver a entrar.`,
+    joinLogin: () => `Si no tienes cuenta allí, ejecuta «${command()} login» en este ordenador para volver a entrar.`,
     joinCode: 'Código o frase de acceso',
     joinIt: 'Unirse',
     badCode: 'El código de acceso no es válido. Cópialo entero o escribe la frase de acceso exacta.',

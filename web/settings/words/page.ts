@@ -21,7 +21,8 @@ const pageEn = {
   never: 'Hidden songs',
   playAgain: 'Unhide',
   manage: 'Manage this computer',
-  manageMore: 'To change copy and network settings, run this command on the computer and open the link it prints:',
+  manageMore:
+    'To change its folders, name, speaker, copies or network, open spotify-peer from that computer’s app menu. If it isn’t listed, run this there and open the link it prints:',
 };
 export const page = inLanguage({
   en: pageEn,
@@ -46,6 +47,6 @@ export const page = inLanguage({
     playAgain: 'Dejar de ocultar',
     manage: 'Administrar este ordenador',
     manageMore:
-      'Para cambiar los ajustes de copias y de red, ejecuta este comando en el ordenador y abre el enlace que aparece:',
+      'Para cambiar sus carpetas, nombre, altavoz, copias o red, abre spotify-peer desde el menú de aplicaciones de ese ordenador. Si no está, ejecuta allí este comando y abre el enlace que aparece:',
   } satisfies typeof pageEn,
 });

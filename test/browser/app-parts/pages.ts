@@ -106,10 +106,13 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
       await sleep(1_000);
       return route.fulfill({ status: 403, json: { error: { code: 'FORBIDDEN', message: 'only for owners' } } });
     });
-    const isOver = page.waitForResponse((answer) => /queues/.test(answer.url()) && isChange(answer.request()));
+    let isRefused = false;
+    page.on('response', (answer) => (isRefused ||= /queues/.test(answer.url()) && isChange(answer.request())));
     await logIn(page, 'Nora');
     await page.getByRole('link', { name: 'Nora: profile and settings' }).waitFor();
-    await isOver;
+    // If logging in takes long, the house pauses the queue first, and the page has nothing to ask for.
+    const isOver = async (): Promise<boolean> => isRefused || !(await ask('/api/queues')).some(({ playing }: any) => playing);
+    await until('the page or the house has tried to pause the queue', SOON_MS, isOver, Boolean);
     await page.unrouteAll({ behavior: 'wait' });
     await sleep(500);
     t.ok(await page.getByText('Nothing is playing').isVisible());

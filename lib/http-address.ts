@@ -8,3 +8,6 @@ export interface HttpAddress {
   /** 0 means any free port. */
   readonly port: number;
 }
+
+/** The fragment with which the web app opens after a login link has failed. */
+export const EXPIRED_LINK = '#expired-link';

@@ -10,6 +10,7 @@ import { later } from './components/later.ts';
 import { MenuPlace } from './components/menu.tsx';
 import { SheetPlace } from './components/sheet.tsx';
 import { tellTrouble } from './components/toast.tsx';
+import { ExpiredLink } from './layout/expired-link.tsx';
 import { IndexingBanner } from './layout/indexing-banner.tsx';
 import { MovedBanner } from './layout/moved-banner.tsx';
 import { NetworkBanner } from './layout/network-banner.tsx';
@@ -81,6 +82,7 @@ function Page() {
           <strong>{words.noAnswer}</strong> {words.noAnswerMore}
         </div>
       )}
+      <ExpiredLink />
       <MovedBanner />
       <NetworkBanner />
       <StorageBanner />

@@ -5,7 +5,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { plural, printable } from '../output/text.ts';
+import { printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
 interface FolderOptions extends DataOptions {
@@ -24,11 +24,7 @@ function pathOf(typed: string): string {
 
 const folderLine = ({ label, problem }: FolderJson): string => printable(problem ? `${label} (${problem})` : label);
 
-async function scanText(client: Client): Promise<string> {
-  const { scan, scanning, ownSongs } = (await client.status()).catalog;
-  if (!scanning) return `This computer shares ${plural(ownSongs, 'song')}.`;
-  return `Scanning${scan ? ` ${plural(scan.total, 'file')}` : ''} in the background; to see the progress, run: ${program} status`;
-}
+const SCANNING = `New songs appear as they are scanned; to see the progress, run: ${program} status`;
 
 export async function list(options: FolderOptions): Promise<void> {
   const folders = await (await Client.local(dataFolder(options))).api('GET /api/folders');
@@ -43,18 +39,21 @@ export async function add(typed: string, options: FolderOptions): Promise<void> 
   if (containsHome)
     await confirm('This shares every audio file in your home folder, including private recordings. Continue?', options);
   const folders = await client.api('POST /api/folders/add', { body });
-  print(options.json ? JSON.stringify(folders) : `Added ${printable(label)}. ${await scanText(client)}`);
+  print(options.json ? JSON.stringify(folders) : `Added ${printable(label)}. ${SCANNING}`);
 }
 
 export async function remove(typed: string, options: FolderOptions): Promise<void> {
   const path = pathOf(typed);
   const client = await Client.local(dataFolder(options));
   const folders = await client.api('POST /api/folders/remove', { body: { path } });
-  print(options.json ? JSON.stringify(folders) : `Stopped sharing ${printable(path)}. Its files were not deleted.`);
+  if (options.json) return print(JSON.stringify(folders));
+  print(`Stopped sharing ${printable(path)}. Its files were not deleted.`);
+  print(`Its songs stay listed as recently deleted, and other computers keep their copies for up to 30 days.`);
+  print(`To delete the copies of all recently deleted songs now, run: ${program} empty-trash`);
 }
 
 export async function rescan(options: FolderOptions): Promise<void> {
   const client = await Client.local(dataFolder(options));
   await client.api('POST /api/folders/rescan');
-  print(await scanText(client));
+  print(`Checked the music folders. ${SCANNING}`);
 }

@@ -10,6 +10,7 @@ import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 
 /** A peer gives up on a clean shutdown after six seconds. */
 const EXIT_WAIT_MS: Millis = 30_000;
+const ANSWER_WAIT_MS: Millis = 15_000;
 const POLL_MS: Millis = 50;
 
 async function isAlive(pid: number): Promise<boolean> {
@@ -22,18 +23,29 @@ async function isAlive(pid: number): Promise<boolean> {
   return !/\) Z /.test(await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ''));
 }
 
+/** A peer on a busy computer may be slow to answer, so this keeps asking while its process exists. */
+async function reach(data: string, pid: number): Promise<Client | undefined> {
+  for (const deadline = performance.now() + ANSWER_WAIT_MS; performance.now() < deadline; await sleep(POLL_MS)) {
+    try {
+      const client = await Client.local(data);
+      // After a crash, the peer of another data folder may have taken the port. That one refuses our token.
+      await client.api('GET /api/files');
+      return client;
+    } catch (error) {
+      if (codeOf(error) !== 'NO_PEER' && codeOf(error) !== 'FORBIDDEN') throw error;
+      if (codeOf(error) === 'FORBIDDEN' || !(await isAlive(pid))) break;
+    }
+  }
+  return undefined;
+}
+
 /** Resolves once the peer has exited. @returns false if none was running @throws PeerError TIMED_OUT */
 export async function stopPeer(data: string): Promise<boolean> {
-  let client: Client;
-  try {
-    client = await Client.local(data);
-    // After a crash, the peer of another data folder may have taken the port. That one refuses our token.
-    await client.api('GET /api/files');
-  } catch (error) {
-    if (codeOf(error) === 'NO_PEER' || codeOf(error) === 'FORBIDDEN') return false;
-    throw error;
-  }
-  const { pid } = JSON.parse(await readFile(join(data, RUNNING_FILE), 'utf8')) as Running;
+  const pid = await readFile(join(data, RUNNING_FILE), 'utf8')
+    .then((text) => (JSON.parse(text) as Running).pid)
+    .catch(() => undefined);
+  const client = pid ? await reach(data, pid) : undefined;
+  if (!pid || !client) return false;
   await client.api('POST /api/stop').catch((error: unknown) => {
     // Earlier versions have no such route.
     if (codeOf(error) !== 'NOT_FOUND') throw error;

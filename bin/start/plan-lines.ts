@@ -48,8 +48,7 @@ export function planLines({
 }
 
 function folderList(folders: readonly string[]): string {
-  if (folders.length === 0)
-    return `no music folder; to share one, use the web app or run: ${program} folders add FOLDER`;
+  if (folders.length === 0) return `no music folder; to share one, use the web app or run: ${program} folders add DIR`;
   const shown = folders.slice(0, FOLDERS_SHOWN_MAX).map((folder) => printable(pathShown(folder)));
   return `${shown.join(', ')}${folders.length > shown.length ? ` and ${folders.length - shown.length} more` : ''}`;
 }

@@ -142,6 +142,11 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.folderProblems;
   }
 
+  /** The path under which a folder is being shared, if it is. */
+  sharedAs(folder: string): Promise<string | undefined> {
+    return this.#scanner.foundAs(folder);
+  }
+
   /** Scans these folders from now on, and withdraws the songs of any others. */
   setFolders(folders: readonly string[]): Promise<void> {
     return this.#scanner.setFolders(folders);

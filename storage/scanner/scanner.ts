@@ -3,6 +3,7 @@
 // look saw, so a missed event costs time and never truth. What was read is kept (known-files.ts): a restart reads only changes.
 import { availableParallelism } from 'node:os';
 import { dirname, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { FILE_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
@@ -182,12 +183,17 @@ export class Scanner {
   /** Switches to other folders, or with the same ones checks them without the pause that `rescan` takes.
    *  @returns when files outside them have been dropped and new ones are queued */
   async setFolders(folders: readonly string[]): Promise<void> {
-    const isSame = folders === this.#folders;
+    const isSame = isDeepStrictEqual(folders, this.#folders);
     this.#folders = folders;
     if (!this.#isLoaded) return;
     if (!isSame) this.#looking = this.#looking.then(() => this.#openTree());
     await this.#look(undefined);
     await this.#known.settled;
+  }
+
+  /** The path under which the last look found a folder, which may go through a link. */
+  async foundAs(folder: string): Promise<string | undefined> {
+    return this.#tree?.foundAs(folder);
   }
 
   /** A file is not what it was when it was read, and neither its size nor its time shows it: the next look reads it anew. */

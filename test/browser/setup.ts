@@ -13,6 +13,7 @@ import { knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { heardTo, shows, visit, Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
+import { Listener } from '../fixtures/listener.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
@@ -54,11 +55,12 @@ t.test('setting up', { skip }, async (t) => {
     const peer = await startPeerOf(t, folders, { folders: [], name: 'hall' });
     const path = page.getByRole('textbox', { name: 'Folder path' });
 
-    await page.goto(peer.loginLink());
+    const link = peer.loginLink();
+    await page.goto(link);
     await button(page, 'Add folder').click();
     await page.getByRole('list', { name: 'Folders' }).waitFor();
     await path.fill(homedir());
-    await button(page, 'Add this folder').click();
+    await button(page, 'Add this folder').dblclick();
     await page.getByText('This includes your whole home folder').waitFor();
     t.same(peer.core.folders.paths, [], 'a home folder is not shared without a warning');
     await path.fill(dirname(first));
@@ -70,9 +72,8 @@ t.test('setting up', { skip }, async (t) => {
 
     await page.reload();
     await page.getByRole('textbox', { name: 'Your name' }).fill('Anna');
-    await page.keyboard.press('Enter');
-    await page.getByText('Hello, Anna').waitFor();
     await button(page, 'Play my music').click();
+    await page.getByText('Hello, Anna').waitFor();
     await shows(page, 'Morning');
     await heardTo(page, 1);
     await page.getByText('Add another computer').waitFor();
@@ -97,7 +98,9 @@ t.test('setting up', { skip }, async (t) => {
     await button(page, 'Rename').click();
     await page.getByText('On Living room, the computer').waitFor();
 
-    await visit(other, `${peer.httpUrl}/settings`, 'Ben');
+    await visit(other, link, 'Ben');
+    await other.getByText('That link has expired or was already used').waitFor();
+    await other.goto(`${peer.httpUrl}/settings`);
     await other.getByText('Sharing 1 song').waitFor();
     t.equal(await button(other, 'Add folder').count(), 0);
     t.notMatch(await other.locator('main').textContent(), first);
@@ -106,6 +109,13 @@ t.test('setting up', { skip }, async (t) => {
       fetch('/api/folders/browse', { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' }),
     ]).then((responses) => responses.map(({ status }) => status))`);
     t.same(statuses, [403, 403], 'another browser can neither list nor browse the folders');
+
+    await new Listener(peer.httpUrl, folders).act('playlists', { name: 'Mornings' });
+    const next = await startPeerOf(t, await home(t), { folders: [], name: 'attic' });
+    await hasSongs(next, 1);
+    await visit(other, next.loginLink());
+    await other.getByText('Where is your music?').waitFor();
+    t.pass('the next computer gets the welcome page too, although the house has songs and a listener');
   });
 
   await t.test('a new computer offers to join the private network that it finds', async (t) => {
@@ -114,7 +124,7 @@ t.test('setting up', { skip }, async (t) => {
     await addPeople(kitchen, { Nora: 'owner' });
     const attic = await startPeerOf(t, await home(t), { name: 'attic', http });
     await page.goto(attic.loginLink());
-    await page.getByText('We found a private network on kitchen').waitFor();
+    await page.getByText('We found a private network (kitchen)').waitFor();
     await button(page, 'Enter join code').click();
     await page.getByRole('textbox', { name: 'Join code or passphrase' }).fill(code ?? '');
     await button(page, 'Join').click();
@@ -125,12 +135,10 @@ t.test('setting up', { skip }, async (t) => {
     await other.getByLabel('Password').fill(PASSWORD);
     await button(other, 'Log in').click();
     await knowsOf(other, attic);
-    await until(
-      'attic has the account',
-      SOON_MS,
-      () => attic.core.people(({ accounts }) => accounts.all().length),
-      Boolean,
-    );
+    const cookie = (await other.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
+    const session = () =>
+      fetch(`${attic.httpUrl}/api/session`, { headers: { cookie } }).then((response) => response.text());
+    await until('attic accepts the login', SOON_MS, session, (text) => text.includes('Nora'));
     await kitchen.stop();
     // Cookies are shared between ports, and these computers differ in nothing else.
     await other.context().clearCookies();

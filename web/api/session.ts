@@ -16,6 +16,9 @@ export const session = signal<Output<'GET /api/session'> | undefined>(undefined)
 
 const chosen = signal(stored(STORED));
 
+/** Whether this browser had no name when the page opened. */
+export const isNewBrowser = chosen.peek() === null;
+
 /** Name under which this page stars, plays and makes playlists. */
 export const profile = computed(() => session.value?.user?.name ?? chosen.value ?? NOBODY);
 

@@ -5,9 +5,16 @@ import { nameField as words } from './words.ts';
 
 const CHARACTERS_MAX = 32;
 
-export const NameField = ({ onName }: { readonly onName: (name: string) => void }) => (
+interface NameFieldProps {
+  readonly onName: (name: string) => void;
+  /** Also saves when the field loses the focus. */
+  readonly savesOnBlur?: boolean;
+}
+
+export const NameField = ({ onName, savesOnBlur = false }: NameFieldProps) => (
   <form
     class="line"
+    onChange={({ currentTarget }) => savesOnBlur && currentTarget.requestSubmit()}
     onSubmit={(event) => {
       event.preventDefault();
       const name = String(new FormData(event.currentTarget).get('name')).trim();

@@ -123,7 +123,7 @@ const JoinSheet = () => (
     onSend={(code) => change('join', { body: { code } }).then(closeSheet)}
   >
     <p>
-      {words.joinMore} {words.joinLogin()}
+      {words.joinMore} {!session.value?.machine && words.joinLogin()}
     </p>
     <label class="setting-field">
       {words.joinCode}

@@ -17,6 +17,7 @@ export function AddPhone(): VNode | null {
     <div class="add-phone">
       <QrCode text={url} label={words.qrCode} />
       <div>
+        {!session.value?.open && !session.value?.user && <span>{words.needsAccount}</span>}
         <span class="soft">{words.phoneMore}</span>
         <code>{url}</code>
         {status.value?.gatewayName && server.value !== url && (

@@ -1,6 +1,6 @@
 // Decides whether the home page shows the welcome page.
 import { computed, effect, signal } from '@preact/signals';
-import { hasName, session } from '../api/session.ts';
+import { isNewBrowser, session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { store, stored } from '../api/stored.ts';
 
@@ -18,7 +18,7 @@ const isEmpty = computed(() => status.value?.catalog.songs === 0 && status.value
 
 // Whoever sets up a computer keeps the page until they leave it, although songs appear during the scan.
 effect(() => {
-  const isNew = isEmpty.value || (session.value?.open && !hasName.value);
+  const isNew = isEmpty.value || (session.value?.open && isNewBrowser);
   if (session.value?.machine && isNew && stage.peek() === null) setStage('started');
 });
 

@@ -15,6 +15,9 @@ import { picker as words } from './words.ts';
 
 const REASONS = { NOT_FOUND: words.notFound, EXISTS: words.alreadyShared };
 
+/** The first click of a double-click has already put something else under the pointer. */
+const isSecondClick = ({ detail }: MouseEvent): boolean => detail > 1;
+
 function Subfolders({
   listing,
   open,
@@ -24,7 +27,8 @@ function Subfolders({
 }): VNode {
   const { parent, folders, moreFolders } = listing;
   const list = useRef<HTMLUListElement>(null);
-  const enter = (path: string): void => {
+  const enter = (path: string, event: MouseEvent): void => {
+    if (isSecondClick(event)) return;
     // The button is about to disappear, and would take the keyboard focus with it.
     list.current?.focus();
     open(path);
@@ -34,14 +38,14 @@ function Subfolders({
     <ul class="picker-list" ref={list} tabIndex={-1} aria-label={words.folders}>
       {parent !== null && (
         <li>
-          <button type="button" class="picker-up" onClick={() => enter(parent)}>
+          <button type="button" class="picker-up" onClick={(event) => enter(parent, event)}>
             <Icon name="down" /> {words.up}
           </button>
         </li>
       )}
       {folders.map(({ path, name }) => (
         <li key={path}>
-          <button type="button" onClick={() => enter(path)}>
+          <button type="button" onClick={(event) => enter(path, event)}>
             <Icon name="folder" /> <span dir="auto">{name}</span>
           </button>
         </li>
@@ -111,7 +115,7 @@ function FolderPicker(): VNode {
         </label>
         <Button type="submit">{words.go}</Button>
       </form>
-      {listing.value && <Subfolders listing={listing.value} open={open} />}
+      {listing.value && !isWarning.value && <Subfolders listing={listing.value} open={open} />}
       {isWarning.value ? (
         <p class="setting-note" role="alert">
           <strong>{words.homeTitle}</strong> {words.homeMore}
@@ -123,7 +127,6 @@ function FolderPicker(): VNode {
       )}
       {fault}
       <div class="line wrap">
-        {/* This takes the place of the button that was clicked, so that a double-click confirms nothing. */}
         {isWarning.value && (
           <Button class="main" onClick={() => (isWarning.value = false)}>
             {words.chooseAnother}
@@ -132,7 +135,7 @@ function FolderPicker(): VNode {
         <Button
           class={isWarning.value ? 'bad' : 'main'}
           aria-disabled={isBusy}
-          onClick={() => void attempt(add, REASONS)}
+          onClick={(event) => isSecondClick(event) || void attempt(add, REASONS)}
         >
           {isAdding.value ? words.adding : isWarning.value ? words.addAnyway : words.add}
         </Button>

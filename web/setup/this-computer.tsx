@@ -54,7 +54,7 @@ function Speaker({ speaker, speakerProblem, soundCard, soundCards }: ComputerSet
   const { attempt, fault } = useAttempt();
   const save = (body: BodyOf<'POST /api/computer'>): void =>
     void attempt(() => change(body), { NO_PLAYER: words.needsMpv });
-  const isUnplugged = soundCard !== null && !soundCards.some(({ id }) => id === soundCard);
+  const isUnlisted = soundCard !== null && !soundCards.some(({ id }) => id === soundCard);
   return (
     <>
       <div>
@@ -81,7 +81,7 @@ function Speaker({ speaker, speakerProblem, soundCard, soundCards }: ComputerSet
             onChange={({ currentTarget }) => save({ soundCard: currentTarget.value || null })}
           >
             <option value="">{words.defaultOutput}</option>
-            {isUnplugged && <option value={soundCard}>{words.unplugged(soundCard)}</option>}
+            {isUnlisted && <option value={soundCard}>{soundCard}</option>}
             {soundCards.map(({ id, name }) => (
               <option key={id} value={id}>
                 {name}

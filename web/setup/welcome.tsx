@@ -5,11 +5,11 @@ import { useEffect } from 'preact/hooks';
 import { api, urlOf } from '../api/client.ts';
 import { beCalled, hasName, profile, session } from '../api/session.ts';
 import { computers, status } from '../api/status.ts';
+import { useAnswer } from '../api/use-query.ts';
 import { Button, Lamp } from '../components/controls.tsx';
 import { tellTrouble } from '../components/toast.tsx';
 import { NameField } from '../home/name-field.tsx';
 import { number } from '../i18n/language.ts';
-import { Mark } from '../layout/mark.tsx';
 import { openJoin } from '../settings/network-sheets.tsx';
 import { playWhenHere } from '../player/player.ts';
 import { AddComputer, AddPhone } from './add-devices.tsx';
@@ -66,6 +66,12 @@ function PrivateNetwork(): VNode | null {
   );
 }
 
+function NoSongs(): VNode | null {
+  const { value: folders = [] } = useAnswer('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
+  const { ownSongs, scanning } = status.value?.catalog ?? {};
+  return folders.length > 0 && ownSongs === 0 && !scanning ? <p>{words.noSongs}</p> : null;
+}
+
 const playSomething = (): Promise<void> =>
   playWhenHere(api('GET /api/songs', { query: { limit: 200 } }).then(({ songs }) => ({ songs, isShuffled: true })));
 
@@ -89,9 +95,6 @@ export function Welcome(): VNode {
   return (
     <div class="first">
       <div>
-        <p class="brand wide">
-          <Mark /> spotify-peer
-        </p>
         <h1>
           {title[0]}
           <br />
@@ -103,17 +106,23 @@ export function Welcome(): VNode {
         <ol class="first-steps">
           <li>
             <b>{words.folder}</b>
-            <span class="soft">{words.folderMore}</span>
+            <span class="soft">
+              {words.folderMore} {session.value?.open && words.isOpen}
+            </span>
             {session.value?.machine ? <FolderList /> : <HowToLogIn />}
             <ScanProgress />
+            <NoSongs />
           </li>
           {session.value?.user == null && (
             <li>
               <b>{words.name}</b>
-              <span class="soft" role="status">
-                {hasName.value ? words.hello(profile.value) : words.nameMore}
-              </span>
-              <NameField onName={beCalled} />
+              <span class="soft">{words.nameMore}</span>
+              <div class="line">
+                <NameField onName={beCalled} savesOnBlur />
+                <span class="soft cut" role="status">
+                  {hasName.value && words.hello(profile.value)}
+                </span>
+              </div>
             </li>
           )}
           <li>

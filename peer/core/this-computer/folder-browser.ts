@@ -18,7 +18,8 @@ const byName = new Intl.Collator(undefined, { numeric: true });
 
 /** @throws PeerError BAD_USAGE */
 export function fullPath(typed: string): string {
-  const path = expandHome(typed);
+  // "Copy as path" on Windows adds quotes.
+  const path = expandHome(typed.replace(/^"(.*)"$/, '$1'));
   if (isAbsolute(path) && !path.includes('\0')) return resolve(path);
   throw new PeerError('BAD_USAGE', `'${typed}' is not a full path; use one such as ${expandHome('~/Music')}`);
 }

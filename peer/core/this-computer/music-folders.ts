@@ -14,7 +14,7 @@ export interface MusicFoldersOptions {
   readonly paths: readonly string[];
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly settings: Pick<Settings, 'changeStart' | 'start'>;
-  readonly music: Pick<OwnMusic, 'folderProblems' | 'setFolders'>;
+  readonly music: Pick<OwnMusic, 'folderProblems' | 'setFolders' | 'sharedAs'>;
   readonly onChange: () => void;
 }
 
@@ -53,7 +53,7 @@ export class MusicFolders {
     return browse(typed, { music: await this.#defaultFolder });
   }
 
-  /** The new folder replaces any shared folders inside it. @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
+  /** @throws PeerError BAD_USAGE, EXISTS, NOT_FOUND */
   add(typed: string): Promise<FolderJson[]> {
     return this.#change(async () => {
       const path = fullPath(typed);
@@ -61,26 +61,32 @@ export class MusicFolders {
       const realPath = await realPathOf(path);
       const parent = await this.#sharedAbove(realPath);
       if (parent) throw new PeerError('EXISTS', `${pathShown(path)} is already shared as part of ${parent}`);
-      await this.#save({ drop: (other) => other === realPath || isBelow(other, realPath), add: [realPath] });
+      await this.#save(realPath, { isShared: true });
     });
   }
 
   /** @throws PeerError BAD_USAGE, NOT_FOUND */
-  remove(typed: string): Promise<FolderJson[]> {
-    return this.#change(async () => {
-      const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
+  async remove(typed: string): Promise<FolderJson[]> {
+    const [{ path, realPath }] = (await this.#resolve([fullPath(typed)])) as [Folder];
+    const folders = await this.#change(async () => {
       const parent = await this.#sharedAbove(realPath);
       if (parent)
         throw new PeerError('BAD_USAGE', `${pathShown(path)} is shared as part of ${parent}; remove that folder first`);
       if (!(await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath))
         throw new PeerError('NOT_FOUND', `${pathShown(path)} is not one of this computer's music folders`);
-      await this.#save({ drop: (other) => other === realPath, add: [] });
+      await this.#save(realPath, { isShared: false });
     });
+    const link = await this.#options.music.sharedAs(realPath);
+    if (link === undefined) return folders;
+    throw new PeerError(
+      'BAD_USAGE',
+      `${pathShown(path)} is off the list, but a link still shares it as ${pathShown(link)}; delete the link to stop that`,
+    );
   }
 
   /** Resolves when the changes have been found. Reading the new files takes longer. */
   async rescan(): Promise<void> {
-    await this.#options.music.setFolders(this.#paths);
+    await this.#options.music.setFolders((await this.#resolve(this.#paths)).map(({ realPath }) => realPath));
     this.#options.onChange();
   }
 
@@ -92,17 +98,17 @@ export class MusicFolders {
     return this.list();
   }
 
-  /** @param change.drop is given the real path of each current folder */
-  async #save(change: { drop(realPath: string): boolean; readonly add: readonly string[] }): Promise<void> {
+  async #save(changed: string, { isShared }: { readonly isShared: boolean }): Promise<void> {
+    const added = isShared ? [changed] : [];
     const { settings } = this.#options;
     const kept = async (paths: readonly string[] = []): Promise<string[]> =>
-      (await this.#resolve(paths)).filter(({ realPath }) => !change.drop(realPath)).map(({ path }) => path);
+      (await this.#resolve(paths)).filter(({ realPath }) => realPath !== changed).map(({ path }) => path);
     // `folders` is saved even when it is empty, or the next start would go back to the default folder.
     await settings.changeStart({
       folders: await kept(settings.start.folders),
-      addedFolders: [...(await kept(settings.start.addedFolders)), ...change.add],
+      addedFolders: [...(await kept(settings.start.addedFolders)), ...added],
     });
-    this.#paths = [...(await kept(this.#paths)), ...change.add];
+    this.#paths = [...(await kept(this.#paths)), ...added];
   }
 
   async #sharedAbove(realPath: string): Promise<string | undefined> {

@@ -6,11 +6,14 @@ import type { Millis } from '../../../lib/time.ts';
 
 const TIMEOUT_MS: Millis = 10_000;
 
-/** Reads lines such as `  'alsa/default' (Default ALSA Output)`, leaving out mpv's own default. */
+/** ALSA lists its converters and bridges as if they were outputs. */
+const ALSA_PLUGIN = /^alsa\/(lavrate|samplerate|speex(rate)?|upmix|vdownmix|jack|oss|usbstream)\b/;
+
+/** Reads lines such as `  'alsa/default' (Default ALSA Output)`, leaving out the defaults of mpv and its drivers. */
 export function parseSoundCards(help: string): SoundCardJson[] {
   return [...help.matchAll(/^\s*'(.+?)' \((.*)\)\s*$/gm)]
     .map(([, id = '', name]) => ({ id, name: name || id }))
-    .filter(({ id }) => id !== 'auto');
+    .filter(({ id }) => id.includes('/') && !ALSA_PLUGIN.test(id));
 }
 
 export async function soundCards(mpv: string): Promise<SoundCardJson[]> {

@@ -4,13 +4,20 @@ import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers } from '../route.ts';
 import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { EXPIRED_LINK } from '../../../lib/http-address.ts';
 
 const userOf = ({ name, rank }: Account): Pick<Account, 'name' | 'rank'> => ({ name, rank });
 
 export const sessionHandlers: Handlers<typeof sessionRoutes> = {
   'GET /login': ({ query, access, request, reply }) => {
     access.countChange(request);
-    return reply.header('set-cookie', access.login(query.token)).redirect('/', 303);
+    try {
+      return reply.header('set-cookie', access.login(query.token)).redirect('/', 303);
+    } catch (error) {
+      // A browser would show the error as raw JSON, so the web app explains it instead.
+      if (request.headers.accept?.includes('text/html')) return reply.redirect(`/${EXPIRED_LINK}`, 303);
+      throw error;
+    }
   },
 
   'POST /api/login': async ({ body, access, persons, request, reply }) => {

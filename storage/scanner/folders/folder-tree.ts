@@ -39,6 +39,13 @@ export class FolderTree {
     return new Set([...folders, ...albums, ...discs]);
   }
 
+  foundAs(folder: string): Promise<string | undefined> {
+    return this.#stat(folder).then(
+      (stats) => this.#folders.ownerOf(identityOf(stats)),
+      () => undefined,
+    );
+  }
+
   /** @param asked folders to look at, without those below that are known; undefined looks at all */
   look(asked?: ReadonlySet<string>): Promise<Look> {
     return new FolderLook({ ...this.#options, stat: this.#stat, folders: this.#folders, asked }).run();

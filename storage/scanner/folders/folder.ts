@@ -129,7 +129,7 @@ const REASONS: Record<string, string> = {
 /** Why the operating system does not let us look at a file or folder. */
 export const reasonOf = (error: unknown): string => REASONS[codeOf(error) ?? ''] ?? `cannot be read (${codeOf(error) ?? 'unknown error'})`;
 
-export const isAudioName = (name: string): boolean =>
+const isAudioName = (name: string): boolean =>
   isAudioExtension(extname(name).slice(1)) || unsupportedFormatOf(name) !== undefined;
 
 /** Whether a file only shares its extension with an audio format, like an ISO image that is not an SACD. */

@@ -71,6 +71,15 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
     await speakers(0);
   });
 
+  await t.test('login prints a second link for other devices', async (t) => {
+    const { peer, run } = await computer(t, 'headless');
+    t.capture(peer.core, 'lanUrls', () => [`http://localhost:${peer.httpPort}`]);
+    const { stdout, stderr } = await run('login');
+    t.match(stderr, /http:\/\/localhost:/);
+    for (const [link = ''] of [stdout, stderr].map((text) => /http\S+/.exec(text) ?? ['']))
+      t.equal((await fetch(link, { redirect: 'manual' })).status, 303);
+  });
+
   const stale = await computer(t, 'stale');
   await stale.peer.stop();
   await writeFile(join(stale.data, 'running.json'), await readFile(join(data, 'running.json')));

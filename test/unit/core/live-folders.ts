@@ -75,18 +75,19 @@ t.test('the default folder does not come back after it was removed', async (t) =
   await shares(again.peer);
 });
 
-t.test('a folder that is removed in the middle of its scan leaves no song behind', async (t) => {
+t.test('a folder that is removed right after it was added leaves no song behind', async (t) => {
   const folders = await home(t);
   const many = await folderWith(folders, 'many', ...Array.from({ length: 150 }, (_, i) => `Song ${i}`));
   const kept = await folderWith(folders, 'kept', 'One', 'Two');
   const { peer } = await computer(t, 'attic', folders);
-  await Promise.all([peer.core.folders.add(many), peer.core.folders.add(kept)]);
+  await peer.core.folders.add(kept);
+  await peer.core.folders.add(many);
   await peer.core.folders.remove(many);
   await shares(peer, 'One', 'Two');
   t.same(peer.core.folders.paths, [folders.music, kept]);
 });
 
-t.test('nested folders, links and missing disks are never reported as unshared while they are shared', async (t) => {
+t.test('nested folders and links are never reported as unshared while they are shared', async (t) => {
   const folders = await home(t);
   const inner = await folderWith(folders, 'outer/inner', 'Inner');
   const outer = await folderWith(folders, 'outer', 'Outer');
@@ -95,16 +96,37 @@ t.test('nested folders, links and missing disks are never reported as unshared w
   const { peer, run } = await computer(t, 'attic', folders, { folders: [inner] });
 
   await peer.core.folders.add(link);
-  t.same(peer.core.folders.paths, [outer], 'the outer folder replaces the inner one');
+  t.same(peer.core.folders.paths, [inner, outer]);
   await shares(peer, 'Inner', 'Outer');
   t.match(await run('folders', 'add', inner), { code: 1, stderr: `already shared as part of ${outer}` });
   t.match(await run('folders', 'remove', inner), { code: 2, stderr: `is shared as part of ${outer}` });
 
-  await rename(outer, `${outer} unplugged`);
-  t.match(await run('folders', 'rescan'), { code: 0 });
-  t.match(JSON.parse((await run('folders', '--json')).stdout), [{ path: outer, problem: /does not exist/ }]);
   await peer.core.folders.remove(outer);
-  await shares(peer);
+  await shares(peer, 'Inner');
+
+  const extra = await folderWith(folders, 'extra', 'Extra');
+  await symlink(inner, join(extra, 'shortcut'), 'junction');
+  await peer.core.folders.add(`"${extra}"`);
+  t.match(await run('folders', 'remove', inner), { code: 2, stderr: `still shares it as ${join(extra, 'shortcut')}` });
+});
+
+t.test('the songs of an unplugged disk stay when other folders change, and go when it is removed', async (t) => {
+  const folders = await home(t);
+  const [disk, extra] = [await folderWith(folders, 'usb', 'On the disk'), await folderWith(folders, 'extra', 'Extra')];
+  const link = join(dirname(disk), 'link');
+  await symlink(disk, link, 'junction');
+  const { peer, run } = await computer(t, 'attic', folders, { folders: [link] });
+  await shares(peer, 'On the disk');
+  await rename(disk, `${disk} unplugged`);
+  await peer.core.folders.add(extra);
+  await shares(peer, 'On the disk', 'Extra');
+  t.match(await run('folders', 'rescan'), { code: 0 });
+  t.match(JSON.parse((await run('folders', '--json')).stdout), [
+    { path: link, problem: /does not exist/ },
+    { path: extra },
+  ]);
+  await peer.core.folders.remove(link);
+  await shares(peer, 'Extra');
   t.same(await peer.core.files(), []);
 });
 

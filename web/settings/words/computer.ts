@@ -12,7 +12,6 @@ const en = {
   speakerProblem: (why: string): string => `The speaker reported a problem: ${why}`,
   output: 'Audio output',
   defaultOutput: 'System default',
-  unplugged: (id: string): string => `${id} (not connected)`,
   purpose: {
     ffmpeg: 'Converts songs for music apps, and analyses more formats for recommendations.',
     mpv: 'Lets this computer be a speaker.',
@@ -36,7 +35,6 @@ export const computer = inLanguage({
     speakerProblem: (why) => `El altavoz ha tenido un problema: ${why}`,
     output: 'Salida de audio',
     defaultOutput: 'Predeterminada del sistema',
-    unplugged: (id) => `${id} (sin conectar)`,
     purpose: {
       ffmpeg: 'Convierte canciones para las apps de música y analiza más formatos para las recomendaciones.',
       mpv: 'Permite usar este ordenador como altavoz.',

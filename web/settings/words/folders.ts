@@ -28,7 +28,7 @@ const foldersEn = {
   removeOne: (folder: string): string => `Remove ${folder}`,
   removeTitle: 'Remove this folder?',
   removeMore: (folder: string): string =>
-    `Songs that are only in ${folder} will leave the library for everyone. Your files won’t be deleted. Copies on other computers can be restored for up to 30 days.`,
+    `Songs that are only in ${folder} will leave the library for everyone. Your files won’t be deleted. For up to 30 days, everyone can still see the titles under Recovery, and other computers keep their copies. To delete those sooner, empty the trash there.`,
   logIn: (computer: string): string =>
     `To choose folders, open spotify-peer from the app menu on ${computer}. If it isn’t listed, run this there and open the link it prints:`,
 };
@@ -61,7 +61,7 @@ export const folders = inLanguage({
     removeOne: (folder) => `Quitar ${folder}`,
     removeTitle: '¿Quitar esta carpeta?',
     removeMore: (folder) =>
-      `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Las copias de otros ordenadores se pueden restaurar durante un máximo de 30 días.`,
+      `Las canciones que solo estén en ${folder} desaparecerán de la biblioteca para todos. Tus archivos no se eliminarán. Durante un máximo de 30 días, todos podrán ver los títulos en Recuperación y los demás ordenadores conservarán sus copias. Para eliminarlas antes, vacía allí la papelera.`,
     logIn: (computer) =>
       `Para elegir carpetas, abre spotify-peer desde el menú de aplicaciones de ${computer}. Si no está, ejecuta allí este comando y abre el enlace que aparece:`,
   } satisfies typeof foldersEn,

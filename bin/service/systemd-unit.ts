@@ -1,0 +1,73 @@
+// Renders systemd units: one for a user's own service manager, one for the system's, and the template that packages ship.
+import { dataNote, type Job } from './job.ts';
+
+const SUPERVISION = [
+  'Restart=on-failure',
+  'RestartSec=5',
+  '# The delay grows with each crash. Before version 254, systemd ignores these two lines and always waits 5 seconds.',
+  'RestartSteps=4',
+  'RestartMaxDelaySec=60',
+  '# 2 means invalid options, and 130 means that spotify-peer was asked to stop twice.',
+  'RestartPreventExitStatus=2',
+  'SuccessExitStatus=130',
+  'KillMode=mixed',
+  'TimeoutStopSec=30',
+  'SyslogIdentifier=spotify-peer',
+  'NoNewPrivileges=yes',
+];
+
+interface Sections {
+  readonly unit: readonly string[];
+  readonly service: readonly string[];
+  readonly wantedBy: string;
+}
+
+const render = ({ unit, service, wantedBy }: Sections): string =>
+  [
+    '[Unit]',
+    ...unit,
+    'StartLimitIntervalSec=0',
+    '',
+    '[Service]',
+    ...service,
+    ...SUPERVISION,
+    '',
+    '[Install]',
+    `WantedBy=${wantedBy}`,
+    '',
+  ].join('\n');
+
+/** Quotes one word. Control characters become escapes, and `%` would otherwise start a specifier. */
+const quoted = (word: string): string =>
+  `"${word
+    .replaceAll(/["\\]/g, '\\$&')
+    .replaceAll('%', '%%')
+    .replaceAll(/\p{Cc}/gu, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
+
+function jobLines({ command, data, args, path }: Job): string[] {
+  const words = [...command, 'start', `--data=${data}`, ...args];
+  // systemd rejects a program whose path contains a quote or a backslash, but accepts the same path as an argument.
+  if (/["'\\$]/.test(words[0] ?? '')) words.unshift('/bin/sh', '-c', 'exec "$0" "$@"');
+  return [
+    `# ${dataNote(data)}`,
+    `ExecStart=${words.map((word) => quoted(word).replaceAll('$', () => '$$')).join(' ')}`,
+    `Environment=${quoted(`PATH=${path}`)}`,
+  ];
+}
+
+/** The peer follows network interfaces as they come and go, so no unit waits for network-online.target. */
+const forSystem = (unit: readonly string[], service: readonly string[]): string =>
+  render({
+    unit: ['Description=spotify-peer music library for %i', 'After=network.target', ...unit],
+    service: ['User=%i', ...service, 'ProtectSystem=full'],
+    wantedBy: 'multi-user.target',
+  });
+
+/** `spotify-peer@.service`, as packages ship it. */
+export const templateUnit = (): string => forSystem([], ['ExecStart=/usr/bin/spotify-peer start']);
+
+/** `spotify-peer@USER.service`. It takes precedence over the template, so the two can never run side by side. */
+export const systemUnit = (job: Job): string => forSystem([`RequiresMountsFor=${quoted(job.data)}`], jobLines(job));
+
+export const userUnit = (job: Job): string =>
+  render({ unit: ['Description=spotify-peer music library'], service: jobLines(job), wantedBy: 'default.target' });

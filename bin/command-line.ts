@@ -10,6 +10,7 @@ import { declareMakeItYours } from './command-groups/make-it-yours.ts';
 import { declareNetwork } from './command-groups/network.ts';
 import { declarePeople } from './command-groups/people.ts';
 import { declarePlaylists } from './command-groups/playlists.ts';
+import { declareService } from './command-groups/service.ts';
 import { examples } from './command-groups/shared.ts';
 import { program as name, version } from './program.ts';
 
@@ -25,6 +26,7 @@ export function createCommandLine(): Command {
     .addHelpText('after', examples('start ~/Music', 'search rain', 'play please hold'));
 
   declareBegin(program);
+  declareService(program);
   declareFindAndPlay(program);
   declareDevices(program);
   declarePlaylists(program);

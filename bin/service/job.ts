@@ -1,4 +1,6 @@
 // Describes what a service runs, independently of the service manager.
+import { realpathSync } from 'node:fs';
+import { join } from 'node:path';
 
 export interface Job {
   /** Node, its flags and this program's script. */
@@ -9,6 +11,18 @@ export interface Job {
   /** The PATH on which the peer looks for ffmpeg and mpv. */
   readonly path: string;
 }
+
+/** The command that runs this program again without relying on the PATH. */
+export const ownCommand = (): string[] => [process.execPath, ...process.execArgv, realpathSync(process.argv[1] ?? '')];
+
+/** A file that exists once the data folder is available. A service waits for it, because a peer that started on the empty
+ *  mount point of a late disk would create a new identity there. */
+export const dataMarker = (data: string): string => join(data, 'identity.pem');
+
+/** Whether the peer has to listen on one particular LAN address. Until the network is up, it then exits with the code for
+ *  wrong usage, so that code is worth a restart. */
+export const needsAddress = (args: readonly string[]): boolean =>
+  args.some((arg) => /^--http=(?!127\.|localhost:|0\.0\.0\.0:|\[::1?\]:).+:\d+$/.test(arg));
 
 const LABEL = 'spotify-peer data folder: ';
 

@@ -1,5 +1,5 @@
 // Renders systemd units: one for a user's own service manager, one for the system's, and the template that packages ship.
-import { dataNote, type Job } from './job.ts';
+import { dataMarker, dataNote, type Job, needsAddress } from './job.ts';
 
 const SUPERVISION = [
   'Restart=on-failure',
@@ -7,8 +7,7 @@ const SUPERVISION = [
   '# The delay grows with each crash. Before version 254, systemd ignores these two lines and always waits 5 seconds.',
   'RestartSteps=4',
   'RestartMaxDelaySec=60',
-  '# 2 means invalid options, and 130 means that spotify-peer was asked to stop twice.',
-  'RestartPreventExitStatus=2',
+  '# 130 means that spotify-peer was asked to stop twice.',
   'SuccessExitStatus=130',
   'KillMode=mixed',
   'TimeoutStopSec=30',
@@ -44,30 +43,41 @@ const quoted = (word: string): string =>
     .replaceAll('%', '%%')
     .replaceAll(/\p{Cc}/gu, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
 
+const commandLine = (words: readonly string[]): string =>
+  words.map((word) => quoted(word).replaceAll('$', () => '$$')).join(' ');
+
+const GIVE_UP_ON_USAGE = ["# 2 means invalid options, which a restart can't fix.", 'RestartPreventExitStatus=2'];
+
+/** Unlike RequiresMountsFor, a failed check is retried, so the disk may be connected at any time. */
+const CHECK_DATA =
+  'test -f "$0" || { echo "spotify-peer: the data folder is missing; connect its disk or install the service again"; exit 1; }';
+
 function jobLines({ command, data, args, path }: Job): string[] {
   const words = [...command, 'start', `--data=${data}`, ...args];
   // systemd rejects a program whose path contains a quote or a backslash, but accepts the same path as an argument.
   if (/["'\\$]/.test(words[0] ?? '')) words.unshift('/bin/sh', '-c', 'exec "$0" "$@"');
   return [
     `# ${dataNote(data)}`,
-    `ExecStart=${words.map((word) => quoted(word).replaceAll('$', () => '$$')).join(' ')}`,
+    `ExecStartPre=${commandLine(['/bin/sh', '-c', CHECK_DATA, dataMarker(data)])}`,
+    `ExecStart=${commandLine(words)}`,
     `Environment=${quoted(`PATH=${path}`)}`,
+    ...(needsAddress(args) ? [] : GIVE_UP_ON_USAGE),
   ];
 }
 
 /** The peer follows network interfaces as they come and go, so no unit waits for network-online.target. */
-const forSystem = (unit: readonly string[], service: readonly string[]): string =>
+const forSystem = (service: readonly string[]): string =>
   render({
-    unit: ['Description=spotify-peer music library for %i', 'After=network.target', ...unit],
+    unit: ['Description=spotify-peer music library for %i', 'After=network.target'],
     service: ['User=%i', ...service, 'ProtectSystem=full'],
     wantedBy: 'multi-user.target',
   });
 
 /** `spotify-peer@.service`, as packages ship it. */
-export const templateUnit = (): string => forSystem([], ['ExecStart=/usr/bin/spotify-peer start']);
+export const templateUnit = (): string => forSystem(['ExecStart=/usr/bin/spotify-peer start', ...GIVE_UP_ON_USAGE]);
 
 /** `spotify-peer@USER.service`. It takes precedence over the template, so the two can never run side by side. */
-export const systemUnit = (job: Job): string => forSystem([`RequiresMountsFor=${quoted(job.data)}`], jobLines(job));
+export const systemUnit = (job: Job): string => forSystem(jobLines(job));
 
 export const userUnit = (job: Job): string =>
   render({ unit: ['Description=spotify-peer music library'], service: jobLines(job), wantedBy: 'default.target' });

@@ -1,0 +1,95 @@
+// `service install`: saves the settings, installs the service and starts it.
+import { stat } from 'node:fs/promises';
+import { delimiter, isAbsolute, resolve } from 'node:path';
+import { PeerError } from '../../../lib/errors.ts';
+import { expandHome } from '../../../lib/home-path.ts';
+import { dataFolder } from '../../options/data-folder.ts';
+import { parseStart, type StartOptions } from '../../options/start.ts';
+import { printable, quoted } from '../../output/text.ts';
+import { program } from '../../program.ts';
+import { type Account, defaultData, findAccount } from '../../service/account.ts';
+import { chooseService, findInstalled } from '../../service/choose.ts';
+import { firstStart } from '../../service/first-start.ts';
+import { type Job, ownCommand } from '../../service/job.ts';
+import type { Installed, Service } from '../../service/service.ts';
+import { rememberedArguments, unitArguments } from '../../service/start-arguments.ts';
+import { startService } from '../../service/wait-for-peer.ts';
+import { stopPeer } from '../stop.ts';
+import { startsText } from './status.ts';
+
+export interface InstallOptions extends StartOptions {
+  readonly print?: boolean;
+  readonly system?: boolean;
+  readonly user?: string;
+}
+
+const print = (line: string): void => void process.stdout.write(`${printable(line)}\n`);
+
+export async function install(given: readonly string[], options: InstallOptions): Promise<void> {
+  const system = options.system === true;
+  const account = await findAccount(options.user);
+  if (!account.isCurrent && !system)
+    throw new PeerError('BAD_USAGE', `add --system, or run this as ${account.name} without sudo or --user`);
+  const service = chooseService(account, { system });
+  const data = options.data ? dataFolder(options) : defaultData(account);
+  const { networkKey } = await parseStart(given, { ...options, data });
+  // The service must not inherit the key, or it would override a later change of network.
+  delete process.env.SPOTIFY_PEER_NETWORK_KEY;
+  const job: Job = { command: ownCommand(), data, args: unitArguments(options), path: lastingPath() };
+  if (options.print) return void process.stdout.write(service.render(job));
+
+  const folders = await Promise.all(given.map(existingFolder));
+  const earlier = await findInstalled(account);
+  if (earlier && earlier.service.kind !== service.kind) throw conflictWith(earlier.service, account);
+  await service.checkAccess();
+
+  const wasRunning = await stopEarlier(earlier);
+  if (await stopPeer(data)) print('Stopped the running spotify-peer so that the service can take over.');
+  try {
+    const warnings = await firstStart(job, { account, folders, args: rememberedArguments(options), networkKey });
+    for (const warning of warnings) print(`! ${warning}`);
+  } catch (error) {
+    if (earlier && wasRunning) await startService(earlier).catch(() => undefined);
+    throw error;
+  }
+  const installation = await service.install(job);
+  print(`${earlier ? 'Replaced' : 'Installed'} the ${service.title}.`);
+  const client = await startService({ service, installation });
+  print(
+    `spotify-peer is running at ${client.url} and starts ${startsText(await service.startsAt(), service, account)}`,
+  );
+  if (account.uid === 0)
+    print('! It runs as root. To run it as an ordinary user, uninstall it and use --system --user NAME.');
+  print(`To open the web app, run: ${program} open${options.data ? ` --data ${quoted(data)}` : ''}`);
+}
+
+/** @returns whether it was running */
+async function stopEarlier(earlier: Installed | undefined): Promise<boolean> {
+  if (!earlier) return false;
+  const { running } = await earlier.service.activity(earlier.installation);
+  await earlier.service.stop(earlier.installation);
+  return running;
+}
+
+/** The PATH without relative folders and the ones that npm adds while it runs a command. */
+function lastingPath(): string {
+  const folders = (process.env.PATH ?? '').split(delimiter);
+  return [...new Set(folders.filter((folder) => isAbsolute(folder) && !/[\\/]node_modules[\\/]/.test(folder)))].join(
+    delimiter,
+  );
+}
+
+/** `start` only warns about a missing folder, but nobody would see the warning of a service. */
+async function existingFolder(given: string): Promise<string> {
+  const folder = resolve(expandHome(given));
+  if ((await stat(folder).catch(() => undefined))?.isDirectory()) return folder;
+  throw new PeerError('BAD_USAGE', `can't find a folder at ${folder}; check the path, or connect its disk first`);
+}
+
+function conflictWith({ kind, title }: Service, { name }: Account): PeerError {
+  const advice =
+    kind === 'systemd-system'
+      ? 'to change it, run this again with sudo and --system'
+      : `to remove it, run this as ${name}: ${program} service uninstall`;
+  return new PeerError('EXISTS', `the ${title} is already installed; ${advice}`);
+}

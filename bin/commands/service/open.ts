@@ -1,0 +1,42 @@
+// `open`: what the desktop launcher runs. Starts a peer if necessary, and opens the web app already logged in.
+import { messageOf } from '../../../lib/errors.ts';
+import type { Client } from '../../client.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { findAccount } from '../../service/account.ts';
+import { findInstalled } from '../../service/choose.ts';
+import { launch, notify, openBrowser } from '../../service/desktop.ts';
+import { clearFailure, readFailure } from '../../service/failure.ts';
+import { ownCommand } from '../../service/job.ts';
+import { logFile, makeLogFolder } from '../../service/log-file.ts';
+import { runningPeer, startService, waitForPeer } from '../../service/wait-for-peer.ts';
+
+export async function open(options: DataOptions): Promise<void> {
+  try {
+    const client = await findOrStart(options);
+    const { url } = await client.api('POST /api/login-link');
+    const link = new URL(url, client.url).href;
+    // A browser can still fail after it was launched, so the link is printed either way.
+    const advice = (await openBrowser(link)) ? "Opening your browser. If it doesn't appear, use" : 'To log in, open';
+    process.stdout.write(`${advice} this link: ${link}\n`);
+  } catch (error) {
+    // A launcher has no terminal that could show the error.
+    if (!process.stderr.isTTY) await notify(messageOf(error));
+    throw error;
+  }
+}
+
+async function findOrStart(options: DataOptions): Promise<Client> {
+  const data = dataFolder(options);
+  const running = await runningPeer(data);
+  if (running) return running;
+
+  const installed = await findInstalled(await findAccount());
+  // A launcher passes no --data, so it opens the service's library wherever that is.
+  if (installed && (!options.data || installed.installation.data === data))
+    return (await runningPeer(installed.installation.data)) ?? startService(installed);
+
+  makeLogFolder(data);
+  await clearFailure(data);
+  await launch([...ownCommand(), 'service', 'run', '--once', `--data=${data}`]);
+  return waitForPeer({ data, logs: logFile(data), problem: () => readFailure(data) });
+}

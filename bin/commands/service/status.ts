@@ -1,0 +1,46 @@
+// `service status`: shows whether spotify-peer starts with the computer, and whether that is working.
+import { printable } from '../../output/text.ts';
+import { program } from '../../program.ts';
+import { type Account, findAccount } from '../../service/account.ts';
+import { findInstalled } from '../../service/choose.ts';
+import type { Service, StartsAt } from '../../service/service.ts';
+
+export interface StatusOptions {
+  readonly user?: string;
+  readonly json?: boolean;
+}
+
+/** Completes a sentence that begins with "It starts". */
+export function startsText(startsAt: StartsAt, { kind }: Service, { name }: Account): string {
+  if (startsAt === 'boot') return 'when the computer starts.';
+  if (startsAt === 'never') return `only when you open it. To change that, run: ${program} service install`;
+  if (kind !== 'systemd-user') return 'when you log in.';
+  return `when you log in. To start it at boot and keep it running after you log out, run: sudo loginctl enable-linger ${name}`;
+}
+
+export async function status({ user, json }: StatusOptions): Promise<void> {
+  const account = await findAccount(user);
+  const installed = await findInstalled(account);
+  if (!installed) {
+    const text = `The service isn't installed. To start spotify-peer with this computer, run: ${program} service install`;
+    return void process.stdout.write(`${json ? JSON.stringify({ installed: false }) : text}\n`);
+  }
+  const { service, installation } = installed;
+  const { running, problem = null } = await service.activity(installation);
+  const startsAt = await service.startsAt();
+  const logs = service.logs(installation);
+  if (json) {
+    const facts = { installed: true, kind: service.kind, ...installation, running, problem, startsAt, logs };
+    return void process.stdout.write(`${JSON.stringify(facts)}\n`);
+  }
+  const idle = problem === null ? `stopped; to start it, run: ${program} open` : `failed: ${problem}`;
+  const rows = {
+    service: service.title,
+    state: running ? 'running' : idle,
+    starts: startsText(startsAt, service, account).replace(/\.$/, ''),
+    data: installation.data,
+    file: installation.file,
+    log: logs,
+  };
+  for (const [label, text] of Object.entries(rows)) process.stdout.write(`${label.padEnd(9)}${printable(text)}\n`);
+}

@@ -1,0 +1,88 @@
+// Manages the service on macOS, as a LaunchAgent that starts the supervisor at login.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { PeerError } from '../../lib/errors.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Account } from './account.ts';
+import { clearFailure, readFailure } from './failure.ts';
+import { dataNote, type Job } from './job.ts';
+import { logFile } from './log-file.ts';
+import type { Service } from './service.ts';
+import { readUnit, runTool, tryTool, writeUnit } from './tools.ts';
+
+const LABEL = 'spotify-peer';
+/** launchd kills a job that hasn't stopped after 20 seconds. */
+const UNLOAD_MS: Millis = 30_000;
+const POLL_MS: Millis = 200;
+
+const string = (text: string): string =>
+  `<string>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')}</string>`;
+
+export const launchAgent = ({ command, data, args, path }: Job): string => `<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE plist PUBLIC "-//Apple//DTD PLIST 1.0//EN" "http://www.apple.com/DTDs/PropertyList-1.0.dtd">
+<!-- ${dataNote(data)} -->
+<plist version="1.0">
+<dict>
+  <key>Label</key>
+  ${string(LABEL)}
+  <key>ProgramArguments</key>
+  <array>
+    ${[...command, 'service', 'run', `--data=${data}`, '--', ...args].map(string).join('\n    ')}
+  </array>
+  <key>EnvironmentVariables</key>
+  <dict>
+    <key>PATH</key>
+    ${string(path)}
+  </dict>
+  <key>RunAtLoad</key>
+  <true/>
+  <key>KeepAlive</key>
+  <dict>
+    <key>SuccessfulExit</key>
+    <false/>
+  </dict>
+</dict>
+</plist>
+`;
+
+export function launchdService({ uid, home }: Account): Service {
+  const file = join(home, 'Library', 'LaunchAgents', `${LABEL}.plist`);
+  const domain = `gui/${uid}`;
+  const target = `${domain}/${LABEL}`;
+  const isLoaded = async (): Promise<boolean> => (await tryTool('launchctl', 'print', target)) !== undefined;
+  return {
+    kind: 'launchd',
+    title: `LaunchAgent ${LABEL}`,
+    render: launchAgent,
+    find: () => readUnit(file),
+    async checkAccess() {
+      if ((await tryTool('launchctl', 'print', domain)) === undefined)
+        throw new PeerError('UNSUPPORTED', "you aren't logged in to this Mac's desktop; log in there and try again");
+    },
+    async install(job) {
+      await writeUnit(file, launchAgent(job));
+      await runTool('launchctl', 'enable', target);
+      return { file, data: job.data };
+    },
+    uninstall: () => rm(file, { force: true }),
+    async start({ data }) {
+      await clearFailure(data);
+      // Loading fails if the agent is already loaded. If it failed for another reason, so does the next step.
+      await tryTool('launchctl', 'bootstrap', domain, file);
+      await runTool('launchctl', 'kickstart', target);
+    },
+    async stop() {
+      await tryTool('launchctl', 'bootout', target);
+      const deadline = performance.now() + UNLOAD_MS;
+      while ((await isLoaded()) && performance.now() < deadline) await sleep(POLL_MS);
+    },
+    async activity({ data }) {
+      const problem = await readFailure(data);
+      const state = (await tryTool('launchctl', 'print', target)) ?? '';
+      return { running: problem === undefined && /^\s*pid = \d+/m.test(state), problem };
+    },
+    startsAt: async () => 'login',
+    logs: ({ data }) => logFile(data),
+  };
+}

@@ -1,0 +1,43 @@
+// The interface that each way of starting with the computer implements.
+import type { Job } from './job.ts';
+
+export interface Installation {
+  /** The unit, property list or script. */
+  readonly file: string;
+  readonly data: string;
+}
+
+export interface Activity {
+  /** False for a service that is waiting to retry. */
+  readonly running: boolean;
+  /** Why the last start failed. */
+  readonly problem?: string | undefined;
+}
+
+export type StartsAt = 'boot' | 'login' | 'never';
+
+export interface Service {
+  readonly kind: 'systemd-user' | 'systemd-system' | 'launchd' | 'windows-logon';
+  /** How messages refer to it. */
+  readonly title: string;
+  render(job: Job): string;
+  find(): Promise<Installation | undefined>;
+  /** @throws PeerError if the service can't be installed or removed from here */
+  checkAccess(): Promise<void>;
+  /** Replaces any earlier installation, without starting it. */
+  install(job: Job): Promise<Installation>;
+  /** Removes a service that has been stopped. */
+  uninstall(): Promise<void>;
+  start(installation: Installation): Promise<void>;
+  /** Also cancels a pending restart. */
+  stop(installation: Installation): Promise<void>;
+  activity(installation: Installation): Promise<Activity>;
+  startsAt(): Promise<StartsAt>;
+  /** The path of the log, or the command that shows it. */
+  logs(installation: Installation): string;
+}
+
+export interface Installed {
+  readonly service: Service;
+  readonly installation: Installation;
+}

@@ -42,10 +42,12 @@ export async function waitForPeer({ data, logs, problem }: Starting): Promise<Cl
 
 /** Starts the service unless it is running, and waits for its peer. */
 export async function startService({ service, installation }: Installed): Promise<Client> {
-  if (!(await service.activity(installation)).running) await service.start(installation);
-  return waitForPeer({
-    data: installation.data,
-    logs: service.logs(installation),
-    problem: async () => (await service.activity(installation)).problem,
-  });
+  const problem = async (): Promise<string | undefined> => (await service.activity(installation)).problem;
+  try {
+    if (!(await service.activity(installation)).running) await service.start(installation);
+  } catch (error) {
+    // The service's own reason is more useful than the service manager's, and waitForPeer reports it.
+    if ((await problem()) === undefined) throw error;
+  }
+  return waitForPeer({ data: installation.data, logs: service.logs(installation), problem });
 }

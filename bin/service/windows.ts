@@ -14,6 +14,7 @@ import { isSupervised, stopSupervisor } from './supervisor-pipe.ts';
 import { readUnit, runTool, tryTool, writeUnit } from './tools.ts';
 
 const RUN_VALUE = ['HKCU\\Software\\Microsoft\\Windows\\CurrentVersion\\Run', '/v', 'spotify-peer'];
+/** No error dialogs, and JScript even if .js files belong to an editor. They follow the file name, or Wine can't run it. */
 const SCRIPT_FLAGS = ['//B', '//E:JScript'];
 const TOOLS = ['ffmpeg.exe', 'mpv.exe'];
 
@@ -56,7 +57,7 @@ export function windowsService({ home }: Account): Service {
     checkAccess: async () => undefined,
     async install(job) {
       await writeUnit(file, logonScript(job));
-      await runTool(reg, 'add', ...RUN_VALUE, '/d', [quoted(wscript), ...SCRIPT_FLAGS, quoted(file)].join(' '), '/f');
+      await runTool(reg, 'add', ...RUN_VALUE, '/d', [quoted(wscript), quoted(file), ...SCRIPT_FLAGS].join(' '), '/f');
       return { file, data: job.data };
     },
     async uninstall() {
@@ -65,7 +66,7 @@ export function windowsService({ home }: Account): Service {
     },
     async start({ data }) {
       if (!(await isSupervised(data))) await clearFailure(data);
-      await launch([wscript, ...SCRIPT_FLAGS, file]);
+      await launch([wscript, file, ...SCRIPT_FLAGS]);
     },
     async stop({ data }) {
       // The supervisor can only kill the peer, since Windows has no SIGTERM.

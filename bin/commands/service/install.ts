@@ -5,7 +5,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { dataFolder } from '../../options/data-folder.ts';
 import { parseStart, type StartOptions } from '../../options/start.ts';
-import { printable, quoted } from '../../output/text.ts';
+import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
 import { type Account, defaultData, findAccount } from '../../service/account.ts';
 import { chooseService, findInstalled } from '../../service/choose.ts';
@@ -60,7 +60,7 @@ export async function install(given: readonly string[], options: InstallOptions)
   );
   if (account.uid === 0)
     print('! It runs as root. To run it as an ordinary user, uninstall it and use --system --user NAME.');
-  print(`To open the web app, run: ${program} open${options.data ? ` --data ${quoted(data)}` : ''}`);
+  print(`To open the web app, run: ${program} open`);
 }
 
 /** @returns whether it was running */

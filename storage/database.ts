@@ -4,6 +4,7 @@ import { mkdir, open, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
+import { command } from '../lib/command.ts';
 
 export type Database = Level<string, Uint8Array>;
 
@@ -94,7 +95,7 @@ function explain(error: unknown, dataFolder: string): PeerError {
   const text = messageOf(cause);
   if (codeOf(cause) === 'LEVEL_CORRUPTION') return damaged(join(dataFolder, 'db'), text, cause);
   if (codeOf(cause) === 'LEVEL_LOCKED') {
-    return new PeerError('DATA_FOLDER_IN_USE', `spotify-peer is already running on ${dataFolder}; stop it first with Ctrl-C in its terminal, or give this one its own --data folder`, { cause });
+    return new PeerError('DATA_FOLDER_IN_USE', `spotify-peer is already running on ${dataFolder}; stop it first with \`${command()} stop\`, or give this one its own --data folder`, { cause });
   }
   if (isDiskFull(error)) return new PeerError('DISK_FULL', `no space left on the disk containing ${dataFolder}`, { cause });
   return new PeerError('DATA_FOLDER_UNUSABLE', `cannot store data in ${dataFolder} (${text}); choose another folder with --data`, { cause });

@@ -1,6 +1,6 @@
 // Works out how the user runs this program, so that printed hints can be typed exactly as shown.
 import { accessSync, constants, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix, win32 } from 'node:path';
 
 const NAME = 'spotify-peer';
 
@@ -10,6 +10,10 @@ export interface Installation {
   readonly script: string;
   /** The folders on the PATH. */
   readonly pathFolders: readonly string[];
+  /** Whether this is a download made by `npm run package`, which has its own Node and launcher. */
+  readonly isDownload?: boolean;
+  /** The name of the Docker container that the program runs in. */
+  readonly container?: string | undefined;
 }
 
 export interface Invocation {
@@ -21,25 +25,60 @@ export interface Invocation {
   readonly startLine: (args?: string) => string;
 }
 
-function isOnPath({ platform, script, pathFolders }: Installation): boolean {
+/** @param target the real path that the command has to lead to */
+function isOnPath({ platform, pathFolders, isDownload }: Installation, target: string): boolean {
   return pathFolders.some((folder) => {
     // npm adds node_modules/.bin while it runs a script, but the user's shell doesn't have it.
     if (/node_modules[\\/]\.bin/.test(folder)) return false;
+    const command = platform === 'win32' ? `${NAME}.cmd` : NAME;
     // On Windows npm writes a batch file instead of a symlink, and keeps global packages next to it.
-    const [command, target] =
-      platform === 'win32' ? [`${NAME}.cmd`, `node_modules/${NAME}/build/program/${NAME}.js`] : [NAME, NAME];
+    const link = platform === 'win32' && !isDownload ? `node_modules/${NAME}/build/program/${NAME}.js` : command;
     try {
       accessSync(join(folder, command), constants.X_OK);
-      return realpathSync(join(folder, target)) === script;
+      return realpathSync(join(folder, link)) === target;
     } catch {
       return false;
     }
   });
 }
 
-export function invocationOf(installation: Installation): Invocation {
+function quoteForShell(path: string): string {
+  return /^[\p{L}\p{N}_./+@-]+$/u.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+}
+
+/** PowerShell treats a quoted path as a string, and the Command Prompt rejects its call operator. Both accept this. */
+function quoteForWindows(path: string): string {
+  return /^[\p{L}\p{N}_.:\\-]+$/u.test(path) ? path : `cmd /c call "${path}"`;
+}
+
+function downloadInvocation(installation: Installation): Invocation {
   const isWindows = installation.platform === 'win32';
-  const isGlobal = isOnPath(installation);
+  const command = isWindows ? `${NAME}.cmd` : NAME;
+  // The launcher is two folders above build/program/spotify-peer.js.
+  const launcher = (isWindows ? win32 : posix).join(installation.script, '../../..', command);
+  const isGlobal = isOnPath(installation, launcher);
+  const fullPath = isWindows ? quoteForWindows(launcher) : quoteForShell(launcher);
+  // Another computer has unpacked its download somewhere else, so its command is relative to that folder.
+  const elsewhere = isGlobal ? command : `.${isWindows ? '\\' : '/'}${command}`;
+  return {
+    program: isGlobal ? command : fullPath,
+    isClone: false,
+    startLine: (args = '') => `${elsewhere} start ${args}`.trim(),
+  };
+}
+
+function containerInvocation(container: string): Invocation {
+  return {
+    program: `docker exec -it ${container} ${NAME}`,
+    isClone: false,
+    // `up` takes no arguments for the program. The network that `run` joins is saved in the data volume.
+    startLine: (args) => (args ? `docker compose run --rm ${NAME} start ${args}` : 'docker compose up -d'),
+  };
+}
+
+function npmInvocation(installation: Installation): Invocation {
+  const isWindows = installation.platform === 'win32';
+  const isGlobal = isOnPath(installation, installation.script);
   const isClone = !isGlobal && !/[\\/]node_modules[\\/]/.test(installation.script);
   // Without the extension PowerShell picks npm's .ps1 wrappers, which its default execution policy blocks.
   const extension = isWindows ? '.cmd' : '';
@@ -52,4 +91,9 @@ export function invocationOf(installation: Installation): Invocation {
     return isWindows ? `cmd /c "${line}"` : line;
   };
   return { program, isClone, startLine };
+}
+
+export function invocationOf(installation: Installation): Invocation {
+  if (installation.container) return containerInvocation(installation.container);
+  return installation.isDownload ? downloadInvocation(installation) : npmInvocation(installation);
 }

@@ -4,10 +4,18 @@ import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { invocationOf } from './invocation.ts';
 
+/** `npm run package` sets `isDownload` in the package.json that it ships. */
+const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
+  readonly version: string;
+  readonly isDownload?: boolean;
+};
+
 export const { program, isClone, startLine } = invocationOf({
   platform: process.platform,
   script: realpathSync(fileURLToPath(new URL('./spotify-peer.js', import.meta.url))),
   pathFolders: (process.env.PATH ?? '').split(delimiter),
+  isDownload: manifest.isDownload === true,
+  container: process.env.SPOTIFY_PEER_CONTAINER,
 });
 
-export const version = (JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { version: string }).version;
+export const { version } = manifest;

@@ -54,3 +54,52 @@ t.test(
     );
   },
 );
+
+const download = (platform: NodeJS.Platform, script: string, pathFolders: string[] = []) =>
+  hints({ platform, script, pathFolders, isDownload: true });
+
+t.test('an unpacked download is run by the full path of its launcher, quoted if necessary', async (t) => {
+  t.same(download('linux', '/home/anna/peer-0.1.0/build/program/spotify-peer.js'), [
+    '/home/anna/peer-0.1.0/spotify-peer',
+    false,
+    './spotify-peer start --network attic',
+  ]);
+  t.equal(
+    download('darwin', "/Users/anna/Anna's $apps/build/program/spotify-peer.js")[0],
+    "'/Users/anna/Anna'\\''s $apps/spotify-peer'",
+  );
+  t.same(download('win32', 'C:\\Users\\Zoë\\peer\\build\\program\\spotify-peer.js'), [
+    'C:\\Users\\Zoë\\peer\\spotify-peer.cmd',
+    false,
+    '.\\spotify-peer.cmd start --network attic',
+  ]);
+  t.equal(
+    download('win32', 'C:\\Program Files\\peer\\build\\program\\spotify-peer.js')[0],
+    'cmd /c call "C:\\Program Files\\peer\\spotify-peer.cmd"',
+  );
+});
+
+t.test(
+  'a download whose launcher is on the PATH is run by name',
+  { skip: process.platform === 'win32' && 'needs symlinks' },
+  async (t) => {
+    const folder = realpathSync(
+      t.testdir({ bin: { 'spotify-peer': t.fixture('symlink', '../opt/spotify-peer') }, opt: { 'spotify-peer': '' } }),
+    );
+    chmodSync(join(folder, 'opt/spotify-peer'), 0o755);
+    const run = (root: string) =>
+      download('linux', join(folder, root, 'build/program/spotify-peer.js'), [join(folder, 'bin')]);
+    t.same(run('opt'), ['spotify-peer', false, 'spotify-peer start --network attic']);
+    t.match(run('other')[0], 'other/spotify-peer', 'not when the PATH leads to another copy');
+  },
+);
+
+t.test('in a container, hints are commands for the Docker host', async (t) => {
+  const installation = { platform: 'linux', script: `/${SCRIPT}`, pathFolders: [], container: 'music' } as const;
+  t.same(hints(installation), [
+    'docker exec -it music spotify-peer',
+    false,
+    'docker compose run --rm spotify-peer start --network attic',
+  ]);
+  t.equal(invocationOf(installation).startLine(), 'docker compose up -d');
+});

@@ -3,6 +3,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'rolldown';
+import { EXTERNAL } from './external.mjs';
 import { notices } from './notices.mjs';
 
 const FOLDER = 'build/program';
@@ -15,22 +16,6 @@ const THREADS = [
   'peer/services/music',
   'peer/services/users',
   'peer/recommendations/builder-process',
-];
-
-/** Packages that are loaded from node_modules at run time. */
-const EXTERNAL = [
-  // Native code. cbor-extract and sharp are optional.
-  'classic-level',
-  'cbor-extract',
-  'sharp',
-  // The audio decoders contain LGPL code (mpg123, codec-parser), which users must be able to replace, and compiled C
-  // libraries with licences of their own. They are only loaded to analyse songs and to play cue sheets.
-  '@wasm-audio-decoders/flac',
-  '@wasm-audio-decoders/ogg-vorbis',
-  'mpg123-decoder',
-  'opus-decoder',
-  // `debug` uses this if it happens to be installed, and only development tools install it.
-  'supports-color',
 ];
 
 await build({

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 /** Licences that ask for nothing but a notice. Any other package has to stay outside the bundle. */
 const PERMISSIVE = ['0BSD', 'Apache-2.0', 'BlueOak-1.0.0', 'BSD-2-Clause', 'BSD-3-Clause', 'CC0-1.0', 'ISC', 'MIT'];
 const MIT_OPENING = 'Permission is hereby granted';
-const SEPARATOR = `\n${'-'.repeat(80)}\n\n`;
+export const SEPARATOR = `\n${'-'.repeat(80)}\n\n`;
 
 /** @typedef {{ name: string, version: string, license: string, author?: string | { name: string } }} Manifest */
 
@@ -36,7 +36,7 @@ function readMatching(folder, pattern) {
  * @param {string} folder
  * @param {Manifest} manifest
  */
-function licenceText(folder, { license, author }) {
+export function licenceText(folder, { license, author }) {
   const files = readMatching(folder, /^(licen[cs]e|copying)([.-]|$)/i);
   if (files !== '' || license !== 'MIT') return files;
 
@@ -60,7 +60,7 @@ export function noticeFor(folder) {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const { name, version, license } = manifest;
   const failure = `Can't bundle ${name} ${version}`;
-  const advice = 'Add it to EXTERNAL in scripts/bundle.mjs, or use another package.';
+  const advice = 'Add it to scripts/external.mjs, or use another package.';
   if (!PERMISSIVE.includes(license))
     throw new Error(`${failure}: ${license} isn't a known permissive licence. ${advice}`);
   const text = licenceText(folder, manifest);

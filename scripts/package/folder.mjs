@@ -1,0 +1,65 @@
+// Assembles the folder that every kind of download contains: the program, Node, npm packages, launchers and licences.
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { addModules } from './modules.mjs';
+import { addCondaRuntime, addReleaseRuntime } from './runtime.mjs';
+import { FILES, manifest, Unavailable } from './tools.mjs';
+
+/** @import { Target } from './targets.mjs' */
+
+const COMMON_LICENCES = '/usr/share/common-licenses';
+/** libvips, mpg123 and GCC's libraries refer to these licences without including their text. */
+const REFERENCED_LICENCES = ['GPL-3', 'LGPL-2.1', 'LGPL-3', 'MPL-2.0'];
+
+/** @param {string} folder */
+function addProgram(folder) {
+  for (const path of ['build/program', 'build/web']) cpSync(path, join(folder, path), { recursive: true });
+  const { name, version, license, engines } = manifest;
+  const shipped = { name, version, license, engines, type: 'module', private: true, isDownload: true };
+  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(shipped, undefined, 2)}\n`);
+}
+
+/** @param {string} folder */
+function addLicences(folder) {
+  cpSync('LICENSE', join(folder, 'LICENSE'));
+  cpSync('build/program/LICENSES.txt', join(folder, 'licenses/program.txt'));
+  cpSync('build/web/LICENSES.txt', join(folder, 'licenses/web-app.txt'));
+  for (const name of REFERENCED_LICENCES) {
+    const source = join(COMMON_LICENCES, name);
+    if (!existsSync(source)) throw new Unavailable(`${source} is missing. Build the downloads on Debian or Ubuntu.`);
+    cpSync(source, join(folder, `licenses/${name}.txt`));
+  }
+}
+
+/**
+ * @param {Target} target
+ * @param {string} folder
+ */
+function addLaunchers({ os }, folder) {
+  const source = join(FILES, os === 'win32' ? 'windows' : 'unix');
+  for (const name of readdirSync(source)) {
+    const text = readFileSync(join(source, name), 'utf8').replace(/\r?\n/g, os === 'win32' ? '\r\n' : '\n');
+    // Finder runs a script on a double click only if its name ends in .command.
+    const shipped = name
+      .replace(/^open\./, 'Open spotify-peer.')
+      .replace(/\.sh$/, os === 'darwin' ? '.command' : '.sh');
+    writeFileSync(join(folder, shipped), text, { mode: 0o755 });
+  }
+}
+
+/**
+ * @param {Target} target
+ * @param {{ scratch: string, runtime: string | undefined }} options
+ * @returns {string} the folder, which is inside `scratch`
+ */
+export function assemble(target, { scratch, runtime }) {
+  const folder = join(scratch, `${manifest.name}-${manifest.version}-${target.name}`);
+  mkdirSync(folder);
+  if (runtime === undefined) addCondaRuntime(target, { folder, scratch });
+  else addReleaseRuntime(target, { folder, release: runtime });
+  addProgram(folder);
+  addLicences(folder);
+  addModules(target, { folder, scratch });
+  addLaunchers(target, folder);
+  return folder;
+}

@@ -1,0 +1,25 @@
+// The systems that downloads are built for.
+
+/**
+ * @typedef {object} Target
+ * @property {string} name as it appears in file names
+ * @property {'linux' | 'win32' | 'darwin'} os
+ * @property {'x64' | 'arm64'} cpu
+ * @property {string} condaPlatform
+ * @property {string} [debianArch] set if the target also gets a .deb
+ */
+
+/** @type {readonly Target[]} */
+export const TARGETS = [
+  { name: 'linux-x64', os: 'linux', cpu: 'x64', condaPlatform: 'linux-64', debianArch: 'amd64' },
+  { name: 'linux-arm64', os: 'linux', cpu: 'arm64', condaPlatform: 'linux-aarch64', debianArch: 'arm64' },
+  { name: 'windows-x64', os: 'win32', cpu: 'x64', condaPlatform: 'win-64' },
+  { name: 'macos-arm64', os: 'darwin', cpu: 'arm64', condaPlatform: 'osx-arm64' },
+  { name: 'macos-x64', os: 'darwin', cpu: 'x64', condaPlatform: 'osx-64' },
+];
+
+/** Wine 8, which runs the Windows check, can't start Node 24. */
+export const NODE_VERSION = '22.22.2';
+/** The oldest systems that Node 22 and sharp run on. */
+export const GLIBC_MIN = '2.28';
+export const MACOS_MIN = '11.0';

@@ -1,0 +1,52 @@
+// Builds and unpacks downloads for the checks. This needs the network, so it happens before a check enters the lab.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const ROOT = join(import.meta.dirname, '../../..');
+/** scripts/package.mjs exits with this when a tool or a download is missing. */
+const EXIT_UNAVAILABLE = 3;
+
+/** A tool or a download that a check needs is missing, so the check is skipped. */
+export class Skip extends Error {}
+
+const locate = (program: string): string =>
+  spawnSync('sh', ['-c', 'command -v "$0"', program], { encoding: 'utf8' }).stdout.trim();
+
+/** @param tools maps each program to its Debian package */
+export function requireTools(tools: Readonly<Record<string, string>>): void {
+  const missing = Object.entries(tools).filter(([program]) => locate(program) === '');
+  if (missing.length > 0) throw new Skip(`needs the Debian packages ${missing.map(([, name]) => name).join(', ')}`);
+}
+
+export function fileEndingIn(folder: string, ending: string): string {
+  const name = readdirSync(folder).find((each) => each.endsWith(ending));
+  if (name === undefined) throw new Error(`${folder} has no ${ending} file`);
+  return join(folder, name);
+}
+
+/** Builds a target's downloads in `scratch/dist` and unpacks its archive as `scratch/my apps/spotify-peer-…`. */
+export function buildDownload(scratch: string, target: string, options: readonly string[] = []): void {
+  const dist = join(scratch, 'dist');
+  const args = ['scripts/package.mjs', target, '--fast', '--out', dist, ...options];
+  const { status, stderr } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
+  if (status === EXIT_UNAVAILABLE) throw new Skip(stderr.trim().replaceAll(/\s+/g, ' '));
+  if (status !== 0) throw new Error(stderr);
+
+  // The space catches launchers and hints that forget to quote.
+  const cwd = join(scratch, 'my apps');
+  mkdirSync(cwd);
+  if (target.startsWith('windows')) execFileSync('unzip', ['-q', fileEndingIn(dist, '.zip')], { cwd });
+  else execFileSync('tar', ['-xf', fileEndingIn(dist, '.tar.gz')], { cwd });
+}
+
+export const unpackedFolder = (scratch: string, target: string): string =>
+  fileEndingIn(join(scratch, 'my apps'), target);
+
+/** Returns a folder to use as the PATH, which holds these programs and therefore no Node. */
+export function pathWith(scratch: string, programs: readonly string[]): string {
+  const folder = join(scratch, 'path');
+  mkdirSync(folder);
+  for (const program of programs) symlinkSync(locate(program), join(folder, program));
+  return folder;
+}

@@ -3,32 +3,34 @@
 set -e
 trap 'cat /tmp/service.log; sleep 2' EXIT
 unit=spotify-peer@anna
+export HOME=/home/anna
 
-as_anna() { HOME=/home/anna setpriv --reuid=1000 --regid=1000 --clear-groups "$@"; }
-property() { systemctl show --value --property "$1" "${2:-$unit}"; }
-# Waits until the service has scanned its music for the given number of times.
-started() {
+# An emulated machine can stall for longer than a command waits for the peer.
+retry() {
   tries=0
-  until [ "$(grep -c '1 song shared' /tmp/service.log)" -ge "$1" ]; do
+  until "$@"; do
     [ $((tries += 1)) -le 100 ]
     sleep 3
   done
 }
+as_anna() { retry setpriv --reuid=1000 --regid=1000 --clear-groups "$@"; }
+property() { systemctl show --value --property "$1" "${2:-$unit}"; }
+has_started() { [ "$(grep -c '1 song shared' /tmp/service.log)" -ge "$1" ]; }
 
-started 1
+retry has_started 1
 grep -q '^Uid:.1000' "/proc/$(property MainPID)/status"
 echo 'CONFIRMED starts at boot as an ordinary user'
 as_anna spotify-peer playlist create Road trip
 as_anna spotify-peer playlist add Road trip Voyage
 
 systemctl kill --signal=KILL $unit
-started 2
+retry has_started 2
 [ "$(property NRestarts)" = 1 ]
 echo 'CONFIRMED returns after SIGKILL'
 
 before=$(property MainPID)
 dpkg --install /newer.deb
-started 3
+retry has_started 3
 [ "$(property MainPID)" != "$before" ]
 grep -q '99\.0\.0' /tmp/service.log
 echo 'CONFIRMED runs the new version after an upgrade'

@@ -9,7 +9,7 @@ import { buildDownload, requireTools, Skip } from './downloads.ts';
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   linux: (scratch) => buildDownload(scratch, 'linux-x64'),
-  analysis: (scratch) => buildDownload(scratch, 'linux-x64'),
+  background: (scratch) => buildDownload(scratch, 'linux-x64'),
   windows(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip' });
     buildDownload(scratch, 'windows-x64');

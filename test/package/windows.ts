@@ -9,9 +9,15 @@ import { commandLine, createLab, joinAndPlay, PATIENCE_MS, TEST_MS } from './joi
 const scratch = process.argv[2] as string;
 const prefix = join(scratch, 'wine');
 // Windows programs get their PATH from Wine's registry, where there is no Node.
-const env = [`WINEPREFIX=${prefix}`, 'WINEDEBUG=-all', 'WINEDLLOVERRIDES=mscoree,mshtml=', `TMPDIR=${scratch}`];
+const env = [
+  `WINEPREFIX=${prefix}`,
+  'WINEDEBUG=-all',
+  'WINEDLLOVERRIDES=mscoree,mshtml,winebrowser.exe=',
+  `TMPDIR=${scratch}`,
+];
 const path = (unix: string): string => `Z:${unix.replaceAll('/', '\\')}`;
-const launcher = path(join(unpackedFolder(scratch, 'windows-x64'), 'spotify-peer.cmd'));
+const folder = unpackedFolder(scratch, 'windows-x64');
+const launcher = path(join(folder, 'spotify-peer.cmd'));
 const download = { command: ['wine', 'cmd', '/c', 'call', launcher], env, path };
 
 t.setTimeout(TEST_MS);
@@ -27,4 +33,10 @@ t.test('the Windows zip joins a Linux peer and plays', { skip, timeout: TEST_MS 
   const help = await commandLine(host, download).run('start', '--help');
   t.match(help, `cmd /c call "${launcher}" start`, 'hints show the command that this check uses');
   await joinAndPlay(t, lab, download);
+
+  const opened = await commandLine(host, {
+    command: ['wine', 'cmd', '/c', 'call', path(join(folder, 'Open spotify-peer.cmd'))],
+    env: [...env, `SPOTIFY_PEER_DATA=${path(join(host.directory, 'launched'))}`],
+  }).run();
+  t.match(opened, 'this link: http', 'the launcher starts a peer in the background');
 });

@@ -20,7 +20,7 @@ export function archive({ os }, folder, { out, isFast }) {
   if (os === 'win32') {
     run('zip', ['-qrX', level, file, name], options);
   } else {
-    const neutral = ['--owner=0', '--group=0', '--numeric-owner', '--mode=u+rw,go=u-w', '--sort=name'];
+    const neutral = ['--owner=0', '--group=0', '--numeric-owner', '--mode=u+rw,go=u-w,a-s', '--sort=name'];
     run('tar', ['--create', '--file', file, `--use-compress-program=gzip -n ${level}`, ...neutral, name], options);
   }
   return file;

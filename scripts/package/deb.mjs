@@ -54,7 +54,7 @@ export async function buildDeb(arch, folder, { scratch, out, isFast }) {
     place('usr/share/doc/spotify-peer/copyright'),
     `${readFileSync('LICENSE', 'utf8')}\nThe licences of the included software are in /opt/spotify-peer/licenses.\n`,
   );
-  run('chmod', ['-R', 'u+rw,go=u-w', root]);
+  run('chmod', ['-R', 'u+rw,go=u-w,a-s', root]);
 
   const installedKiB = Number.parseInt(run('du', ['-sk', '--apparent-size', root]), 10);
   writeFileSync(place('DEBIAN/control'), control(arch, installedKiB));

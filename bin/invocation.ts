@@ -19,6 +19,8 @@ export interface Installation {
 export interface Invocation {
   /** The command that runs this program, such as `spotify-peer` or `npx spotify-peer`. */
   readonly program: string;
+  /** Only if `program` is a full path: the command that works inside the program's folder. */
+  readonly inFolder?: string | undefined;
   /** Whether this is a clone of the repository rather than an installed package. */
   readonly isClone: boolean;
   /** The command that starts a peer on another computer that is set up like this one. */
@@ -62,6 +64,7 @@ function downloadInvocation(installation: Installation): Invocation {
   const elsewhere = isGlobal ? command : `.${isWindows ? '\\' : '/'}${command}`;
   return {
     program: isGlobal ? command : fullPath,
+    inFolder: isGlobal ? undefined : elsewhere,
     isClone: false,
     startLine: (args = '') => `${elsewhere} start ${args}`.trim(),
   };

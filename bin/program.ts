@@ -10,7 +10,7 @@ const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.me
   readonly isDownload?: boolean;
 };
 
-export const { program, isClone, startLine } = invocationOf({
+export const { program, inFolder, isClone, startLine } = invocationOf({
   platform: process.platform,
   script: realpathSync(fileURLToPath(new URL('./spotify-peer.js', import.meta.url))),
   pathFolders: (process.env.PATH ?? '').split(delimiter),

@@ -1,11 +1,12 @@
 // Runs a peer until it is told to stop.
 import { hostName } from '../../discovery/instance.ts';
+import { setCommand } from '../../lib/command.ts';
 import type { Log } from '../../lib/log.ts';
 import { findMpv } from '../../lib/programs.ts';
 import { Peer } from '../../peer/peer.ts';
 import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
-import { version } from '../program.ts';
+import { inFolder, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { followSpeakerSettings } from '../speaker/speaker-switch.ts';
 import { onAppPassword } from '../start/app-login.ts';
@@ -18,6 +19,8 @@ import { onStopSignal } from '../stop-signals.ts';
 const STOP_MS = 6_000;
 
 export async function start(folders: readonly string[], options: StartOptions): Promise<void> {
+  // Anyone on the network can read these hints, and a full path often contains the user's name.
+  if (inFolder !== undefined) setCommand(inFolder);
   const parsed = await parseStart(folders, options);
   // An explicit --speaker without mpv fails before anything is started or remembered.
   if (options.speaker) await findMpv();

@@ -12,7 +12,7 @@ import { otherVersionText, transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
-import { isClone, program, startLine, version } from '../program.ts';
+import { inFolder, isClone, program, startLine, version } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
 import { type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
 import { musicOfOthers } from './music-of-others.ts';
@@ -225,7 +225,7 @@ export async function peopleConsole(): Promise<Console> {
       // The link is a key to this computer, so it stays out of log files.
       label('set up', process.stdout.isTTY ? `to choose folders and change settings, open ${peer.loginLink()}` : `for a link to this computer's settings, run: ${program} login`);
       const where = peer.core.open ? (peer.networkName === 'home' ? '' : `--network ${peer.networkName}`) : '--network-key -';
-      label('next', `to add a computer, run this ${isClone ? 'in its clone of the repository' : 'on it'}: ${startLine(where)}`);
+      label('next', `to add a computer, run this ${isClone ? 'in its clone of the repository' : inFolder ? 'in its spotify-peer folder' : 'on it'}: ${startLine(where)}`);
       if (terminal && isOnLan) print(`\n${terminal[1].renderUnicodeCompact(url)}\n`);
       for (const line of before) print(line);
       isReady(peer);

@@ -1,4 +1,4 @@
-// The Linux x64 tarball and .deb. This is the check that CI runs.
+// The Linux x64 tarball and .deb.
 import { skip } from '../lab/world.ts'; // First, because it runs this file again in its own namespaces.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, symlinkSync } from 'node:fs';

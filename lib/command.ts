@@ -1,7 +1,9 @@
 // How to run the program on this computer, for hints in API errors and in the web app.
 
 /** This form works in a clone and in an npm installation. */
-let current = 'npx spotify-peer';
+export const DEFAULT_COMMAND = 'npx spotify-peer';
+
+let current = DEFAULT_COMMAND;
 
 export const command = (): string => current;
 

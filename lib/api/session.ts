@@ -21,7 +21,10 @@ const SessionSchema = object(
   },
   {
     machine: { ...flag, description: "Whether this request has the computer's own token or login" },
-    command: { ...text, description: 'How to run spotify-peer in a terminal on this computer' },
+    command: {
+      ...text,
+      description: 'How to run spotify-peer in a terminal on this computer; absent if it is `npx spotify-peer`',
+    },
     refused: { ...RefusedSchema, description: 'Why the open network is not open to this client; absent if it is' },
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
   },

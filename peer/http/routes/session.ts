@@ -2,7 +2,7 @@
 import type { sessionRoutes } from '../../../lib/api/session.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import type { Handlers } from '../route.ts';
-import { command } from '../../../lib/command.ts';
+import { command, DEFAULT_COMMAND } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { EXPIRED_LINK } from '../../../lib/http-address.ts';
 
@@ -45,7 +45,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
       open: core.open,
       owner,
       user,
-      command: command(),
+      ...(command() !== DEFAULT_COMMAND && { command: command() }),
       ...(access.isMachine(request) && { machine: true }),
       ...(refused && { refused }),
       ...(indexingPercent !== null && { indexingPercent }),

@@ -44,12 +44,16 @@ t.test('a real process follows the speaker setting, and ends with stop', async (
   const child = spawn(
     process.execPath,
     [PROGRAM, 'start', music, '--data', data, '--network', networkOf(t), ...where],
-    { stdio: 'ignore' },
+    { stdio: 'ignore', env: { ...process.env, SPOTIFY_PEER_CONTAINER: 'nas' } },
   );
   t.teardown(() => void child.kill('SIGKILL'));
   const exited = once(child, 'exit');
   await until('it runs', 2 * SOON_MS, () => Client.local(data).catch(() => undefined), Boolean);
   const client = await Client.local(data);
+
+  const command = 'docker exec -it nas spotify-peer';
+  t.equal((await client.api('GET /api/session')).command, command, 'the web app learns how the program is run');
+  t.match(await (await fetch(`${client.url}/api/folders`)).text(), `${command} login`, 'and errors say it too');
 
   const skip = (await findProgram('mpv')) === undefined && 'mpv is not installed';
   await t.test('the speaker comes and goes', { skip }, async (t) => {

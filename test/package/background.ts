@@ -35,7 +35,12 @@ t.test('the tarball starts its own processes with no Node on the PATH', { skip, 
   const demo = await commandLine(lab.host(2), download).start(['demo'], 'Press Ctrl-C');
   t.match(demo, `found all ${DEMO_SONGS.length} songs`, 'the demo starts its three peers');
 
-  const analysed = async () => (JSON.parse(await cli.run('status', '--json')) as StatusJson).sounds?.described;
+  // With five peers on two cores, one of them can be too slow to answer.
+  const analysed = () =>
+    cli
+      .run('status', '--json')
+      .then((text) => (JSON.parse(text) as StatusJson).sounds?.described)
+      .catch(() => undefined);
   await until('both songs are analysed', PATIENCE_MS, analysed, (count) => count === 2);
   t.pass('songs are analysed with the included decoders');
 });

@@ -20,7 +20,8 @@ has_started() { [ "$(grep -c '1 song shared' /tmp/service.log)" -ge "$1" ]; }
 retry has_started 1
 grep -q '^Uid:.1000' "/proc/$(property MainPID)/status"
 echo 'CONFIRMED starts at boot as an ordinary user'
-as_anna spotify-peer playlist create Road trip
+# An attempt that timed out may still have created the playlist.
+as_anna sh -c 'spotify-peer playlist list | grep -q "Road trip" || spotify-peer playlist create Road trip'
 as_anna spotify-peer playlist add Road trip Voyage
 
 systemctl kill --signal=KILL $unit

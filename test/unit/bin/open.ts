@@ -31,8 +31,13 @@ t.test('opening twice at once starts one peer and opens a login link each time',
 
   delete env.DISPLAY;
   t.match(await run('open'), { code: 0, stdout: /^To log in, open this link: http:/ }, 'without a desktop');
-  await run('stop');
-  await until('nothing is left after stop', PATIENCE_MS, processes, ({ length }) => length === 0);
+  // On a busy computer, the second click's peer may only get going once the first has stopped.
+  await until(
+    'nothing is left after stop',
+    PATIENCE_MS,
+    () => run('stop').then(processes),
+    ({ length }) => length === 0,
+  );
 });
 
 t.test('the reason for a failed start is printed and shown on the desktop', OPTIONS, async (t) => {

@@ -40,6 +40,12 @@ t.test('the service takes over from a terminal, can be replaced, and leaves the 
   t.match(JSON.parse(read(join(data, 'settings.json'))), settings);
 
   await run('stop');
+  await until(
+    'the service manager has noticed',
+    PATIENCE_MS,
+    () => existsSync(join(home, 'active')),
+    (isActive) => !isActive,
+  );
   t.equal((await run('open')).code, 0);
   t.equal(peerPid(), Number(read('pid')), 'open starts the service rather than a peer of its own');
   t.match(JSON.parse((await run('service', 'status', '--json')).stdout), {

@@ -24,6 +24,7 @@ ENV SPOTIFY_PEER_DATA=/data SPOTIFY_PEER_CONTAINER=spotify-peer
 VOLUME /data
 USER node
 
-HEALTHCHECK --interval=1m --timeout=30s --start-period=2m CMD spotify-peer status >/dev/null || exit 1
+# Unlike `status`, `folders` never falls back to another computer on the network.
+HEALTHCHECK --interval=1m --timeout=30s --start-period=2m CMD spotify-peer folders >/dev/null || exit 1
 ENTRYPOINT ["spotify-peer"]
 CMD ["start", "/music"]

@@ -17,7 +17,7 @@ Architecture: ${arch}
 Maintainer: ${manifest.author}
 Installed-Size: ${installedKiB}
 Depends: libc6 (>= ${GLIBC_MIN}), libstdc++6
-Recommends: ffmpeg, xdg-utils
+Recommends: ffmpeg, libnotify-bin, xdg-utils
 Suggests: mpv
 Section: sound
 Priority: optional

@@ -42,6 +42,7 @@ function addLaunchers({ os }, folder) {
     // Finder runs a script on a double click only if its name ends in .command.
     const shipped = name
       .replace(/^open\./, 'Open spotify-peer.')
+      .replace(/^autostart\./, 'Start with the computer.')
       .replace(/\.sh$/, os === 'darwin' ? '.command' : '.sh');
     writeFileSync(join(folder, shipped), text, { mode: 0o755 });
   }

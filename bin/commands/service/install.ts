@@ -44,12 +44,14 @@ export async function install(given: readonly string[], options: InstallOptions)
   await service.checkAccess();
 
   const wasRunning = await stopEarlier(earlier);
-  if (await stopPeer(data)) print('Stopped the running spotify-peer so that the service can take over.');
+  const hasStopped = await stopPeer(data);
+  if (hasStopped) print('Stopped the running spotify-peer so that the service can take over.');
   try {
     const warnings = await firstStart(job, { account, folders, args: rememberedArguments(options), networkKey });
     for (const warning of warnings) print(`! ${warning}`);
   } catch (error) {
     if (earlier && wasRunning) await startService(earlier).catch(() => undefined);
+    else if (hasStopped) print(`The service wasn't installed. To start spotify-peer again, run: ${program} open`);
     throw error;
   }
   const installation = await service.install(job);

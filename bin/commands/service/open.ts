@@ -9,15 +9,17 @@ import { clearFailure, readFailure } from '../../service/failure.ts';
 import { ownCommand } from '../../service/job.ts';
 import { logFile, makeLogFolder } from '../../service/log-file.ts';
 import { runningPeer, startService, waitForPeer } from '../../service/wait-for-peer.ts';
+import { loginLink, printLanLink } from '../login.ts';
 
 export async function open(options: DataOptions): Promise<void> {
   try {
     const client = await findOrStart(options);
-    const { url } = await client.api('POST /api/login-link');
-    const link = new URL(url, client.url).href;
+    const link = await loginLink(client);
+    const isOpening = await openBrowser(link);
     // A browser can still fail after it was launched, so the link is printed either way.
-    const advice = (await openBrowser(link)) ? "Opening your browser. If it doesn't appear, use" : 'To log in, open';
+    const advice = isOpening ? "Opening your browser. If it doesn't appear, use" : 'To log in, open';
     process.stdout.write(`${advice} this link: ${link}\n`);
+    if (!isOpening) await printLanLink(client);
   } catch (error) {
     // A launcher has no terminal that could show the error.
     if (!process.stderr.isTTY) await notify(messageOf(error));

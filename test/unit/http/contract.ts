@@ -175,9 +175,11 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
 
   // Playback, with a connected device.
   const events = new AbortController();
-  await fetch(peer.httpUrl + prepare('GET /api/events', { query: { device, profile } }).path, {
+  const stream = await fetch(peer.httpUrl + prepare('GET /api/events', { query: { device, profile } }).path, {
     signal: events.signal,
   });
+  // Node closes a response that nobody reads as soon as it is garbage collected.
+  stream.text().catch(() => undefined);
   const queue = { params: { person: profile, id: device } };
   await api('POST /api/queues/:person/:id', { ...queue, body: { songs, playing: true, devices: [device] } });
   await api('GET /api/queues/:person/:id', queue);

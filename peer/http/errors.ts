@@ -29,7 +29,7 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
 /** Messages that replace those of disk errors, which name paths of the machine. */
 const DISK: Partial<Record<ErrorCode, string>> = {
   DATA_FOLDER_UNUSABLE: 'this computer can no longer write to its database; restart spotify-peer on it',
-  DISK_FULL: "this computer's disk is full; free up space, then restart spotify-peer on it",
+  DISK_FULL: "this computer's disk is full; free up space on it and try again",
 };
 
 /** Requests that fastify itself refuses, by status: a bad URL, or a body that is too large, not JSON or of another type. */

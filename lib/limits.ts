@@ -116,7 +116,7 @@ export const ORIGINS_MAX = 16_384;
 export const NETWORKS_MAX = 64;
 /** Operations that wait for one before them; beyond it the beats' heads bring them anyway. */
 export const GAP_OPERATIONS_MAX = 4_096;
-/** Of one delta, which lies aside on the disk while it comes in: 4 KiB for each of FILES_MAX files. */
+/** The size of one delta, which is spooled to disk while it arrives: 4 KiB for each of FILES_MAX files. */
 export const DELTA_BYTES_MAX = 4_096 * MiB;
 
 // --- coordination

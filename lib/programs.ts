@@ -39,7 +39,7 @@ export async function findProgram(name: string, system: System = thisSystem, { a
 
 export const WEBSITES = { ffmpeg: 'https://ffmpeg.org/download.html', mpv: 'https://mpv.io/installation/' } as const;
 
-/** What os-release (5) calls a distribution or its parent, and its command to install a package. */
+/** Distribution IDs from os-release (5), each with its command to install a package. */
 const INSTALL: readonly (readonly [ids: readonly string[], command: string])[] = [
   [['debian', 'ubuntu'], 'sudo apt install'],
   [['fedora', 'rhel', 'centos'], 'sudo dnf install'],

@@ -37,7 +37,7 @@ function counting(options: Omit<CoordinatingNetworkOptions, 'told'>): { readonly
 
 type Loss = 'process' | 'cable';
 
-/** What a model of the protocol took (docs/internals/ROLES.md), p50/p99 in ms; of 10% loss it says nothing. */
+/** Failover times of the protocol's model (docs/internals/ROLES.md), p50/p99 in ms. It has none for 10% loss. */
 const GOALS: { readonly [How in Loss]: (peers: number, loss: number) => string } = {
   process: (peers, loss) => (peers > 20 ? '165/840' : loss === 0 ? '25/115' : '175/940'),
   cable: (_peers, loss) => (loss === 0 ? '1,700/1,900' : '1,800/2,500'),

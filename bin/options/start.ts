@@ -106,7 +106,7 @@ async function fromStdin(): Promise<string | Uint8Array> {
   return line;
 }
 
-/** Of the disk that the data folder is on, or will be. */
+/** The free space on a folder's disk. The folder need not exist yet. */
 async function freeBytes(folder: string): Promise<number> {
   for (let at = folder; ; at = resolve(at, '..')) {
     try {

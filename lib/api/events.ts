@@ -30,7 +30,7 @@ export type UserDataKind = (typeof USER_DATA_KINDS)[number];
 /** A change of user data. Without `profile` or `playlist`, it may concern any of them. */
 export interface UserDataChange {
   readonly kind: UserDataKind;
-  /** Whose plays, likes, ratings or hidden songs have changed: the name in lower case. */
+  /** The lower-case name of the person whose plays, likes, ratings or hidden songs have changed. */
   readonly profile?: string;
   readonly playlist?: string;
 }

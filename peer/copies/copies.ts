@@ -248,7 +248,7 @@ export class Copies {
     const worth = this.keeping.judge(payload);
     if (worth === 'wanted') return favourites().has(song) ? 'wanted' : 'ordinary';
     if (worth !== 'free' || fullCopy() === 'off') return worth;
-    // A full copy on a disk that is too small would otherwise replace its songs with each other for ever.
+    // A full copy on a disk that is too small would otherwise keep evicting one song to fetch another.
     const entry = catalog.current?.entry(song);
     const isKept = entry?.exists && entry.holders.copiers.includes(self) && (fullCopy() === 'all' || !entry.is('own'));
     return isKept ? 'ordinary' : 'free';

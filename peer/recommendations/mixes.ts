@@ -24,7 +24,7 @@ export interface Mix {
   readonly like: readonly SongId[];
 }
 
-/** What is known of the person's listening. */
+/** The known facts about the person's listening. */
 export interface Taste {
   readonly times: TimesOfSongs;
   /** When the person liked each song, the latest first. */

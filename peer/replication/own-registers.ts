@@ -42,7 +42,7 @@ function positionOf(key: string): string {
   return `${song}/${track}`;
 }
 
-/** Of two copies of a file, the one with the better cue sheet supplies the tracks. */
+/** If there are two copies of a file, the one with the better cue sheet supplies the tracks. */
 export function fullerTracks(a: readonly FileDescription[], b: readonly FileDescription[]): readonly FileDescription[] {
   if (!a[0] || !b[0]) return a[0] ? a : b;
   return (compareFullness(a[0], b[0]) || b.length - a.length) <= 0 ? a : b;

@@ -17,7 +17,7 @@ import { type OpenDelta, operationFrames, operationsOf, unframe } from './delta-
 
 const check = checker('BAD_MESSAGE');
 
-/** What answering needs of the replica. */
+/** The parts of the replica that are needed to answer requests. */
 interface Sender {
   delta(origin: PeerId, base: Vector, until: (vector: Vector) => Vector): Promise<OpenDelta>;
 }

@@ -26,7 +26,7 @@ export interface TransferProgress {
   readonly total: number;
 }
 
-/** What transfers need of the replica. */
+/** The parts of the replica that transfers need. */
 interface Receiver {
   readonly network: NetworkId | null;
   readonly networks: ReadonlySet<NetworkId>;

@@ -3,7 +3,7 @@
 interface Renamed<Id> {
   readonly id: Id;
   readonly formerIds: readonly Id[];
-  /** Of several things that had the same id, the one with the lowest value keeps it. */
+  /** If several things had the same id, the one with the lowest value keeps it. */
   readonly seniority: number;
 }
 

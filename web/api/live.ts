@@ -16,9 +16,9 @@ const USER_TOPICS = [...USER_DATA_KINDS, ...Object.values(OWN)];
 /** Something that a page can follow. `userData` changes along with every kind of user data. */
 export type Topic = ApiEventKind | (typeof USER_TOPICS)[number];
 
-/** What a list of playlists depends on, apart from the songs in them. */
+/** The topics that a list of playlists depends on, apart from the songs in them. */
 export const PLAYLIST_TOPICS: readonly Topic[] = ['playlists', 'profiles'];
-/** What the charts depend on. They leave out private listening, and name the listeners. */
+/** The topics that the charts depend on. Charts leave out private listening, and name the listeners. */
 export const CHART_TOPICS: readonly Topic[] = ['catalog', 'plays', 'privacy', 'profiles'];
 
 /** A number for each topic, which grows with each change. */

@@ -35,7 +35,7 @@ export async function list(options: ProfileOptions): Promise<void> {
   );
 }
 
-/** Of several playlists with the name, the profile's own comes first, and then the one that was deleted last. */
+/** Restores a playlist. If several have the name, it prefers the profile's own, then the one deleted last. */
 export async function restore(words: readonly string[], options: ProfileOptions): Promise<void> {
   const [asked, profile] = [words.join(' '), comparable(profileOf(options))];
   const client = await Client.any(dataFolder(options));

@@ -2,6 +2,7 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { Album, Genre, LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { Shuffle } from '../../storage/library/album-orders.ts';
+import { isAudiobook, isAudiobookAlbum, isAudiobookGenreId } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { AlbumOrder } from '../../storage/library/listings.ts';
 import { albumsAndOthers, NO_ARTIST } from '../../storage/library/other-songs.ts';
@@ -56,8 +57,13 @@ export const selectAlbums = (library: Library, order: AlbumOrder, filter: AlbumF
     filterAlbums(library, filter.otherSongs ? albumsAndOthers(library, order) : library.albums(order), filter),
   );
 
+/** Leaves out audiobooks, unless the filter asks for their genre or their author. */
 export const shuffleOf = (library: Library, filter: AlbumFilter): Shuffle =>
-  shuffles(library, keyOf(filter), () => new Shuffle(selectAlbums(library, 'name', filter)));
+  shuffles(library, keyOf(filter), () => {
+    const albums = selectAlbums(library, 'name', filter);
+    const withAudiobooks = filter.artist !== undefined || isAudiobookGenreId(filter.genre);
+    return new Shuffle(withAudiobooks ? albums : albums.filter((album) => !isAudiobookAlbum(album)));
+  });
 
 export const albumCountsByGenre = perVersion((library: Library): ReadonlyMap<Genre, number> => {
   const counts = new Map<Genre, number>();
@@ -88,10 +94,14 @@ export const songsOfGenre = (library: Library, genre: string): readonly LibraryS
       .map(({ song }) => song),
   );
 
-/** Yields each matching song once, in random order. Each step takes constant time. */
+/** Yields each matching song once, in random order. Each step takes constant time.
+ *  Leaves out audiobooks, unless the filter asks for their genre. */
 export function* drawSongs(library: Library, filter: SongFilter): Generator<SongId> {
   const key = JSON.stringify([filter.genre, filter.years.from, filter.years.to]);
-  const songs = songLists(library, key, () => filterSongs(library, filter));
+  const songs = songLists(library, key, () => {
+    const all = filterSongs(library, filter);
+    return isAudiobookGenreId(filter.genre) ? all : all.filter((song) => !isAudiobook(song));
+  });
   // A Fisher-Yates shuffle that records its swaps here, because the list is shared.
   const moved = new Map<number, number>();
   for (let left = songs.length; left > 0; left--) {

@@ -144,7 +144,7 @@ function like(
 }
 
 /** Artists that the person plays this week. */
-function moreLikeArtists(person: Person): (() => Mix)[] {
+function moreLikeArtists(person: Person): (() => Mix | undefined)[] {
   const {
     times,
     now,
@@ -164,7 +164,9 @@ function moreLikeArtists(person: Person): (() => Mix)[] {
   );
 }
 
-const likeArtist = ({ name, songs }: TrackArtist, times: number, person: Person): Mix => {
+const likeArtist = ({ name, songs }: TrackArtist, times: number, person: Person): Mix | undefined => {
+  // The author of an audiobook gets no mix.
+  if (![...songs].some(person.sources.isHere)) return undefined;
   const own = recordingsOf(songs, person);
   return { kind: 'artist', about: name, times, ...like(own, person, { own: OWN }) };
 };
@@ -213,7 +215,7 @@ function neverPlayed(person: Person): Mix | undefined {
 }
 
 /** Artists by lot. */
-function likeSomeArtists(person: Person): (() => Mix)[] {
+function likeSomeArtists(person: Person): (() => Mix | undefined)[] {
   const artists = person.sources.library.artists.filter(
     ({ name, songs }) => name !== VARIOUS_ARTISTS && songs.size > 0,
   );

@@ -17,7 +17,7 @@ export interface Sources {
   readonly library: Collection;
   readonly sounds: Sounds;
   readonly together: Together;
-  /** Whether a machine that is on seems to have a song. */
+  /** Whether a song can be suggested: an online computer seems to have it, and it is not an unwanted audiobook. */
   readonly isHere: (song: Track) => boolean;
   /** The songs that fill up a short ranking. Default: all of the library. */
   readonly fillers?: () => Iterable<Track>;

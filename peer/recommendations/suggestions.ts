@@ -9,6 +9,7 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Database } from '../../storage/database.ts';
 import type { FileStore } from '../../storage/file-store.ts';
+import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { albumOrOthers } from '../../storage/library/other-songs.ts';
@@ -60,6 +61,8 @@ export interface RadioQuery extends SuggestionQuery {
   readonly skipped: readonly SongId[];
   /** 0 stays close to the beginning, 1 goes far away. */
   readonly far: number;
+  /** Leaves out audiobooks even if the radio starts from one. */
+  readonly musicOnly?: boolean;
 }
 
 export interface SuggestionsOptions {
@@ -198,14 +201,17 @@ export class Suggestions {
     return this.#savedSounds.load().catch(this.#options.onError);
   }
 
-  async #sources(): Promise<Sources & { readonly library: Library }> {
+  async #sources({ withAudiobooks } = { withAudiobooks: false }): Promise<Sources & { readonly library: Library }> {
     const { catalog, lives } = this.#options;
     await catalog.library();
     const [together] = await Promise.all([this.#together.current(), this.#loadSounds()]);
     const library = await catalog.library();
-    // The file behind a cue sheet has a sound of its own, but only its tracks are songs.
-    const isHere: Sources['isHere'] = ({ id }) => !library.song(id)?.is('image') && catalog.isHere(id, lives);
-    const state = `${library.version} ${this.#machinesVersion}`;
+    const isHere: Sources['isHere'] = ({ id }) => {
+      const song = library.song(id);
+      // The file behind a cue sheet has a sound of its own, but only its tracks are songs.
+      return !song?.is('image') && (withAudiobooks || !isAudiobook(song)) && catalog.isHere(id, lives);
+    };
+    const state = `${library.version} ${this.#machinesVersion} ${withAudiobooks}`;
     const fillers = () => this.#fewAvailable.songs({ library, isHere }, state, () => performance.now());
     return { library, sounds: this.#sounds, together, isHere, fillers };
   }
@@ -241,10 +247,13 @@ export class Suggestions {
   }
 
   /** Next songs of a radio. Throws NOT_FOUND if nobody has anything that it begins with. */
-  async radio({ from, limit, profile, far, heard, liked, skipped }: RadioQuery): Promise<readonly SuggestionJson[]> {
-    const sources = await this.#sources();
-    const { library } = sources;
-    const seeds = (await Promise.all(from.map((id) => this.#songsOf(id, library)))).flat();
+  async radio(query: RadioQuery): Promise<readonly SuggestionJson[]> {
+    const { from, limit, profile, far, heard, liked, skipped, musicOnly = false } = query;
+    const library = await this.#options.catalog.library();
+    const chosen = (await Promise.all(from.map((id) => this.#songsOf(id, library)))).flat();
+    const music = chosen.filter((id) => !isAudiobook(library.song(id)));
+    const seeds = music.length > 0 ? music : chosen;
+    const sources = await this.#sources({ withAudiobooks: music.length === 0 && !musicOnly });
     const songs = recordingsOf(seeds, library);
     // The first song stays on the album that the listener chose.
     const asPicked = (one: Suggested): Suggested =>
@@ -287,7 +296,9 @@ export class Suggestions {
     const suiting = mixes.flatMap((mix, number) => {
       if (mix.kind === 'together' && !shared.has(mix.about as Profile)) return [];
       // An older computer may have made the mix, or files may have been replaced since this morning.
-      const songs = recordingsOf(mix.songs, library).filter((song) => !unwanted.has(song));
+      const songs = recordingsOf(mix.songs, library).filter(
+        (song) => !unwanted.has(song) && !isAudiobook(library.song(song)),
+      );
       return [[number, { ...mix, songs, like: recordingsOf(mix.like, library) }] as const];
     });
     return { day, mixes: new Map(suiting) };

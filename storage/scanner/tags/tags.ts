@@ -3,6 +3,7 @@
 import { GENRE_CHARACTERS_MAX, TAG_VALUES_MAX } from '../../../lib/limits.ts';
 import type { Guessable } from '../../../lib/music/file-details.ts';
 import type { Tags } from '../../../lib/music/song.ts';
+import { isAudiobookGenre } from '../../library/audiobooks.ts';
 import { cleanText } from './clean-text.ts';
 import { type Guess, guessTags, isTrackNumber } from './guess-tags.ts';
 import { distinct, NativeTags, SLASHED, WITHOUT_ENCODING } from './native-tags.ts';
@@ -116,6 +117,16 @@ export function genresOf(values: readonly unknown[]): string[] {
   return distinct(genres.map((genre) => cleanText(genre.trim(), GENRE_CHARACTERS_MAX)));
 }
 
+/** The value of the MP4 media kind, `stik`. */
+const AUDIOBOOK_KIND = 2;
+
+/** Other computers see neither a file's name nor its media kind, so an audiobook is marked with a genre. */
+function genresOfFile({ common }: ParsedTags, { name }: FileNames): string[] {
+  const genres = genresOf(common.genre ?? []);
+  const isAudiobook = /\.m4b$/i.test(name) || Number(common.stik) === AUDIOBOOK_KIND;
+  return isAudiobook && !genres.some(isAudiobookGenre) ? distinct([...genres, 'Audiobook']) : genres;
+}
+
 export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): TagsShown {
   const { common } = parsed;
   const { track, disc } = positionInTags(parsed, texts.native, names.name);
@@ -141,7 +152,7 @@ export function tagsOf(parsed: ParsedTags, texts: TagTexts, names: FileNames): T
     year: said.year || guess.year,
   };
   return {
-    tags: { ...shown, genre: genresOf(common.genre ?? []) },
+    tags: { ...shown, genre: genresOfFile(parsed, names) },
     guessed: (Object.keys(said) as Guessable[]).filter((field) => shown[field] !== said[field]),
   };
 }

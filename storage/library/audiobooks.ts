@@ -1,0 +1,25 @@
+// Recognises audiobooks and other spoken recordings by their genre, so that they are not mixed in with music.
+import type { Album, LibrarySong } from './album-artist-genre.ts';
+import { genreIdOf, plainName } from './names.ts';
+
+/** Case, accents, spaces and hyphens are ignored, as in all genre names. */
+const GENRES = [
+  ...['Audiobook', 'Audiobooks', 'Audio Theatre', 'Books & Spoken', 'Podcast', 'Podcasts', 'Spoken Word'],
+  ...['Audiolibro', 'Audiolibros', 'Audiolibri', 'Audiolivro', 'Livre audio', 'Livres audio', 'Luisterboek'],
+  ...['Hörbuch', 'Hörbücher', 'Hoerbuch', 'Hörspiel', 'Hörspiele', 'Hoerspiel'],
+];
+const NAMES: ReadonlySet<string> = new Set(GENRES.map(plainName));
+const IDS: ReadonlySet<string> = new Set(GENRES.map(genreIdOf));
+
+export const isAudiobookGenre = (name: string): boolean => NAMES.has(plainName(name));
+
+export const isAudiobookGenreId = (id: string | undefined): boolean => id !== undefined && IDS.has(id);
+
+export const isAudiobook = (song: Pick<LibrarySong, 'genres'> | undefined): boolean =>
+  song !== undefined && song.genres.some(({ of }) => IDS.has(of.id));
+
+/** An album of music with a spoken interlude is not an audiobook. */
+export function isAudiobookAlbum(album: Album): boolean {
+  for (const song of album.songs) if (!isAudiobook(song)) return false;
+  return true;
+}

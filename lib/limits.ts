@@ -203,6 +203,8 @@ export const PROFILE_CHARACTERS_MAX = 32;
 export const PLAYLIST_NAME_CHARACTERS_MAX = 128;
 /** A few paragraphs. At three bytes each, the characters stay within VALUE_BYTES_MAX. */
 export const PLAYLIST_COMMENT_CHARACTERS_MAX = 2_000;
+/** Music apps send the comment as a parameter, so it can be as long as any other. */
+export const BOOKMARK_COMMENT_CHARACTERS_MAX = QUERY_CHARACTERS_MAX;
 /** Each is a register on every peer and a line of a table; a month of music without a pause. */
 export const PLAYLIST_ITEMS_MAX = 10_000;
 /** Rules of a smart playlist: VALUE_BYTES_MAX has room for its name beside them, and for what newer versions add. */

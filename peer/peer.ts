@@ -160,6 +160,7 @@ export class Peer {
     let session: Session | undefined;
     await eachStep([
       () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
+      () => this.core.autoBookmarks.stop(),
       () => this.core.house.time.stop(),
       () => this.#stopDiskRecovery?.(),
       () => this.core.storage.stop(),

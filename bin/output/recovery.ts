@@ -84,6 +84,7 @@ const ADDED: Readonly<Record<keyof AddedJson, readonly [one: string, many?: stri
   hidden: ['hidden song or artist', 'hidden songs or artists'],
   plays: ['play'],
   skips: ['skip'],
+  bookmarks: ['bookmark'],
   edits: ['edit'],
   settings: ['privacy setting'],
 };

@@ -22,6 +22,7 @@ export type ApiEventKind = 'cache' | 'catalog' | 'members' | 'network' | 'playin
 
 export const USER_DATA_KINDS = [
   ...(['accounts', 'corrections', 'hidden', 'playlists', 'plays', 'privacy', 'profiles', 'ratings', 'stars'] as const),
+  'bookmarks',
   // The rules of a smart playlist may select other songs now.
   'smartSongs',
 ] as const;
@@ -30,7 +31,7 @@ export type UserDataKind = (typeof USER_DATA_KINDS)[number];
 /** A change of user data. Without `profile` or `playlist`, it may concern any of them. */
 export interface UserDataChange {
   readonly kind: UserDataKind;
-  /** The lower-case name of the person whose plays, likes, ratings or hidden songs have changed. */
+  /** The lower-case name of the person whose plays, likes, ratings, bookmarks or hidden songs have changed. */
   readonly profile?: string;
   readonly playlist?: string;
 }

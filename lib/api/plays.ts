@@ -1,4 +1,4 @@
-// Plays, skips and listening history.
+// Plays, skips, bookmarks and listening history.
 import { count, id, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, object } from './schema.ts';
@@ -11,7 +11,8 @@ const HistorySchema = object({
 
 const privateListening = {
   ...flag,
-  description: "Whether this profile's plays, likes, ratings, hidden songs and queues are hidden from other accounts",
+  description:
+    "Whether this profile's plays, likes, ratings, hidden songs, bookmarks and queues are hidden from other accounts",
 };
 
 const PrivacySchema = object({
@@ -38,6 +39,16 @@ const PlaysSchema = object({
     }),
   ),
 });
+
+const BookmarkSchema = object({
+  songIds: array(id, { description: 'IDs of the recording, in all its encodings and on all its albums' }),
+  positionMs: count,
+  resumeMs: { ...count, description: 'Where playback should start; 0 unless it is a long recording or an audiobook' },
+  audiobook: flag,
+  comment: text,
+  changedAtMs: time,
+});
+export type BookmarkJson = Infer<typeof BookmarkSchema>;
 
 const HeardBodySchema = input(
   { profile, song: songId, listenedMs: count },
@@ -67,6 +78,12 @@ export const playRoutes = {
     audience: 'listener',
     body: HeardBodySchema,
     response: WrittenSchema,
+  },
+  'GET /api/bookmarks': {
+    summary: 'List the positions at which a profile stopped listening, most recent first',
+    audience: 'listener',
+    query: input({ profile }),
+    response: object({ bookmarks: array(BookmarkSchema) }),
   },
   'GET /api/history': {
     summary: "Show whether a profile's listening history may be used for recommendations",

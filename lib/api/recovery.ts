@@ -66,6 +66,7 @@ const AddedSchema = object({
   hidden: count,
   plays: count,
   skips: count,
+  bookmarks: count,
   edits: count,
   settings: count,
 });

@@ -10,9 +10,11 @@ import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
+import { systemAlarms } from '../../lib/timers.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
 import { toSongJson, toSongsJson } from '../library/song-json.ts';
+import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
 import { House } from '../playback/house.ts';
 import { Party } from '../playback/party.ts';
 import { Remote } from '../playback/remote.ts';
@@ -69,6 +71,7 @@ export class Core {
   /** Control of what the devices of the house play. */
   readonly remote: Remote;
   readonly party: Party;
+  readonly autoBookmarks: AutoBookmarks;
   readonly eventLog: EventLogApi;
   /** Logins of people and their music apps. They count on closed networks only. */
   readonly logins: Logins;
@@ -128,8 +131,17 @@ export class Core {
       people: (work) => this.people(work),
       library: async () => (await session()).catalog.library(),
       remote: this.remote,
-      suggestions: { radio: async (query) => (await session()).suggestions.radio(query) },
+      suggestions: { radio: async (query) => (await session()).suggestions.radio({ ...query, musicOnly: true }) },
     });
+    this.autoBookmarks = new AutoBookmarks({
+      queues: () => this.remote.queues(),
+      devices: () => this.house.devices.all(),
+      now: () => this.house.time.now(),
+      library: async () => (await session()).catalog.library(),
+      people: (work) => this.people(work),
+      alarms: systemAlarms,
+    });
+    this.onEvent(({ kind }) => kind === 'playing' && void this.autoBookmarks.changed());
     this.eventLog = new EventLogApi({ session, nameOf });
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.lans = lans;

@@ -84,6 +84,8 @@ export class TableViews {
           this.privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
         if ([...kinds].some(isOfDevices) || kinds.has('privacy')) onPlaying();
         if ([...kinds].every(isOfDevices)) return;
+        // Bookmarks change every minute, and no list depends on them.
+        if ([...kinds].every((kind) => kind === 'bookmarks' || isOfDevices(kind))) return onPeopleChange(changes);
         this.smartLists.changed();
         this.songList.userDataChanged();
         if (kinds.has('stars') || kinds.has('hidden')) regrouping.userDataChanged();

@@ -13,7 +13,7 @@ const GZIP = { level: 1, chunkSize: 64 * 1024 } as const;
 const WITHOUT_SECRETS: ReadonlySet<string | undefined> = new Set([
   ...['albums', 'artists', 'genres', 'search', 'songs', 'files', 'openapi.json'],
   ...['corrections', 'hidden', 'log', 'playlists', 'plays', 'queues', 'ratings', 'stars'],
-  ...['charts', 'mixes', 'playback-sessions', 'radio'],
+  ...['bookmarks', 'charts', 'mixes', 'playback-sessions', 'radio'],
 ]);
 
 /** Under /rest, a browser never logs in by itself, so another website cannot cause a response worth measuring. */

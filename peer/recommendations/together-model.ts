@@ -16,7 +16,14 @@ const RECENT_PLAYS_MAX = 2_000;
 const isFrequent = (key: string): boolean => {
   const first = kindOf(key);
   const kind = REGISTERS.get(first)?.kind;
-  return first === 'play' || first === 'skip' || kind === 'queues' || kind === 'devices' || kind === 'party';
+  return (
+    first === 'play' ||
+    first === 'skip' ||
+    first === 'bookmark' ||
+    kind === 'queues' ||
+    kind === 'devices' ||
+    kind === 'party'
+  );
 };
 
 type PeopleHere = Pick<People, 'playlists' | 'plays' | 'privacy' | 'stars' | 'profiles' | 'recordings' | 'settled'>;

@@ -5,7 +5,13 @@ import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './profile.ts';
 
 /** The kinds that make up a person's listening. The second part of their keys is the profile. */
-export const LISTENING: ReadonlySet<string> = new Set<UserDataKind>(['hidden', 'plays', 'ratings', 'stars']);
+export const LISTENING: ReadonlySet<string> = new Set<UserDataKind>([
+  'bookmarks',
+  'hidden',
+  'plays',
+  'ratings',
+  'stars',
+]);
 
 /** Lists each change once, however many registers it took. */
 export class Changes {

@@ -1,5 +1,6 @@
 // The table of all kinds of data that people make. A new kind is a file in this folder and a line here.
 import { accounts } from './accounts/account.ts';
+import { bookmarks } from './bookmark.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
@@ -13,7 +14,7 @@ import { queues } from './queue.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
 
-export const KINDS = { profiles, privacy, playlists, stars, ratings, hidden, corrections, plays, queues, party, devices, accounts };
+export const KINDS = { profiles, privacy, playlists, stars, ratings, hidden, corrections, plays, bookmarks, queues, party, devices, accounts };
 
 export type KindName = keyof typeof KINDS;
 /** Commands and queries of every kind. */

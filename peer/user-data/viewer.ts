@@ -54,7 +54,7 @@ export class Viewer {
     );
   }
 
-  /** Listening is what a person plays, skips, likes, rates and hides, and their queues.
+  /** Listening is what a person plays, skips, likes, rates and hides, and their queues and bookmarks.
    *  @param person a profile, or the name of one */
   seesListeningOf(person: string): boolean {
     const profile = comparable(person) as Profile;

@@ -52,6 +52,6 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
   const { usesListening, playlists } = sourcesOf(rules);
   return changes.some(({ kind, profile = owner }) => {
     if (kind === 'playlists') return playlists.length > 0;
-    return usesListening && LISTENING.has(kind) && profile === owner;
+    return usesListening && LISTENING.has(kind) && kind !== 'bookmarks' && profile === owner;
   });
 }

@@ -1,8 +1,11 @@
-// Routes for plays and skips, and for who may see and use them.
+// Routes for plays, skips and bookmarks, and for who may see and use them.
 import type { playRoutes } from '../../../lib/api/plays.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { isAudiobook } from '../../../storage/library/audiobooks.ts';
+import { resumePosition } from '../../playback/resume.ts';
 import type { Report } from '../../user-data/play.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
+import { allIdsOf } from '../../user-data/song-relations.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import { pageOf, songData, withSongs, written } from './shared.ts';
@@ -36,6 +39,21 @@ export const playHandlers: Handlers<typeof playRoutes> = {
   'POST /api/plays': ({ body, core }) => written(core.people(({ plays }) => plays.played(...heardIn(body)))),
 
   'POST /api/skips': ({ body, core }) => written(core.people(({ plays }) => plays.skipped(...heardIn(body)))),
+
+  'GET /api/bookmarks': async (call) => {
+    const who = await readableProfile(call, call.query.profile);
+    const library = await (await call.core.session()).catalog.library();
+    return songData(call.core, (people) => ({
+      bookmarks: people.bookmarks.of(who).map(({ song, positionMs, comment, changedAt }) => ({
+        songIds: allIdsOf(song, library.recordings),
+        positionMs,
+        resumeMs: resumePosition(who, song, { people, library }),
+        audiobook: isAudiobook(library.song(song)),
+        comment,
+        changedAtMs: changedAt,
+      })),
+    }));
+  },
 
   'GET /api/history': async (call) => {
     const who = await readableProfile(call, call.query.profile);

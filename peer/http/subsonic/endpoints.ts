@@ -1,5 +1,6 @@
 // Every call of the Subsonic protocol, by its name.
 import { absent } from './absent.ts';
+import { bookmarks } from './bookmarks.ts';
 import { browsing } from './browsing.ts';
 import type { Endpoints } from './endpoint.ts';
 import { jukebox } from './jukebox.ts';
@@ -22,6 +23,7 @@ export const ENDPOINTS: Endpoints = {
   ...playlists,
   ...marks,
   ...plays,
+  ...bookmarks,
   ...jukebox,
   ...absent,
 };

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
 import { NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import type { Profile } from '../../user-data/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
@@ -67,13 +68,14 @@ function songShown(asker: Asker, song: SongJson): Content {
     channelCount: some(song.channels ?? 0),
     path: pathOf(song),
     isVideo: false,
-    type: 'music',
+    type: song.genre.some(isAudiobookGenre) ? 'audiobook' : 'music',
     mediaType: 'song',
     created: dateShown(song.addedAtMs ?? 0),
     starred: starredShown(asker, song.id),
     userRating: ratingShown(asker, song.id),
     playCount: count?.times,
     played: count && dateShown(count.lastAt),
+    bookmarkPosition: asker.people.bookmarks.positionOf(asker.profile, song.id as SongId),
     artists,
     displayArtist: some(song.artist),
     albumArtists,

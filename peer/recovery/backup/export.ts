@@ -96,6 +96,16 @@ async function* plays(type: 'play' | 'skip', { people, store }: UserData): Async
   }
 }
 
+/** The oldest first, because an audiobook continues in the chapter whose bookmark was written last. */
+function* bookmarks({ people }: UserData): Generator<BackupRecord> {
+  for (const { profile } of people.profiles.all()) {
+    for (const { song, positionMs, comment, createdAt, changedAt } of people.bookmarks.of(profile).toReversed()) {
+      const times = { createdAtMs: createdAt, changedAtMs: changedAt };
+      yield { type: 'bookmark', profile, song: people.recordings().idToStore(song), positionMs, comment, ...times };
+    }
+  }
+}
+
 async function* edits({ people: { corrections } }: UserData): AsyncGenerator<BackupRecord> {
   const all = [...corrections.all()].flatMap(([song, fields]) =>
     [...fields].map(([field, edit]) => ({ song, field, ...edit })),
@@ -138,6 +148,7 @@ export async function* exportUserData(data: UserData): AsyncGenerator<BackupReco
     edits(data),
     plays('play', data),
     plays('skip', data),
+    bookmarks(data),
   ];
   for (const part of parts) {
     for await (const record of part) {

@@ -5,6 +5,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
+import { bookmarkKey, encodeBookmark } from '../../user-data/bookmark.ts';
 import { piecesOf } from '../../user-data/chosen-cover.ts';
 import { correctionKey, encodeCorrection } from '../../user-data/correction.ts';
 import { encodeMark, markKey } from '../../user-data/marks.ts';
@@ -43,6 +44,7 @@ class Merge {
     hidden: 0,
     plays: 0,
     skips: 0,
+    bookmarks: 0,
     edits: 0,
     settings: 0,
   };
@@ -98,6 +100,14 @@ class Merge {
         if (people.plays.isKnown(record.type, listening, record.atMs)) return [];
         this.added[COUNTERS[record.type]] += 1;
         return [{ key: playKey(listening, record.id, record.type), value: encodePlay({ ...record, at: record.atMs }) }];
+      }
+      case 'bookmark': {
+        const { profile, createdAtMs: createdAt, changedAtMs: changedAt } = record;
+        const song = idOf(record.song);
+        if (people.bookmarks.positionOf(profile, song) !== undefined) return [];
+        this.added.bookmarks += 1;
+        const value = encodeBookmark({ ...record, createdAt, changedAt, rest: [] });
+        return [{ key: bookmarkKey({ profile, song }), value }];
       }
       case 'cover': {
         const { cover, changes } = piecesOf(Buffer.from(record.base64, 'base64'));

@@ -4,6 +4,7 @@ import { checker } from '../../../lib/check.ts';
 import { encode } from '../../../lib/codec.ts';
 import { isHalfId, isId, type ItemId, type PlayId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import {
+  BOOKMARK_COMMENT_CHARACTERS_MAX,
   PLAYLIST_COMMENT_CHARACTERS_MAX,
   PLAYLIST_ITEMS_MAX,
   SMART_RULES_BYTES_MAX,
@@ -44,6 +45,16 @@ export interface PlayRecord {
   readonly id: PlayId;
   readonly atMs: WallClock;
   readonly listenedMs: number;
+}
+
+export interface BookmarkRecord {
+  readonly type: 'bookmark';
+  readonly profile: Profile;
+  readonly song: SongId;
+  readonly positionMs: number;
+  readonly comment: string;
+  readonly createdAtMs: WallClock;
+  readonly changedAtMs: WallClock;
 }
 
 export interface ItemRecord {
@@ -88,6 +99,7 @@ export type BackupRecord =
   | ProfileRecord
   | MarkRecord
   | PlayRecord
+  | BookmarkRecord
   | PlaylistRecord
   | EditRecord
   | CoverRecord;
@@ -198,6 +210,16 @@ export function parseRecord(value: unknown): BackupRecord | undefined {
         id: halfId(line['id']),
         atMs: check.count(line['atMs']),
         listenedMs: check.count(line['listenedMs']),
+      };
+    case 'bookmark':
+      return {
+        type,
+        profile: checkProfile(line['profile']),
+        song: id(line['song']),
+        positionMs: check.count(line['positionMs']),
+        comment: check.text(line['comment'], BOOKMARK_COMMENT_CHARACTERS_MAX),
+        createdAtMs: check.count(line['createdAtMs']),
+        changedAtMs: check.count(line['changedAtMs']),
       };
     case 'playlist':
       return parsePlaylist(line);

@@ -162,6 +162,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/plays': ['guest', own],
   'POST /api/plays': ['guest', by({ song, listenedMs: 1_000 })],
   'POST /api/skips': ['guest', by({ song, listenedMs: 1 })],
+  'GET /api/bookmarks': ['guest', own],
   'GET /api/history': ['guest', own],
   'POST /api/history': ['guest', by({ counts: true })],
   'POST /api/history/forget': ['guest', by({})],
@@ -238,6 +239,7 @@ const REST: Readonly<Record<string, Method>> = {
     ['guest', { mediaId: id, mediaType: 'song' }],
     'getTranscodeDecision getTranscodeStream reportPlayback',
   ),
+  ...each<Method>(['guest', { id, position: 500 }], 'createBookmark getBookmarks deleteBookmark'),
   getSongsByGenre: ['guest', { genre: 'Folk' }],
   findSonicPath: ['guest', { startSongId: id, endSongId: `so-${other}` }],
   getPlaylists: ['guest', { username: 'Anna' }],
@@ -248,12 +250,12 @@ const REST: Readonly<Record<string, Method>> = {
 
   // Features that this program doesn't have.
   ...each<Method>(['guest'], 'getPodcasts getNewestPodcasts getPodcastEpisode getShares getInternetRadioStations'),
-  ...each<Method>(['guest'], 'getBookmarks getVideos getVideoInfo getCaptions getChatMessages getAvatar'),
+  ...each<Method>(['guest'], 'getVideos getVideoInfo getCaptions getChatMessages getAvatar'),
   ...each<Method>(
     ['unsupported'],
     `createPodcastChannel deletePodcastChannel deletePodcastEpisode downloadPodcastEpisode refreshPodcasts createShare
-    updateShare deleteShare createInternetRadioStation updateInternetRadioStation deleteInternetRadioStation createBookmark
-    deleteBookmark addChatMessage createUser updateUser deleteUser changePassword hls hls.m3u8`,
+    updateShare deleteShare createInternetRadioStation updateInternetRadioStation deleteInternetRadioStation
+    addChatMessage createUser updateUser deleteUser changePassword hls hls.m3u8`,
   ),
 };
 

@@ -177,13 +177,14 @@ const words = (text: string): string[] => text.trim().split(/\s+/);
 
 /** Refused everywhere: things that we do not have. */
 const NEVER = words(`
-  addChatMessage changePassword createBookmark createInternetRadioStation createPodcastChannel createShare
-  createUser deleteBookmark deleteInternetRadioStation deletePlaylist deletePodcastChannel deletePodcastEpisode
+  addChatMessage changePassword createInternetRadioStation createPodcastChannel createShare
+  createUser deleteInternetRadioStation deletePlaylist deletePodcastChannel deletePodcastEpisode
   deleteShare deleteUser downloadPodcastEpisode getAvatar getCaptions getPodcastEpisode getVideoInfo hls.m3u8
   refreshPodcasts updateInternetRadioStation updateShare updateUser`);
 
 /** Refused where there is no music. */
 const ABOUT_MUSIC = words(`
+  createBookmark deleteBookmark
   createPlaylist download findSonicPath getAlbum getArtist getLyricsBySongId getPlaylist getSong getSonicSimilarTracks
   reportPlayback savePlayQueue savePlayQueueByIndex scrobble setRating star stream unstar updatePlaylist`);
 
@@ -238,7 +239,10 @@ t.test('a library with everything answers every call as specified', { skip: noSp
   const files = {
     'first.flac': flac({ frequency: 300, tags: { ...album, title: 'First song', track: 1, comments } }),
     'second.mp3': await mp3({ frequency: 400, tags: { ...album, title: 'Second\u0007 song\ud83c\udfb5', track: 2 } }),
-    'alone.mp3': await mp3({ frequency: 500, tags: { title: 'Song of no album', artist: 'Nora Feld' } }),
+    'alone.mp3': await mp3({
+      frequency: 500,
+      tags: { title: 'Song of no album', artist: 'Nora Feld', genre: 'Audiobook' },
+    }),
     'guest.mp3': await mp3({ frequency: 600, tags: { ...tags('Song of a guest'), albumArtist: 'Various Artists' } }),
     'no tags.wav': wav({ frequency: 700 }),
   };
@@ -253,6 +257,8 @@ t.test('a library with everything answers every call as specified', { skip: noSp
   const things = [first.id, first.albumId, first.artistId, playlist.id, '0', `so-${NOBODYS}`];
   await app.ask('star', { id: things.slice(0, 3) });
   await app.ask('scrobble', { id: songs });
+  const second = found.find(({ id }: any) => id !== first.id);
+  await app.ask('createBookmark', { id: second.id, position: 500, comment: 'Stopped <here>' });
   const refused = await walk(t, app, {
     id: things,
     'jukeboxControl.id': [songs],

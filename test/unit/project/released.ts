@@ -8,10 +8,14 @@ import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { UserJson } from '../../../lib/api/users.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { flac, inMidStream, opus } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
+import { eventually, Listener } from '../../fixtures/listener.ts';
 import {
+  RELEASES,
   releasedMissing,
   releasedProgram,
   runReleased,
@@ -19,7 +23,7 @@ import {
   type Started,
   startProgram,
 } from '../../fixtures/released.ts';
-import { GROUP, home, type Home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 t.setTimeout(300_000);
@@ -149,3 +153,22 @@ t.test(`${SECOND} and the current version share accounts, corrections and queues
   t.match(await read(onOld.at(upgraded.http), 'playlists'), [{ name: 'Gifts', visibility: 'private' }]);
   await until('the warning ends', SOON_MS, older, (count) => count === 0);
 });
+
+for (const commit of RELEASES)
+  t.test(`${commit} keeps working beside bookmarks, and passes them on`, { skip: releasedMissing() }, async (t) => {
+    const [attic, hall, porch] = [await home(t), await home(t), await home(t)];
+    await writeFile(join(attic.music, 'song.opus'), opus({ tags: { title: 'Attic' } }));
+    const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+    const old = await startProgram(t, releasedProgram(commit), [attic.music, '--data', attic.data, ...options]);
+    const first = await startPeerOf(t, hall);
+    const { value: [song] } = await until('the song is listed', SOON_MS, () => songsOf(first.httpUrl), ({ length }) => length === 1);
+    const [anna, id] = [profileNamed('Anna'), song?.id as SongId];
+    await first.core.people(({ bookmarks }) => bookmarks.save(anna, id, { positionMs: 500 }));
+    await first.core.people(({ stars }) => stars.star(anna, [{ what: 'song', id }]));
+    const onOld = new Listener(old.http, attic);
+    await eventually(async () => JSON.stringify(await onOld.get('stars?profile=Anna')).includes(id), true);
+    t.ok(await onOld.get('log'), 'its event log still loads');
+    await first.stop();
+    const second = await startPeerOf(t, porch);
+    t.same(...(await eventually(() => second.core.people(({ bookmarks }) => bookmarks.positionOf(anna.profile, id)), 500)));
+  });

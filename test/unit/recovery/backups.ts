@@ -3,6 +3,8 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
+import type { SongId } from '../../../lib/ids.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { AutomaticBackups } from '../../../peer/recovery/backup/automatic.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
@@ -28,6 +30,7 @@ async function shownBy({ api }: Computer) {
     ratings: (await of('ratings')).ratings.map(({ song, rating }: any) => [song?.title, rating]),
     plays: (await of('plays')).plays.map(({ song, plays, lastAtMs }: any) => [song?.title, plays, lastAtMs]),
     hidden: (await of('hidden')).hidden.map(({ song }: any) => song?.title),
+    bookmarks: (await of('bookmarks')).bookmarks,
     years: (await api.get('search?q=sluice')).songs.map(({ year }: any) => year),
   };
 }
@@ -43,6 +46,7 @@ const digestOf = async ({ peer }: Computer): Promise<number> => {
     'hidden',
     'play',
     'skip',
+    'bookmark',
     'correction',
     'profile',
     'history',
@@ -65,6 +69,8 @@ async function lived(t: Test) {
   await api.act('ratings', { song: heron, rating: 4 });
   for (const song of [heron, heron, sluice]) await api.act('plays', { song, listenedMs: 2_000 });
   await api.act('hidden', { songs: [punt], hidden: true });
+  const place = { positionMs: 700, comment: 'Ford' };
+  await attic.peer.core.people(({ bookmarks }) => bookmarks.save(profileNamed('Anna'), sluice as SongId, place));
   await api.act('corrections', { songs: [sluice], year: 1999 });
   const { id: playlist, items } = await api.act('playlists', {
     name: 'Marsh',
@@ -108,7 +114,7 @@ t.test('a new house with the same music gets everything back, and a second resto
 
   t.match(
     (await fresh.run('restore', '--backup', file)).stdout,
-    /2 playlists, 4 playlist entries, 3 likes, 1 rating, 1 hidden .*, 3 plays, 1 edit/,
+    /2 playlists, 4 playlist entries, 3 likes, 1 rating, 1 hidden .*, 3 plays, 1 bookmark, 1 edit/,
   );
   t.same(...(await eventually(() => shownBy(fresh), shown)));
   const digest = await digestOf(fresh);
@@ -195,7 +201,18 @@ t.test(
         .slice(1)
         .map((line) => JSON.parse(line).type),
     );
-    t.same([...types].sort(), ['edit', 'end', 'hidden', 'like', 'play', 'playlist', 'profile', 'rating', 'song']);
+    t.same([...types].sort(), [
+      'bookmark',
+      'edit',
+      'end',
+      'hidden',
+      'like',
+      'play',
+      'playlist',
+      'profile',
+      'rating',
+      'song',
+    ]);
     for (const secret of [code, password, pass, peer.core.token, app.password]) t.ok(secret && !text.includes(secret));
     const token = join(attic.data, 'token');
     t.match(await attic.run('backup', token), { code: 1, stderr: /is not a backup/ });

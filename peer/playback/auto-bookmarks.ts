@@ -1,0 +1,181 @@
+// Watches the queues, and bookmarks long recordings and audiobooks as people listen to them. Each queue is watched by the
+// peer that its first device is connected to, so there is one writer, and speakers need no open page.
+import type { DeviceId, SongId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Alarms } from '../../lib/timers.ts';
+import { isAudiobook } from '../../storage/library/audiobooks.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { PARTY, type Profile } from '../user-data/profile.ts';
+import type { People } from '../user-data/user-data.ts';
+import type { Place } from './position.ts';
+import { isAtEnd, isResumable } from './resume.ts';
+
+/** The most that a listener has to hear again after a power cut. */
+export const SAVE_EVERY_MS: Millis = 60_000;
+/** After a longer gap between two checks, this computer was asleep, and nobody heard what happened in between. */
+const GAP_MS_MAX: Millis = 2 * SAVE_EVERY_MS;
+/** Positions before this don't replace a bookmark, so that starting a recording by mistake loses nothing. */
+const START_MS: Millis = 10_000;
+/** Moving on during the closing credits counts as finishing. */
+const CREDITS = { ms: 30_000, share: 0.05 } as const;
+
+export interface WatchedQueue {
+  readonly profile: Profile;
+  readonly device: DeviceId;
+  readonly devices: readonly DeviceId[];
+  readonly queue: { readonly songs: readonly SongId[] };
+  readonly place: Place;
+  readonly now: Millis;
+}
+
+export interface AutoBookmarksOptions {
+  readonly queues: () => Promise<readonly WatchedQueue[]>;
+  /** The devices that are connected to this peer. */
+  readonly devices: () => readonly { readonly id: DeviceId }[];
+  /** The clock that the queues use. */
+  readonly now: () => Millis;
+  readonly library: () => Promise<Pick<Library, 'song'>>;
+  readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
+  readonly alarms: Alarms;
+}
+
+/** The state of a queue whose current recording is resumable. */
+interface Progress {
+  readonly profile: Profile;
+  readonly song: SongId;
+  readonly durationMs: Millis;
+  readonly isChapter: boolean;
+  readonly positionMs: Millis;
+  readonly playing: boolean;
+  readonly at: Millis;
+  /** Whether this peer is the one that writes. */
+  readonly isOurs: boolean;
+}
+
+type Update = Progress & { readonly isFinished?: boolean };
+
+export class AutoBookmarks {
+  readonly #options: AutoBookmarksOptions;
+  /** Our queues as of the last check. */
+  #watched: ReadonlyMap<string, Progress> = new Map();
+  #checks: Promise<void> = Promise.resolve();
+  #cancelTimer: (() => void) | undefined;
+  #isStopped = false;
+
+  constructor(options: AutoBookmarksOptions) {
+    this.#options = options;
+  }
+
+  /** Call this whenever a queue or a device has changed. Never rejects. */
+  changed(): Promise<void> {
+    return this.#enqueue({ isSaveDue: false });
+  }
+
+  /** Saves the position of whatever is playing. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#cancelTimer?.();
+    const now = this.#options.now();
+    const playing = [...this.#watched.values()].filter((one) => one.playing && now - one.at <= GAP_MS_MAX);
+    return this.#write(playing.map((one) => advanced(one, now)));
+  }
+
+  #enqueue(when: { readonly isSaveDue: boolean }): Promise<void> {
+    // A check only fails while the peer stops or switches networks. The next one catches up.
+    const updates = this.#checks.then(() => this.#check(when)).catch(() => []);
+    // The next check doesn't wait for the writes, because it would then see its change late.
+    this.#checks = updates.then(() => this.#setTimer());
+    return updates.then((some) => this.#write(some));
+  }
+
+  async #check({ isSaveDue }: { readonly isSaveDue: boolean }): Promise<readonly Update[]> {
+    if (this.#isStopped || (this.#watched.size === 0 && this.#options.devices().length === 0)) return [];
+    const current = await this.#read();
+    const now = this.#options.now();
+    const before = new Map([...this.#watched].filter(([, one]) => !one.playing || now - one.at <= GAP_MS_MAX));
+    const ours = [...current].filter(([, one]) => one.isOurs && !isAtEnd(one.positionMs, one.durationMs));
+    this.#watched = new Map(ours);
+    // An audiobook remembers a new chapter at once, because the bookmark of the previous one may just have gone.
+    const started = ours.filter(
+      ([key, one]) => one.isChapter && one.playing && one.positionMs < START_MS && before.get(key)?.song !== one.song,
+    );
+    return [
+      ...[...before].flatMap(([key, one]) => updateOf(one, current.get(key), { now, isSaveDue }) ?? []),
+      ...started.map(([, one]) => one),
+    ];
+  }
+
+  async #read(): Promise<ReadonlyMap<string, Progress>> {
+    const library = await this.#options.library();
+    const queues = await this.#options.queues();
+    const connected = this.#options.devices();
+    const found = new Map<string, Progress>();
+    for (const { profile, device, devices, queue, place, now } of queues) {
+      const id = queue.songs[place.index];
+      const song = id && library.song(id);
+      if (!song || !isResumable(song) || profile === PARTY.profile) continue;
+      found.set(`${profile}/${device}`, {
+        profile,
+        song: id,
+        durationMs: song.durationMs,
+        isChapter: isAudiobook(song),
+        positionMs: place.positionMs,
+        playing: place.playing,
+        at: now,
+        isOurs: connected.some((one) => one.id === devices[0]),
+      });
+    }
+    return found;
+  }
+
+  #setTimer(): void {
+    if (this.#isStopped || ![...this.#watched.values()].some(({ playing }) => playing)) {
+      this.#cancelTimer?.();
+      this.#cancelTimer = undefined;
+      return;
+    }
+    this.#cancelTimer ??= this.#options.alarms.after(SAVE_EVERY_MS, () => {
+      this.#cancelTimer = undefined;
+      void this.#enqueue({ isSaveDue: true });
+    });
+  }
+
+  /** Failures are ignored: `status` already reports a full disk, and playback must go on. */
+  async #write(updates: readonly Update[]): Promise<void> {
+    await Promise.allSettled(updates.map((update) => this.#options.people((people) => apply(update, people))));
+  }
+}
+
+const advanced = (progress: Progress, now: Millis): Progress =>
+  progress.playing ? { ...progress, positionMs: progress.positionMs + now - progress.at } : progress;
+
+/** What to write, if anything, when a queue has gone from one state to the next. */
+function updateOf(
+  before: Progress,
+  after: Progress | undefined,
+  { now, isSaveDue }: { readonly now: Millis; readonly isSaveDue: boolean },
+): Update | undefined {
+  const expected = advanced(before, now);
+  const { durationMs } = before;
+  const isInCredits =
+    durationMs > 0 && durationMs - expected.positionMs <= Math.min(CREDITS.ms, durationMs * CREDITS.share);
+  if (after?.song !== before.song) {
+    // A paused queue was saved when it paused, and the person may have listened further on another device since.
+    return before.playing ? { ...expected, isFinished: isInCredits } : undefined;
+  }
+  // A queue that ends or repeats goes back to the start.
+  if (before.playing && isInCredits && after.positionMs < Math.min(START_MS, durationMs / 2))
+    return { ...after, isFinished: true };
+  if (after.playing) return isSaveDue || !after.isOurs || isAtEnd(after.positionMs, durationMs) ? after : undefined;
+  return before.playing || after.positionMs !== before.positionMs ? after : undefined;
+}
+
+async function apply(update: Update, { bookmarks, profiles }: People): Promise<void> {
+  const { profile, song, positionMs, durationMs, isChapter, isFinished } = update;
+  const who = { profile, name: profiles.nameOf(profile) };
+  const saved = bookmarks.positionOf(profile, song);
+  if (isFinished || isAtEnd(positionMs, durationMs)) {
+    if (saved !== undefined) await bookmarks.remove(who, song);
+  } else if (positionMs >= START_MS) await bookmarks.save(who, song, { positionMs: Math.round(positionMs) });
+  else if (isChapter) await bookmarks.save(who, song, { positionMs: saved ?? 0 });
+}

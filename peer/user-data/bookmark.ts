@@ -1,0 +1,151 @@
+// Bookmarks: where a person stopped listening to a recording. Last write wins, including removals. As with likes
+// (marks.ts), a recording may have bookmarks under several of its ids, and the newest one counts.
+//
+// `bookmark/<profile>/<song>` -> [position ms, comment, created wall ms, changed wall ms, …]
+import { checker } from '../../lib/check.ts';
+import { decode, encode } from '../../lib/codec.ts';
+import { isId, type SongId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
+import { BOOKMARK_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import type { Value } from '../../lib/protocol/operation.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import { defineKind, defineRegister } from './kind.ts';
+import { newest, setWithin } from './merge.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
+import type { Writer } from './writer.ts';
+
+interface BookmarkValue {
+  readonly positionMs: Millis;
+  readonly comment: string;
+  /** The two wall times are only for display. Merging ignores them. */
+  readonly createdAt: WallClock;
+  readonly changedAt: WallClock;
+  /** Fields that a newer version wrote. An edit keeps them. */
+  readonly rest: readonly unknown[];
+}
+
+export interface Bookmark extends BookmarkValue {
+  readonly song: SongId;
+  readonly lamport: Lamport;
+}
+
+interface BookmarkKey {
+  readonly profile: Profile;
+  readonly song: SongId;
+}
+
+type AllBookmarks = Map<Profile, Map<SongId, Bookmark>>;
+
+const check = checker('BAD_OPERATION');
+
+export const bookmarkKey = ({ profile, song }: BookmarkKey): string => `bookmark/${profilePart(profile)}/${song}`;
+
+function parseBookmarkKey(key: string): BookmarkKey | undefined {
+  const [, part, song, more] = key.split('/');
+  const profile = isId(song) && more === undefined ? parseProfilePart(part) : undefined;
+  return profile && { profile, song: song as SongId };
+}
+
+export const encodeBookmark = ({ positionMs, comment, createdAt, changedAt, rest }: BookmarkValue): Value =>
+  encode([positionMs, comment, createdAt, changedAt, ...rest]);
+
+function decodeBookmark(value: Value): BookmarkValue {
+  const fields = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 4);
+  const [positionMs, comment, createdAt, changedAt, ...rest] = fields;
+  return {
+    positionMs: check.count(positionMs),
+    comment: check.text(comment, BOOKMARK_COMMENT_CHARACTERS_MAX),
+    createdAt: check.count(createdAt),
+    changedAt: check.count(changedAt),
+    rest,
+  };
+}
+
+const latestFirst = (a: Bookmark, b: Bookmark): number => b.lamport - a.lamport || (a.song < b.song ? -1 : 1);
+
+class Bookmarks {
+  readonly #writer: Writer;
+  readonly #all: () => AllBookmarks;
+
+  constructor(writer: Writer, all: () => AllBookmarks) {
+    this.#writer = writer;
+    this.#all = all;
+  }
+
+  /** @param song any id of the recording */
+  positionOf(profile: Profile, song: SongId): Millis | undefined {
+    return this.#stored(profile, song)[0]?.positionMs;
+  }
+
+  /** A person's bookmarks, the latest first. Each recording is listed once, under the id that stands for it. */
+  of(profile: Profile): readonly Bookmark[] {
+    const listed = new Map<SongId, Bookmark>();
+    for (const bookmark of [...(this.#all().get(profile)?.values() ?? [])].sort(latestFirst)) {
+      const song = this.#writer.recordings.idOf(bookmark.song);
+      if (!listed.has(song)) listed.set(song, { ...bookmark, song });
+    }
+    return [...listed.values()];
+  }
+
+  /** Creates or moves a bookmark. Without a comment, it keeps the one that it has.
+   *  @throws PeerError NOT_FOUND for a song that nobody has */
+  save(
+    who: NamedProfile,
+    song: SongId,
+    { positionMs, comment }: { readonly positionMs: Millis; readonly comment?: string | undefined },
+  ): Promise<Acknowledgement> {
+    return this.#write(who, song, (before) => {
+      this.#writer.checkSongs([song]);
+      const now = this.#writer.wall();
+      return encodeBookmark({
+        positionMs,
+        comment: comment ?? before?.comment ?? '',
+        createdAt: before?.createdAt ?? now,
+        changedAt: now,
+        rest: before?.rest ?? [],
+      });
+    });
+  }
+
+  remove(who: NamedProfile, song: SongId): Promise<Acknowledgement> {
+    return this.#write(who, song, () => null);
+  }
+
+  /** The bookmarks under all ids of a recording, starting with the one that counts. */
+  #stored(profile: Profile, song: SongId): readonly Bookmark[] {
+    const own = this.#all().get(profile);
+    if (own === undefined) return [];
+    const ids = this.#writer.recordings.storedIds(song);
+    return ids.flatMap((id) => own.get(id) ?? []).sort(latestFirst);
+  }
+
+  #write(who: NamedProfile, song: SongId, valueOf: (before?: Bookmark) => Value | null): Promise<Acknowledgement> {
+    const { profile } = who;
+    return this.#writer.inTurn(`bookmarks ${profile}`, async () => {
+      const id = (await this.#writer.settledRecordings()).idToStore(song);
+      const stored = this.#stored(profile, song);
+      const value = valueOf(stored[0]);
+      // Removals go first. Otherwise two computers that each move a bookmark to another id could erase both.
+      return this.#writer.write([
+        ...(value === null ? [] : this.#writer.introduce(who)),
+        ...stored.flatMap((old) => (old.song === id ? [] : { key: bookmarkKey({ ...old, profile }), value: null })),
+        { key: bookmarkKey({ profile, song: id }), value },
+      ]);
+    });
+  }
+}
+
+export const bookmarks = defineKind({
+  registers: {
+    bookmark: defineRegister<AllBookmarks, BookmarkKey>({
+      parts: parseBookmarkKey,
+      put: (all, { profile, song }, winners) => {
+        const latest = newest(winners, decodeBookmark);
+        setWithin(all, profile, song, latest && { ...latest.record, song, lamport: latest.lamport });
+      },
+    }),
+  },
+  empty: (): AllBookmarks => new Map(),
+  actions: (writer, all) => new Bookmarks(writer, all),
+});

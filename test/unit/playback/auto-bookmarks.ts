@@ -1,0 +1,167 @@
+// Automatic bookmarks: the rules in virtual time, and a speaker on a real network.
+import t from 'tap';
+import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
+import { AutoBookmarks, SAVE_EVERY_MS, type WatchedQueue } from '../../../peer/playback/auto-bookmarks.ts';
+import { resumePosition } from '../../../peer/playback/resume.ts';
+import { PARTY, profileNamed } from '../../../peer/user-data/profile.ts';
+import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/audiobook.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { ManualAlarms } from '../../fixtures/manual-alarms.ts';
+import { peopleInMemory } from '../../fixtures/people.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+const ANNA = profileNamed('Anna');
+const [KITCHEN, ELSEWHERE] = [contentId<DeviceId>('kitchen'), contentId<DeviceId>('elsewhere')];
+const { peer, idOf } = await audiobookPeer(t);
+const library = await (await peer.core.session()).catalog.library();
+const [SET, SONG, ONE, TWO] = [idOf('DJ set'), idOf('Song 1'), idOf('Chapter 1'), idOf('Chapter 2')];
+
+function watcher() {
+  const { people, written } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });
+  const alarms = new ManualAlarms();
+  let queues = (): WatchedQueue[] => [];
+  const auto = new AutoBookmarks({
+    queues: async () => queues(),
+    devices: () => [{ id: KITCHEN }],
+    now: () => alarms.now(),
+    library: async () => library,
+    people: (work) => people.settled().then(() => work(people)),
+    alarms,
+  });
+  const set = (
+    song: SongId,
+    positionMs: number,
+    { playing = true, devices = [KITCHEN] as readonly DeviceId[], who = ANNA } = {},
+  ) => {
+    const since = alarms.now();
+    queues = () => {
+      const now = alarms.now();
+      const place = { index: 0, playing, positionMs: positionMs + (playing ? now - since : 0) };
+      return [{ profile: who.profile, device: KITCHEN, devices, queue: { songs: [song] }, place, now }];
+    };
+    return auto.changed();
+  };
+  const saved = async (song: SongId): Promise<number | undefined> => {
+    await people.settled();
+    return people.bookmarks.positionOf(ANNA.profile, song);
+  };
+  return { people, written, alarms, auto, set, saved };
+}
+
+t.test('a long recording is saved every minute and on pause, with no timer while paused', async (t) => {
+  const { set, saved, alarms } = watcher();
+  t.equal(alarms.alarms, 0);
+  await set(SET, 0);
+  await alarms.pass(SAVE_EVERY_MS);
+  t.same(...(await eventually(() => saved(SET), SAVE_EVERY_MS)));
+  await alarms.pass(SAVE_EVERY_MS);
+  t.same(...(await eventually(() => saved(SET), 2 * SAVE_EVERY_MS)));
+  await set(SET, 125_000, { playing: false });
+  t.same([await saved(SET), alarms.alarms], [125_000, 0]);
+  await set(SET, 500_000, { playing: false });
+  t.equal(await saved(SET), 500_000, 'seeking while paused moves the bookmark');
+});
+
+t.test('changing the song, losing the device and stopping the peer each save the position', async (t) => {
+  const { set, saved, alarms, auto } = watcher();
+  await set(SET, 100_000);
+  await alarms.pass(20_000);
+  await set(SONG, 0);
+  t.same([await saved(SET), alarms.alarms], [120_000, 0]);
+  await set(SET, 200_000);
+  await set(SET, 205_000, { devices: [ELSEWHERE] });
+  t.same([await saved(SET), alarms.alarms], [205_000, 0]);
+  await set(SET, 300_000);
+  await alarms.pass(5_000);
+  await auto.stop();
+  t.same([await saved(SET), alarms.alarms], [305_000, 0]);
+});
+
+t.test('ordinary songs, the party and queues of other peers write nothing', async (t) => {
+  const { set, written, alarms } = watcher();
+  for (const [song, how] of [
+    [SONG, {}],
+    [SET, { who: PARTY }],
+    [SET, { devices: [ELSEWHERE, KITCHEN] }],
+  ] as const) {
+    await set(song, 50_000, how);
+    t.equal(alarms.alarms, 0);
+    await set(song, 60_000, { ...how, playing: false });
+  }
+  t.same(written, []);
+});
+
+t.test('finishing removes the bookmark, but pausing in the credits keeps it', async (t) => {
+  const endings = { 'next song': [SONG, 0], 'back to the start': [SET, 0], 'at the end': [SET, SET_MS] } as const;
+  for (const [what, [song, positionMs]] of Object.entries(endings)) {
+    const { set, saved, alarms } = watcher();
+    await set(SET, SET_MS - 25_000);
+    await set(SET, SET_MS - 20_000, { playing: false });
+    t.equal(await saved(SET), SET_MS - 20_000);
+    await set(SET, SET_MS - 20_000);
+    await alarms.pass(19_000);
+    await set(song, positionMs, { playing: false });
+    t.equal(await saved(SET), undefined, what);
+  }
+});
+
+t.test('an audiobook has a bookmark in the next chapter as soon as one ends', async (t) => {
+  const { set, people, alarms } = watcher();
+  await set(ONE, 0);
+  await set(ONE, CHAPTER_MS - 2_000);
+  await alarms.pass(2_000);
+  await set(TWO, 0);
+  await people.settled();
+  t.strictSame(
+    people.bookmarks.of(ANNA.profile).map(({ song, positionMs }) => [song, positionMs]),
+    [[TWO, 0]],
+  );
+});
+
+t.test('a bookmark survives an old paused queue, a false start and a computer that slept', async (t) => {
+  const { set, saved, people, alarms } = watcher();
+  await set(SET, 100_000, { playing: false });
+  for (const song of [SET, ONE]) await people.bookmarks.save(ANNA, song, { positionMs: 200_000 });
+  await set(SET, 100_000, { playing: false });
+  for (const song of [SONG, SET, ONE, SONG]) {
+    await set(song, 0);
+    await alarms.pass(3_000);
+  }
+  t.same([await saved(SET), await saved(ONE)], [200_000, 200_000]);
+  await set(SET, 200_000);
+  await alarms.pass(3_600_000);
+  await set(SONG, 0);
+  t.equal(await saved(SET), 200_000);
+});
+
+t.test('only long recordings and chapters resume, and only for their listener', async (t) => {
+  const { people } = watcher();
+  const positions = [
+    [SET, 700_000],
+    [ONE, 20_000],
+    [TWO, CHAPTER_MS],
+    [SONG, 1],
+  ] as const;
+  for (const [song, positionMs] of positions) await people.bookmarks.save(ANNA, song, { positionMs });
+  await people.settled();
+  t.same(
+    positions.map(([song]) => resumePosition(ANNA.profile, song, { people, library })),
+    [700_000, 20_000, 0, 0],
+  );
+  t.equal(resumePosition(profileNamed('Ben').profile, SET, { people, library }), 0);
+});
+
+t.test("a speaker's position reaches other computers, and only the speaker's peer writes it", async (t) => {
+  const other = await startPeerOf(t, await home(t), { network: peer.networkName });
+  await eventually(async () => (await other.core.song(SET))?.title, 'DJ set');
+  peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
+  const owner = { who: ANNA, device: KITCHEN };
+  await other.core.remote.change(owner, { songs: [SET], playing: true, devices: [KITCHEN] });
+  await eventually(async () => (await peer.core.remote.queues())[0]?.place.playing, true);
+  await other.core.remote.change(owner, { playing: false, positionMs: 400_000 });
+  await eventually(() => other.core.people(({ bookmarks }) => bookmarks.positionOf(ANNA.profile, SET)), 400_000);
+  const writers: string[] = [];
+  for await (const some of (await other.core.session()).store.registers('bookmark/'))
+    writers.push(...some.map(({ origin }) => origin));
+  t.same(writers, [peer.core.id]);
+});

@@ -2,6 +2,7 @@
 import t from 'tap';
 import { addPeople } from '../fixtures/closed-house.ts';
 import { home, startPeerOf } from '../fixtures/whole-peer.ts';
+import { testAudiobooks } from './app-parts/audiobooks.ts';
 import { testChanges } from './app-parts/changes.ts';
 import { testDevices } from './app-parts/devices.ts';
 import { knowsSongs, machineWith, ODD, SALT, WINDOW } from './app-parts/house.ts';
@@ -52,6 +53,7 @@ t.test('the web app', { skip }, async (t) => {
   await testSettings(t, { page, watch });
   await testNext(t, page);
   await testRecordings(t, page);
+  await testAudiobooks(t, page);
   await testRecovery(t, page);
   // This page is not watched, because the test makes a request fail.
   await testChanges(t, await new Watch().open(browser));

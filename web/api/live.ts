@@ -10,7 +10,7 @@ import { device, deviceType, isPlayerTab, tabsAsked } from './this-device.ts';
 const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
 
 /** The topics that only concern the person who uses this page. */
-const OWN = { hidden: 'ownHidden', plays: 'ownPlays', stars: 'ownStars' } as const;
+const OWN = { bookmarks: 'ownBookmarks', hidden: 'ownHidden', plays: 'ownPlays', stars: 'ownStars' } as const;
 const USER_TOPICS = [...USER_DATA_KINDS, ...Object.values(OWN)];
 
 /** Something that a page can follow. `userData` changes along with every kind of user data. */

@@ -6,6 +6,7 @@ import { startRadio } from '../recommendations/radio.ts';
 import { radio } from '../recommendations/words.ts';
 import type { MenuItem } from '../components/menu.tsx';
 import { navigate } from '../components/navigate.ts';
+import { resumeChapter } from '../player/bookmarks.ts';
 import { playWhenHere } from '../player/player.ts';
 import type { Source } from '../player/queue.ts';
 import { common } from '../i18n/common.ts';
@@ -19,7 +20,8 @@ export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source =
 export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
   playWhenHere(
     api('GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
-      return { songs: withoutHidden(tracks), source: sourceOf(album), isShuffled: false };
+      const songs = withoutHidden(tracks);
+      return { songs, source: sourceOf(album), isShuffled: false, ...resumeChapter(songs) };
     }),
   );
 

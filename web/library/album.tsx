@@ -10,6 +10,7 @@ import { Cover } from '../components/cover.tsx';
 import { openMenu } from '../components/menu.tsx';
 import { Missing } from '../components/nothing.tsx';
 import { Tiles } from '../components/tile.tsx';
+import { resumeChapter, resumeSeconds } from '../player/bookmarks.ts';
 import { playSongs } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
 import { AlbumFacts } from './album-facts.tsx';
@@ -27,9 +28,13 @@ import { usePinItems } from './pins.ts';
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
   const source = sourceOf(album);
+  const play = (isShuffled: boolean): void => {
+    const songs = withoutHidden(tracks);
+    playSongs(songs, { source, isShuffled, ...(!isShuffled && resumeChapter(songs)) });
+  };
   return (
     <div class="line wrap actions">
-      <PlayButtons source={source} play={(isShuffled) => playSongs(withoutHidden(tracks), { source, isShuffled })} />
+      <PlayButtons source={source} play={play} />
       <LoveButton kind="albums" id={album.id} label={words.love} />
       <IconButton
         icon="queue"
@@ -63,6 +68,12 @@ function discsOf(tracks: readonly TrackJson[]): readonly (readonly [disc: number
   return [...discs];
 }
 
+function TimeLeft({ song }: { readonly song: TrackJson }) {
+  const heardMs = resumeSeconds(song) * 1000;
+  if (heardMs === 0 || heardMs >= song.durationMs) return null;
+  return <span class="soft small">{words.minutesLeft(Math.ceil((song.durationMs - heardMs) / 60_000))}</span>;
+}
+
 function Songs({ album, tracks }: AlbumPageJson) {
   const discs = discsOf(tracks);
   const artist = (song: TrackJson): string | undefined => (song.artist === album.artist ? undefined : song.artist);
@@ -71,7 +82,14 @@ function Songs({ album, tracks }: AlbumPageJson) {
       {discs.map(([disc, songs]) => (
         <div key={disc}>
           {discs.length > 1 && <h2 class="disc">{words.disc(disc)}</h2>}
-          <SongList songs={songs} queue={tracks} source={sourceOf(album)} detail={artist} isNumbered />
+          <SongList
+            songs={songs}
+            queue={tracks}
+            source={sourceOf(album)}
+            detail={artist}
+            more={(song) => <TimeLeft song={song} />}
+            isNumbered
+          />
         </div>
       ))}
     </>

@@ -30,7 +30,7 @@ async function shownBy({ api }: Computer) {
     ratings: (await of('ratings')).ratings.map(({ song, rating }: any) => [song?.title, rating]),
     plays: (await of('plays')).plays.map(({ song, plays, lastAtMs }: any) => [song?.title, plays, lastAtMs]),
     hidden: (await of('hidden')).hidden.map(({ song }: any) => song?.title),
-    bookmarks: (await of('bookmarks')).bookmarks,
+    bookmarks: (await of('bookmarks')).bookmarks.map((one: any) => [one.positionMs, one.comment, one.changedAtMs]),
     years: (await api.get('search?q=sluice')).songs.map(({ year }: any) => year),
   };
 }

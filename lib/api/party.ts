@@ -14,6 +14,10 @@ const waiting = object({
   by: { ...text, description: 'Name of the person who added it; empty if it was added automatically' },
   addedAtMs: time,
   votes: { ...names, description: 'Names of the people who voted for it' },
+  isFiller: {
+    ...flag,
+    description: 'True if nobody requested it: it is from the starting queue, or was added automatically',
+  },
 });
 
 const PartySchema = object({
@@ -22,7 +26,12 @@ const PartySchema = object({
     description: "Identifies the party's queue in /api/queues; null if there is no party",
   },
   playing: { ...song, description: 'The current song; null if no known computer has it' },
-  songs: array(waiting, { description: 'Upcoming songs, in playing order' }),
+  isPaused: { ...flag, description: 'True if there is a party and its music is not playing' },
+  startedBy: {
+    ...nullable(object({ name: text, isOnline: { ...flag, description: 'True if one of their devices is online' } })),
+    description: 'The person who started the party; null if unknown. This gives them no extra permissions.',
+  },
+  songs: array(waiting, { description: 'Upcoming songs, in playing order: requests first, then filler' }),
   people: { ...names, description: 'People who added songs, voted or have a device in the party' },
   guests: array(
     object({
@@ -54,7 +63,7 @@ export const partyRoutes = {
     body: input(
       {
         profile,
-        songs: { ...songs, description: 'The first song starts playing and the rest are queued' },
+        songs: { ...songs, description: 'The first song starts playing and the rest are queued as filler' },
         devices: array(deviceId, { maxItems: QUEUE_DEVICES_MAX, description: 'Devices to play on' }),
       },
       { positionMs: { ...count, description: 'Start position in the first song. Default: 0' } },
@@ -62,7 +71,7 @@ export const partyRoutes = {
     response: WrittenSchema,
   },
   'POST /api/party/songs': {
-    summary: 'Add songs to the party. A song that is already queued gets a vote instead.',
+    summary: 'Request songs. A song that is already queued gets a vote, and becomes a request if it was filler.',
     audience: 'party',
     body: input({ profile, songs }),
     response: WrittenSchema,

@@ -46,16 +46,18 @@ export interface PartyNow {
   readonly there: readonly Profile[];
   readonly guests: readonly PartyGuest[];
   readonly link: PartyLink | undefined;
+  /** Undefined if an older version started the party. */
+  readonly startedBy: { readonly name: string; readonly isOnline: boolean } | undefined;
 }
 
 export interface Beginning {
-  /** The first one begins, the others wait. */
+  /** The first song starts playing, and the others become filler. */
   readonly songs: readonly SongId[];
   readonly positionMs?: Millis | undefined;
   readonly devices: readonly DeviceId[];
 }
 
-const NONE: PartyNow = { queue: undefined, waiting: [], there: [], guests: [], link: undefined };
+const NONE: PartyNow = { queue: undefined, waiting: [], there: [], guests: [], link: undefined, startedBy: undefined };
 
 export class Party {
   readonly #options: PartyOptions;
@@ -68,7 +70,10 @@ export class Party {
     const { people, remote } = this.#options;
     const queue = (await remote.queues()).find(isParty);
     if (queue === undefined || isOver(queue)) return NONE;
-    const devices = (await remote.devices()).filter(({ id, person }) => person !== '' && queue.devices.includes(id));
+    const online = (await remote.devices()).filter(({ person }) => person !== '');
+    const devices = online.filter(({ id }) => queue.devices.includes(id));
+    const isOnline = (name: string): boolean =>
+      online.some(({ person }) => profileNamed(person).profile === profileNamed(name).profile);
     return people(({ party }) => {
       const waiting = party.waiting();
       const guests = party.guests().filter(({ isOut }) => !isOut);
@@ -79,7 +84,9 @@ export class Party {
       ].filter((name) => name !== '');
       const voters = waiting.flatMap(({ votes }) => votes);
       const there = [...new Set([...names.map((name) => profileNamed(name).profile), ...voters])];
-      return { queue, waiting, there, guests, link: party.link() };
+      const link = party.link();
+      const startedBy = link?.startedBy ? { name: link.startedBy, isOnline: isOnline(link.startedBy) } : undefined;
+      return { queue, waiting, there, guests, link, startedBy };
     });
   }
 
@@ -90,14 +97,14 @@ export class Party {
     const { people } = this.#options;
     const { queue } = await this.now();
     if (queue !== undefined) return this.add(who, songs);
-    await this.#clear();
+    await this.#clear(who.name);
     await this.#change({ songs: [], playing: false });
     await this.#change({ songs: [first], index: 0, positionMs, playing: true, devices });
     const [, ...later] = await this.#idsAtParty([first, ...others], []);
-    return people(({ party }) => party.add(who.name, later));
+    return people(({ party }) => party.fill(who.name, later));
   }
 
-  /** Adds songs. One that waits already gets a vote instead.
+  /** Requests songs. A song that is already waiting gets a vote, and becomes a request if it was filler.
    *  @throws PeerError BAD_USAGE, EXISTS, FORBIDDEN */
   async add(who: NamedProfile, songs: readonly SongId[]): Promise<Acknowledgement> {
     const { queue, waiting, there, guests } = await this.#here();
@@ -117,7 +124,7 @@ export class Party {
     const known = welcome.filter((song) => waiting.some((one) => one.song === song));
     const acknowledgement = await this.#options.people(async ({ party }) => {
       for (const song of known) await party.vote(who, song, true);
-      return party.add(who.name, welcome);
+      return party.request(who.name, welcome);
     });
     const hasEnded = waiting.length === 0 && !queue.place.playing && (await this.#isAtEnd(queue));
     if (hasEnded) await this.#change({ index: queue.queue.songs.length, playing: true });
@@ -144,11 +151,12 @@ export class Party {
     return place.positionMs === 0 || place.positionMs > length - END_MS;
   }
 
-  /** Ends what was left of a party, and the passes of its guests. */
-  async #clear(): Promise<void> {
+  /** Ends what was left of a party, and the passes of its guests.
+   *  @param startedBy name of the person who is starting the next party, if any */
+  async #clear(startedBy = ''): Promise<void> {
     await this.#options.people(async ({ party }) => {
       await party.take(party.waiting().map(({ song }) => song));
-      await party.newLink({ isNew: true });
+      await party.reset(startedBy);
     });
   }
 
@@ -203,7 +211,7 @@ export class Party {
     const guest = (await this.now()).guests.find((one) => one.name === name);
     if (guest === undefined) throw new PeerError('NOT_FOUND', `there is no guest named ${name}`);
     return this.#options.people(async ({ party }) => {
-      if (change.isOut) await party.newLink({ isNew: false });
+      if (change.isOut) await party.newLink();
       return party.putGuest({ ...guest, ...change });
     });
   }
@@ -232,7 +240,7 @@ export class Party {
       waiting.map(({ song }) => song),
     );
     const songs = await this.#welcome(ids, there);
-    await this.#options.people(({ party }) => party.add('', songs.slice(0, ADDED_AT_ONCE)));
+    await this.#options.people(({ party }) => party.fill('', songs.slice(0, ADDED_AT_ONCE)));
   }
 
   /** @throws PeerError BAD_USAGE while there is no party */

@@ -1,13 +1,14 @@
 // The party of the house: songs that people added, and their votes. The house has one party, which nobody owns. Its
 // queue is played like any other one (queue.ts), and this file knows what comes next in it.
 //
-// `party-song/<song>`           -> [name of who added it, added-at wall ms, waits, Lamport time of its last turn, …]
+// `party-song/<song>`           -> [name of who added it, added-at wall ms, waits, Lamport time of its last turn,
+//                                  is filler, …]
 // `party-vote/<song>/<profile>` -> [voted-at wall ms, …]
-// `party-link/now`              -> [id of the party, key that lets guests in, …]
+// `party-link/now`              -> [id of the party, key that lets guests in, name of who started it, …]
 // `party-guest/<profile>`       -> [name, id of the party, songs that may wait at once, is out, …]
 //
-// After a cut, everything that both sides added is there, and all votes count. Songs with more votes come first. Among
-// equals, the one that was added first does.
+// After a cut, everything that both sides added is there, and all votes count. Requests play before filler. Within each
+// group, songs with more votes come first, and ties go to the song that was added first.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId, randomHalfId, type SongId } from '../../lib/ids.ts';
@@ -69,9 +70,11 @@ interface PartySong {
   readonly waits: boolean;
   /** Votes of before that time are used up. */
   readonly turn: Lamport;
+  /** True for songs that nobody requested: the rest of the starting queue, and those that were added automatically. */
+  readonly isFiller: boolean;
 }
 
-export interface WaitingSong extends Pick<PartySong, 'addedAt' | 'by'> {
+export interface WaitingSong extends Pick<PartySong, 'addedAt' | 'by' | 'isFiller'> {
   readonly song: SongId;
   readonly votes: readonly Profile[];
 }
@@ -82,6 +85,8 @@ export interface PartyLink {
   readonly party: string;
   /** Text that the link holds. Another one lets nobody new in by the old link. */
   readonly key: string;
+  /** Name of the person who started the party; empty if an older version wrote the link. */
+  readonly startedBy: string;
 }
 
 export interface PartyGuest {
@@ -107,17 +112,20 @@ const listOf = (value: Value, least: number): unknown[] =>
 const songKey = (song: SongId): string => `party-song/${song}`;
 const voteKey = (song: SongId, profile: Profile): string => `party-vote/${song}/${profilePart(profile)}`;
 
-const encodeSong = ({ by, addedAt, waits, turn }: PartySong): Value => encode([by, addedAt, waits, turn]);
+const encodeSong = ({ by, addedAt, waits, turn, isFiller }: PartySong): Value =>
+  encode([by, addedAt, waits, turn, isFiller]);
 
 /** @throws PeerError BAD_OPERATION */
 function decodeSong(value: Value): PartySong {
-  const [by, addedAt, waits, turn] = listOf(value, 4);
+  const [by, addedAt, waits, turn, isFiller] = listOf(value, 4);
   if (typeof waits !== 'boolean') check.fail('waits');
   return {
     by: by === '' ? '' : check.text(by, PROFILE_CHARACTERS_MAX),
     addedAt: check.count(addedAt),
     waits: waits as boolean,
     turn: check.count(turn),
+    // Older versions don't write this field, but they do leave the name empty for songs that they add automatically.
+    isFiller: isFiller === true || by === '',
   };
 }
 
@@ -126,8 +134,12 @@ const KEY_CHARACTERS_MAX = 64;
 
 /** @throws PeerError BAD_OPERATION */
 function decodeLink(value: Value): PartyLink {
-  const [id, key] = listOf(value, 2).map((text) => check.text(text, KEY_CHARACTERS_MAX));
-  return { party: id as string, key: key as string };
+  const [id, key, startedBy = ''] = listOf(value, 2);
+  return {
+    party: check.text(id, KEY_CHARACTERS_MAX),
+    key: check.text(key, KEY_CHARACTERS_MAX),
+    startedBy: check.text(startedBy, PROFILE_CHARACTERS_MAX),
+  };
 }
 
 const encodeGuest = ({ name, party: id, songsMax, isOut }: PartyGuest): Value => encode([name, id, songsMax, isOut]);
@@ -154,10 +166,15 @@ function waiting({ songs, votes }: Shown): readonly WaitingSong[] {
   const all = [...songs].flatMap(([song, { record, lamport }]) => {
     if (!record.waits) return [];
     const counted = [...(votes.get(song) ?? [])].filter(([, at]) => at > record.turn).map(([profile]) => profile);
-    return [{ song, by: record.by, addedAt: record.addedAt, votes: counted.sort(), lamport }];
+    const { by, addedAt, isFiller } = record;
+    return [{ song, by, addedAt, isFiller, votes: counted.sort(), lamport }];
   });
   const sorted = all.sort(
-    (a, b) => b.votes.length - a.votes.length || a.lamport - b.lamport || (a.song < b.song ? -1 : 1),
+    (a, b) =>
+      Number(a.isFiller) - Number(b.isFiller) ||
+      b.votes.length - a.votes.length ||
+      a.lamport - b.lamport ||
+      (a.song < b.song ? -1 : 1),
   );
   return sorted.map(({ lamport: _, ...song }) => song);
 }
@@ -191,36 +208,53 @@ export const party = defineKind({
   },
   empty: (): Shown => ({ songs: new Map(), votes: new Map(), guests: new Map(), link: undefined }),
   actions: (writer, data) => {
-    const change = (song: SongId, waits: boolean, by?: string): { readonly key: string; readonly value: Value } => {
-      const before = data().songs.get(song)?.record;
-      const turn = waits ? (before?.turn ?? 0) : writer.lamport();
-      const addedAt = waits ? writer.wall() : (before?.addedAt ?? writer.wall());
-      return { key: songKey(song), value: encodeSong({ by: by ?? before?.by ?? '', addedAt, waits, turn }) };
-    };
-    const write = (songs: readonly SongId[], waits: boolean, by?: string): Promise<Acknowledgement> =>
-      writer.inTurn('party', () => {
-        const isWaiting = (song: SongId): boolean => data().songs.get(song)?.record.waits ?? false;
-        const changed = songs.filter((song) => isWaiting(song) !== waits);
-        return writer.write(changed.map((song) => change(song, waits, by)));
-      });
+    /** @param change returns a song's new record, or undefined to leave the song as it is */
+    const update = (
+      songs: readonly SongId[],
+      change: (before: PartySong | undefined) => PartySong | undefined,
+    ): Promise<Acknowledgement> =>
+      writer.inTurn('party', () =>
+        writer.write(
+          songs.flatMap((song) => {
+            const record = change(data().songs.get(song)?.record);
+            return record === undefined ? [] : [{ key: songKey(song), value: encodeSong(record) }];
+          }),
+        ),
+      );
+    const queued = (before: PartySong | undefined, by: string, isFiller: boolean): PartySong => ({
+      by,
+      addedAt: writer.wall(),
+      waits: true,
+      turn: before?.turn ?? 0,
+      isFiller,
+    });
+    const writeLink = ({ party: id, startedBy }: Omit<PartyLink, 'key'>): Promise<Acknowledgement> =>
+      writer.write([{ key: LINK_KEY, value: encode([id, randomHalfId(), startedBy]) }]);
     return {
       /** Songs that wait, in the order in which they will play. */
       waiting: () => waiting(data()),
 
-      /** Has songs wait for their turn. Those that wait already stay where they are. */
-      add: (by: string, songs: readonly SongId[]): Promise<Acknowledgement> => write(songs, true, by),
+      /** Queues songs as requests. Filler becomes a request, and existing requests keep their place. */
+      request: (by: string, songs: readonly SongId[]): Promise<Acknowledgement> =>
+        update(songs, (before) => (before?.waits && !before.isFiller ? undefined : queued(before, by, false))),
+
+      /** Queues songs as filler. Songs that are already waiting keep their place. */
+      fill: (by: string, songs: readonly SongId[]): Promise<Acknowledgement> =>
+        update(songs, (before) => (before?.waits ? undefined : queued(before, by, true))),
 
       /** Songs that play now, or that somebody took out, wait no more. */
-      take: (songs: readonly SongId[]): Promise<Acknowledgement> => write(songs, false),
+      take: (songs: readonly SongId[]): Promise<Acknowledgement> =>
+        update(songs, (before) => (before?.waits ? { ...before, waits: false, turn: writer.lamport() } : undefined)),
 
       link: (): PartyLink | undefined => data().link,
 
-      /** Gives the party another link. @param isNew true for another party, which former guests are not let into */
-      newLink: ({ isNew }: { readonly isNew: boolean }): Promise<Acknowledgement> =>
-        writer.inTurn('party', () => {
-          const id = isNew ? randomHalfId() : (data().link?.party ?? randomHalfId());
-          return writer.write([{ key: LINK_KEY, value: encode([id, randomHalfId()]) }]);
-        }),
+      /** Gives the party a new identity, so that the guests of the previous one are no longer admitted. */
+      reset: (startedBy: string): Promise<Acknowledgement> =>
+        writer.inTurn('party', () => writeLink({ party: randomHalfId(), startedBy })),
+
+      /** Replaces the link. Guests who have already joined can stay. */
+      newLink: (): Promise<Acknowledgement> =>
+        writer.inTurn('party', () => writeLink(data().link ?? { party: randomHalfId(), startedBy: '' })),
 
       /** Guests of this party, also those who are out. */
       guests: (): readonly PartyGuest[] =>

@@ -11,7 +11,17 @@ import { tell, tellTrouble } from '../components/toast.tsx';
 import { isSame, showOwn, shown } from '../player/shared-queue.ts';
 import { party as words } from './words.ts';
 
-const NONE: PartyJson = { queue: null, playing: null, songs: [], people: [], guests: [], link: null, you: null };
+const NONE: PartyJson = {
+  queue: null,
+  playing: null,
+  isPaused: false,
+  startedBy: null,
+  songs: [],
+  people: [],
+  guests: [],
+  link: null,
+  you: null,
+};
 export const party = signal<PartyJson>(NONE);
 
 /** True if this person may begin a party, end it, and take songs out. */

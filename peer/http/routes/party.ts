@@ -10,7 +10,7 @@ const FOUND = 10;
 export const partyHandlers: Handlers<typeof partyRoutes> = {
   'GET /api/party': async ({ core, access, request }) => {
     const visitor = await access.visitorOf(request);
-    const { queue, waiting, there, guests, link } = await core.party.now();
+    const { queue, waiting, there, guests, link, startedBy } = await core.party.now();
     const playing = queue?.queue.songs[queue.place.index];
     const ids = [...(playing === undefined ? [] : [playing]), ...waiting.map(({ song }) => song)];
     const songs = new Map((await core.songs(ids)).map((song, i) => [ids[i], song]));
@@ -20,8 +20,10 @@ export const partyHandlers: Handlers<typeof partyRoutes> = {
     return {
       queue: queue === undefined ? null : { person: queue.person, id: queue.device },
       playing: songs.get(playing) ?? null,
-      songs: waiting.map(({ song, by, addedAt, votes }) => {
-        return { id: song, song: songs.get(song) ?? null, by, addedAtMs: addedAt, votes: votes.map(nameOf) };
+      isPaused: queue?.place.playing === false,
+      startedBy: startedBy ?? null,
+      songs: waiting.map(({ song, by, addedAt, votes, isFiller }) => {
+        return { id: song, song: songs.get(song) ?? null, by, addedAtMs: addedAt, votes: votes.map(nameOf), isFiller };
       }),
       people: there.map(nameOf),
       guests: guests.map(({ name, songsMax }) => ({ name, songsMax })),

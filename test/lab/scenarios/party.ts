@@ -126,6 +126,6 @@ t.test('both sides of a cut add songs and vote', { skip: skip || programMissing(
   await post(there, '/votes', 'Ben', 'Four');
   await post(there, '/votes', 'Ben', 'Five');
   await lab.heal();
-  const merged = 'One Four: Anna,Ben Five: Ben Two:  Three: ';
+  const merged = 'One Four: Anna,Ben Five: Ben Three:  Two: ';
   await t.resolves(Promise.all([becomes(here, merged), becomes(there, merged)]), 'both sides keep all songs and votes');
 });

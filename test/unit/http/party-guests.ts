@@ -53,8 +53,8 @@ t.test('a guest', async (t) => {
       you: 'Mia',
       link: null,
       songs: [
-        { id: two, by: 'Nora' },
-        { id: three, by: 'Mia' },
+        { id: three, by: 'Mia', isFiller: false },
+        { id: two, by: 'Nora', isFiller: true },
       ],
     });
   });

@@ -1,6 +1,8 @@
 // A party: everybody adds songs and votes, on any machine, and all machines play the same songs in the same order.
 import t from 'tap';
+import { decode, encode } from '../../../lib/codec.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
+import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import { PARTY_QUEUE, type WaitingSong } from '../../../peer/user-data/party.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/profile.ts';
 import { houseInMemory, KITCHEN, PHONE, songNamed } from '../../fixtures/house-in-memory.ts';
@@ -33,8 +35,8 @@ t.test('songs with more votes come first, and then those that were added first',
   const { party } = house;
   t.equal(await shown(house), 'over');
   await t.rejects(party.add(anna, [ONE]), { code: 'BAD_USAGE' });
-  await party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
-  await party.add(ben, [THREE, FOUR]);
+  await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });
+  await party.add(ben, [TWO, THREE, FOUR]);
   t.equal(await shown(house), '(one) two three four');
   await party.vote(clara, FOUR, true);
   t.equal(await shown(house), '(one) four two three');
@@ -47,6 +49,65 @@ t.test('songs with more votes come first, and then those that were added first',
   t.equal(await shown(house), '(one) four two');
   await t.rejects(party.vote(anna, THREE, true), { code: 'NOT_FOUND' });
   await t.rejects(party.add(ben, [ONE]), { code: 'EXISTS' }, 'not the song that plays');
+});
+
+t.test('requests play before the filler, however many votes the filler has', async (t) => {
+  const house = houseInMemory(t);
+  const { party } = house;
+  await party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
+  await party.add(ben, [FOUR, FIVE]);
+  t.equal(await shown(house), '(one) four five two three');
+  await party.vote(clara, FIVE, true);
+  await party.vote(ben, THREE, true);
+  await party.vote(clara, THREE, true);
+  t.equal(await shown(house), '(one) five four three two', 'votes order each group');
+  t.same((await party.now()).queue?.queue.songs, [ONE, FIVE, FOUR, THREE, TWO], 'devices get the same order');
+});
+
+t.test('requesting a song that is waiting as filler makes it a request', async (t) => {
+  const house = houseInMemory(t);
+  const { party, people } = house;
+  await party.begin(anna, { songs: [ONE, TWO, THREE], devices: [KITCHEN] });
+  await people.party.fill('', [FOUR]);
+  await party.add(ben, [FOUR, THREE]);
+  await party.add(clara, [FOUR]);
+  await people.party.fill('', [THREE]);
+  t.match((await party.now()).waiting, [
+    { song: FOUR, by: 'Ben', isFiller: false, votes: [ben.profile, clara.profile] },
+    { song: THREE, by: 'Ben', isFiller: false, votes: [ben.profile] },
+    { song: TWO, by: 'Anna', isFiller: true, votes: [] },
+  ]);
+});
+
+t.test('records stay compatible with versions that have no filler', async (t) => {
+  const house = houseInMemory(t);
+  await house.party.begin(anna, { songs: [ONE, TWO], devices: [KITCHEN] });
+  const fields = (key: string): unknown =>
+    decode(house.written.flat().findLast((one) => one.key === key)?.value as Uint8Array, {
+      bytesMax: VALUE_BYTES_MAX,
+      code: 'BAD_OPERATION',
+    });
+  t.match(fields(`party-song/${TWO}`), ['Anna', Number, true, 0, true], 'new fields come last');
+  t.match(fields('party-link/now'), [String, String, 'Anna']);
+
+  const older = 'b'.repeat(32) as PeerId;
+  house.says(older, `party-song/${THREE}`, encode(['', 1, true, 0]));
+  house.says(older, `party-song/${FOUR}`, encode(['Ben', 2, true, 0]));
+  house.says(older, 'party-link/now', encode(['id', 'key']));
+  t.equal(await shown(house), '(one) four two three');
+  t.match(await house.party.now(), { link: { party: 'id', key: 'key' }, startedBy: undefined });
+});
+
+t.test('a party remembers who started it, even after its link changes', async (t) => {
+  const { party } = houseInMemory(t);
+  await party.begin(anna, { songs: [ONE], devices: [KITCHEN] });
+  await party.begin(ben, { songs: [TWO], devices: [KITCHEN] });
+  await party.enter('Mia', (await party.now()).link?.key ?? '');
+  await party.changeGuest('Mia', { isOut: true });
+  t.equal((await party.now()).startedBy?.name, 'Anna');
+  await party.end();
+  await party.begin(ben, { songs: [TWO], devices: [KITCHEN] });
+  t.equal((await party.now()).startedBy?.name, 'Ben');
 });
 
 t.test('fifty people vote in the same moment', async (t) => {
@@ -74,7 +135,7 @@ t.test('devices play it like any other queue', async (t) => {
   t.equal(await shown(house), '(three) two');
   await house.party.add(ben, [THREE, FOUR]).catch(() => undefined);
   await comesTo(house, ONE);
-  t.equal(await shown(house), '(one) two four', 'back to the first song');
+  t.equal(await shown(house), '(one) four two', 'back to the first song');
   await comesTo(house, TWO);
   await house.party.add(ben, [THREE]);
   t.equal(await shown(house), '(two) four three', 'votes of the last time are used up');
@@ -135,7 +196,7 @@ t.test('what somebody there has hidden stays out', async (t) => {
   await house.party.begin(anna, { songs: [ONE, THREE], devices: [KITCHEN] });
   await t.rejects(house.party.add(ben, [TWO]), { code: 'FORBIDDEN' });
   await house.party.add(ben, [TWO, FOUR]);
-  t.equal(await shown(house), '(one) three four');
+  t.equal(await shown(house), '(one) four three');
 });
 
 t.test(

@@ -11,6 +11,7 @@ import { useRowKeys } from '../components/row-keys.ts';
 import { WaitingTile } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
 import { later } from '../components/later.ts';
+import { JoinBanner } from '../party/join-banner.tsx';
 import { isFirstRun } from '../setup/first-run.ts';
 import { GoOn } from './go-on.tsx';
 import './home.css';
@@ -66,6 +67,7 @@ export function Home() {
     );
   return (
     <>
+      <JoinBanner />
       <GoOn key={profile.value} />
       {soundsOnTop.current && <SoundingNow />}
       <MixesShelf />

@@ -3,6 +3,8 @@ import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { api, Refusal } from '../api/client.ts';
 import { beCalled, lookAround, profile } from '../api/session.ts';
+import { Nothing } from '../components/nothing.tsx';
+import { Mark } from '../layout/mark.tsx';
 import { PartyPage } from './party-page.tsx';
 import { party } from './party.ts';
 import { Porch } from './porch.tsx';
@@ -35,7 +37,7 @@ async function enter(name: string, key: string): Promise<void> {
   await knock();
 }
 
-export function GuestParty() {
+function GuestView() {
   useEffect(() => {
     void knock();
     const timer = setInterval(() => {
@@ -50,12 +52,20 @@ export function GuestParty() {
   if (isLetIn.value) return <PartyPage />;
   if (link !== '' && !wasIn.current) return <Porch onEnter={(name) => enter(name, link)} />;
   return (
-    <section class="party">
-      <h1>{words.isOver}</h1>
-      <p>{words.isOverMore}</p>
-      <p>
-        <a href="/">{words.logIn}</a>
-      </p>
-    </section>
+    <Nothing isPage title={words.isOver} text={words.isOverMore}>
+      <a class="button" href="/">
+        {words.logIn}
+      </a>
+    </Nothing>
   );
 }
+
+export const GuestParty = () => (
+  <div class="party-guest-page">
+    <div class="brand">
+      <Mark />
+      <span>spotify-peer</span>
+    </div>
+    <GuestView />
+  </div>
+);

@@ -1,14 +1,13 @@
-// The QR code that leads phones to the party. In a closed house its link lets guests in, to the party and nowhere else.
-import { isGuest } from '../api/session.ts';
+// The QR code that leads phones to the party. On a private network, its link admits guests to the party and nothing else.
 import { originForPhones } from '../settings/app-login.ts';
 import { QrCode } from '../settings/qr-code.tsx';
-import { party } from './party.ts';
+import { mayChange, party } from './party.ts';
 import { party as words } from './words.ts';
 
 export function Invitation() {
-  if (isGuest.value) return null;
+  if (!mayChange.value) return null;
   const origin = originForPhones.value;
-  if (origin === undefined) return <p class="soft small">{words.inviteNobody}</p>;
+  if (origin === undefined) return <p class="party-invitation soft small">{words.inviteNobody}</p>;
   const { link } = party.value;
   return (
     <figure class="party-invitation">

@@ -8,7 +8,7 @@ import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isGuest, isIn, profile } from '../api/session.ts';
 import { tell, tellTrouble } from '../components/toast.tsx';
-import { isSame, showOwn, shown } from '../player/shared-queue.ts';
+import { isSame, queues, showOwn, shown } from '../player/shared-queue.ts';
 import { party as words } from './words.ts';
 
 const NONE: PartyJson = {
@@ -41,6 +41,12 @@ effect(() => {
 
 /** True if the player shows the party's queue. */
 export const isAtParty = computed(() => party.value.queue !== null && isSame(party.value.queue, shown.value));
+
+/** The party's queue, once this page has loaded it. Guests without an account never get it. */
+export const partyQueue = computed(() => {
+  const owner = party.value.queue;
+  return owner === null ? undefined : queues.value.find((one) => isSame(one, owner));
+});
 
 const idsOf = (songs: readonly SongJson[]): string[] => songs.map(({ id }) => id);
 

@@ -1,10 +1,14 @@
-// Asks somebody for a name who has just come to the party.
+// Asks for a name, so that requests and votes can be told apart.
 import { useSignal } from '@preact/signals';
 import { reasonOf } from '../api/client.ts';
 import { party as words } from './words.ts';
 
-/** @param props.onEnter takes the name, and throws if somebody else has it */
-export function Porch({ onEnter }: { readonly onEnter: (name: string) => Promise<void> }) {
+interface PorchProps {
+  /** Takes the name, and throws if somebody else has it. */
+  readonly onEnter: (name: string) => Promise<void>;
+}
+
+export function NameForm({ action, onEnter }: PorchProps & { readonly action: string }) {
   const trouble = useSignal('');
   const enter = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -12,9 +16,7 @@ export function Porch({ onEnter }: { readonly onEnter: (name: string) => Promise
     await onEnter(name).catch((error: unknown) => (trouble.value = reasonOf(error)));
   };
   return (
-    <section class="party">
-      <h1>{words.enterTitle}</h1>
-      <p>{words.enterMore}</p>
+    <>
       <form class="line" onSubmit={(event) => void enter(event)}>
         <label class="field">
           <input
@@ -27,9 +29,17 @@ export function Porch({ onEnter }: { readonly onEnter: (name: string) => Promise
             placeholder={words.yourName}
           />
         </label>
-        <button class="button main">{words.enter}</button>
+        <button class="button main">{action}</button>
       </form>
       {trouble.value !== '' && <p role="alert">{trouble.value}</p>}
-    </section>
+    </>
   );
 }
+
+export const Porch = ({ onEnter }: PorchProps) => (
+  <section class="party-intro">
+    <h1 class="huge">{words.enterTitle}</h1>
+    <p class="soft">{words.enterMore}</p>
+    <NameForm action={words.enter} onEnter={onEnter} />
+  </section>
+);

@@ -219,8 +219,17 @@ export const CHOSEN_COVER_BYTES_MAX = 512 * KiB;
 /** Bytes of the sums that are kept for the next start: 30 for each song that somebody played. Larger sums are
  *  counted anew. */
 export const SUMMARY_BYTES_MAX = 64 * MiB;
-/** Of a playback session: 17 bytes each, which leaves VALUE_BYTES_MAX room for the rest. */
-export const QUEUE_SONGS_MAX = 400;
+/** The longest playlist, and as many songs again that people add to it. */
+export const QUEUE_SONGS_MAX = 2 * PLAYLIST_ITEMS_MAX;
+/** The part of a queue that released versions see, and the whole queue of a party. It is stored in one register, at 17
+ *  bytes a song. */
+export const QUEUE_WINDOW_SONGS_MAX = 400;
+/** The name and address of what a queue is playing from, and the seeds of a radio. They share one register. */
+export const QUEUE_SOURCE_NAME_CHARACTERS_MAX = 200;
+export const QUEUE_SOURCE_HREF_CHARACTERS_MAX = 1_000;
+export const QUEUE_RADIO_SEEDS_MAX = 60;
+/** A night's sleep fits twice. */
+export const SLEEP_MINUTES_MAX = 24 * 60;
 /** Devices of one queue: a loudspeaker in every room, and a phone for everybody at the party. */
 export const QUEUE_DEVICES_MAX = 32;
 /** Name of a device, such as "Anna's phone in the kitchen". */

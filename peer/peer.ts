@@ -162,6 +162,7 @@ export class Peer {
       () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
       () => this.core.autoBookmarks.stop(),
       () => this.core.house.time.stop(),
+      () => this.core.queueRunner.stop(),
       () => this.#stopDiskRecovery?.(),
       () => this.core.storage.stop(),
       () => this.core.backups.automatic.stop(),

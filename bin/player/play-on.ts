@@ -1,7 +1,6 @@
 // Plays songs on another device of the house, or takes the music there that somebody hears now.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { QUEUE_SONGS_MAX } from '../../lib/limits.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
@@ -21,10 +20,10 @@ export async function playOn(
   { on, profile, shuffle }: PlayOnOptions,
 ): Promise<void> {
   const device = findDevice(await devicesHere(client), on);
-  const wanted = (await heardSongs(client, songs, { profile, shuffle })).slice(0, QUEUE_SONGS_MAX);
+  const wanted = await heardSongs(client, songs, { profile, shuffle });
   await client.api('POST /api/queues/:person/:id', {
     params: { person: profile, id: device.id },
-    body: { songs: wanted.map(({ id }) => id), index: 0, positionMs: 0, playing: true, devices: [device.id] },
+    body: { songs: wanted.map(({ id }) => id), playing: true, devices: [device.id] },
   });
   const what = wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song');
   process.stdout.write(printable(`Playing ${what} on ${device.called}`).concat('\n'));

@@ -1,15 +1,14 @@
 // Makes this machine the loudspeaker of its room. A loudspeaker follows the queues of the house as an open web page
 // does, and has mpv make the sound.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
+import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId } from '../../lib/ids.ts';
 import { gainOf } from '../../lib/music/loudness.ts';
+import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
-import { indexAfter } from '../../peer/playback/position.ts';
-import { PARTY } from '../../peer/user-data/profile.ts';
 import type { Client } from '../client.ts';
 import { Listening, TICK_MS } from '../player/play-time.ts';
 import { KeepInStep } from './keep-in-step.ts';
@@ -49,10 +48,11 @@ type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
 /** The song that sounds here. */
 interface Playing {
-  readonly queue: WholeQueueJson;
-  readonly index: number;
+  readonly queue: QueuePageJson;
+  readonly entry: EntryId;
   readonly song: SongJson;
-  readonly next: SongJson | undefined;
+  /** The entry that mpv has preloaded. */
+  readonly next: { readonly id: EntryId; readonly song: SongJson } | undefined;
   readonly listening: Listening;
   readonly step: KeepInStep;
   /** How often it was started again after being cut off. */
@@ -162,11 +162,16 @@ export class Loudspeaker {
       client.api('GET /api/queues'),
       client.api('GET /api/devices/:id', { params: { id: device } }),
     ]);
-    const queue = queues.find(({ devices }) => devices.includes(device));
-    if (!queue?.playing || !queue.song) return this.#pause();
+    const followed = queues.find(({ devices }) => devices.includes(device));
+    if (!followed?.playing) return this.#pause();
+    const queue = await client.api('GET /api/queues/:person/:id/entries', { params: followed, query: { limit: 0 } });
+    if (!queue.playing || !queue.song || queue.entry === null) return this.#pause();
     mpv.volume = (known.volume ?? 100) / 100;
     this.#lateMs = known.lateMs;
-    const isSame = this.#playing?.song.id === queue.song.id && this.#playing.index === queue.index;
+    // The entry gets a new id when an app or an older computer saves the whole queue again.
+    const before = this.#playing;
+    const isSame =
+      before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
     if (!isSame) {
       const track = await this.#trackOf(queue.song);
       this.#choices += 1;
@@ -179,9 +184,8 @@ export class Loudspeaker {
       if (place && Math.abs(place.seconds - this.#secondsOf(queue)) > SAME_SECONDS) mpv.seek(this.#secondsOf(queue));
     }
     this.#isPaused = false;
-    const whole = await client.api('GET /api/queues/:person/:id', { params: queue });
-    if (isSame && this.#playing) this.#playing = { ...this.#playing, queue: whole };
-    else this.#begin(whole, queue.index, queue.song);
+    if (isSame && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
+    else this.#begin(queue, queue.entry, queue.song);
     await this.#prepareNext();
   }
 
@@ -197,7 +201,7 @@ export class Loudspeaker {
     if (!mpv || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
     const heard = await mpv.place();
     // A song that began by itself waits for the word of the first device.
-    if (!heard || playing !== this.#playing || playing.queue.index !== playing.index) return;
+    if (!heard || playing !== this.#playing || playing.queue.entry !== playing.entry) return;
     const should = { seconds: this.#secondsOf(playing.queue), atMs: systemClock.now() };
     const correction = playing.step.correct({ should, heard });
     this.#tellStep((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
@@ -238,7 +242,7 @@ export class Loudspeaker {
     }
   }
 
-  #begin(queue: WholeQueueJson, index: number, song: SongJson): void {
+  #begin(queue: QueuePageJson, entry: EntryId, song: SongJson): void {
     const { client, device } = this.#options;
     this.#playing?.listening.leave();
     const listening = new Listening({
@@ -252,21 +256,19 @@ export class Loudspeaker {
           .catch(() => undefined);
       },
     });
-    this.#playing = { queue, index, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
+    this.#playing = { queue, entry, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
   }
 
   /** Has mpv go on to the next song without a gap. */
   async #prepareNext(): Promise<void> {
-    const { client } = this.#options;
     const playing = this.#playing;
-    if (playing === undefined) return;
-    const { songs, repeat } = playing.queue;
-    const index = indexAfter(playing.index, { songs: songs.length, repeat });
-    const id = index === undefined ? undefined : songs[index];
-    if (id === playing.next?.id) return;
-    const next = id === undefined ? undefined : await client.song(id).catch(() => undefined);
+    // After a song has begun by itself, the queue has to catch up before it can name the next one.
+    if (playing === undefined || playing.queue.entry !== playing.entry) return;
+    const { id, song } = playing.queue.next ?? {};
+    const next = id !== undefined && song ? { id, song } : undefined;
     this.#playing = { ...playing, next };
-    this.#mpv?.next(next && (await this.#trackOf(next, playing.song)));
+    if (next?.song.id !== playing.next?.song.id)
+      this.#mpv?.next(next && (await this.#trackOf(next.song, playing.song)));
   }
 
   #hear(event: MpvEvent): void {
@@ -314,7 +316,7 @@ export class Loudspeaker {
    *  new stream gets another one. @returns whether the song plays on */
   async #restart(): Promise<boolean> {
     const playing = this.#playing;
-    if (!playing || playing.queue.index !== playing.index) return false;
+    if (!playing || playing.queue.entry !== playing.entry) return false;
     const { queue, song, restarts } = playing;
     const isCutOff = this.#secondsOf(queue) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
     if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
@@ -329,10 +331,9 @@ export class Loudspeaker {
   async #goOn(): Promise<void> {
     const playing = this.#playing;
     if (playing?.next === undefined) return;
-    const { queue, index, next, listening } = playing;
-    const following = indexAfter(index, { songs: queue.songs.length, repeat: queue.repeat }) ?? 0;
+    const { queue, next, listening } = playing;
     listening.ended();
-    this.#begin(queue, following, next);
+    this.#begin(queue, next.id, next.song);
     const turn = queue.devices.indexOf(this.#options.device);
     if (turn === 0) await this.#tellSong();
     // Another device tells it, unless that one has vanished.
@@ -341,21 +342,19 @@ export class Loudspeaker {
   }
 
   async #tellForgotten(): Promise<void> {
-    if (this.#playing?.queue.index !== this.#playing?.index) await this.#tellSong();
+    if (this.#playing?.queue.entry !== this.#playing?.entry) await this.#tellSong();
   }
 
   async #tellSong(): Promise<void> {
     const place = await this.#mpv?.place();
-    const { index, song } = this.#playing ?? {};
-    await this.#tell({ index, song: song?.id, ...(place ? this.#placeOf(place) : { positionMs: 0 }) });
+    const { entry, song } = this.#playing ?? {};
+    await this.#tell({ entry, song: song?.id, ...(place ? this.#placeOf(place) : { positionMs: 0 }) });
   }
 
   async #end(): Promise<void> {
     this.#playing?.listening.ended();
-    const { devices, person } = this.#playing?.queue ?? {};
-    // A party waits behind its last song for another one.
-    const index = person === PARTY.name ? undefined : 0;
-    if (devices?.[0] === this.#options.device) await this.#tell({ index, positionMs: 0, playing: false });
+    const { queue, entry } = this.#playing ?? {};
+    if (queue?.devices[0] === this.#options.device) await this.#tell({ ended: entry });
     this.#playing = undefined;
   }
 

@@ -1,12 +1,12 @@
 // The party: its songs, votes and guests.
-import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX } from '../limits.ts';
+import { QUEUE_DEVICES_MAX, QUEUE_WINDOW_SONGS_MAX } from '../limits.ts';
 import { count, deviceId, id, OkSchema, profile, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
 import { song, SongSchema } from './songs.ts';
 
 const names = array(text);
-const songs = array(songId, { minItems: 1, maxItems: QUEUE_SONGS_MAX });
+const songs = array(songId, { minItems: 1, maxItems: QUEUE_WINDOW_SONGS_MAX });
 
 const waiting = object({
   id,
@@ -103,7 +103,7 @@ export const partyRoutes = {
     body: input(
       { name: profile },
       {
-        songsMax: integer({ minimum: 0, maximum: QUEUE_SONGS_MAX }),
+        songsMax: integer({ minimum: 0, maximum: QUEUE_WINDOW_SONGS_MAX }),
         isOut: { ...flag, description: 'True to remove the guest. This also changes the party link.' },
       },
     ),

@@ -1,6 +1,17 @@
 // Remote control: the queues and devices of the house.
-import { DEVICE_NAME_CHARACTERS_MAX, QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, SOUND_LATE_MS_MAX } from '../limits.ts';
-import { count, deviceId, id, OkSchema, personName, songId, text, WrittenSchema } from './fields.ts';
+import {
+  DEVICE_NAME_CHARACTERS_MAX,
+  HTTP_PAGE_SONGS_MAX,
+  QUEUE_DEVICES_MAX,
+  QUEUE_RADIO_SEEDS_MAX,
+  QUEUE_SONGS_MAX,
+  QUEUE_SOURCE_HREF_CHARACTERS_MAX,
+  SLEEP_MINUTES_MAX,
+  SOUND_LATE_MS_MAX,
+} from '../limits.ts';
+import { ENTRY_ID_MAX, INSERT_PLACES } from '../music/queue-edits.ts';
+import { count, deviceId, id, OkSchema, personName, profile, songId, text, WrittenSchema } from './fields.ts';
+import { radioSeed, ReasonSchema } from './recommendations.ts';
 import type { Routes } from './route.ts';
 import {
   array,
@@ -14,6 +25,7 @@ import {
   object,
   oneOf,
   orNull,
+  type Parsed,
   string,
 } from './schema.ts';
 import { SongSchema } from './songs.ts';
@@ -28,6 +40,19 @@ const houseMs = number({
 });
 const devices = array(deviceId, { maxItems: QUEUE_DEVICES_MAX });
 const songs = array(songId, { maxItems: QUEUE_SONGS_MAX });
+const entry = integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER, description: 'ID of an entry in the queue' });
+const firstEntry = integer({
+  minimum: 0,
+  maximum: ENTRY_ID_MAX,
+  description:
+    'A random ID for the first new entry; the others count up from it. With it, a request can safely be repeated.',
+});
+const far = integer({ minimum: 0, maximum: 100, description: 'How far a radio strays from its seeds. Default: 35' });
+
+/** Other people's browsers show this as a link, so it must be a path within the web app. */
+export const QUEUE_SOURCE_HREF = /^(\/(?!\/)[^\\\p{Cc}]*)?$/u;
+/** Room for the longest queue's song IDs. */
+export const QUEUE_BODY_BYTES_MAX = 40 * QUEUE_SONGS_MAX;
 
 const queueProperties = {
   person,
@@ -35,10 +60,18 @@ const queueProperties = {
   devices: { ...devices, description: 'Devices playing this queue. The first one records the listening history.' },
   chosen: { ...count, description: 'Lamport time at which the devices were chosen' },
   index: { ...count, description: 'Index of the current song' },
+  entry: { ...nullable(entry), description: 'ID of the current entry; null if the queue is empty' },
+  length: { ...count, description: 'Number of songs in the queue' },
   positionMs: integer({ description: 'Negative while devices are preparing to start in sync' }),
   placeAtMs: houseMs,
   playing: flag,
   repeat: oneOf(REPEATS),
+  sleep: {
+    ...nullable(
+      object({ atMs: { ...nullable(count), description: 'Time on the shared clock; null: after this song' } }),
+    ),
+    description: 'When the sleep timer stops playback; null if it is off',
+  },
   savedAtMs: { ...count, description: 'Wall-clock time in milliseconds since the Unix epoch. For display only.' },
   song: { ...nullable(SongSchema), description: 'The current song; null if no known computer has it' },
 };
@@ -46,10 +79,113 @@ const queueProperties = {
 const QueuesSchema = array(object(queueProperties));
 export type QueueJson = Infer<typeof QueuesSchema>[number];
 
-const QueueSchema = object({ ...queueProperties, songs: { ...songs, description: 'IDs of the songs' } });
+const QueueSchema = object({ ...queueProperties, songs: array(songId, { description: 'IDs of the songs' }) });
 export type WholeQueueJson = Infer<typeof QueueSchema>;
 
 const QueueSongsSchema = array(SongSchema);
+
+const EntrySchema = object(
+  {
+    id: entry,
+    song: { ...nullable(SongSchema), description: 'Null if no known computer has it' },
+    isAdded: { ...flag, description: 'Whether a listener added it by hand' },
+  },
+  { reason: { ...ReasonSchema, description: 'Why a radio or autoplay chose it' } },
+);
+
+const SourceSchema = object({
+  name: text,
+  href: { ...text, description: 'Page of the web app; empty if there is none' },
+  isShuffled: flag,
+  isLibrary: { ...flag, description: 'Whether it is a shuffle of the whole library' },
+  radio: nullable(object({ from: array(text), far, skipped: array(songId) })),
+});
+export type QueueSourceJson = Infer<typeof SourceSchema>;
+
+const QueuePageSchema = object(
+  {
+    ...queueProperties,
+    next: { ...nullable(EntrySchema), description: 'The entry that will play next by itself, if any' },
+    source: { ...SourceSchema, description: 'What the queue is playing from' },
+    offset: { ...count, description: 'Index of the first of `entries`' },
+    version: { ...text, description: 'Changes whenever `entries` would' },
+  },
+  { entries: array(EntrySchema, { description: 'Omitted if the request named this version' }) },
+);
+export type QueuePageJson = Infer<typeof QueuePageSchema>;
+
+const QueueUpdateSchema = input(
+  {},
+  {
+    songs: { ...songs, description: 'Replaces the queue. Leave it empty to let a radio or library shuffle choose.' },
+    firstEntry,
+    keepAdded: { ...flag, description: 'With `songs`: keep the upcoming songs that were added by hand' },
+    source: {
+      ...input(
+        {
+          name: string({ maxLength: 4_096 }),
+          href: string({ pattern: QUEUE_SOURCE_HREF.source, maxLength: QUEUE_SOURCE_HREF_CHARACTERS_MAX }),
+        },
+        {
+          radio: array(radioSeed, {
+            minItems: 1,
+            maxItems: QUEUE_RADIO_SEEDS_MAX,
+            description: 'Seeds as in /api/radio',
+          }),
+          isLibrary: { ...flag, description: 'True to shuffle the whole library' },
+        },
+      ),
+      description: 'What the queue is playing from. A radio or library shuffle keeps adding songs by itself.',
+    },
+    insert: input(
+      { songs },
+      {
+        firstEntry,
+        place: {
+          ...choice(INSERT_PLACES),
+          description: 'next: after the current song. queue (default): after the songs added by hand. end: last.',
+        },
+        after: { ...entry, description: 'Insert after this entry instead, if it is still in the queue' },
+        isAdded: { ...flag, description: 'False for songs of the list that is playing. Default: true' },
+      },
+    ),
+    move: input({ entry, after: entry }),
+    remove: array(entry, { maxItems: QUEUE_SONGS_MAX, description: 'Entries to remove' }),
+    clear: { ...flag, description: 'True to remove everything but the current song. This also ends a radio.' },
+    shuffle: { ...flag, description: 'True to shuffle the queue, false to return to its original order' },
+    radio: {
+      ...input({}, { far, skip: { ...songId, description: 'Play fewer songs like this one' } }),
+      description: 'Makes a radio choose its upcoming songs again',
+    },
+    entry: { ...entry, description: 'Jump to this entry' },
+    index: count,
+    song: {
+      ...songId,
+      description: 'The song at `entry` or `index`. It plays even if someone has changed the queue in the meantime.',
+    },
+    ended: { ...entry, description: 'Sent by a device that has played this entry to its end and has stopped' },
+    positionMs: count,
+    placeAtMs: houseMs,
+    ifBeganAtMs: {
+      ...houseMs,
+      description: 'Apply the change only if the song started at this time on the shared clock',
+    },
+    playing: flag,
+    devices: { ...devices, description: 'Devices to play on from now on. They are removed from other queues.' },
+    repeat: choice(REPEATS),
+    sleep: {
+      ...input(
+        {},
+        {
+          afterMs: integer({ minimum: 0, maximum: SLEEP_MINUTES_MAX * 60_000 }),
+          afterSong: { ...flag, description: 'True to stop at the end of the current song' },
+        },
+      ),
+      description: 'Sets the sleep timer. An empty object turns it off.',
+    },
+  },
+);
+export type QueueUpdate = Parsed<typeof QueueUpdateSchema>;
 
 const QueueParamsSchema = input({ person, id: deviceId });
 const volume = orNull(integer({ minimum: 0, maximum: 100, description: 'Percent' }));
@@ -98,30 +234,38 @@ export const playbackRoutes = {
     params: QueueParamsSchema,
     response: QueueSongsSchema,
   },
-  'POST /api/queues/:person/:id': {
-    summary: 'Play, pause, seek, change the songs or move playback to other devices. Omitted fields are unchanged.',
+  'GET /api/queues/:person/:id/entries': {
+    summary: 'Show a queue with one page of its entries',
     audience: 'listener',
     params: QueueParamsSchema,
-    body: input(
+    query: input(
       {},
       {
-        songs,
-        index: count,
-        song: {
-          ...songId,
-          description: 'The song at this index. At a party, votes may have changed the order in the meantime.',
-        },
-        positionMs: count,
-        placeAtMs: houseMs,
-        ifBeganAtMs: {
-          ...houseMs,
-          description: 'Apply the change only if the song started at this time on the shared clock',
-        },
-        playing: flag,
-        devices: { ...devices, description: 'Devices to play on from now on. They are removed from other queues.' },
-        repeat: choice(REPEATS),
+        offset: { ...count, description: 'Default: up to 100 entries before the current one' },
+        limit: integer({ minimum: 0, maximum: HTTP_PAGE_SONGS_MAX, description: 'Default: 250' }),
+        version: string({ maxLength: 64, description: 'Version of the entries that the client already has' }),
       },
     ),
+    response: QueuePageSchema,
+  },
+  'POST /api/queues/:person/:id': {
+    summary: 'Play, pause, seek, edit the queue or move playback to other devices. Omitted fields are unchanged.',
+    audience: 'listener',
+    params: QueueParamsSchema,
+    body: QueueUpdateSchema,
+    bodyBytesMax: QUEUE_BODY_BYTES_MAX,
+    response: WrittenSchema,
+  },
+  'GET /api/autoplay': {
+    summary: "Show whether a profile's queues continue with similar songs when they end",
+    audience: 'listener',
+    query: input({ profile }),
+    response: object({ isOn: flag }),
+  },
+  'POST /api/autoplay': {
+    summary: 'Turn autoplay on or off for a profile',
+    audience: 'listener',
+    body: input({ profile, isOn: flag }),
     response: WrittenSchema,
   },
   'GET /api/devices': {

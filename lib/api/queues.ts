@@ -1,6 +1,7 @@
 // Saved queues, which these routes call playback sessions.
 import { QUEUE_SONGS_MAX } from '../limits.ts';
 import { count, deviceId, profile, songId, time, WrittenSchema } from './fields.ts';
+import { QUEUE_BODY_BYTES_MAX } from './playback.ts';
 import type { Routes } from './route.ts';
 import { array, flag, input, object } from './schema.ts';
 
@@ -27,6 +28,7 @@ export const queueRoutes = {
     summary: "Save a device's queue and playback position",
     audience: 'listener',
     body: PlaybackSessionBodySchema,
+    bodyBytesMax: QUEUE_BODY_BYTES_MAX,
     response: WrittenSchema,
   },
 } as const satisfies Routes;

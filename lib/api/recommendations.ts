@@ -8,8 +8,10 @@ import { SongParamsSchema, SongSchema } from './songs.ts';
 const time = { ...count, description: 'Milliseconds since the Unix epoch' };
 const limit = integer({ minimum: 1, maximum: SUGGESTIONS_MAX });
 
+export const radioSeed = string({ pattern: '^(al-|ar-|ge-|pl-)?[0-9a-f]{32}$' });
+
 /** Facts behind a suggestion, for clients that write the sentence themselves. */
-const ReasonSchema = object(
+export const ReasonSchema = object(
   {
     kind: {
       ...oneOf(['start', 'sound', 'played', 'playlists', 'loved', 'artist', 'genre', 'favourite', 'both', 'rest']),
@@ -117,7 +119,7 @@ export const recommendationRoutes = {
     audience: 'listener',
     body: input(
       {
-        from: array(string({ pattern: '^(al-|ar-|ge-|pl-)?[0-9a-f]{32}$' }), {
+        from: array(radioSeed, {
           minItems: 1,
           maxItems: HTTP_SONGS_MAX,
           description:

@@ -1,6 +1,6 @@
 // The sorted list of all songs.
-import { HTTP_PAGE_SONGS_MAX, PROFILE_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
-import { count, text } from './fields.ts';
+import { HTTP_PAGE_SONGS_MAX, PLAYLIST_ITEMS_MAX, PROFILE_CHARACTERS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
+import { count, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, extend, flag, type Infer, input, integer, object, string } from './schema.ts';
 import { SongSchema } from './songs.ts';
@@ -64,6 +64,8 @@ const list = {
   },
 };
 
+const order = { ...choice(['title', 'artist', 'album', 'added', 'plays', 'length']), description: 'Default: title' };
+
 export const songListRoutes = {
   'GET /api/songs': {
     summary: 'List all songs, sorted and paginated',
@@ -72,12 +74,18 @@ export const songListRoutes = {
       {},
       {
         ...list,
-        order: { ...choice(['title', 'artist', 'album', 'added', 'plays', 'length']), description: 'Default: title' },
+        order,
         limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX, description: 'Default: 50' }),
         offset: { ...count, description: 'Default: 0' },
       },
     ),
     response: SongListSchema,
+  },
+  'GET /api/songs/ids': {
+    summary: 'List the IDs of up to 10,000 songs of a song list, for example to queue them',
+    audience: 'listener',
+    query: input({}, { ...list, order, offset: { ...count, description: 'Default: 0' } }),
+    response: object({ total: count, songs: array(songId, { maxItems: PLAYLIST_ITEMS_MAX }) }),
   },
   'GET /api/songs/letters': {
     summary: 'Get the offset of each initial letter in a song list',

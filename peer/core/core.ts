@@ -5,7 +5,7 @@ import type { SearchJson } from '../../lib/api/search.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
-import { codeOf, PeerError } from '../../lib/errors.ts';
+import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
@@ -16,7 +16,9 @@ import { PlaylistFiles } from '../library/playlist-files.ts';
 import { toSongJson, toSongsJson } from '../library/song-json.ts';
 import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
 import { House } from '../playback/house.ts';
+import { MoreSongs, type MoreSongsOptions } from '../playback/more-songs.ts';
 import { Party } from '../playback/party.ts';
+import { QueueRunner } from '../playback/queue-runner.ts';
 import { Remote } from '../playback/remote.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
@@ -71,6 +73,7 @@ export class Core {
   /** Control of what the devices of the house play. */
   readonly remote: Remote;
   readonly party: Party;
+  readonly queueRunner: QueueRunner;
   readonly autoBookmarks: AutoBookmarks;
   readonly eventLog: EventLogApi;
   /** Logins of people and their music apps. They count on closed networks only. */
@@ -118,30 +121,49 @@ export class Core {
         if (gone) this.remote.lost(gone).catch(() => undefined); // the peer stops, or its disk is full
       },
     });
-    this.remote = new Remote({
+    const playback: Omit<MoreSongsOptions, 'availability'> = {
       people: (work) => this.people(work),
       library: async () => (await session()).catalog.library(),
+      suggestions: { radio: async (query) => (await session()).suggestions.radio(query) },
+    };
+    const moreSongs = new MoreSongs({
+      ...playback,
+      availability: async () => {
+        const { catalog, lives } = await session();
+        return (song) => catalog.isHere(song, lives);
+      },
+    });
+    this.remote = new Remote({
+      ...playback,
+      moreSongs,
       now: () => this.house.time.now(),
       activities: () => this.house.activities(),
       onPartySong: () => {
         this.party.goOn().catch(() => undefined); // the peer stops, or knows no more music
       },
     });
-    this.party = new Party({
-      people: (work) => this.people(work),
-      library: async () => (await session()).catalog.library(),
+    this.party = new Party({ ...playback, remote: this.remote });
+    this.queueRunner = new QueueRunner({
+      people: playback.people,
       remote: this.remote,
-      suggestions: { radio: async (query) => (await session()).suggestions.radio({ ...query, musicOnly: true }) },
+      moreSongs,
+      localDevices: () => this.house.devices.all().map(({ id }) => id),
+      rank: async () => [...(await session()).living()].filter((peer) => peer < this.id).length,
+      alarms: systemAlarms,
+      onError: (error) => log('trouble', { what: 'cannot continue a queue', why: messageOf(error) }),
     });
     this.autoBookmarks = new AutoBookmarks({
       queues: () => this.remote.queues(),
       devices: () => this.house.devices.all(),
       now: () => this.house.time.now(),
-      library: async () => (await session()).catalog.library(),
-      people: (work) => this.people(work),
+      ...playback,
       alarms: systemAlarms,
     });
-    this.onEvent(({ kind }) => kind === 'playing' && void this.autoBookmarks.changed());
+    this.onEvent(({ kind }) => {
+      if (kind !== 'playing') return;
+      this.queueRunner.check();
+      void this.autoBookmarks.changed();
+    });
     this.eventLog = new EventLogApi({ session, nameOf });
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.lans = lans;

@@ -117,6 +117,7 @@ export class Session {
         options.log('indexing', { percent: this.catalog.indexingPercent });
         options.onChange('scan');
       },
+      living: () => this.living(),
       onPlaying: () => options.onChange('playing'),
       trouble,
     });

@@ -16,7 +16,7 @@ import { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import { Regrouping } from '../user-data/regrouping.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { Replica } from '../replication/replica.ts';
-import { PrivacySupport } from './privacy-support.ts';
+import { FeatureSupport } from './feature-support.ts';
 
 export interface TableViewsOptions {
   readonly self: PeerId;
@@ -29,6 +29,7 @@ export interface TableViewsOptions {
   readonly duties: () => Pick<Duties, 'call' | 'holder'>;
   /** Is this machine itself, or another of this network, here? */
   readonly lives: (peer: PeerId) => boolean;
+  readonly living: () => Iterable<PeerId>;
   /** Called as a rebuild of the catalog progresses. */
   readonly onIndexing: () => void;
   /** Called after user data changes. Without `changes`, anything may have changed. */
@@ -46,7 +47,7 @@ export class TableViews {
   readonly people: People;
   readonly smartLists: SmartLists;
   readonly songList: SongList;
-  readonly privacySupport: PrivacySupport;
+  readonly privacySupport: FeatureSupport;
   readonly #options: TableViewsOptions;
 
   constructor(options: TableViewsOptions) {
@@ -65,8 +66,11 @@ export class TableViews {
       onProgress: options.onIndexing,
       onError: trouble('cannot read or save the catalog'),
     });
-    this.privacySupport = new PrivacySupport({ store, replica, catalog: this.catalog });
+    this.privacySupport = new FeatureSupport('privacy', { store, replica, catalog: this.catalog });
+    const queueSupport = new FeatureSupport('queues', { store, replica, catalog: this.catalog });
     this.people = openPeople({
+      self,
+      hasOlderPeers: async () => (await queueSupport.lacking(options.living())).length > 0,
       store,
       summaries: new Summaries({ store, vectors: () => replica.origins }),
       knowsSong: (song) => this.catalog.recordings.playable(song) !== undefined,
@@ -82,6 +86,8 @@ export class TableViews {
       onChange: (kinds, changes) => {
         if (kinds.has('accounts') && this.people.accounts.all().length > 0)
           this.privacySupport.announce().catch(trouble('cannot announce support for privacy settings'));
+        if (kinds.has('queues') && !this.people.queues.isEmpty)
+          queueSupport.announce().catch(trouble('cannot announce support for long queues'));
         if ([...kinds].some(isOfDevices) || kinds.has('privacy')) onPlaying();
         if ([...kinds].every(isOfDevices)) return;
         // Bookmarks change every minute, and no list depends on them.

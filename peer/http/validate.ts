@@ -13,6 +13,7 @@ const BOOLEANS = new Map<unknown, boolean>([[true, true], [false, false], ['true
 /** @param texts whether to read numbers and booleans from texts: a query holds only texts, JSON has all three types */
 function compileProperty(name: string, schema: Schema, texts: boolean): Check {
   if (schema.type === 'array') return compileArray(name, schema, texts);
+  if (schema.properties) return compileObject(name, schema, texts);
   const { type, pattern, minLength = 0, maxLength = Number.POSITIVE_INFINITY, minimum = -Infinity, maximum = Infinity, additionalProperties: _any, description: _, ...unknown } = schema;
   assert.deepEqual(Object.keys(unknown), [], `keywords of ${name} that are not checked`);
   const fail = (what: string): never => {
@@ -55,12 +56,15 @@ function compileArray(name: string, schema: Schema, texts: boolean): Check {
 
 /** @param options.texts true for a query, where numbers and booleans arrive as texts
  *  @returns a check that hands back the input with its types, and throws BAD_USAGE otherwise */
-export function compileInput(schema: Schema, { texts }: { readonly texts: boolean }): (input: unknown) => Record<string, unknown> {
-  const { type, additionalProperties, required = [], properties = {}, ...unknown } = schema;
+export const compileInput = (schema: Schema, { texts }: { readonly texts: boolean }): ((input: unknown) => Record<string, unknown>) =>
+  compileObject('the body', schema, texts);
+
+function compileObject(what: string, schema: Schema, texts: boolean): (input: unknown) => Record<string, unknown> {
+  const { type, additionalProperties, required = [], properties = {}, description: _, ...unknown } = schema;
   assert.deepEqual([type, additionalProperties, Object.keys(unknown)], ['object', false, []], 'an input schema that is not checked');
   const checks = new Map(Object.entries(properties).map(([name, property]) => [name, compileProperty(name, property, texts)]));
   return (input) => {
-    if (typeof input !== 'object' || input === null || Array.isArray(input)) throw new PeerError('BAD_USAGE', 'the body must be a JSON object');
+    if (typeof input !== 'object' || input === null || Array.isArray(input)) throw new PeerError('BAD_USAGE', `${what} must be a JSON object`);
     const given = Object.entries(input);
     for (const name of required) {
       if (!Object.hasOwn(input, name)) throw new PeerError('BAD_USAGE', `${name} is missing`);

@@ -109,6 +109,11 @@ export class SongList {
     };
   }
 
+  async ids(query: SongListQuery, { limit, offset }: Page): Promise<{ total: number; songs: SongId[] }> {
+    const { songs, orders } = await this.#list(query);
+    return { total: songs.length, songs: Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song)) };
+  }
+
   async letters(query: SongListQuery): Promise<SongLettersJson> {
     const list = await this.#list(query);
     return { version: list.version, letters: lettersOf(list, query) };

@@ -1,6 +1,6 @@
 // What happens in the house at this moment: who listens where, and which machine sends music to which. Nothing is told
 // unless somebody asks: a page asks its machine, and that one asks the others, once a second at most.
-import type { DeviceId, PeerId } from '../../lib/ids.ts';
+import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { systemAlarms } from '../../lib/timers.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -90,7 +90,7 @@ export class House {
     const { session, sent, clock } = this.#options;
     const { catalog, people } = await session();
     const library = await catalog.library();
-    const lengthOf: LengthOf = (song) => library.song(song)?.durationMs ?? 0;
+    const lengthOf = (song: SongId): Millis => library.song(song)?.durationMs ?? 0;
     const wall = clock.wall();
     const players = this.players.sounding(wall, lengthOf);
     return {

@@ -1,5 +1,6 @@
 // The party of the house: everybody adds songs and votes, and nobody is its host. Any machine can do all of this, so a
 // party goes on whoever leaves.
+import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { PartyPass } from '../../lib/crypto/login-token.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
@@ -10,7 +11,6 @@ import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { hiddenRecordings } from '../user-data/hidden.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
 import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
-import type { Wish } from '../user-data/queue.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { HouseQueue, Remote } from './remote.ts';
 
@@ -160,7 +160,7 @@ export class Party {
     });
   }
 
-  #change(wish: Wish): Promise<Acknowledgement> {
+  #change(wish: QueueUpdate): Promise<Acknowledgement> {
     return this.#options.remote.change({ who: PARTY, device: PARTY_QUEUE.device }, wish);
   }
 

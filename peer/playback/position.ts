@@ -2,10 +2,10 @@
 // of the house busy.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { OwnedQueue, Queue, Repeat } from '../user-data/queue.ts';
+import type { OwnedQueue, Queue, QueueState } from '../user-data/queues/queue.ts';
 
-/** Length of a song; 0 if unknown. */
-export type LengthOf = (song: SongId) => Millis;
+/** Length of a song: 0 if its tags don't say, and undefined if the library doesn't have it. */
+export type LengthOf = (song: SongId) => Millis | undefined;
 
 export interface Place {
   readonly index: number;
@@ -13,14 +13,15 @@ export interface Place {
   readonly playing: boolean;
 }
 
-/** Index of the song that follows by itself; undefined at the end. */
-export function indexAfter(
-  index: number,
-  { songs, repeat }: { readonly songs: number; readonly repeat: Repeat },
-): number | undefined {
-  if (repeat === 'one') return index;
-  if (index + 1 < songs) return index + 1;
-  return repeat === 'all' ? 0 : undefined;
+/** Index of the song that follows by itself, skipping those that are no longer in the library; undefined at the end. */
+export function indexAfter({ entries, index, sounding }: QueueState, lengthOf: LengthOf): number | undefined {
+  if (sounding?.repeat === 'one' && entries.length > 0) return index;
+  const last = sounding?.repeat === 'all' ? index + entries.length : entries.length - 1;
+  for (let at = index + 1; at <= last; at += 1) {
+    const entry = entries[at % entries.length];
+    if (entry && lengthOf(entry.song) !== undefined) return at % entries.length;
+  }
+  return undefined;
 }
 
 /** Time in which a device tells of the next song. A queue that is silent for longer lost its devices. */

@@ -1,58 +1,150 @@
-// Remote control: a wish about a queue becomes changes of the shared data. Whoever takes a device away from another
-// queue pauses that one where it is.
-import type { DeviceId } from '../../lib/ids.ts';
+// Turns an update of a queue into changes of the shared data. Taking a device away from another queue pauses that
+// queue where it is.
+import type { QueueUpdate } from '../../lib/api/playback.ts';
+import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { NamedProfile, Profile } from '../user-data/profile.ts';
-import type { OwnedQueue, QueueChange, Wish } from '../user-data/queue.ts';
-import { devicesOf, type LengthOf, placeNow, queueOfEach } from './position.ts';
+import { type NamedProfile, PARTY, type Profile } from '../user-data/profile.ts';
+import {
+  NO_SOURCE,
+  type OwnedQueue,
+  type Queue,
+  type QueueChange,
+  type QueueState,
+  type Sleep,
+} from '../user-data/queues/queue.ts';
+import { type Contents, editedContents, steered } from './edit-queue.ts';
+import { devicesOf, indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;
+/** The fields of an update that count as pressing a button. The others only edit the list. */
+const PRESSES = [
+  ...(['songs', 'entry', 'index', 'ended', 'positionMs', 'placeAtMs'] as const),
+  ...(['playing', 'devices', 'repeat', 'sleep'] as const),
+];
+
+const EMPTY: Queue = {
+  entries: [],
+  songs: [],
+  index: 0,
+  positionMs: 0,
+  playing: false,
+  source: NO_SOURCE,
+  at: 0,
+  isComplete: true,
+};
 
 export interface Moment {
   readonly lamport: Lamport;
-  /** Time of the house's clock. */
+  /** Time on the shared clock. */
   readonly now: Millis;
   readonly lengthOf: LengthOf;
   readonly nameOf: (profile: Profile) => string;
+  /** Where the queue's owner left a long recording; 0 for other songs. */
+  readonly resumeAt: (song: SongId) => Millis;
+  /** The first songs of a radio or library shuffle that the update starts. */
+  readonly first?: Contents | undefined;
 }
 
-export function changesFor(
-  wish: Wish,
-  { who, device }: { readonly who: NamedProfile; readonly device: DeviceId },
-  all: readonly OwnedQueue[],
-  { lamport, now, lengthOf, nameOf }: Moment,
-): readonly QueueChange[] {
-  const own = all.find((one) => one.profile === who.profile && one.device === device);
-  const place = own && placeNow(own.queue, now, lengthOf);
-  const { ifBeganAt } = wish;
-  if (ifBeganAt !== undefined && !(place?.playing && Math.abs(now - place.positionMs - ifBeganAt) < SAME_MS)) return [];
-  const followed = queueOfEach(all);
-  const before = own ? devicesOf(own).filter((id) => followed.get(id) === own) : [];
-  const isElsewhere = wish.songs !== undefined || wish.index !== undefined;
-  const changed: QueueChange = {
-    who,
-    device,
-    queue: {
-      songs: wish.songs ?? own?.queue.songs ?? [],
-      index: wish.index ?? (wish.songs ? 0 : (place?.index ?? 0)),
-      positionMs: Math.max(0, Math.round(wish.positionMs ?? (isElsewhere ? 0 : (place?.positionMs ?? 0)))),
-      playing: wish.playing ?? place?.playing ?? false,
-      app: own?.queue.app,
-      sounding: {
-        devices: wish.devices ?? (own ? devicesOf(own) : [device]),
-        chosen: wish.devices || !own ? lamport + 1 : (own.queue.sounding?.chosen ?? lamport + 1),
-        placeAt: wish.placeAt ?? now,
-        repeat: wish.repeat ?? own?.queue.sounding?.repeat ?? 'off',
-        pressed: ifBeganAt === undefined ? lamport + 1 : (own?.queue.sounding?.pressed ?? 1),
-      },
+export interface Owner {
+  readonly who: NamedProfile;
+  readonly device: DeviceId;
+}
+
+const currentOf = ({ entries, index }: Contents): number | undefined => entries[index]?.id;
+
+/** Spells out what follows when a device has run out of songs. A song may have been added at the last moment. */
+function afterEnd(queue: Queue, { who }: Owner, lengthOf: LengthOf): QueueUpdate {
+  const next = indexAfter(queue, lengthOf);
+  const sleeps = queue.sleep?.kind === 'song';
+  // A party waits behind its last song for another one.
+  const index = next ?? (who.profile === PARTY.profile ? queue.index : 0);
+  return {
+    index,
+    positionMs: 0,
+    ...((sleeps || next === undefined) && { playing: false }),
+    ...(sleeps && { sleep: {} }),
+  };
+}
+
+function sleepAfter(update: QueueUpdate, before: Queue, entry: number | undefined, now: Millis): Sleep | undefined {
+  const endOfSong = entry === undefined ? undefined : ({ kind: 'song', entry } as const);
+  if (update.sleep) {
+    const { afterMs, afterSong } = update.sleep;
+    if (afterSong) return endOfSong;
+    return afterMs === undefined ? undefined : { kind: 'at', at: Math.round(now + afterMs) };
+  }
+  const { sleep } = before;
+  // A device that moves on by itself says nothing about `playing`. A listener who skips wants to hear the new song out.
+  if (sleep?.kind === 'song') return update.playing === undefined && update.remove === undefined ? sleep : endOfSong;
+  const hasExpiredUnheard = sleep !== undefined && sleep.at <= now && !before.playing;
+  return hasExpiredUnheard ? undefined : sleep;
+}
+
+/** A radio learns from a song of its choice that the listener leaves in its first half. */
+function afterSkip(contents: Contents, before: Queue, place: Place, lengthOf: LengthOf): Contents {
+  const { radio } = contents.source;
+  const left = before.entries[before.index];
+  if (radio === undefined || left?.reason === undefined || left.reason.kind === 'start') return contents;
+  const isNext = currentOf(contents) === before.entries[before.index + 1]?.id;
+  if (!isNext || place.positionMs >= (lengthOf(left.song) ?? 0) / 2) return contents;
+  return { ...contents, source: { ...contents.source, radio: steered(radio, { skip: left.song }) } };
+}
+
+function updated(update: QueueUpdate, own: OwnedQueue | undefined, device: DeviceId, moment: Moment): QueueState {
+  const { lamport, now, lengthOf, first } = moment;
+  const before = own?.queue ?? EMPTY;
+  const place = placeNow(before, now, lengthOf);
+  const contents = editedContents(before, update, { now: Math.round(now), first });
+  const isOtherSong = currentOf(contents) !== currentOf(before);
+  if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined)) return { ...before, ...contents };
+
+  const isJump = isOtherSong || [update.songs, update.index, update.entry].some((field) => field !== undefined);
+  const hasRunOut =
+    isOtherSong &&
+    update.remove !== undefined &&
+    before.entries.slice(before.index).every(({ id }) => update.remove?.includes(id));
+  const song = contents.entries[contents.index]?.song;
+  const startMs = song === undefined ? 0 : moment.resumeAt(song);
+  const { sounding } = before;
+  return {
+    ...(update.playing === undefined ? contents : afterSkip(contents, before, place, lengthOf)),
+    positionMs: Math.max(0, Math.round(update.positionMs ?? (isJump ? startMs : place.positionMs))),
+    playing: update.playing ?? (place.playing && !hasRunOut),
+    sleep: sleepAfter(update, { ...before, playing: place.playing }, currentOf(contents), now),
+    app: before.app,
+    sounding: {
+      devices: update.devices ?? (own ? devicesOf(own) : [device]),
+      chosen: update.devices ? lamport + 1 : (sounding?.chosen ?? lamport + 1),
+      placeAt: update.placeAtMs ?? now,
+      repeat: update.repeat ?? sounding?.repeat ?? 'off',
+      pressed: update.ifBeganAtMs === undefined ? lamport + 1 : (sounding?.pressed ?? 1),
     },
   };
-  if (wish.devices === undefined) return [changed];
-  const taken = new Set([...before, ...wish.devices]);
+}
+
+/** @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
+export function changesFor(
+  asked: QueueUpdate,
+  owner: Owner,
+  all: readonly OwnedQueue[],
+  moment: Moment,
+): readonly QueueChange[] {
+  const { now, lengthOf } = moment;
+  const own = all.find((one) => one.profile === owner.who.profile && one.device === owner.device);
+  const before = own?.queue ?? EMPTY;
+  const { playing, positionMs } = placeNow(before, now, lengthOf);
+  const { ifBeganAtMs, ended } = asked;
+  if (ifBeganAtMs !== undefined && !(playing && Math.abs(now - positionMs - ifBeganAtMs) < SAME_MS)) return [];
+  if (ended !== undefined && ended !== currentOf(before)) return [];
+  const update = ended === undefined ? asked : afterEnd(before, owner, lengthOf);
+  const changed = { ...owner, queue: updated(update, own, owner.device, moment), moved: update.move?.entry };
+  if (update.devices === undefined) return [changed];
+  const followed = queueOfEach(all);
+  const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...update.devices]);
   const others = all.filter((one) => one !== own && one.queue.playing && devicesOf(one).some((id) => taken.has(id)));
-  return [changed, ...others.map((one) => without(one, taken, { now, lengthOf, nameOf }))];
+  return [changed, ...others.map((one) => without(one, taken, moment))];
 }
 
 /** The queue goes on where it still sounds. Otherwise it waits to be taken up again. */

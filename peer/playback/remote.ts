@@ -1,19 +1,23 @@
 // Music on the devices of the house, and the control of it from any of them.
 import { setTimeout as pause } from 'node:timers/promises';
+import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
-import type { DeviceId, PeerId } from '../../lib/ids.ts';
+import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
-import { indexAtParty, isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
-import { type NamedProfile, PARTY } from '../user-data/profile.ts';
-import type { OwnedQueue, Queue, QueueOwner, Wish } from '../user-data/queue.ts';
+import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
+import { PARTY } from '../user-data/profile.ts';
+import type { OwnedQueue, Queue, QueueOwner } from '../user-data/queues/queue.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
+import { type Contents, isEndless, sourceOf } from './edit-queue.ts';
+import type { MoreSongs } from './more-songs.ts';
 import type { OpenDevice } from './open-devices.ts';
-import { type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
-import { changesFor, without } from './remote-control.ts';
+import { indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
+import { changesFor, type Owner, without } from './remote-control.ts';
+import { resumePosition } from './resume.ts';
 
 export interface RemoteOptions {
   /** Waits until everything that was written so far is shown. */
@@ -22,6 +26,7 @@ export interface RemoteOptions {
   /** The house's clock. */
   readonly now: () => Millis;
   readonly activities: () => Promise<ReadonlyMap<PeerId, Activity>>;
+  readonly moreSongs: Pick<MoreSongs, 'extend'>;
   /** Called when the party has come to another song. */
   readonly onPartySong: () => void;
   /** Only tests set it. */
@@ -32,6 +37,8 @@ export interface RemoteOptions {
  *  people reload a page twice in a row. */
 const LOOKS_MS: readonly Millis[] = [3_000, 2_000];
 
+const EDITS = ['insert', 'move', 'remove', 'clear', 'shuffle', 'source'] as const;
+
 export interface HouseQueue extends QueueOwner {
   /** Name of the person. */
   readonly person: string;
@@ -39,6 +46,8 @@ export interface HouseQueue extends QueueOwner {
   /** Place of the queue at the time `now` of the house's clock. */
   readonly place: Place;
   readonly now: Millis;
+  /** Index of the song that will play next by itself. */
+  readonly next: number | undefined;
   /** Devices that follow this queue, and no other one. */
   readonly devices: readonly DeviceId[];
 }
@@ -61,7 +70,7 @@ export class Remote {
 
   async #lengths(): Promise<LengthOf> {
     const library = await this.#options.library();
-    return (song) => library.song(song)?.durationMs ?? 0;
+    return (song) => library.song(song)?.durationMs;
   }
 
   /** Queues of the house, the latest first. */
@@ -81,31 +90,39 @@ export class Remote {
         person: profiles.nameOf(profile),
         place: placeNow(queue, now, lengthOf),
         now,
+        next: queue.sleep?.kind === 'song' ? undefined : indexAfter(queue, lengthOf),
         devices: inOrder(devices.get(queue) ?? [], queue),
       }));
       return shown.sort((a, b) => b.queue.at - a.queue.at);
     });
   }
 
-  /** Changes a queue as somebody wishes it. */
-  async change(owner: { readonly who: NamedProfile; readonly device: DeviceId }, wish: Wish): Promise<Acknowledgement> {
-    const lengthOf = await this.#lengths();
+  /** @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
+  async change(owner: Owner, update: QueueUpdate): Promise<Acknowledgement> {
+    const isAtParty = isParty({ profile: owner.who.profile, device: owner.device });
+    if (isAtParty && EDITS.some((field) => update[field] !== undefined))
+      throw new PeerError('BAD_USAGE', "votes decide the order of a party's songs");
+    const [library, lengthOf] = await Promise.all([this.#options.library(), this.#lengths()]);
+    const first = await this.#firstSongs(owner, update);
     const acknowledgement = await this.#options.people((people) =>
       people.queues.change((lamport) => {
-        const { nameOf } = people.profiles;
-        const moment = { lamport, now: this.#options.now(), lengthOf, nameOf };
-        const all = queuesOf(people);
-        const party = isParty({ profile: owner.who.profile, device: owner.device }) ? all.find(isParty) : undefined;
-        const meant = party ? { ...wish, index: indexAtParty(party.queue, wish) } : wish;
-        const changes = changesFor(meant, owner, all, moment);
-        for (const { queue } of changes)
-          if (queue.index >= Math.max(1, queue.songs.length))
-            throw new PeerError('BAD_USAGE', 'the index is beyond the end of the queue');
-        return changes.map((change) => withBegun(change, people.queues));
+        const resumeAt = (song: SongId): Millis => resumePosition(owner.who.profile, song, { people, library });
+        const moment = { lamport, now: this.#options.now(), lengthOf, nameOf: people.profiles.nameOf, resumeAt, first };
+        return changesFor(update, owner, queuesOf(people), moment).map((change) => withBegun(change, people.queues));
       }),
     );
-    if (isParty({ profile: owner.who.profile, device: owner.device })) await this.#takeTurn();
+    if (isAtParty) await this.#takeTurn();
     return acknowledgement;
+  }
+
+  /** @throws PeerError NOT_FOUND */
+  async #firstSongs({ who }: Owner, { songs, source: asked }: QueueUpdate): Promise<Contents | undefined> {
+    const source = asked && sourceOf(asked, Math.round(this.#options.now()));
+    if (songs?.length !== 0 || source === undefined || !isEndless(source)) return undefined;
+    const empty = { entries: [], index: 0, source };
+    const first = (await this.#options.moreSongs.extend(who.profile, empty))(empty);
+    if (first.entries.length === 0) throw new PeerError('NOT_FOUND', 'no songs are available to play right now');
+    return first;
   }
 
   /** The song that the party plays waits no more. */

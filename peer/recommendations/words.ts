@@ -4,6 +4,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Profile } from '../user-data/profile.ts';
 import type { Reason } from './reasons.ts';
+import type { Viewer } from '../user-data/viewer.ts';
 
 export interface Known {
   readonly titleOf: (song: SongId) => string;
@@ -52,4 +53,12 @@ export function wordsFor(
     case 'rest':
       return 'no closer matches left';
   }
+}
+
+/** Replaces a reason that describes listening which the viewer may not see. */
+export function visibleReason(reason: ReasonJson, song: SongJson, viewer: Pick<Viewer, 'seesListeningOf'>): ReasonJson {
+  if (reason.person === undefined || reason.kind === 'playlists' || viewer.seesListeningOf(reason.person))
+    return reason;
+  const [genre] = song.genre;
+  return genre === undefined ? { kind: 'rest' } : { kind: 'genre', genre, year: song.year };
 }

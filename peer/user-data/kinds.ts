@@ -10,7 +10,7 @@ import { plays } from './play.ts';
 import { playlists } from './playlists/playlist.ts';
 import { privacy } from './privacy.ts';
 import { profiles } from './profiles.ts';
-import { queues } from './queue.ts';
+import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
 

@@ -1,5 +1,5 @@
 // The party of the house: songs that people added, and their votes. The house has one party, which nobody owns. Its
-// queue is played like any other one (queue.ts), and this file knows what comes next in it.
+// queue is played like any other one (queues/), and this file knows what comes next in it.
 //
 // `party-song/<song>`           -> [name of who added it, added-at wall ms, waits, Lamport time of its last turn,
 //                                  is filler, …]
@@ -13,14 +13,14 @@ import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { contentId, type DeviceId, isId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
-import { PROFILE_CHARACTERS_MAX, QUEUE_SONGS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { PROFILE_CHARACTERS_MAX, QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineKind, defineRegister } from './kind.ts';
 import { newest, setOrDelete, setWithin, type Stamped } from './merge.ts';
 import { type NamedProfile, parseProfilePart, PARTY, type Profile, profileNamed, profilePart } from './profile.ts';
-import type { Queue, QueueChange, QueueOwner, Wish } from './queue.ts';
+import { entriesOfSongs, type Queue, type QueueChange, type QueueOwner } from './queues/queue.ts';
 
 const PARTY_DEVICE = contentId<DeviceId>('party');
 /** Names the party's queue. */
@@ -39,12 +39,12 @@ export function withBegun(
   const { who, device, queue } = change;
   if (!isParty({ profile: who.profile, device })) return change;
   const begun = queues.of(who.profile).get(device)?.songs ?? [];
-  const song = queue.songs[queue.index];
+  const song = queue.entries[queue.index]?.song;
   if (song === undefined || begun[queue.index] === song) {
-    return { ...change, queue: { ...queue, songs: song === undefined ? [] : begun } };
+    return { ...change, queue: { ...queue, entries: entriesOfSongs(song === undefined ? [] : begun) } };
   }
   const kept = begun.slice(-BEGUN_KEPT);
-  return { ...change, queue: { ...queue, songs: [...kept, song], index: kept.length } };
+  return { ...change, queue: { ...queue, entries: entriesOfSongs([...kept, song]), index: kept.length } };
 }
 
 /** The party's queue as devices play it: what waits comes next. */
@@ -52,14 +52,8 @@ export function withWaiting(queue: Queue, waiting: readonly WaitingSong[]): Queu
   const { songs, index } = queue;
   if (songs.length === 0) return queue;
   const next = waiting.map(({ song }) => song).filter((song) => song !== songs[index]);
-  return { ...queue, songs: [...songs, ...next].slice(0, QUEUE_SONGS_MAX) };
-}
-
-/** Index of the song that a device has begun. Votes may have moved it since the device looked. */
-export function indexAtParty({ songs, index: current }: Queue, { index, song }: Wish): number | undefined {
-  if (index === undefined || song === undefined || songs[index] === song) return index;
-  const ahead = songs.indexOf(song, current + 1);
-  return ahead < 0 ? index : ahead;
+  const all = [...songs, ...next].slice(0, QUEUE_WINDOW_SONGS_MAX);
+  return { ...queue, songs: all, entries: entriesOfSongs(all) };
 }
 
 interface PartySong {

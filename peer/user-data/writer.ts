@@ -1,7 +1,7 @@
 // The writer of all commands that people give. A command reads what is shown, decides, and writes one batch. Commands
 // about the same thing take turns. Otherwise a rename could run beside a deletion, and bring the playlist back.
 import { PeerError } from '../../lib/errors.ts';
-import type { SongId } from '../../lib/ids.ts';
+import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -11,6 +11,9 @@ import { encodeProfile, type NamedProfile, PARTY, type Profile, profileKey } fro
 import type { SongRelations } from './song-relations.ts';
 
 export interface WriterOptions {
+  readonly self: PeerId;
+  /** Whether any computer of the network reads only the released format of queues. Default: yes. */
+  readonly hasOlderPeers?: () => Promise<boolean>;
   /** Writes all changes as one batch. The batch is on this machine's disk when this resolves. */
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
   /** Registers whose keys begin with `prefix`. */
@@ -43,6 +46,14 @@ export class Writer {
 
   constructor(options: WriterOptions) {
     this.#options = options;
+  }
+
+  get self(): PeerId {
+    return this.#options.self;
+  }
+
+  async hasOlderPeers(): Promise<boolean> {
+    return (await this.#options.hasOlderPeers?.()) ?? true;
   }
 
   write(changes: readonly Change[]): Promise<Acknowledgement> {

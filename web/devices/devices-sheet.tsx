@@ -15,6 +15,7 @@ import { party as partyWords } from '../party/words.ts';
 import { current } from '../player/now.ts';
 import { soundOn } from '../player/player.ts';
 import { control, isSame, isSameName, queues, shown, sounding } from '../player/shared-queue.ts';
+import { unlessInUse } from '../player/takeover.ts';
 import { number } from '../i18n/language.ts';
 import { askDevices, devices, nameOfDevice, setLate } from './devices.ts';
 import './devices.css';
@@ -85,8 +86,13 @@ function Row({ device }: { readonly device: DeviceJson }) {
   const other = otherQueueOn(device.id);
   const isEmpty = current.value === undefined;
   const move = (): void => {
-    soundOn([device.id]);
     closeSheet();
+    unlessInUse({ devices: [device.id], isMove: true }, () => soundOn([device.id]));
+  };
+  const addOrRemove = (): void => {
+    const others = sounding.value.filter((id) => id !== device.id);
+    if (isOn) soundOn(others);
+    else unlessInUse({ devices: [device.id], isMove: true }, () => soundOn([...others, device.id]));
   };
   const takeControl = (queue: QueueJson): void => {
     control(queue).then(closeSheet, tellTrouble);
@@ -127,7 +133,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
           <IconButton
             icon={isOn ? 'less' : 'plus'}
             label={isOn ? words.takeFrom(name) : words.addTo(name)}
-            onClick={() => soundOn([...sounding.value.filter((id) => id !== device.id), ...(isOn ? [] : [device.id])])}
+            onClick={addOrRemove}
           />
         )}
       </div>

@@ -80,12 +80,9 @@ function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped 
 }
 
 async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
-  const { songs, index } = await api('GET /api/queues/:person/:id', { params: place });
-  const next = songs.slice(index + 1, index + 1 + FOLLOWING);
-  const found = await Promise.all(
-    next.map((id) => api('GET /api/songs/:id', { params: { id } }).catch(() => undefined)),
-  );
-  return found.filter((song) => song !== undefined);
+  const query = { offset: place.index + 1, limit: FOLLOWING };
+  const { entries = [] } = await api('GET /api/queues/:person/:id/entries', { params: place, query });
+  return entries.flatMap(({ song }) => song ?? []);
 }
 
 /** Draws nothing for somebody who has not played anything yet. */

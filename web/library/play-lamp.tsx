@@ -25,7 +25,7 @@ interface PlayLampProps {
 }
 
 export function PlayLamp({ source, disabled = false, isOnCover = false, play }: PlayLampProps) {
-  const isHere = queue.value.source?.href === source.href;
+  const isHere = queue.value.source.href === source.href;
   const sounds = isHere && isPlaying.value;
   const press = (): unknown => (isHere ? toggle() : attempt(play));
   if (!isOnCover)

@@ -8,17 +8,15 @@ import type { MenuItem } from '../components/menu.tsx';
 import { navigate } from '../components/navigate.ts';
 import { openSheet } from '../components/sheet.tsx';
 import { tellTrouble } from '../components/toast.tsx';
-import { changeQueue } from '../player/player.ts';
-import { withAdded, withNext, withoutSongs } from '../player/queue.ts';
+import { addSongs, removeEntries } from '../player/edit-queue.ts';
+import { queue } from '../player/now.ts';
 import { addTo, lastUsed } from '../playlists/last-used.ts';
 import { common } from '../i18n/common.ts';
 import { hide, isHidden, isLoved, love, recordingOf, unhide } from './marks.ts';
 import { songMenu as words } from './words.ts';
 
-export const playNext = (songs: readonly SongJson[]): void =>
-  changeQueue((queue) => withNext(queue, songs), words.isNext(songs.length));
-export const addToQueue = (songs: readonly SongJson[]): void =>
-  changeQueue((queue) => withAdded(queue, songs), words.isInQueue(songs.length));
+export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'next', words.isNext(songs.length));
+export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
 
 const adding = later(() => import('../playlists/add-sheet.tsx'));
 const making = later(() => import('../playlists/making.ts'));
@@ -49,8 +47,8 @@ export async function correct(songs: readonly SongJson[]): Promise<void> {
 /** Hides songs, also from what is playing. */
 async function neverPlay(songs: readonly SongJson[]): Promise<void> {
   await hide(songs);
-  const ids = new Set(songs.flatMap((song) => [song.id, recordingOf(song)]));
-  changeQueue((queue) => withoutSongs(queue, ids));
+  const hidden = new Set(songs.map(recordingOf));
+  removeEntries(queue.peek().entries.flatMap(({ id, song }) => (hidden.has(recordingOf(song)) ? [id] : [])));
 }
 
 /** Menu items for one song or several. Guests get those that change nothing. */

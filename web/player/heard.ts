@@ -1,13 +1,9 @@
 // Has the house record what this page plays, and what its listener skips.
-import { signal } from '@preact/signals';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { HeardSong } from '../../lib/music/play-rule.ts';
 import { Listened } from '../../lib/music/listened.ts';
 import { api } from '../api/client.ts';
 import { profile } from '../api/session.ts';
-
-/** The song that its listener skipped last. */
-export const skipped = signal<SongJson | null>(null);
 
 /** Measures one song after the other by where it stands. */
 export class Heard {
@@ -19,10 +15,7 @@ export class Heard {
    *  @param isLeft whether the listener chose to go on */
   begin(song: SongJson | undefined, isLeft: boolean): void {
     const skippedMs = isLeft && this.#song !== undefined ? this.#heard.leave(this.#song.durationMs) : 0;
-    if (skippedMs > 0) {
-      this.#record('skips', skippedMs);
-      skipped.value = this.#song ?? null;
-    }
+    if (skippedMs > 0) this.#record('skips', skippedMs);
     this.#song = song;
     this.#heard = new HeardSong();
     this.goOn(0);

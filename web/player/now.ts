@@ -1,5 +1,6 @@
 // Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
 import { batch, computed, effect, signal } from '@preact/signals';
+import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { gainOf } from '../../lib/music/loudness.ts';
 import { handover } from '../api/machines.ts';
@@ -7,32 +8,35 @@ import { needsLogin } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
 import { store, stored } from '../api/stored.ts';
 import { keepTime } from '../api/time.ts';
-import { isAtParty } from '../party/party.ts';
 import { tell } from '../components/toast.tsx';
 import { errorText } from '../i18n/errors.ts';
 import { openEngine } from './engine/engine.ts';
 import type { Playable, PlayOptions, State } from './engine/types.ts';
 import { Heard } from './heard.ts';
-import { around, keepPlace, keptPlace } from './place.ts';
+import { keepPlace, keptPlace } from './place.ts';
 import * as queues from './queue.ts';
+import type { Update } from './queue-updates.ts';
 import {
   correctPlace,
+  type Followed,
   followQueue,
-  type Heard as HeardQueue,
   isHere,
   isTogether,
   type Place,
   SAME_SECONDS,
+  show,
+  shown,
   sounding,
-  tellQueue,
+  tellPlace,
   type Told,
+  updateQueue,
   wantedSecond,
 } from './shared-queue.ts';
 import { tellStep } from './tell-step.ts';
-import { isSleepDue, sleep, stayAwake } from './sleep.ts';
 
 export const queue = signal<queues.Queue>(queues.EMPTY);
 export const repeat = signal<queues.Repeat>('off');
+export const sleep = signal<QueueJson['sleep']>(null);
 export const state = signal<State>('idle');
 /** Seconds of the song that were heard, looked at four times a second. */
 export const position = signal(0);
@@ -41,7 +45,7 @@ export const jumps = signal(0);
 export const buffered = signal(0);
 export const volume = signal(Number(stored('volume') ?? 1));
 
-export const current = computed(() => queues.currentOf(queue.value));
+export const current = computed(() => queues.currentOf(queue.value)?.song);
 /** True if sound is wanted, also while it is on its way. */
 export const isPlaying = computed(
   () => state.value === 'playing' || state.value === 'loading' || state.value === 'waiting',
@@ -65,7 +69,7 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
 
 /** The song that follows by itself. */
 const upcoming = computed(() => {
-  if (sleep.value?.kind === 'song') return undefined;
+  if (sleep.value?.atMs === null) return undefined;
   const at = queues.indexAfter(queue.value, repeat.value);
   return at === undefined ? undefined : queue.value.entries[at]?.song;
 });
@@ -87,25 +91,30 @@ export function begin(atSeconds = 0, how: Pick<PlayOptions, 'isRunning' | 'pause
   standAt(atSeconds);
 }
 
-/** The part of the queue that the house knows. */
-let told = around(queue.value);
 /** True while the player does what another device asked for, and does not tell it again. */
 let isObeying = false;
 
-const placeOf = ({ entries, index }: queues.Queue): Place => ({
-  songs: entries.map(({ song }) => song.id),
-  index: Math.max(0, index),
-  seconds: engine.position,
-  isPlaying: isPlaying.peek(),
-  repeat: repeat.peek(),
-});
+function placeNow(): Place | undefined {
+  const entry = queues.currentOf(queue.peek());
+  // The engine has no position until a song is loaded.
+  return (
+    entry && {
+      entry,
+      seconds: state.peek() === 'idle' ? position.peek() : engine.position,
+      isPlaying: isPlaying.peek(),
+    }
+  );
+}
 
-/** Keeps the place after something that a listener would want to find again, on any device. */
-export function keep(how: Told = {}): void {
-  if (isObeying || queue.value.index < 0) return;
-  keepPlace(queue.value, engine.position);
-  told = around(queue.value);
-  tellQueue(placeOf(told), how);
+const remember = (): void => keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds: placeNow()?.seconds ?? 0 });
+
+/** Saves the place after something that a listener would want to find again, on any device.
+ *  @param start a new list, which the current entry belongs to */
+export function keep(how: Told = {}, start?: Update): void {
+  const place = placeNow();
+  if (isObeying || place === undefined) return;
+  remember();
+  tellPlace(place, how, start);
 }
 
 /** Time that a device has to tell the house what happened by itself, before the next one does. */
@@ -131,7 +140,7 @@ engine.on((event) => {
       heard.goOn(engine.position);
     }
     // A browser that lets nothing sound before a press does not stop the other rooms.
-    if (isPlaying.value !== wasPlaying && !isTogether.peek()) keepByItself();
+    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !isTogether.peek()) keepByItself();
   } else if (event.kind === 'song') {
     if (isHere.peek()) heard.end();
     const index = queues.indexAfter(queue.value, repeat.value);
@@ -141,21 +150,20 @@ engine.on((event) => {
     keepByItself({ isNext: true });
   } else if (event.kind === 'ended') {
     if (isHere.peek()) heard.end();
-    const isAsleep = sleep.value?.kind === 'song';
-    if (isAsleep) stayAwake();
-    // The next press plays what follows, or begins the list again. A party waits for another song.
-    if (!isAtParty.value) queue.value = { ...queue.value, index: queues.indexAfter(queue.value, 'all') ?? -1 };
-    heard.begin(current.value, false);
     standAt(0);
-    if (isAsleep && !isHere.peek()) keep({ isToggle: true });
-    else keepByItself();
+    // The peer decides what follows: a song that was added at the last moment, or a pause.
+    const ended = queues.currentOf(queue.peek())?.id;
+    if (isHere.peek() && sounding.peek()[0] === device && ended !== undefined) void updateQueue({ ended });
   } else {
     troubles += 1;
     // Nobody hears what is left of this song.
     heard.goOn(Infinity);
     // Other devices may be able to play it. This one waits for the song that they play next.
     const waits = isHere.peek() && sounding.peek().indexOf(device) > 0;
-    if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) engine.stop();
+    if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
+      engine.stop();
+      if (!isTogether.peek()) keepByItself();
+    }
     tell(errorText(event));
   }
 });
@@ -180,11 +188,6 @@ setInterval(() => {
     if (sounding.peek()[0] === device) correctPlace(engine.position);
   }
   tellStep(engine.keepStep());
-  if (isSleepDue()) {
-    stayAwake();
-    engine.pause();
-    if (!isHere.peek()) keep({ isToggle: true });
-  }
   if (document.hidden) return;
   position.value = Math.max(0, engine.position);
   buffered.value = engine.buffered;
@@ -193,10 +196,7 @@ setInterval(() => {
 // Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.
 handover.subscribe((isNew) => isNew && keep());
 
-addEventListener('pagehide', () => {
-  if (queue.peek().index < 0) return;
-  keepPlace(queue.peek(), engine.position);
-});
+addEventListener('pagehide', remember);
 
 // --- what other devices ask for
 
@@ -207,30 +207,17 @@ effect(() => {
 // A device that plays alone needs no exact time. Other answers of the house tell it well enough.
 effect(() => keepTime(isTogether.value && isPlaying.value));
 
-engine.wanted = () => {
-  const { entries, index } = queue.peek();
-  const at = told.entries.findIndex(({ key }) => key === entries[index]?.key);
-  return at < 0 ? undefined : wantedSecond(at);
-};
+engine.wanted = () => wantedSecond(queues.currentOf(queue.peek())?.id);
 
 /** Beginning of a song, which nobody wants to miss because it was late. */
 const BEGINNING_SECONDS = 1;
 
-function obey({ found, songs, index, seconds, isPlaying: isWanted, repeat: wanted, isKnownPlace }: HeardQueue): void {
+function obey({ page, seconds, isKnownPlace }: Followed): void {
   const was = current.peek()?.id;
-  const entry = told.entries[index];
-  if (found) {
-    // Songs that nobody has any more are missing here, and others may be there twice.
-    const has = new Set(found.map(({ id }) => id));
-    const at = songs.slice(0, index).filter((id) => has.has(id)).length;
-    queue.value = queues.started(queues.EMPTY, found, { at: Math.min(at, Math.max(0, found.length - 1)) });
-    told = around(queue.value);
-  } else {
-    queue.value = { ...queue.value, index: queue.value.entries.findIndex(({ key }) => key === entry?.key) };
-    // The window of a long queue stays where the house has it.
-    told = { ...told, index };
-  }
-  repeat.value = wanted;
+  const isWanted = page.playing;
+  queue.value = queues.queueOf(page, queue.peek());
+  repeat.value = page.repeat;
+  sleep.value = page.sleep;
   const isOther = current.value?.id !== was || state.peek() === 'idle';
   if (isOther) heard.begin(current.value, true);
   // A press begins here. Until then nothing has to be loaded.
@@ -246,20 +233,24 @@ function obey({ found, songs, index, seconds, isPlaying: isWanted, repeat: wante
 }
 
 followQueue({
-  place: () => placeOf(told),
-  hear(wish) {
+  place: placeNow,
+  follow(followed) {
     isObeying = true;
-    obey(wish);
+    if (followed) obey(followed);
+    else {
+      queue.value = queues.EMPTY;
+      engine.stop();
+    }
     isObeying = false;
   },
 });
 
-/** Gets ready to go on where this browser stopped. */
+/** Gets ready to resume where this browser stopped. */
 export function restorePlace(): void {
   const kept = keptPlace();
-  if (kept === undefined || queue.peek().index >= 0) return;
-  queue.value = queues.renewed(kept.queue);
-  told = around(queue.value);
+  if (kept === undefined || current.peek() !== undefined) return;
+  show(kept.owner);
+  queue.value = kept.queue;
   heard.begin(current.value, false);
   begin(kept.seconds, { paused: true });
 }

@@ -1,38 +1,32 @@
-// The place of this browser in its queue, kept here for a reload.
+// Remembers what this browser was playing, so that it is there at once after a reload, at the exact second.
 import { session } from '../api/session.ts';
 import { store, storedJson } from '../api/stored.ts';
-import type { Entry, Queue, Source } from './queue.ts';
+import type { Queue } from './queue.ts';
+import type { Owner } from './queue-updates.ts';
 
 const STORED = 'place';
-/** Songs of a long queue that are kept: those around the current one. */
-const KEPT_SONGS = 400;
+/** Enough to play on until a peer has sent the queue. */
+const KEPT_SONGS = 20;
 
-interface Place {
-  readonly entries: readonly Entry[];
-  readonly index: number;
-  readonly source: Source | null;
-  readonly isShuffled: boolean;
+export interface KeptPlace {
+  readonly owner: Owner;
+  readonly queue: Queue;
   readonly seconds: number;
-  /** Account of the listener. Nobody else goes on there. */
-  readonly user: string | null;
 }
 
 const userHere = (): string | null => session.peek()?.user?.name ?? null;
 
-/** The part of the queue that is kept and shared, with the current song in it. */
-export function around({ entries, index, ...rest }: Queue): Queue {
-  const start = Math.max(0, Math.min(index - 20, entries.length - KEPT_SONGS));
-  return { ...rest, entries: entries.slice(start, start + KEPT_SONGS), index: index - start };
+/** This has to be quick, since the page may be closing. */
+export function keepPlace({ owner, queue, seconds }: KeptPlace): void {
+  const { entries, index, before, after } = queue;
+  const kept = entries.slice(index, index + KEPT_SONGS);
+  const rest = entries.length - index - kept.length;
+  const short = { ...queue, entries: kept, index: 0, before: before + index, after: after + rest };
+  store(STORED, JSON.stringify({ owner, queue: short, seconds, user: userHere() }));
 }
 
-/** Keeps the place in this browser alone. It has to be quick, since the page may be closing. */
-export function keepPlace(queue: Queue, seconds: number): void {
-  store(STORED, JSON.stringify({ ...around(queue), seconds, user: userHere() } satisfies Place));
-}
-
-export function keptPlace(): { readonly queue: Queue; readonly seconds: number } | undefined {
-  const place = storedJson<Place>(STORED);
-  if (place?.entries?.[place.index] === undefined || place.user !== userHere()) return undefined;
-  const { seconds, user: _, ...queue } = place;
-  return { queue, seconds };
+/** Nobody resumes what another account was playing. */
+export function keptPlace(): KeptPlace | undefined {
+  const place = storedJson<KeptPlace & { readonly user: string | null }>(STORED);
+  return place?.queue?.entries[0] !== undefined && place.user === userHere() ? place : undefined;
 }

@@ -77,6 +77,13 @@ export function PlayerBar() {
       <SeekLine />
       {isEmpty ? <Nothing /> : <Playing song={song} />}
       <SaidSource />
+      <IconButton
+        icon="speaker"
+        class="slim"
+        label={devices.title}
+        aria-pressed={elsewhere.value !== undefined}
+        onClick={openDevices}
+      />
       <Controls />
       <div class="player-more wide">
         {!isEmpty && <Source />}

@@ -2,6 +2,7 @@
 import { IconButton, Lamp } from '../components/controls.tsx';
 import { common } from '../i18n/common.ts';
 import { clock } from '../i18n/language.ts';
+import { isAtParty } from '../party/party.ts';
 import { hasMusic, pressPlay } from './any-music.ts';
 import './player-controls.css';
 import { current, isPlaying, queue, repeat, state } from './now.ts';
@@ -19,7 +20,7 @@ const REPEATS: Readonly<Record<Repeat, { readonly next: Repeat; readonly label: 
 export function Controls() {
   const song = current.value;
   const isEmpty = song === undefined;
-  const { isShuffled } = queue.value;
+  const { isShuffled, isLibrary, radio } = queue.value.source;
   const isComing = state.value === 'loading' || state.value === 'waiting';
   return (
     <div class="player-controls">
@@ -28,8 +29,8 @@ export function Controls() {
         icon="shuffle"
         class="more-control"
         label={common.shuffle}
-        aria-pressed={isShuffled}
-        disabled={isEmpty}
+        aria-pressed={isShuffled || isLibrary}
+        disabled={isEmpty || isLibrary || radio !== null || isAtParty.value}
         onClick={() => setShuffled(!isShuffled)}
       />
       <IconButton icon="prev" class="more-control" label={words.back} disabled={isEmpty} onClick={previous} />

@@ -89,7 +89,7 @@ const Song = ({ song }: { readonly song: SongJson }) => (
 
 export function Playing() {
   const song = current.value;
-  const { source, index, entries } = queue.value;
+  const { source, index, entries, before, after } = queue.value;
   if (song === undefined) {
     return (
       <section>
@@ -107,12 +107,12 @@ export function Playing() {
       <div class="line playing-top">
         <IconButton icon="down" label={common.close} onClick={goBack} />
         <span class="soft small">
-          {source !== null && isOfSource && (
+          {source.name !== '' && isOfSource && (
             <>
-              {words.fromSource} <a href={source.href}>{source.name}</a>,{' '}
+              {words.fromSource} <a href={source.href || undefined}>{source.name}</a>,{' '}
             </>
           )}
-          {words.songOf(number(index + 1), number(entries.length))}
+          {words.songOf(number(before + index + 1), number(before + entries.length + after))}
         </span>
         <span class="line push slim">
           <IconButton icon="speaker" label={devices.title} onClick={openDevices} />

@@ -7,23 +7,25 @@ import { Cover } from '../components/cover.tsx';
 import { IconButton } from '../components/controls.tsx';
 import { useRowKeys } from '../components/row-keys.ts';
 import { SongNames } from '../library/song-row.tsx';
-import { clock } from '../i18n/language.ts';
+import { tellTrouble } from '../components/toast.tsx';
+import { clock, number } from '../i18n/language.ts';
 import { queue } from './now.ts';
-import { changeQueue, jump } from './player.ts';
-import { cleared, moved, without } from './queue.ts';
+import { AutoplaySwitch } from './autoplay-switch.tsx';
+import { clearQueue, moveEntry, removeEntry } from './edit-queue.ts';
+import { jump } from './player.ts';
 import './queue-list.css';
 import { player as words } from './words.ts';
 
-/** Songs that are drawn. More of them nobody looks through. */
+/** Upcoming songs that are listed. The rest are only counted. */
 const SHOWN = 100;
 
-const take = ({ key, song }: Entry): void => changeQueue((before) => without(before, key), words.taken(titleOf(song)));
-const move = (key: number, to: number): void => changeQueue((before) => moved(before, key, to));
+const take = (entry: Entry): void => removeEntry(entry, words.taken(titleOf(entry.song)));
 
 export function QueueList() {
-  const { entries, index } = queue.value;
+  const { entries, index, after } = queue.value;
   const following = entries.slice(index + 1, index + 1 + SHOWN);
-  /** Key of the entry that is dragged. */
+  const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
+  /** Id of the entry that is dragged. */
   const held = useSignal<number | null>(null);
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list);
@@ -39,20 +41,24 @@ export function QueueList() {
     if (step === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    move(entry.key, at + step);
+    moveEntry(entry.id, at + step);
   };
   /** Moves what is held to the row under the pointer. */
   const drag = (event: PointerEvent): void => {
     if (held.value === null) return;
     const row = document.elementFromPoint(event.clientX, event.clientY)?.closest<HTMLElement>('[data-at]');
-    if (row != null && Number(row.dataset['key']) !== held.value) move(held.value, Number(row.dataset['at']));
+    if (row != null && Number(row.dataset['key']) !== held.value) moveEntry(held.value, Number(row.dataset['at']));
   };
   return (
     <section class="queue" aria-label={words.queue}>
       <div class="heading">
         <h2>{words.comesNext}</h2>
         {following.length > 0 && (
-          <button type="button" class="link small push" onClick={() => changeQueue(cleared, words.isCleared)}>
+          <button
+            type="button"
+            class="link small push"
+            onClick={() => void clearQueue(words.isCleared).catch(tellTrouble)}
+          >
             {words.clear}
           </button>
         )}
@@ -65,7 +71,7 @@ export function QueueList() {
         onPointerCancel={() => (held.value = null)}
       >
         {following.map((entry, i) => {
-          const { key, song } = entry;
+          const { id: key, song } = entry;
           const at = index + 1 + i;
           return (
             <li
@@ -94,6 +100,8 @@ export function QueueList() {
           );
         })}
       </ol>
+      {more > 0 && <p class="soft small">{words.andMore(number(more))}</p>}
+      <AutoplaySwitch />
     </section>
   );
 }

@@ -1,19 +1,17 @@
-// The queue of this page, as the whole house knows it. Any device can show it, control it and take it over. What the
-// listener of this page does is told to the house, and what others did is told to the player.
+// Keeps this page's player in step with a queue on the peers: sends what the listener does here, and passes on to the
+// player what others did.
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
-import { api, type BodyOf, isGone, reasonOf } from '../api/client.ts';
-import { tell } from '../components/toast.tsx';
+import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
+import { api, isGone } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
-import { isIn, profile } from '../api/session.ts';
+import { hasName, isIn, profile } from '../api/session.ts';
 import { device, isPlayerTab, lateMs, tabsAsked } from '../api/this-device.ts';
 import { hearTime, houseNow, isTimed, learnTime } from '../api/time.ts';
-import type { Repeat } from './queue.ts';
+import type { Entry } from './queue.ts';
+import { isSame, isSameName, type Owner, QueueUpdates, type Update } from './queue-updates.ts';
 
-/** A person and the device that began the queue. Together they name it. */
-export type Owner = Pick<QueueJson, 'id' | 'person'>;
+export { isSame, isSameName };
 
 /** Queues of the house, the latest first. */
 export const queues = signal<readonly QueueJson[]>([]);
@@ -25,10 +23,10 @@ export const secondsOf = ({ positionMs, placeAtMs, playing }: Timeline): number 
   (positionMs + (playing ? houseNow() - placeAtMs : 0)) / 1000;
 
 const own = computed<Owner>(() => ({ person: profile.value, id: device }));
-const other = signal<Owner | null>(null);
-/** The queue that this page shows. */
-export const shown = computed(() => other.value ?? own.value);
-const isOwn = computed(() => other.value === null);
+const chosen = signal<Owner | null>(null);
+/** The queue that this page shows. It stays the same if the listener enters a name while it plays. */
+export const shown = computed(() => chosen.value ?? own.value);
+export const isMine = ({ person }: Owner): boolean => isSameName(person, profile.peek());
 
 /** Devices that make the sound of that queue. */
 export const sounding = signal<readonly string[]>([device]);
@@ -38,38 +36,33 @@ export const devicesOn = signal<readonly string[] | undefined>(undefined);
 /** True if the sound comes from this page. */
 export const isHere = computed(() => isPlayerTab.value && sounding.value.includes(device));
 
-export const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
-export const isSame = (a: Owner, b: Owner): boolean => a.id === b.id && isSameName(a.person, b.person);
-
 /** True if other devices play the same together with this page. */
 export const isTogether = computed(() => isHere.value && sounding.value.length > 1);
 
-/** The place of this page in its queue. */
+/** Where this page's player is. */
 export interface Place {
-  readonly songs: readonly string[];
-  readonly index: number;
+  readonly entry: Entry;
   readonly seconds: number;
   readonly isPlaying: boolean;
-  readonly repeat: Repeat;
 }
 
-/** Changes that others made to the queue. */
-export interface Heard extends Place {
+/** A queue as the peers have it. */
+export interface Followed {
+  readonly page: Required<QueuePageJson>;
+  readonly seconds: number;
   /** True if this page knew of that place, and plays. Its sound may still be on the way there. */
   readonly isKnownPlace: boolean;
-  /** The songs themselves, where their ids are others than before. */
-  readonly found?: readonly SongJson[];
 }
 
 /** Time in which several devices get ready for a new place. */
 const READY_MS = 100;
 
 /** Place of the queue at a time of the house, as all its devices know it. */
-let timeline: (Timeline & Pick<QueueJson, 'index'>) | undefined;
+let timeline: (Timeline & Pick<QueueJson, 'entry'>) | undefined;
 
-/** Second at which the song with this index should sound now; undefined while this page plays for itself. */
-export function wantedSecond(index: number): number | undefined {
-  if (!timeline?.playing || timeline.index !== index || !isTogether.peek() || !isTimed()) return undefined;
+/** Second at which this entry should sound now; undefined while this page plays for itself. */
+export function wantedSecond(entry: number | undefined): number | undefined {
+  if (!timeline?.playing || timeline.entry !== entry || !isTogether.peek() || !isTimed()) return undefined;
   return secondsOf(timeline) + lateMs.peek() / 1000;
 }
 
@@ -83,72 +76,35 @@ function placeAt(seconds: number, inMs = 0): Pick<Timeline, 'placeAtMs' | 'posit
 export const SAME_SECONDS = 0.3;
 
 /** True if the house says of the queue what this page knew before, and the sound stays here. */
-const isKnownPlace = (queue: WholeQueueJson): boolean =>
+const isKnownPlace = (queue: QueueJson): boolean =>
   isHere.peek() &&
   queue.devices.includes(device) &&
   timeline?.playing === queue.playing &&
-  timeline.index === queue.index &&
+  (timeline.entry === queue.entry || player?.place()?.entry.song.id === queue.song?.id) &&
   Math.abs(secondsOf(timeline) - secondsOf(queue)) < SAME_SECONDS;
 
-/** Songs of the queue as the house knows them. They are told only when they change. */
-let knownSongs = '';
-
-/** @param isJump whether all devices have to find a new place */
-function wishOf({ songs, index, seconds, isPlaying, repeat }: Place, isJump: boolean): Wish {
-  const { positionMs, placeAtMs } = placeAt(seconds, isJump && sounding.peek().length > 1 ? READY_MS : 0);
-  timeline = { index, positionMs, placeAtMs, playing: isPlaying };
-  // A machine that is told no time takes its own.
-  const place: Wish = {
-    index,
-    song: songs[index],
-    positionMs,
-    playing: isPlaying,
-    ...(isTimed() && { placeAtMs }),
-    repeat,
-  };
-  // Somebody may take back a change that is still on its way.
-  const isKnown = untold?.wish.songs === undefined && songs.join() === knownSongs;
-  return isKnown ? place : { ...place, songs };
-}
-
-type Wish = BodyOf<'POST /api/queues/:person/:id'>;
-
-const updateQueue = (owner: Owner, body: Wish): Promise<unknown> =>
-  api('POST /api/queues/:person/:id', { params: owner, body });
-
-let isTelling = false;
-/** Counts what was told. An answer that was asked for before says less than this page knows. */
-let tells = 0;
-/** Changes that the house does not know yet. Until it does, this page does not follow it. */
-let untold: { readonly owner: Owner; readonly wish: Wish } | undefined;
-/** The latest state of the queue that this page knows of. */
+/** The latest state of the queue that the player was given. */
 let known = '';
-const stateOf = ({ person, id, savedAtMs, index, playing, devices }: QueueJson): string =>
-  JSON.stringify([person, id, savedAtMs, index, playing, devices]);
+const stateOf = ({ person, id, savedAtMs, entry, playing, devices }: QueueJson): string =>
+  JSON.stringify([person, id, savedAtMs, entry, playing, devices]);
+/** The entries that were fetched last, which need not be sent again. */
+let fetched: Pick<Required<QueuePageJson>, 'entries' | 'version'> | undefined;
 
-async function tellAll(): Promise<void> {
-  isTelling = true;
-  // A press may tell several things.
-  await Promise.resolve();
-  try {
-    for (let telling = untold; telling !== undefined; telling = untold) {
-      await updateQueue(telling.owner, telling.wish);
-      if (telling.wish.songs) knownSongs = telling.wish.songs.join();
-      if (untold === telling) untold = undefined;
-    }
+const updates = new QueueUpdates({
+  isPlayer: () => isHere.peek(),
+  onSent(hasDropped) {
+    if (hasDropped) known = '';
     look();
-  } catch (error) {
-    console.warn(error);
-    // Music that sounds here is told later. A press on a remote control counts now, or never.
-    if (!isHere.peek() || isGone(error as Error)) {
-      if (!isHere.peek()) tell(reasonOf(error));
-      untold = undefined;
-      known = '';
-      look();
-    }
-  } finally {
-    isTelling = false;
-  }
+  },
+});
+
+/** Changes the queue that this page shows. */
+export function updateQueue(update: Update): Promise<void> {
+  const owner = shown.peek();
+  chosen.value = owner;
+  known = '';
+  if (update.devices) setSounding(update.devices);
+  return updates.add(owner, update);
 }
 
 export interface Told {
@@ -162,16 +118,16 @@ export interface Told {
   readonly isNext?: boolean;
 }
 
-/** Tells the house what happened here. */
-export function tellQueue(place: Place, { devices, isJump = false, isToggle = false, isNext = false }: Told = {}): void {
-  tells += 1;
-  const { playing, ...rest } = wishOf(place, isJump);
-  const wish = isToggle && !isHere.peek() ? { playing } : { ...rest, ...(!isNext && { playing }) };
-  if (devices) setSounding(devices);
-  const owner = shown.peek();
-  const before = untold && isSame(untold.owner, owner) ? untold.wish : {};
-  untold = { owner, wish: { ...before, ...wish, ...(devices && { devices }) } };
-  if (!isTelling) void tellAll();
+/** Sends where the player is. @param start a new list, which the current entry belongs to */
+export function tellPlace(place: Place, how: Told = {}, start?: Update): void {
+  const { entry, seconds, isPlaying: playing } = place;
+  const { devices, isJump = false, isToggle = false, isNext = false } = how;
+  const { positionMs, placeAtMs } = placeAt(seconds, isJump && sounding.peek().length > 1 ? READY_MS : 0);
+  timeline = { entry: entry.id, positionMs, placeAtMs, playing };
+  // A peer that is given no time uses its own.
+  const where = { ...(start ?? { entry: entry.id, song: entry.song.id }), positionMs, ...(isTimed() && { placeAtMs }) };
+  const update = isToggle && !isHere.peek() ? { playing } : { ...where, ...(!isNext && { playing }) };
+  void updateQueue({ ...update, ...(devices && { devices }) });
 }
 
 /** Distance from which on the house has to know a new place. Music that moves to another device goes on there. */
@@ -179,14 +135,14 @@ const ASTRAY_SECONDS = 0.05;
 
 /** Tells where the song is that sounds here alone, if it had to wait. Whatever somebody presses meanwhile stays. */
 export function correctPlace(seconds: number): void {
-  if (!timeline?.playing || isTogether.peek() || !isTimed() || isTelling || farewell !== undefined) return;
+  if (!timeline?.playing || isTogether.peek() || !isTimed() || !updates.isEmpty || farewell !== undefined) return;
   if (Math.abs(secondsOf(timeline) - seconds) < ASTRAY_SECONDS) return;
   const ifBeganAtMs = timeline.placeAtMs - timeline.positionMs;
   const place = placeAt(seconds);
   timeline = { ...timeline, ...place };
   // An answer that is on its way tells of the place before.
-  tells += 1;
-  updateQueue(shown.peek(), { ...place, ifBeganAtMs }).then(look, console.warn);
+  updates.count += 1;
+  api('POST /api/queues/:person/:id', { params: shown.peek(), body: { ...place, ifBeganAtMs } }).then(look, console.warn);
 }
 
 /** Time in which music goes on here, until it sounds on the device that takes it over. */
@@ -202,7 +158,7 @@ function soundNow(devices: readonly string[]): void {
 }
 
 function setSounding(devices: readonly string[]): void {
-  const isLeaving = isHere.peek() && devices.length > 0 && !devices.includes(device) && timeline?.playing;
+  const isLeaving = isHere.peek() && devices.length > 0 && !devices.includes(device) && player?.place()?.isPlaying;
   if (!isLeaving) return soundNow(devices);
   soundingNext = devices;
   farewell ??= setTimeout(() => soundNow(soundingNext), FAREWELL_MS);
@@ -211,29 +167,33 @@ function setSounding(devices: readonly string[]): void {
 /** True if others brought their music here. */
 let isLent = false;
 
-/** Shows another queue of the house from now on, or the own one. */
-export function show(owner: Owner): void {
+export function show({ person, id }: Owner): void {
   batch(() => {
-    other.value = isSame(owner, own.peek()) ? null : owner;
-    soundNow(queues.peek().find((queue) => isSame(queue, owner))?.devices ?? [device]);
+    chosen.value = { person, id };
+    soundNow(queues.peek().find((queue) => isSame(queue, { person, id }))?.devices ?? [device]);
   });
-  known = knownSongs = '';
+  known = '';
 }
 
-/** Leaves the queue of somebody else for music of one's own. It sounds where this page controlled the other queue, and
- *  here alone if this page listened along. */
+/** The devices that would play if the listener started music of their own now. That is where this page controls someone
+ *  else's queue, or here alone if it was only listening along. */
+export const ownDevices = (): readonly string[] =>
+  !isMine(shown.peek()) && (isHere.peek() || isLent) ? [device] : sounding.peek();
+
+/** Leaves someone else's queue for the listener's own. */
 export function showOwn(): void {
-  if (isOwn.peek()) return;
+  if (isMine(shown.peek())) return;
   batch(() => {
-    soundNow(isHere.peek() || isLent ? [device] : sounding.peek());
-    other.value = null;
+    soundNow(ownDevices());
+    chosen.value = null;
   });
-  known = knownSongs = '';
+  known = '';
 }
 
 interface Player {
-  readonly place: () => Place;
-  readonly hear: (heard: Heard) => void;
+  readonly place: () => Place | undefined;
+  /** Without an argument, there is no such queue. */
+  readonly follow: (followed?: Followed) => void;
 }
 let player: Player | undefined;
 
@@ -242,93 +202,99 @@ export function followQueue(one: Player): void {
   effect(() => {
     void [changes.playing.value, returns.value, profile.value];
     if (!isIn.value) return;
-    if (untold === undefined) look();
-    else if (!isTelling && player) tellQueue(player.place());
+    if (updates.isEmpty) look();
+    else void updates.send();
   });
 }
 
-/** Stops following someone else's queue once it is hidden from this listener, for example because it left this device. */
-function leaveHidden(owner: Owner): void {
-  if (!isSame(owner, shown.peek())) return;
+/** Stops following a queue that no longer exists, or is hidden from this listener since it left this device. */
+function leave(owner: Owner): void {
   timeline = undefined;
   batch(() => {
-    player?.hear({ songs: [], found: [], index: 0, seconds: 0, isPlaying: false, repeat: 'off', isKnownPlace: false });
-    show(own.peek());
+    player?.follow();
+    chosen.value = null;
+    if (!isSame(owner, own.peek())) soundNow([device]);
   });
 }
 
-/** Asks for a queue, and has the player do what others did with it. */
-async function followWhole(owner: Owner): Promise<void> {
-  const asked = tells;
-  const queue = await api('GET /api/queues/:person/:id', { params: owner }).catch((error: Error) => {
-    if (isGone(error) && !isSame(owner, own.peek())) return undefined;
-    throw error;
+/** Fetches the queue that is shown, and has the player do what others did with it.
+ *  @param isListed whether the peer is known to have it. An older peer has the queue, but not this route. */
+export async function followShown(isListed = true): Promise<void> {
+  const [owner, asked, before] = [shown.peek(), updates.count, fetched];
+  const query = { version: before?.version };
+  const answer = await api('GET /api/queues/:person/:id/entries', { params: owner, query }).catch((error: Error) => {
+    if (!isGone(error)) throw error;
   });
-  if (queue === undefined) return leaveHidden(owner);
-  const isStale = (): boolean => untold !== undefined || tells !== asked || !isSame(queue, shown.peek());
-  // Votes at a party change the order, and nothing else.
-  if (isStale() || (stateOf(queue) === known && queue.songs.join() === knownSongs)) return;
-  const { songs, index, playing: isPlaying, repeat, devices } = queue;
-  const isNew = songs.join() !== player?.place().songs.join();
-  const found = isNew ? await api('GET /api/queues/:person/:id/songs', { params: queue }) : undefined;
-  if (isStale()) return;
-  known = stateOf(queue);
-  knownSongs = songs.join();
-  const place = { songs, index, seconds: secondsOf(queue), isPlaying, repeat, isKnownPlace: isKnownPlace(queue) };
-  timeline = queue;
+  if (!updates.isEmpty || updates.count !== asked || !isSame(owner, shown.peek())) return;
+  if (answer === undefined) return isListed ? undefined : leave(owner);
+  const page = { entries: before?.entries ?? [], ...answer };
+  fetched = page;
+  const state = JSON.stringify([stateOf(page), page.version, page.length, page.source, page.next?.id]);
+  if (state === known) return;
+  known = state;
+  const followed = { page, seconds: secondsOf(page), isKnownPlace: isKnownPlace(page) };
+  timeline = page;
+  // First, so that a page that only controls the music never tries to play it.
+  if (!page.devices.includes(device)) setSounding(page.devices);
   batch(() => {
-    player?.hear({ ...place, ...(found && { found }) });
-    setSounding(devices);
+    player?.follow(followed);
+    setSounding(page.devices);
   });
 }
 
-/** Asks what others did. Whatever is told from here at the same time counts more. */
-const look = oneAtATime(async () => {
-  await tabsAsked;
-  const isShown = (queue: Owner): boolean => isSame(queue, shown.peek());
-  // The queue that is shown is mostly the one that has changed, and its devices should not have to wait.
-  if (hasLooked && queues.peek().some(isShown)) await followWhole(shown.peek());
-  const [asked, askedAt] = [tells, performance.now()];
-  const all = await api('GET /api/queues');
-  if (all[0]) hearTime(all[0].placeAtMs, askedAt);
-  else if (!isTimed()) await learnTime();
-  if (untold !== undefined || tells !== asked) return;
-  queues.value = all;
-  const present = all.find(isShown);
-  const here = all.find((queue) => queue.playing && queue.devices.includes(device));
-  // Somebody plays music on this device.
-  const isTaken = here !== undefined && here !== present && here.chosen > (present?.chosen ?? 0);
-  const queue = isTaken ? here : present;
-  const isFirst = !hasLooked;
-  hasLooked = true;
-  if (queue === undefined || stateOf(queue) === known) return;
-  // A press that came before this answer has begun the music already.
-  const isUntouched = isFirst && tells === 0;
-  const wasClosed = isUntouched && isPlayerTab.peek() && queue.playing && queue.devices.includes(device);
-  if (wasClosed) return stayPaused(queue);
-  if (isTaken) {
-    show(queue);
-    isLent = true;
-  }
-  await followWhole(queue);
-});
+/** The queue that this page should switch to: music that someone has sent to this device, or else the listener's own
+ *  music on another device while nothing is playing here. */
+function queueToShow(all: readonly QueueJson[], present: QueueJson | undefined): QueueJson | undefined {
+  const others = all.filter((queue) => queue !== present && queue.playing);
+  const sent = others.find(({ devices }) => devices.includes(device));
+  if (sent && sent.chosen > (present?.chosen ?? 0)) return sent;
+  // People who have not entered a name share one profile.
+  const isIdle = hasName.peek() && isMine(shown.peek()) && !present?.playing;
+  return isIdle ? others.find((queue) => isMine(queue) && queue.devices.length > 0) : undefined;
+}
 
 let hasLooked = false;
 
-/** The page was closed while it played, and nobody could tell. It does not start again by itself. */
-async function stayPaused(queue: QueueJson): Promise<void> {
-  // Until the house has it paused, another look would go on with it.
-  known = stateOf(queue);
+/** Asks what others did. Whatever is sent from here at the same time takes precedence. */
+const look = oneAtATime(async () => {
+  await tabsAsked;
+  const isShown = (queue: Owner): boolean => isSame(queue, shown.peek());
+  // The queue that is shown is usually the one that has changed, and its devices should not have to wait.
+  const hasFollowed = hasLooked && queues.peek().some(isShown);
+  if (hasFollowed) await followShown();
+  const [asked, askedAt] = [updates.count, performance.now()];
+  const all = await api('GET /api/queues');
+  if (all[0]) hearTime(all[0].placeAtMs, askedAt);
+  else if (!isTimed()) await learnTime();
+  if (!updates.isEmpty || updates.count !== asked) return;
+  queues.value = all;
+  const present = all.find(isShown);
+  const other = queueToShow(all, present);
+  const queue = other ?? present;
+  // A press that came before this answer has started the music already.
+  const isUntouched = !hasLooked && updates.count === 0;
+  hasLooked = true;
+  if (isUntouched && isPlayerTab.peek() && queue?.playing && queue.devices.includes(device)) return stayPaused(queue);
+  if (other) {
+    show(other);
+    isLent = other.devices.includes(device);
+  }
+  const isNeeded = queue === undefined ? player?.place() !== undefined : other !== undefined || !hasFollowed;
+  if (isNeeded) await followShown(queue !== undefined);
+});
+
+/** The page was closed while it played, and could not say so. It does not start again by itself. */
+function stayPaused(queue: QueueJson): void {
   const others = queue.devices.filter((one) => one !== device);
   const place = player?.place();
-  if (others.length === 0 && place && isSame(queue, shown.peek())) return tellQueue({ ...place, isPlaying: false });
-  await updateQueue(queue, others.length > 0 ? { devices: others } : { playing: false });
-  look();
+  const isExact = others.length === 0 && place?.entry.id === queue.entry && isSame(queue, shown.peek());
+  if (isExact) tellPlace({ ...place, isPlaying: false });
+  else void updates.add(queue, others.length > 0 ? { devices: others } : { playing: false });
 }
 
-/** Shows what another queue plays, and controls it. */
-export async function control(queue: QueueJson): Promise<void> {
+/** Shows what another queue is playing, and controls it. */
+export async function control(queue: Owner): Promise<void> {
   show(queue);
   isLent = false;
-  await followWhole(queue);
+  await followShown();
 }

@@ -41,6 +41,9 @@ const en = {
   alsoFrom: (computer: string, other: string): string =>
     `Playing from ${computer}. If it goes offline, ${other} has this song too.`,
   fromSource: 'From',
+  allSongs: 'All songs',
+  andMore: (songs: string): string => `and ${songs} more`,
+  autoplay: 'Autoplay similar songs when the queue ends',
   songOf: (at: string, all: string): string => `song ${at} of ${all}`,
 };
 export const player = inLanguage({
@@ -85,6 +88,9 @@ export const player = inLanguage({
     onlyFrom: (computer) => `Sonando desde ${computer}.`,
     alsoFrom: (computer, other) => `Sonando desde ${computer}. Si se desconecta, ${other} también tiene esta canción.`,
     fromSource: 'De',
+    allSongs: 'Todas las canciones',
+    andMore: (songs) => `y ${songs} más`,
+    autoplay: 'Reproducir canciones similares al terminar la cola',
     songOf: (at, all) => `canción ${at} de ${all}`,
   } satisfies typeof en,
 });

@@ -1,11 +1,11 @@
 // Plays a playlist of any length: the first songs at once, and the others as they come.
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
+import { shuffle } from '../../lib/music/queue-edits.ts';
 import { api } from '../api/client.ts';
 import { withoutHidden } from '../library/marks.ts';
-import { queue } from '../player/now.ts';
-import { extendQueue, playWhenHere, type Wish } from '../player/player.ts';
-import { shuffle, type Source } from '../player/queue.ts';
+import { playWhenHere, type Wish } from '../player/player.ts';
+import type { Source } from '../player/queue.ts';
 
 /** The most that one answer holds. */
 const PAGE = 1_000;
@@ -44,14 +44,17 @@ export async function playPlaylist(
   const offsets = Array.from({ length: Math.ceil(songs / PAGE) }, (_, i) => i * PAGE);
   // The page with the chosen song comes first, then what follows it. A mixed list may begin anywhere.
   const [first = 0, ...others] = isShuffled ? shuffle(offsets) : offsets.slice(Math.floor((at ?? 0) / PAGE));
+  const rest = async (): Promise<string[]> => {
+    const ids: string[] = [];
+    for (const offset of others)
+      ids.push(...withoutHidden(songsOf(await itemsFrom(id, offset))).map((song) => song.id));
+    return ids;
+  };
   await playWhenHere(
-    itemsFrom(id, first).then((items) =>
-      at === undefined ? { ...wishOf(items), source, isShuffled } : { ...wishOf(items, items[at - first]), source },
-    ),
+    itemsFrom(id, first).then((items) => ({
+      ...(at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first])),
+      source,
+      rest,
+    })),
   );
-  for (const offset of others) {
-    const more = withoutHidden(songsOf(await itemsFrom(id, offset)));
-    if (queue.peek().source !== source) return;
-    extendQueue(more);
-  }
 }

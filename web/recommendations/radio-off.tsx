@@ -1,6 +1,5 @@
 // A radio that does not play: somebody comes back to it, or opens its address on another device.
 import { Lamp } from '../components/controls.tsx';
-import { tellTrouble } from '../components/toast.tsx';
 import { common } from '../i18n/common.ts';
 import { type Beginning, startRadio } from './radio.ts';
 import { radio as words } from './words.ts';
@@ -12,7 +11,7 @@ export const RadioOff = (beginning: Beginning) => (
       {beginning.name}
     </h1>
     <div class="line wrap actions">
-      <Lamp onClick={() => void startRadio(beginning).catch(tellTrouble)}>{common.play}</Lamp>
+      <Lamp onClick={() => startRadio(beginning)}>{common.play}</Lamp>
       <span class="soft">{words.plays}</span>
     </div>
   </section>

@@ -1,6 +1,7 @@
 // The radio: what it played, what plays, and what comes next, each song with its reason.
 import { useRef } from 'preact/hooks';
 import { useRoute } from 'preact-iso';
+import type { QueueSourceJson } from '../../lib/api/playback.ts';
 import { isGuest, profile } from '../api/session.ts';
 import { isLoved, recordingOf, toggleLove } from '../library/marks.ts';
 import { songKeys, songMenuOf } from '../library/song-menu.ts';
@@ -16,29 +17,28 @@ import type { Entry } from '../player/queue.ts';
 import { common } from '../i18n/common.ts';
 import { clock } from '../i18n/language.ts';
 import { keep } from './keep.ts';
-import { goFar, heed, playLessLike } from './radio.ts';
+import { chooseAgain, playLessLike } from './radio.ts';
 import { RadioOff } from './radio-off.tsx';
 import './radio-page.css';
-import { radioOf } from './radio-state.ts';
-import type { Radio } from './radio-types.ts';
 import { Why, WhyThis } from './why.tsx';
 import { radio as words, reasons } from './words.ts';
 
 /** Songs to show of those that were played. */
 const HEARD_SHOWN = 3;
 
-function Reason({ radio, song }: { readonly radio: Radio } & Pick<Entry, 'song'>) {
-  const chosen = radio.chosen.findLast(({ id }) => id === song.id);
-  if (chosen === undefined) return <Why text={reasons.added} person={profile.value} />;
+type Radio = NonNullable<QueueSourceJson['radio']>;
+
+function Reason({ radio, entry: { song, isAdded, reason } }: { readonly radio: Radio; readonly entry: Entry }) {
+  if (isAdded) return <Why text={reasons.added} person={profile.value} />;
   if (radio.skipped.includes(song.id)) return <Why text={reasons.skipped} icon="less" />;
-  return <WhyThis reason={chosen.reason} song={song} />;
+  return <WhyThis reason={reason ?? { kind: 'start' }} song={song} />;
 }
 
 function Opinions({ entry }: { readonly entry: Entry }) {
   const { song } = entry;
   const love = async (): Promise<void> => {
     await toggleLove('songs', recordingOf(song));
-    heed();
+    chooseAgain();
   };
   return (
     <span class="radio-opinions">
@@ -57,7 +57,7 @@ function Opinions({ entry }: { readonly entry: Entry }) {
 }
 
 function Row({ radio, entry, at }: { readonly radio: Radio; readonly entry: Entry; readonly at: number }) {
-  const { song, key } = entry;
+  const { song, id } = entry;
   const { index } = queue.value;
   const isCurrent = at === index;
   return (
@@ -67,18 +67,18 @@ function Row({ radio, entry, at }: { readonly radio: Radio; readonly entry: Entr
       onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}
       onKeyDown={(event) => songKeys(event, [song])}
     >
-      <button type="button" class="radio-play" onClick={() => (isCurrent ? toggle() : jump(key))}>
+      <button type="button" class="radio-play" onClick={() => (isCurrent ? toggle() : jump(id))}>
         <Cover id={song.cover} name={song.album || song.title} />
         <SongNames song={song} />
       </button>
-      <Reason radio={radio} song={song} />
+      <Reason radio={radio} entry={entry} />
       <span class="number soft small wide">{clock(song.durationMs / 1000)}</span>
       {at >= index && <Opinions entry={entry} />}
     </li>
   );
 }
 
-function On({ radio }: { readonly radio: Radio }) {
+function On({ radio, name }: { readonly radio: Radio; readonly name: string }) {
   const { entries, index, source } = queue.value;
   const list = useRef<HTMLOListElement>(null);
   useRowKeys(list);
@@ -89,14 +89,14 @@ function On({ radio }: { readonly radio: Radio }) {
       <section>
         <p class="soft">{words.from}</p>
         <h1 class="huge" dir="auto">
-          {radio.name}
+          {name}
         </h1>
         <div class="line wrap actions">
           <Lamp isPlaying={isPlaying.value} onClick={toggle}>
             {isPlaying.value ? common.pause : common.play}
           </Lamp>
           {!isGuest.value && (
-            <Button icon="list" onClick={() => void keep(source?.name ?? radio.name, kept)}>
+            <Button icon="list" onClick={() => void keep(source.name || name, kept)}>
               {words.keep}
             </Button>
           )}
@@ -105,8 +105,8 @@ function On({ radio }: { readonly radio: Radio }) {
             <input
               type="range"
               value={radio.far}
-              aria-label={words.howFar(radio.name)}
-              onChange={({ currentTarget }) => goFar(currentTarget.valueAsNumber)}
+              aria-label={words.howFar(name)}
+              onChange={({ currentTarget }) => chooseAgain(currentTarget.valueAsNumber)}
             />
             <span>{words.far}</span>
           </label>
@@ -126,6 +126,7 @@ function On({ radio }: { readonly radio: Radio }) {
 export function RadioPage() {
   const { params, query } = useRoute();
   const { id = '' } = params;
-  const radio = radioOf(queue.value);
-  return radio?.from[0] === id ? <On radio={radio} /> : <RadioOff from={[id]} name={query['name'] ?? words.radio} />;
+  const { radio } = queue.value.source;
+  const name = query['name'] ?? words.radio;
+  return radio?.from[0] === id ? <On radio={radio} name={name} /> : <RadioOff from={[id]} name={name} />;
 }

@@ -57,19 +57,9 @@ export function orderBy(by: Order): void {
   order.value = { by, isDescending: by === order.value.by ? !order.value.isDescending : isFirstDescending };
 }
 
-/** Some songs from anywhere in the list, mixed. */
-export async function sample(count: number): Promise<readonly ListedSong[]> {
-  const total = pages.value.total.value;
-  const parts = total <= count ? 1 : 10;
-  const limit = Math.ceil(count / parts);
-  const offsets = Array.from({ length: parts }, (_, part) =>
-    Math.floor(((part + Math.random()) * Math.max(0, total - limit)) / parts),
-  );
-  const answers = await Promise.all(
-    offsets.map((offset) => api('GET /api/songs', { query: { ...query.value, offset, limit } })),
-  );
-  return [...new Map(answers.flatMap(({ songs }) => songs).map((song) => [song.id, song])).values()];
-}
+/** The ids of as many songs of the list as a queue should get at once. */
+export const idsFrom = (offset: number): Promise<{ readonly total: number; readonly songs: readonly string[] }> =>
+  api('GET /api/songs/ids', { query: { ...query.value, version, offset } });
 
 // --- selection
 

@@ -4,15 +4,14 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { Shelves } from '../layout/side.tsx';
 import { changes } from '../api/live.ts';
-import { hiddenCount, withoutHidden } from '../library/marks.ts';
+import { hiddenCount } from '../library/marks.ts';
 import { Lamp } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { LongList } from '../components/long-list.tsx';
 import { Trouble } from '../components/nothing.tsx';
-import { tellTrouble } from '../components/toast.tsx';
-import { hasMusic } from '../player/any-music.ts';
-import { queue } from '../player/now.ts';
-import { extendQueue, playSongs, playWhenHere } from '../player/player.ts';
+import { tell, tellTrouble } from '../components/toast.tsx';
+import { hasMusic, shuffleLibrary } from '../player/any-music.ts';
+import { playSongs, playWhenHere, type Wish } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
 import { number } from '../i18n/language.ts';
 import { LetterRail } from './letters.tsx';
@@ -26,19 +25,17 @@ import {
   orderBy,
   pages,
   refreshSongs,
-  sample,
+  idsFrom,
   words as filter,
 } from './list.ts';
 import { SelectionBar } from './selection-bar.tsx';
 import './songs.css';
 import { TableRow } from './table-row.tsx';
 import { songs as words } from './words.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
 
 const ROW_PIXELS = 34;
 const PHONE_ROW_PIXELS = 52;
-/** Songs that follow the one that was pressed. */
-const FOLLOWING = 500;
-const SHUFFLED = 200;
 const TYPING_PAUSE_MS = 150;
 
 const COLUMNS: readonly (readonly [by: Order | null, name: string])[] = [
@@ -60,19 +57,26 @@ const FILTERS: readonly (readonly [only: Only | null, name: string])[] = [
 
 const SOURCE = { name: words.fromList, href: '/songs' };
 
-/** Begins at once with the song, and adds what follows when it is there. */
-async function playFrom(index: number): Promise<void> {
-  const song = pages.value.at(index);
-  if (song === undefined) return;
-  const source = { ...SOURCE };
-  playSongs([song], { source });
-  const following = await pages.value.slice(index + 1, FOLLOWING);
-  // Another song of the list may have been pressed meanwhile, so the names alone do not tell.
-  if (queue.peek().source === source) extendQueue(withoutHidden(following));
+async function queuedFrom(offset: number): Promise<readonly string[]> {
+  const { songs, total } = await idsFrom(offset);
+  if (offset + songs.length < total) tell(words.queuedSome(number(songs.length)));
+  return songs;
 }
 
-const shuffleAll = (): Promise<void> =>
-  playWhenHere(sample(SHUFFLED).then((songs) => ({ songs: withoutHidden(songs), source: SOURCE, isShuffled: true })));
+/** Starts the song at once, and adds the rest of the list when it has arrived. */
+function playFrom(index: number): void {
+  const song = pages.value.at(index);
+  if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => queuedFrom(index + 1) });
+}
+
+async function shuffleAll(): Promise<void> {
+  if (only.value === null && filter.value.trim() === '') return shuffleLibrary();
+  const start = async (songs: readonly SongJson[]): Promise<Wish> => {
+    const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
+    return { songs, source: SOURCE, isShuffled: true, rest };
+  };
+  await playWhenHere(pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1).then(start));
+}
 
 const Head = () => (
   <div class="table-row table-head" role="row">
@@ -193,7 +197,7 @@ export function Songs() {
               index={index}
               isStop={index === stop}
               onFocus={() => (focused.value = index)}
-              onPlay={() => void playFrom(index).catch(tellTrouble)}
+              onPlay={() => playFrom(index)}
             />
           )}
         />

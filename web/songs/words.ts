@@ -24,6 +24,7 @@ const songsEn = {
   noneMore: 'Try a different search or filter.',
   noMusicMore: 'Go to Home to add your music.',
   fromList: 'All songs',
+  queuedSome: (songs: string): string => `Queued ${songs} songs from this list`,
 };
 export const songs = inLanguage({
   en: songsEn,
@@ -50,6 +51,7 @@ export const songs = inLanguage({
     noneMore: 'Prueba con otra búsqueda u otro filtro.',
     noMusicMore: 'Ve a Inicio para añadir tu música.',
     fromList: 'Todas las canciones',
+    queuedSome: (songs) => `Se han puesto en cola ${songs} canciones de esta lista`,
   } satisfies typeof songsEn,
 });
 

@@ -1,5 +1,6 @@
 // How much people made, for the line that says what came along with a change of networks.
 import { openPeople, type People, type PeopleOptions } from '../../user-data/user-data.ts';
+import type { PeerId } from '../../../lib/ids.ts';
 
 export interface Made {
   readonly playlists: number;
@@ -19,6 +20,7 @@ export const isAnything = ({ people: _, ...things }: Made): boolean => Object.va
 export async function madeIn(state: Pick<PeopleOptions, 'store' | 'summaries'>): Promise<Made> {
   let failure: unknown;
   const people = openPeople({
+    self: '' as PeerId, // only used for writing
     ...state,
     knowsSong: () => false,
     write: () => Promise.reject(new Error('only read')),

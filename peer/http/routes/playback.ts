@@ -1,37 +1,19 @@
 // Routes for remote control: the queues and the devices of the house.
 import assert from 'node:assert/strict';
-import type { playbackRoutes, QueueJson } from '../../../lib/api/playback.ts';
+import type { playbackRoutes } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { Core } from '../../core/core.ts';
+import type { PlaylistId } from '../../../lib/ids.ts';
+import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { type Profile, profileNamed } from '../../user-data/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY, queuesFor } from '../auth/device-access.ts';
-import { type Caller, viewerOf } from '../auth/viewers.ts';
+import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf, RouteCall } from '../route.ts';
 import { written } from './shared.ts';
 
 /** Silent queues that are shown. Those of devices that nobody uses any more lie behind them. */
 const SILENT_SHOWN_MAX = 20;
-
-async function shown(core: Core, queues: readonly HouseQueue[]): Promise<QueueJson[]> {
-  const current = queues.map(({ queue, place }) => queue.songs[place.index]);
-  const found = await core.songs(current.filter((song) => song !== undefined));
-  const songOf = new Map(found.flatMap((song) => (song === null ? [] : [[song.id, song]])));
-  return queues.map(({ person, device, devices, queue, place, now }, i) => ({
-    person,
-    id: device,
-    devices: [...devices],
-    chosen: queue.sounding?.chosen ?? 0,
-    index: place.index,
-    positionMs: Math.round(place.positionMs),
-    placeAtMs: now + Math.round(place.positionMs) - place.positionMs,
-    playing: place.playing,
-    repeat: queue.sounding?.repeat ?? 'off',
-    savedAtMs: queue.at,
-    song: songOf.get(current[i] ?? '') ?? null,
-  }));
-}
 
 /** @throws PeerError NOT_FOUND, also for a queue that the caller may not see */
 async function queueNamed(
@@ -61,7 +43,7 @@ async function checkGuest(
 export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/queues': async (call) => {
     const all = await queuesFor(call.core, await viewerOf(call));
-    return shown(
+    return toQueuesJson(
       call.core,
       all.filter(({ place }, i) => place.playing || i < SILENT_SHOWN_MAX),
     );
@@ -69,7 +51,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/queues/:person/:id': async (call) => {
     const queue = await queueNamed(call, call.params);
-    const [one] = await shown(call.core, [queue]);
+    const [one] = await toQueuesJson(call.core, [queue]);
     assert(one);
     return { ...one, songs: queue.queue.songs };
   },
@@ -79,6 +61,9 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     return (await call.core.songs(queue.songs)).filter((song) => song !== null);
   },
 
+  'GET /api/queues/:person/:id/entries': async (call) =>
+    queuePageJson(call.core, await queueNamed(call, call.params), { ...call.query, viewer: await viewerOf(call) }),
+
   'POST /api/queues/:person/:id': async (call) => {
     const { params, body, core } = call;
     const who = profileNamed(params.person);
@@ -86,10 +71,18 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     if (viewer.isGuest) await checkGuest(call, viewer.profile);
     // Otherwise a member could read a private queue by moving it to their own device.
     else if (!viewer.seesListeningOf(who.profile)) await queueNamed(call, params);
-    const { placeAtMs: placeAt, ifBeganAtMs: ifBeganAt, ...rest } = body;
-    const wish = { ...rest, placeAt, ifBeganAt };
-    return written(core.remote.change({ who, device: params.id }, wish));
+    for (const seed of body.source?.radio ?? [])
+      if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
+    return written(core.remote.change({ who, device: params.id }, body));
   },
+
+  'GET /api/autoplay': async (call) => {
+    const profile = await readableProfile(call, call.query.profile);
+    return { isOn: await call.core.people(({ queues }) => queues.hasAutoplay(profile)) };
+  },
+
+  'POST /api/autoplay': ({ body, core }) =>
+    written(core.people(({ queues }) => queues.setAutoplay(profileNamed(body.profile), body.isOn))),
 
   'GET /api/devices': async ({ core }) =>
     (await core.remote.devices()).map(

@@ -1,9 +1,9 @@
 // Routes for suggestions: similar songs, radio, mixes and charts.
-import type { MixJson, ReasonJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
+import type { MixJson, recommendationRoutes, SuggestionJson } from '../../../lib/api/recommendations.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
-import { wordsFor } from '../../recommendations/words.ts';
+import { visibleReason, wordsFor } from '../../recommendations/words.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
@@ -27,12 +27,10 @@ const monthBegan = (): number => new Date(new Date().getFullYear(), new Date().g
 async function screened(caller: Caller, suggestions: readonly SuggestionJson[]): Promise<readonly SuggestionJson[]> {
   const viewer = await viewerOf(caller);
   return suggestions.map((suggestion) => {
-    const { song, reason } = suggestion;
-    if (reason.person === undefined || reason.kind === 'playlists' || viewer.seesListeningOf(reason.person))
-      return suggestion;
-    const [genre] = song.genre;
-    const neutral: ReasonJson = genre === undefined ? { kind: 'rest' } : { kind: 'genre', genre, year: song.year };
-    return { ...suggestion, reason: neutral, why: wordsFor(neutral, song) };
+    const reason = visibleReason(suggestion.reason, suggestion.song, viewer);
+    return reason === suggestion.reason
+      ? suggestion
+      : { ...suggestion, reason, why: wordsFor(reason, suggestion.song) };
   });
 }
 

@@ -1,5 +1,6 @@
 // Routes for the list of all songs.
 import type { songListRoutes } from '../../../lib/api/song-list.ts';
+import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import type { SongListQuery } from '../../library/song-list.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
@@ -27,6 +28,11 @@ export const songListHandlers: Handlers<typeof songListRoutes> = {
     const { songList } = await core.session();
     const { limit = LIMIT_DEFAULT, offset = 0 } = query;
     return songList.page(await queryOf(call, query), { limit, offset });
+  },
+
+  'GET /api/songs/ids': async (call) => {
+    const { songList } = await call.core.session();
+    return songList.ids(await queryOf(call, call.query), { limit: PLAYLIST_ITEMS_MAX, offset: call.query.offset ?? 0 });
   },
 
   'GET /api/songs/letters': async (call) =>

@@ -1,11 +1,12 @@
 // Music apps as remote controls: the calls of a "jukebox" play and control music on a loudspeaker of the house.
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
+import { shuffle } from '../../../lib/music/queue-edits.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { profileNamed } from '../../user-data/profile.ts';
-import type { Wish } from '../../user-data/queue.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { queuesFor } from '../auth/device-access.ts';
 import { type Content, Refusal } from './answer.ts';
@@ -47,26 +48,20 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   return { speaker, queue, songs: found.flatMap((song, index) => (song === null ? [] : [{ song, index }])) };
 }
 
-async function change({ peer, who }: Call, { speaker, queue }: Jukebox, wish: Wish): Promise<void> {
+async function change({ peer, who }: Call, { speaker, queue }: Jukebox, wish: QueueUpdate): Promise<void> {
   const owner = queue
     ? { who: profileNamed(queue.person), device: queue.device }
     : { who: profileNamed(who.name), device: speaker.id };
   await peer.remote.change(owner, { ...(queue === undefined && { devices: [speaker.id] as DeviceId[] }), ...wish });
 }
 
-const idsIn = ({ parameters }: Call): SongId[] => parameters.texts('id').filter(Boolean).map(songIdOf);
-
-/** Songs that stay when the queue changes, with the current one among them. */
-function kept(songs: readonly SongId[], current: number): Wish {
-  const index = Math.min(current, Math.max(0, songs.length - 1));
-  return { songs: songs.slice(0, QUEUE_SONGS_MAX), index: Math.min(index, QUEUE_SONGS_MAX - 1) };
+/** @throws PeerError TOO_LARGE */
+function idsIn({ parameters }: Call): SongId[] {
+  const songs = parameters.texts('id').filter(Boolean).map(songIdOf);
+  if (songs.length > QUEUE_SONGS_MAX)
+    throw new PeerError('TOO_LARGE', `a queue can have at most ${QUEUE_SONGS_MAX} songs`);
+  return songs;
 }
-
-const shuffled = <T>(list: readonly T[]): T[] =>
-  list
-    .map((item) => ({ item, at: Math.random() }))
-    .sort((a, b) => a.at - b.at)
-    .map(({ item }) => item);
 
 type Action = (call: Call, jukebox: Jukebox) => Promise<void>;
 
@@ -80,7 +75,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     const songs = idsIn(call);
     const { place, queue } = jukebox.queue ?? {};
     const index = songs.indexOf(queue?.songs[place?.index ?? 0] as SongId);
-    const wish = { ...kept(songs, Math.max(index, 0)), positionMs: index < 0 ? 0 : place?.positionMs };
+    const wish = { songs, index: Math.max(index, 0), positionMs: index < 0 ? 0 : place?.positionMs };
     return change(call, jukebox, { ...wish, ...(songs.length === 0 && { playing: false }) });
   },
   skip: async (call, jukebox) => {
@@ -92,32 +87,22 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     const playing = parameters.maybeText('c') === 'Feishin' ? undefined : true;
     await change(call, jukebox, { index: entry.index, positionMs, playing });
   },
-  add: async (call, jukebox) => {
-    const { queue, place } = jukebox.queue ?? { queue: { songs: [] }, place: { index: 0, positionMs: 0 } };
-    const songs = [...queue.songs, ...idsIn(call)];
-    if (songs.length > QUEUE_SONGS_MAX)
-      throw new PeerError('BAD_USAGE', `a queue can have at most ${QUEUE_SONGS_MAX} songs`);
-    await change(call, jukebox, { songs, index: place.index, positionMs: place.positionMs });
-  },
+  add: (call, jukebox) => change(call, jukebox, { insert: { songs: idsIn(call), place: 'end', isAdded: false } }),
   clear: (call, jukebox) => change(call, jukebox, { songs: [], index: 0, positionMs: 0, playing: false }),
   remove: async (call, jukebox) => {
     const { queue, songs } = jukebox;
     const entry = songs[call.parameters.whole('index')];
     if (queue === undefined || entry === undefined) throw new Refusal('other', 'the jukebox has no song at this index');
-    const { index, positionMs } = queue.place;
-    const left = queue.queue.songs.filter((_, at) => at !== entry.index);
-    const place = {
-      index: entry.index < index ? index - 1 : index,
-      positionMs: entry.index === index ? 0 : positionMs,
-    };
-    await change(call, jukebox, { ...kept(left, place.index), positionMs: place.positionMs });
+    await change(call, jukebox, {
+      remove: queue.queue.entries.slice(entry.index, entry.index + 1).map(({ id }) => id),
+    });
   },
   shuffle: async (call, jukebox) => {
     if (jukebox.queue === undefined) return;
     const { queue, place } = jukebox.queue;
     const others = queue.songs.filter((_, at) => at !== place.index);
     const current = queue.songs.slice(place.index, place.index + 1);
-    await change(call, jukebox, { songs: [...current, ...shuffled(others)], index: 0, positionMs: place.positionMs });
+    await change(call, jukebox, { songs: [...current, ...shuffle(others)], index: 0, positionMs: place.positionMs });
   },
   setGain: async ({ peer, parameters }, { speaker }) => {
     const gain = Number(parameters.text('gain'));

@@ -103,22 +103,15 @@ async function getNowPlaying(call: Call): Promise<Content> {
 /** All apps of a person share one queue, so that one goes on where another stopped. */
 const APPS = contentId<DeviceId>('device', 'music apps');
 
-/** A queue that is too long keeps the songs around the current one: few before it, many behind it. */
-function around(
-  songs: readonly SongId[],
-  index: number,
-): { readonly songs: readonly SongId[]; readonly index: number } {
-  const start = Math.max(0, Math.min(index - QUEUE_SONGS_MAX / 8, songs.length - QUEUE_SONGS_MAX));
-  return { songs: songs.slice(start, start + QUEUE_SONGS_MAX), index: index - start };
-}
-
 async function saveQueue(call: Call, indexOf: (songs: readonly SongId[]) => number): Promise<Content> {
   const { peer, who, parameters } = call;
   const all = parameters.texts('id').filter(Boolean).map(songIdOf);
+  if (all.length > QUEUE_SONGS_MAX) throw new Refusal('other', `a queue can have at most ${QUEUE_SONGS_MAX} songs`);
   const index = all.length === 0 ? 0 : indexOf(all);
   if (index < 0 || index >= Math.max(1, all.length)) throw new Refusal('other', 'the current song is not in the queue');
   const queue = {
-    ...around(all, index),
+    songs: all,
+    index,
     positionMs: parameters.maybeWhole('position') ?? 0,
     playing: false,
     app: appOf(call),

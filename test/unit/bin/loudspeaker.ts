@@ -10,7 +10,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
-import type { Wish } from '../../../peer/user-data/queue.ts';
+import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { mp3, wav } from '../../fixtures/audio.ts';
 import { writeScript } from '../../fixtures/mpv.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
@@ -45,7 +45,7 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   const end = new AbortController();
   const ended = speaker.run(end.signal);
   t.teardown(() => end.abort());
-  const wish = (one: Wish): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
+  const wish = (one: QueueUpdate): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
   const queue = async (): Promise<any> => (await peer.core.remote.queues())[0];
   const becomes = (what: string, holds: (now: any) => boolean): Promise<any> => until(what, SOON_MS, queue, holds);
   const isOn = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
@@ -110,7 +110,7 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   t.teardown(() => end.abort());
   const isOn = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
   await until('the speaker is on', SOON_MS, isOn, Boolean);
-  const wish = (one: Wish): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
+  const wish = (one: QueueUpdate): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
   const decodes = (codec: RegExp) =>
     until(`${codec}`, SOON_MS, () => readFile(log, 'utf8'), (text) => codec.test(text));
 

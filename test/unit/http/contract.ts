@@ -185,6 +185,10 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/queues/:person/:id', { ...queue, body: { songs, playing: true, devices: [device] } });
   await api('GET /api/queues/:person/:id', queue);
   await api('GET /api/queues/:person/:id/songs', queue);
+  await api('GET /api/queues/:person/:id/entries', queue);
+  await api('POST /api/autoplay', { body: { profile: 'Anna', isOn: false } });
+  await api('GET /api/autoplay', { query: { profile: 'Anna' } });
+  await api('GET /api/songs/ids');
   await api('POST /api/devices/:id', { params: { id: device }, body: { name: 'Kitchen', volume: 50 } });
   await api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs: 1.5 } });
   await api('GET /api/devices/:id', { params: { id: device } });

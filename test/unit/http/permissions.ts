@@ -132,6 +132,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/genres/:id/songs': ['guest', ofGenre],
   'GET /api/songs': ['guest'],
   'GET /api/songs/letters': ['guest'],
+  'GET /api/songs/ids': ['guest'],
   'GET /api/songs/:id': ['guest', ofSong],
   'GET /api/songs/:id/audio': ['guest', ofSong],
   'GET /api/songs/:id/lyrics': ['guest', ofSong],
@@ -188,6 +189,9 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/queues': ['guest'],
   'GET /api/queues/:person/:id': ['guest', annasQueue],
   'GET /api/queues/:person/:id/songs': ['guest', annasQueue],
+  'GET /api/queues/:person/:id/entries': ['guest', annasQueue],
+  'GET /api/autoplay': ['guest', (profile) => ({ query: { profile } })],
+  'POST /api/autoplay': ['guest', (profile) => ({ body: { profile, isOn: false } })],
   'POST /api/queues/:person/:id': ['guest', (person) => ({ params: { person, id: other }, body: { songs } })],
   'GET /api/playback-sessions': ['guest', own],
   'POST /api/playback-sessions': [

@@ -2,7 +2,8 @@
 import t from 'tap';
 import type { DeviceId, PeerId } from '../../../lib/ids.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
-import { decodeQueue, encodeQueue, type Queue, queueKey } from '../../../peer/user-data/queue.ts';
+import { queueKey } from '../../../peer/user-data/queues/queues.ts';
+import { decodeSession, encodeSession, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../../fixtures/house-in-memory.ts';
 
@@ -57,8 +58,8 @@ t.test('whoever takes a device pauses the music there, and it can be taken back'
 t.test('a device that corrects its place takes back nothing that somebody pressed', async (t) => {
   const { remote, clock, heard } = house();
   const queue = { who: anna, device: PHONE };
-  const correct = (seconds: number, ifBeganAt: number): Promise<unknown> =>
-    remote.change(queue, { index: 0, positionMs: seconds * 1_000, ifBeganAt });
+  const correct = (seconds: number, ifBeganAtMs: number): Promise<unknown> =>
+    remote.change(queue, { index: 0, positionMs: seconds * 1_000, ifBeganAtMs });
   await remote.change(queue, { songs: [ONE, TWO], playing: true });
   clock.now += 5_000;
   await correct(4, START);
@@ -75,7 +76,7 @@ t.test('a press on one machine counts more than a correction on another, which d
   const { says, heard } = house();
   const value = (index: number, pressed: number): Value => {
     const sounding = { devices: [PHONE], chosen: 1, placeAt: START, repeat: 'off' as const, pressed };
-    return encodeQueue({ songs: [ONE, TWO], index, positionMs: 0, playing: true, at: 1, sounding, rest: [] });
+    return encodeSession({ songs: [ONE, TWO], index, positionMs: 0, playing: true, at: 1, sounding, rest: [] });
   };
   const key = queueKey({ profile: anna.profile, device: PHONE });
   says('b'.repeat(32) as PeerId, key, value(1, 7));
@@ -87,13 +88,13 @@ t.test('a press on one machine counts more than a correction on another, which d
 
 t.test('after a cut each device follows the later choice, on every machine', async (t) => {
   const sides = [house(), house()];
-  const queue = (chosen: number, devices: DeviceId[], playing = true): Queue => {
+  const queue = (chosen: number, devices: DeviceId[], playing = true): SessionRecord => {
     const sounding = { devices, chosen, placeAt: START, repeat: 'off' as const, pressed: chosen };
     return { songs: [ONE], index: 0, positionMs: 0, playing, at: 1, sounding, rest: [] };
   };
   const written = [
-    [queueKey({ profile: anna.profile, device: PHONE }), encodeQueue(queue(5, [KITCHEN, ATTIC]))],
-    [queueKey({ profile: ben.profile, device: ATTIC }), encodeQueue(queue(7, [KITCHEN]))],
+    [queueKey({ profile: anna.profile, device: PHONE }), encodeSession(queue(5, [KITCHEN, ATTIC]))],
+    [queueKey({ profile: ben.profile, device: ATTIC }), encodeSession(queue(7, [KITCHEN]))],
   ] as const;
   const origin = 'b'.repeat(32) as PeerId;
   for (const [key, value] of written) sides[0]?.says(origin, key, value);
@@ -131,14 +132,22 @@ t.test('music waits when its device is gone, and not while a page is reloaded tw
 
 t.test('a machine of an earlier version changes a queue, and its word counts', async (t) => {
   const sounding = { devices: [KITCHEN], chosen: 3, placeAt: START, repeat: 'all' as const, pressed: 4 };
-  const queue: Queue = { songs: [ONE], index: 0, positionMs: 0, playing: true, at: 5, sounding, rest: ['newer'] };
-  t.same(decodeQueue(encodeQueue(queue)), { ...queue, app: undefined });
+  const queue: SessionRecord = {
+    songs: [ONE],
+    index: 0,
+    positionMs: 0,
+    playing: true,
+    at: 5,
+    sounding,
+    rest: ['newer'],
+  };
+  t.has(decodeSession(encodeSession(queue)), queue);
   // An earlier version keeps the elements that it does not know, and writes its own time.
   const { people, says, heard } = house();
   says(
     'b'.repeat(32) as PeerId,
     queueKey({ profile: anna.profile, device: PHONE }),
-    encodeQueue({ ...queue, rest: [] }),
+    encodeSession({ ...queue, rest: [] }),
   );
   await people.settled();
   await people.queues.save(anna, PHONE, { songs: [TWO], index: 0, positionMs: 0, playing: false });

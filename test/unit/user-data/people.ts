@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import { type DeviceId, type ItemId, type PeerId, type PlayId, type PlaylistId, randomHalfId, randomId, type SongId } from '../../../lib/ids.ts';
-import { KEY_BYTES_MAX, PLAYLIST_ITEMS_MAX, POSITION_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX, QUEUE_SONGS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { KEY_BYTES_MAX, PLAYLIST_ITEMS_MAX, POSITION_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX, QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
@@ -20,7 +20,8 @@ import { shownNames } from '../../../peer/user-data/playlists/playlist-names.ts'
 import { decodeItem, decodePlaylist, encodeItem, encodePlaylist, itemKey, parseItemKey, parsePlaylistKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { isPosition, type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
 import { decodeProfile, encodeProfile, parseProfileKey, type Profile, profileKey, profileNamed } from '../../../peer/user-data/profile.ts';
-import { decodeQueue, encodeQueue, parseQueueKey, queueKey } from '../../../peer/user-data/queue.ts';
+import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
+import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
 import { checkRating } from '../../../peer/user-data/rating.ts';
 import { Summaries } from '../../../peer/user-data/summaries.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
@@ -42,6 +43,7 @@ const songThing = (id: SongId): Thing => ({ what: 'song', id });
 const ONE_SONG = songThing(ONE);
 
 const READ_ONLY: Omit<PeopleOptions, 'store' | 'onError'> = {
+  self: HERE,
   knowsSong: () => true,
   write: () => Promise.reject(new Error('nobody writes here')),
   lamport: () => 0,
@@ -55,6 +57,7 @@ const READ_ONLY: Omit<PeopleOptions, 'store' | 'onError'> = {
 async function openReplicated(t: Test) {
   const { store, replica } = await openReplica(t, OperationStore);
   const people = openPeople({
+    self: HERE,
     store,
     knowsSong: () => true,
     write: async (changes) => {
@@ -178,6 +181,7 @@ t.test('keys are read back, and others of their kind are not', async (t) => {
     t.equal(parseMarkKey('star', markKey('rating', { profile: NORA, ...thing })), undefined);
   }
   t.same(parsePlayKey(playKey({ profile: NORA, song: ONE }, play)), { profile: NORA, song: ONE, play });
+  const parseQueueKey = (key: string) => (key.startsWith('session/') ? queues.registers['session']?.parts(key) : undefined);
   t.same(parseQueueKey(queueKey({ profile: NORA, device: DEVICE })), { profile: NORA, device: DEVICE });
   const parseStarKey = (key: string) => parseMarkKey('star', key);
   for (const parse of [parsePlaylistKey, parseItemKey, parseStarKey, parsePlayKey, parseQueueKey]) {
@@ -194,21 +198,21 @@ t.test('values are read back with what a newer version added, and junk is refuse
   const session = { songs: [ONE, TWO], index: 1, positionMs: 5_000, playing: true, at: 1e12, rest };
   t.same(decodePlaylist(encodePlaylist(playlist)), playlist);
   t.same(decodeItem(encodeItem(item)), item);
-  t.same(decodeQueue(encodeQueue(session)), session);
+  t.same(decodeSession(encodeSession(session)), session);
   t.same(decodeMark(encodeMark({ number: 1e12, rest })), { number: 1e12, rest });
   t.same(decodeMark(encodeMark({ number: 4, rest }), checkRating), { number: 4, rest });
   t.same(decodePlay(encodePlay({ at: 1e12, listenedMs: 3 })), { at: 1e12, listenedMs: 3 });
   t.equal(decodeProfile(NORA, encodeProfile('NORA')), 'NORA');
-  const longest = { ...session, songs: Array.from({ length: QUEUE_SONGS_MAX }, () => ONE), rest: [] };
-  t.ok(encodeQueue(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
+  const longest = { ...session, songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => ONE), rest: [] };
+  t.ok(encodeSession(longest).byteLength < VALUE_BYTES_MAX - 1_024, 'the longest queue leaves room');
   const bad = { code: 'BAD_OPERATION' };
   t.throws(() => decodeProfile(NORA, encodeProfile('Anna')), bad, 'nobody is shown under another name');
   t.throws(() => decodeProfile(NORA, encodeProfile(' nora')), bad);
   for (const wrong of [{ profile: 'Nora' as Profile }, { name: '' }, { name: ' x' }, { name: 'x'.repeat(200) }, { born: -1 }, { createdAt: Number.NaN }]) t.throws(() => decodePlaylist(encodePlaylist({ ...playlist, ...wrong })), bad);
   for (const wrong of ['', 'a', '!', 'a0!', 'a00', 'b0', `A${'0'.repeat(26)}`, 'a0'.padEnd(POSITION_CHARACTERS_MAX + 1, '1'), 'é0']) t.throws(() => decodeItem(encodeItem({ ...item, position: position(wrong) })), bad, wrong.slice(0, 30));
-  for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => decodeQueue(encodeQueue({ ...session, ...wrong })), bad);
+  for (const wrong of [{ index: 2 }, { index: -1 }, { playing: 1 as never }, { songs: Array.from({ length: QUEUE_WINDOW_SONGS_MAX + 1 }, () => ONE) }]) t.throws(() => decodeSession(encodeSession({ ...session, ...wrong })), bad);
   for (const rating of [0, 6, 2.5]) t.throws(() => decodeMark(encodeMark({ number: rating, rest: [] }), checkRating), bad);
-  for (const read of [decodePlaylist, decodeItem, decodeQueue, decodeMark, decodePlay]) {
+  for (const read of [decodePlaylist, decodeItem, decodeSession, decodeMark, decodePlay]) {
     for (const junk of [Buffer.from([0xff]), encode(null), encode([]), encode({ a: 1 }), Buffer.alloc(VALUE_BYTES_MAX + 1)]) t.throws(() => read(junk), bad);
   }
 });
@@ -295,7 +299,7 @@ const anyWrite: fc.Arbitrary<Omit<Written, 'lamport'>> = fc
       hidden: [markKey('hidden', { profile, ...thing }), encodeMark({ number, rest: [name, ...rest] })],
       correction: [correctionKey({ song, field: other === '1' ? 'title' : 'year' }), encodeCorrection({ value: other === '1' ? name : number, by: profile, at: number, rest })],
       skip: [playKey({ profile, song }, other.repeat(16) as PlayId, 'skip'), encodePlay({ at: number, listenedMs: number })],
-      session: [queueKey({ profile, device: DEVICE }), encodeQueue({ songs: [song], index: 0, positionMs: number, playing: true, at: number, rest })],
+      session: [queueKey({ profile, device: DEVICE }), encodeSession({ songs: [song], index: 0, positionMs: number, playing: true, at: number, rest })],
       other: [`star/${profile}/album/${song}`, encode(number)],
     }[kind] as [string, Uint8Array];
     return { origin, key, value: what === 'tombstone' ? null : what === 'junk' ? encode(['?', number]) : value };
@@ -506,8 +510,8 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   says(BEN, itemKey(id, itemId('2')), encodeItem({ song: TWO, position: position('a0'), addedAt: 5, rest }));
   says(BEN, markKey('star', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 5, rest }));
   says(BEN, markKey('rating', { profile: NORA, ...ONE_SONG }), encodeMark({ number: 1, rest }));
-  const queue = { songs: [], index: 0, positionMs: 0, playing: false, at: 5, rest: [null, ...rest] };
-  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeQueue(queue));
+  const queue = { songs: [], index: 0, positionMs: 0, playing: false, at: 5, rest };
+  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeSession(queue));
   await people.playlists.rename(id, 'Other');
   await people.playlists.move(id, { item: itemId('1'), to: 1 });
   await people.playlists.add(id, { songs: [THREE], at: 1 });
@@ -519,7 +523,7 @@ t.test('who moves, renames, stars or rates keeps what a newer version wrote besi
   t.match(decodeItem(mine(itemKey(id, itemId('1')))), { song: ONE, addedAt: 5, rest });
   t.same(decodeMark(mine(markKey('star', { profile: NORA, ...ONE_SONG }))), { number: 5, rest }, 'a star keeps its date too');
   t.same(decodeMark(mine(markKey('rating', { profile: NORA, ...ONE_SONG }))), { number: 5, rest });
-  const saved = decodeQueue(mine(queueKey({ profile: NORA, device: DEVICE })));
+  const saved = decodeSession(mine(queueKey({ profile: NORA, device: DEVICE })));
   t.match(saved, { songs: [TWO], playing: true, rest: queue.rest });
   await people.settled();
   t.same(people.playlists.items(id).map(({ song }) => song), [TWO, THREE, ONE]);
@@ -657,7 +661,7 @@ t.test('every play counts once, on whichever machine, and a session is what its 
   t.same([await next(ONE), await next(TWO)], [[], []], 'at the end of a queue nothing comes next');
   await people.settled();
   const before = changes();
-  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeQueue({ songs: [THREE], index: 0, positionMs: 9, playing: false, at: 1, rest: [] }));
+  says(BEN, queueKey({ profile: NORA, device: DEVICE }), encodeSession({ songs: [THREE], index: 0, positionMs: 9, playing: false, at: 1, rest: [] }));
   await people.settled();
   t.equal(changes(), before + 1, 'pages hear of it');
   t.match([...(people.queues.of(NORA))], [[DEVICE, { songs: [THREE], positionMs: 9, playing: false }]]);

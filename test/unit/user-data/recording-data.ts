@@ -1,14 +1,15 @@
 // How user data is stored and read when a recording has several ids. The test decides how the ids are related.
 import t, { type Test } from 'tap';
 import { contentId, type DeviceId, type PeerId, type SongId } from '../../../lib/ids.ts';
-import { QUEUE_DEVICES_MAX, QUEUE_SONGS_MAX, TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import { QUEUE_DEVICES_MAX, QUEUE_WINDOW_SONGS_MAX, TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { decodeItem } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
-import { decodeQueue, encodeQueue, queueKey } from '../../../peer/user-data/queue.ts';
+import { queueKey } from '../../../peer/user-data/queues/queues.ts';
+import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
 import { type SongRelations, UNRELATED } from '../../../peer/user-data/song-relations.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import { operationOf } from '../../fixtures/registers.ts';
@@ -151,30 +152,30 @@ t.test('a queue stores ids that older versions can play, and returns the ids tha
   const { people, read, says, lastValue } = world(t);
   const picked = [DELUXE, FLAC, CONCERT, MP3];
   await people.queues.save(anna, PHONE, { songs: picked, index: 1, positionMs: 0, playing: true });
-  const stored = decodeQueue(lastValue());
+  const stored = decodeSession(lastValue());
   t.same(stored.songs, [FLAC, FLAC, CONCERT, MP3]);
   const songs = async () => (await read()).queues.of(profile).get(PHONE)?.songs;
   t.same(await songs(), picked);
   t.same(people.queues.nextAfter(MP3), [CONCERT]);
   const key = queueKey({ profile, device: PHONE });
-  says(OLDER, key, encodeQueue({ ...stored, playing: false }));
+  says(OLDER, key, encodeSession({ ...stored, playing: false }));
   t.same(await songs(), picked, 'after an older computer has paused it');
   const reordered = [CONCERT, FLAC, FLAC, MP3, FLAC];
-  says(OLDER, key, encodeQueue({ ...stored, songs: reordered }));
+  says(OLDER, key, encodeSession({ ...stored, songs: reordered }));
   t.same(await songs(), reordered, 'after an older computer has reordered it');
 });
 
 t.test('the largest queue still fits into a register', async (t) => {
   const { people, read, lastValue } = world(t);
   const devices = Array.from({ length: QUEUE_DEVICES_MAX }, (_, i) => contentId<DeviceId>(`${i}`));
-  const songs = Array.from({ length: QUEUE_SONGS_MAX }, () => DELUXE);
+  const songs = Array.from({ length: QUEUE_WINDOW_SONGS_MAX }, () => DELUXE);
   const sounding = { devices, chosen: 1, placeAt: 1e12, repeat: 'off', pressed: 1 } as const;
   const queue = { songs, index: 0, positionMs: 0, playing: true, sounding };
   await people.queues.save(anna, PHONE, queue);
   t.same((await read()).queues.of(profile).get(PHONE)?.songs, songs);
   await people.queues.save(anna, PHONE, { ...queue, app: 'a'.repeat(TAG_CHARACTERS_MAX) });
   t.ok(lastValue().byteLength <= VALUE_BYTES_MAX);
-  t.equal((await read()).queues.of(profile).get(PHONE)?.songs.length, QUEUE_SONGS_MAX);
+  t.equal((await read()).queues.of(profile).get(PHONE)?.songs.length, QUEUE_WINDOW_SONGS_MAX);
 });
 
 t.test('the last edit of a field counts for all encodings, whatever the wall clocks say', async (t) => {

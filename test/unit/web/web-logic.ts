@@ -10,98 +10,22 @@ const speaks = (...languages: readonly string[]): void =>
 const SEED = 20;
 const always = (property: fc.IProperty<any>): void => fc.assert(property, { seed: SEED, numRuns: 300 });
 
-interface Entry {
-  readonly key: number;
-  readonly song: { readonly id: string };
-  readonly isAdded: boolean;
-}
-interface Queue {
-  readonly entries: readonly Entry[];
-  readonly index: number;
-}
+t.test('Next leaves a song that is on repeat, and only a queue that the page has in full starts over', async (t) => {
+  const { indexAfter, EMPTY } = await webModule('player/queue.ts');
+  const last = { ...EMPTY, entries: [{}, {}], index: 1 };
+  t.equal(indexAfter(last, 'off'), undefined);
+  t.equal(indexAfter(last, 'all'), 0);
+  t.equal(indexAfter(last, 'one'), 1);
+  t.equal(indexAfter(last, 'one', true), 0);
+  t.equal(indexAfter({ ...last, before: 500 }, 'all'), undefined);
+});
 
-const songsOf = (names: string): { readonly id: string }[] => [...names].map((id) => ({ id }));
-const titles = ({ entries }: Queue): string => entries.map(({ song }) => song.id).join('');
-const following = ({ entries, index }: Queue): string => titles({ entries: entries.slice(index + 1), index });
-
-t.test('the queue', async (t) => {
-  const queues = await webModule('player/queue.ts');
-  const current = (queue: Queue): string | undefined => queues.currentOf(queue)?.id;
-  const album = (names: string, start?: object): Queue => queues.started(queues.EMPTY, songsOf(names), start);
-
-  t.test('what was added comes before the rest of the list, also of another list', async (t) => {
-    let queue = queues.withAdded(album('abcd', { at: 1 }), songsOf('x'));
-    t.equal(following(queue), 'xcd');
-    queue = queues.withAdded(queue, songsOf('y'));
-    t.equal(following(queue), 'xycd');
-    queue = queues.withNext(queue, songsOf('z'));
-    t.equal(following(queue), 'zxycd');
-    t.equal(following(queues.started(queue, songsOf('efg'))), 'zxyfg');
-  });
-
-  t.test('a mixed list begins with the song that was pressed, and goes on in its order when it is sorted', async (t) => {
-    const mixed = album('abcdefgh', { at: 3, isShuffled: true });
-    t.equal(current(mixed), 'd');
-    t.equal([...titles(mixed)].sort().join(''), 'abcdefgh');
-    t.equal(following(queues.shuffled(mixed, false)), 'efgh');
-  });
-
-  t.test('a mixed list may begin with any of its songs', async (t) => {
-    const first = new Set(Array.from({ length: 200 }, () => current(album('abc', { isShuffled: true }))));
-    t.equal(first.size, 3);
-  });
-
-  t.test('undo keeps what plays, and goes back from a song that was not there before', async (t) => {
-    const before = album('abc');
-    const changed = queues.withNext(before, songsOf('x'));
-    t.equal(current(queues.undone({ ...changed, index: 2 }, before)), 'b');
-    t.equal(current(queues.undone({ ...changed, index: 1 }, before)), 'a');
-    t.equal(current(queues.undone(queues.withNext(queues.EMPTY, songsOf('x')), queues.EMPTY)), undefined);
-  });
-
-  t.test('songs that are hidden leave the queue, the one that plays too', async (t) => {
-    const left = queues.withoutSongs(album('abcb', { at: 1 }), new Set(['b']));
-    t.same([titles(left), current(left)], ['ac', 'c']);
-    const over = queues.withoutSongs(album('ab', { at: 1 }), new Set(['b']));
-    t.same([titles(over), current(over)], ['', undefined]);
-  });
-
-  t.test('one song on repeat gives way to who presses next, and a list on repeat begins again', async (t) => {
-    const last = album('ab', { at: 1 });
-    t.equal(queues.indexAfter(last, 'off'), undefined);
-    t.equal(queues.indexAfter(last, 'all'), 0);
-    t.equal(queues.indexAfter(last, 'one'), 1);
-    t.equal(queues.indexAfter(last, 'one', true), 0);
-  });
-
-  t.test('no change of what follows ever changes what plays, or counts a song twice', async () => {
-    const change = fc.oneof(
-      fc.record({ kind: fc.constant('withNext'), with: fc.constantFrom('x', 'yz') }),
-      fc.record({ kind: fc.constant('withAdded'), with: fc.constantFrom('x', 'yz') }),
-      fc.record({ kind: fc.constant('extended'), with: fc.constantFrom('u', 'vw') }),
-      fc.record({ kind: fc.constant('without'), at: fc.nat(12) }),
-      fc.record({ kind: fc.constant('moved'), at: fc.nat(12), to: fc.integer({ min: -2, max: 14 }) }),
-      fc.record({ kind: fc.constant('shuffled'), isShuffled: fc.boolean() }),
-      fc.constant({ kind: 'cleared' }),
-    );
-    const carriedOut = (queue: Queue, { kind, ...about }: any): Queue => {
-      const key = queue.entries[about.at % queue.entries.length]?.key;
-      if (about.with !== undefined) return queues[kind](queue, songsOf(about.with));
-      return queues[kind](queue, ...(about.at === undefined ? [about.isShuffled] : [key, about.to]));
-    };
-    always(
-      fc.property(fc.nat(5), fc.boolean(), fc.array(change, { maxLength: 12 }), (at, isShuffled, changes) => {
-        let queue = album('abcdef', { at, isShuffled });
-        const playing = queue.entries[queue.index] as Entry;
-        for (const one of changes) {
-          queue = carriedOut(queue, one);
-          const keys = queue.entries.map(({ key }) => key);
-          if (queue.entries[queue.index]?.key !== playing.key || new Set(keys).size !== keys.length) return false;
-        }
-        return true;
-      }),
-    );
-  });
+t.test('the page skips deleted songs, and plays the first song after the last one of a long queue on repeat', async (t) => {
+  const { queueOf, EMPTY } = await webModule('player/queue.ts');
+  const entry = (id: number, song: string | null) => ({ id, song: song && { id: song }, isAdded: false });
+  const page = { entries: [entry(1, null), entry(2, 'y'), entry(3, 'z')], next: entry(0, 'a'), offset: 500, index: 502, length: 503 };
+  const queue = queueOf(page, EMPTY);
+  t.has(queue, { entries: [entry(2, 'y'), entry(3, 'z'), entry(0, 'a')], index: 1, before: 500, after: 0 });
 });
 
 t.test('songs of one album keep their differences, and no sample gets louder than full scale', async (t) => {

@@ -162,7 +162,7 @@ class Ways implements Engine {
       this.stop();
       this.#tell({ kind: 'ended' });
     } else {
-      this.#start(this.#wayOf(next), next, {});
+      this.#start(this.#wayOf(next), next, { paused: this.#isPaused });
       this.#tell({ kind: 'song', song: next });
     }
   }

@@ -1,33 +1,37 @@
-// Finds the computers whose version ignores privacy settings, and would show private data to everyone.
+// Finds the computers whose version lacks a feature.
 //
-// `holding/feature/privacy` -> true: the origin enforces them. A register is used instead of a flag in the beat, because it
-// also answers for computers that are offline. It is below `holding/`, where older versions don't take it for user data.
+// `holding/feature/<name>` -> true: the origin has it. A register is used instead of a flag in the beat, because it also
+// answers for computers that are offline. It is below `holding/`, where older versions don't take it for user data.
 import type { PeerId } from '../../lib/ids.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Replica } from '../replication/replica.ts';
 
-const KEY = 'holding/feature/privacy';
+/** `privacy`: it enforces privacy settings. `queues`: it reads a queue's whole list. */
+export type Feature = 'privacy' | 'queues';
+
 /** CBOR true. */
 const VALUE = Uint8Array.of(0xf5);
 
-export interface PrivacySupportOptions {
+export interface FeatureSupportOptions {
   readonly store: Pick<OperationStore, 'held'>;
   readonly replica: Pick<Replica, 'origins' | 'self' | 'write'>;
   readonly catalog: Pick<Catalog, 'isForgotten'>;
 }
 
-export class PrivacySupport {
-  readonly #options: PrivacySupportOptions;
+export class FeatureSupport {
+  readonly #key: string;
+  readonly #options: FeatureSupportOptions;
 
-  constructor(options: PrivacySupportOptions) {
+  constructor(feature: Feature, options: FeatureSupportOptions) {
+    this.#key = `holding/feature/${feature}`;
     this.#options = options;
   }
 
-  /** Tells the other computers that this one enforces privacy settings, unless it has already done so. */
+  /** Tells the other computers that this one has the feature, unless it has already done so. */
   async announce(): Promise<void> {
     const { replica } = this.#options;
-    if ((await this.#without([replica.self])).length > 0) await replica.write([{ key: KEY, value: VALUE }]);
+    if ((await this.#without([replica.self])).length > 0) await replica.write([{ key: this.#key, value: VALUE }]);
   }
 
   /** The computers that have not announced support, whether online or not, except forgotten ones. */
@@ -38,7 +42,7 @@ export class PrivacySupport {
   }
 
   async #without(peers: readonly PeerId[]): Promise<readonly PeerId[]> {
-    const registers = await this.#options.store.held(peers.map((origin) => ({ origin, key: KEY })));
+    const registers = await this.#options.store.held(peers.map((origin) => ({ origin, key: this.#key })));
     return peers.filter((_, i) => !registers[i]?.value);
   }
 }

@@ -1,0 +1,106 @@
+// Edits of a play queue, as pure functions. A peer applies them to the whole queue. The web app applies the same
+// functions to the part that it shows, so that it need not wait for the answer.
+
+/** Identifies an entry of a queue, which may hold the same song several times. */
+export type EntryId = number;
+
+export interface Listed {
+  readonly id: EntryId;
+  /** Whether a listener added it by hand. Such songs play first, and stay when another album is started. */
+  readonly isAdded: boolean;
+}
+
+export interface EntryList<Entry extends Listed> {
+  readonly entries: readonly Entry[];
+  /** Index of the current entry; 0 in an empty queue. */
+  readonly index: number;
+}
+
+/** `next`: right after the current song. `queue`: after the songs that were added by hand. */
+export const INSERT_PLACES = ['next', 'queue', 'end'] as const;
+export type InsertPlace = (typeof INSERT_PLACES)[number];
+
+export const ENTRY_ID_MAX = 2 ** 52;
+
+/** The first id for some new entries. The others count up from it, so their original order survives a shuffle. */
+export const newEntryId = (): EntryId => Math.floor(Math.random() * ENTRY_ID_MAX);
+
+export function shuffle<T>(list: readonly T[], random: () => number = Math.random): T[] {
+  const mixed = [...list];
+  for (let i = mixed.length - 1; i > 0; i -= 1) {
+    const j = Math.floor(random() * (i + 1));
+    [mixed[i], mixed[j]] = [mixed[j] as T, mixed[i] as T];
+  }
+  return mixed;
+}
+
+export const indexOfEntry = (entries: readonly Listed[], id: EntryId | undefined): number =>
+  entries.findIndex((entry) => entry.id === id);
+
+/** Starts a list at `next.index`. The songs that were added by hand and have not played yet follow that song. */
+export function started<Entry extends Listed>(before: EntryList<Entry>, next: EntryList<Entry>): EntryList<Entry> {
+  const added = before.entries.slice(before.index + 1).filter(({ isAdded }) => isAdded);
+  return inserted(next, added, { place: 'next' });
+}
+
+/** Entries that are already in the queue are skipped, so a request can safely be repeated.
+ *  @param where.after takes precedence over `place`, as long as that entry is in the queue */
+export function inserted<Entry extends Listed>(
+  { entries, index }: EntryList<Entry>,
+  some: readonly Entry[],
+  where: { readonly place: InsertPlace; readonly after?: EntryId | undefined },
+): EntryList<Entry> {
+  const known = new Set(entries.map(({ id }) => id));
+  const fresh = some.filter(({ id }) => !known.has(id));
+  let at = indexOfEntry(entries, where.after) + 1;
+  if (at === 0) {
+    at = where.place === 'end' ? entries.length : index + 1;
+    while (where.place === 'queue' && entries[at]?.isAdded) at += 1;
+  }
+  return {
+    entries: [...entries.slice(0, at), ...fresh, ...entries.slice(at)],
+    index: at <= index && entries.length > 0 ? index + fresh.length : index,
+  };
+}
+
+/** Nothing happens if someone else has removed the entry in the meantime. */
+export function moved<Entry extends Listed>(list: EntryList<Entry>, id: EntryId, after: EntryId): EntryList<Entry> {
+  const entry = list.entries[indexOfEntry(list.entries, id)];
+  if (entry === undefined || id === after) return list;
+  const { entries } = inserted(removed(list, new Set([id])), [entry], { place: 'next', after });
+  return { entries, index: indexOfEntry(entries, list.entries[list.index]?.id) };
+}
+
+/** If the current entry is removed, the next one takes its place, or the last one at the end of the queue. */
+export function removed<Entry extends Listed>(list: EntryList<Entry>, ids: ReadonlySet<EntryId>): EntryList<Entry> {
+  const stays = ({ id }: Entry): boolean => !ids.has(id);
+  const entries = list.entries.filter(stays);
+  const index = list.entries.slice(0, list.index).filter(stays).length;
+  return { entries, index: Math.max(0, Math.min(index, entries.length - 1)) };
+}
+
+/** Keeps only the current entry. */
+export const cleared = <Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> => ({
+  entries: entries.slice(index, index + 1),
+  index: 0,
+});
+
+/** Shuffles all other songs of the list into the time after the current one. Songs added by hand stay in front. */
+export function shuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
+  const added = entries.slice(index + 1).filter(({ isAdded }) => isAdded);
+  const others = entries.filter(({ isAdded }, i) => !isAdded && i !== index);
+  return { entries: [...entries.slice(index, index + 1), ...added, ...shuffle(others)], index: 0 };
+}
+
+/** Continues in the list's original order from the current song. */
+export function unshuffled<Entry extends Listed>({ entries, index }: EntryList<Entry>): EntryList<Entry> {
+  const [played, upcoming] = [entries.slice(0, index + 1), entries.slice(index + 1)];
+  const isListed = ({ isAdded }: Entry): boolean => !isAdded;
+  const list = entries.filter(isListed).sort((a, b) => a.id - b.id);
+  const at = indexOfEntry(list, played.findLast(isListed)?.id) + 1;
+  const before = [...list.slice(0, at), ...played.slice(-1).filter(({ isAdded }) => isAdded)];
+  return {
+    entries: [...before, ...upcoming.filter(({ isAdded }) => isAdded), ...list.slice(at)],
+    index: Math.max(0, before.length - 1),
+  };
+}

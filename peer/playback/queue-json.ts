@@ -1,0 +1,84 @@
+// Queues as the API shows them.
+import assert from 'node:assert/strict';
+import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../lib/api/playback.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { contentId, type SongId } from '../../lib/ids.ts';
+import { visibleReason } from '../recommendations/words.ts';
+import { NO_SOURCE, type QueueEntry, type Source } from '../user-data/queues/queue.ts';
+import type { Viewer } from '../user-data/viewer.ts';
+import type { HouseQueue } from './remote.ts';
+
+interface Songs {
+  songs(ids: readonly SongId[]): Promise<readonly (SongJson | null)[]>;
+}
+
+/** The default page moves in steps of this many entries, so that most skips don't change it. */
+const STEP = 50;
+const LIMIT_DEFAULT = 250;
+
+export async function toQueuesJson(library: Songs, queues: readonly HouseQueue[]): Promise<QueueJson[]> {
+  const json = queues.map(async ({ person, device, devices, queue, place, now }): Promise<QueueJson> => {
+    const { entries, sounding, sleep } = queue;
+    const current = entries[place.index];
+    const [song = null] = current ? await library.songs([current.song]) : [];
+    return {
+      person,
+      id: device,
+      devices: [...devices],
+      chosen: sounding?.chosen ?? 0,
+      index: place.index,
+      entry: current?.id ?? null,
+      length: entries.length,
+      positionMs: Math.round(place.positionMs),
+      placeAtMs: now + Math.round(place.positionMs) - place.positionMs,
+      playing: place.playing,
+      repeat: sounding?.repeat ?? 'off',
+      sleep: sleep ? { atMs: sleep.kind === 'at' ? sleep.at : null } : null,
+      savedAtMs: queue.at,
+      song,
+    };
+  });
+  return Promise.all(json);
+}
+
+/** Leaves out the name of a playlist that the viewer may not see. */
+function sourceJson(source: Source, viewer: Viewer): QueueSourceJson {
+  const playlist = /^\/(?:playlists\/|radio\/pl-)([0-9a-f]{32})/.exec(source.href)?.[1];
+  const { name, href } = playlist === undefined || viewer.seesEvent({ playlist }) ? source : NO_SOURCE;
+  const { isShuffled, library, radio } = source;
+  const radioJson = radio ? { from: radio.from, far: radio.far, skipped: radio.skipped } : null;
+  return { name, href, isShuffled, isLibrary: library !== undefined, radio: radioJson };
+}
+
+export interface PageOptions {
+  readonly viewer: Viewer;
+  readonly offset?: number | undefined;
+  readonly limit?: number | undefined;
+  /** The version that the client already has. */
+  readonly version?: string | undefined;
+}
+
+export async function queuePageJson(library: Songs, house: HouseQueue, options: PageOptions): Promise<QueuePageJson> {
+  const { entries, index, source } = house.queue;
+  const { viewer, limit = LIMIT_DEFAULT, offset = Math.max(0, Math.floor(index / STEP) - 1) * STEP } = options;
+  const toJson = async (some: readonly QueueEntry[]): Promise<NonNullable<QueuePageJson['entries']>> => {
+    const songs = await library.songs(some.map(({ song }) => song));
+    return some.map(({ id, isAdded, reason }, i) => {
+      const song = songs[i] ?? null;
+      return { id, song, isAdded, ...(reason && song && { reason: visibleReason(reason, song, viewer) }) };
+    });
+  };
+  const page = entries.slice(offset, offset + limit);
+  const version = contentId('page', `${offset} ${page.map(({ id, song }) => id + song).join()}`);
+  const [queue] = await toQueuesJson(library, [house]);
+  assert(queue);
+  const [next = null] = house.next === undefined ? [] : await toJson(entries.slice(house.next, house.next + 1));
+  return {
+    ...queue,
+    next,
+    source: sourceJson(source, viewer),
+    offset,
+    version,
+    ...(version !== options.version && { entries: await toJson(page) }),
+  };
+}

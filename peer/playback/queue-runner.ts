@@ -1,0 +1,148 @@
+// Keeps queues going with no page open: fills radios, library shuffles and autoplay, runs sleep timers, and moves the
+// window that older computers see.
+//
+// Every computer watches every queue. The one that the queue's device is connected to acts at once, and the others
+// only if the work is still undone a few seconds later. So there is no role to hand over when a computer dies.
+import type { DeviceId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Alarms } from '../../lib/timers.ts';
+import { isParty } from '../user-data/party.ts';
+import { queueKey } from '../user-data/queues/queues.ts';
+import type { People } from '../user-data/user-data.ts';
+import { isEndless } from './edit-queue.ts';
+import { type Extension, type MoreSongs, needsMore } from './more-songs.ts';
+import type { HouseQueue, Remote } from './remote.ts';
+
+export interface QueueRunnerOptions {
+  readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
+  readonly remote: Pick<Remote, 'change' | 'queues'>;
+  readonly moreSongs: Pick<MoreSongs, 'extend'>;
+  /** The devices that are connected to this computer. */
+  readonly localDevices: () => readonly DeviceId[];
+  /** This computer's place among the online ones, in an order that all agree on. */
+  readonly rank: () => Promise<number>;
+  readonly alarms: Alarms;
+  readonly onError: (error: unknown) => void;
+}
+
+/** Time that each computer gets before the next one steps in. */
+const TURN_MS: Millis = 1_000;
+/** Computers without a device of the queue wait this many turns first. */
+const TURNS_OF_DEVICES = 2;
+/** Pause after a task that did not help, for example because no song is available. */
+const RETRY_MS: Millis = 10_000;
+
+interface Task {
+  /** Stays the same for as long as the same work is waiting. */
+  readonly name: string;
+  readonly queue: HouseQueue;
+  /** Time until it is due; 0 if it is. */
+  readonly inMs: Millis;
+  run(): Promise<unknown>;
+}
+
+export class QueueRunner {
+  readonly #options: QueueRunnerOptions;
+  /** When it is this computer's turn, for each task that is due. */
+  #turns = new Map<string, Millis>();
+  #cancelAlarm: (() => void) | undefined;
+  #work: Promise<void> = Promise.resolve();
+  #isWaiting = false;
+  #isStopped = false;
+
+  constructor(options: QueueRunnerOptions) {
+    this.#options = options;
+  }
+
+  /** Call this after a queue or a device has changed. */
+  check(): void {
+    if (this.#isWaiting || this.#isStopped) return;
+    this.#isWaiting = true;
+    this.#work = this.#work.then(() => this.#runTasks()).catch((error: unknown) => this.#report(error));
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancelAlarm?.();
+  }
+
+  /** Resolves when the work that is due on this computer is done. */
+  async settled(): Promise<void> {
+    for (let work; work !== this.#work; await work) work = this.#work;
+  }
+
+  #report(error: unknown): void {
+    if (!this.#isStopped) this.#options.onError(error);
+  }
+
+  async #runTasks(): Promise<void> {
+    const { people, remote, alarms } = this.#options;
+    this.#isWaiting = false;
+    this.#cancelAlarm?.();
+    if (await people(({ queues }) => queues.isEmpty)) return;
+    const tasks = (await Promise.all((await remote.queues()).map((queue) => this.#tasksOf(queue)))).flat();
+    const turns = new Map<string, Millis>();
+    let wakeAt = Infinity;
+    for (const { name, queue, inMs, run } of tasks) {
+      const key = `${queueKey(queue)} ${name}`;
+      let at = alarms.now() + inMs;
+      if (inMs === 0) {
+        at = this.#turns.get(key) ?? at + (await this.#delayFor(queue));
+        if (at <= alarms.now() && !this.#isStopped) {
+          await run().catch((error: unknown) => this.#report(error));
+          at = alarms.now() + RETRY_MS;
+        }
+        turns.set(key, at);
+      }
+      wakeAt = Math.min(wakeAt, at);
+    }
+    this.#turns = turns;
+    if (wakeAt < Infinity && !this.#isStopped)
+      this.#cancelAlarm = alarms.after(wakeAt - alarms.now(), () => this.check());
+  }
+
+  async #delayFor({ devices }: HouseQueue): Promise<Millis> {
+    const local = this.#options.localDevices();
+    const turn = devices.findIndex((device) => local.includes(device));
+    return TURN_MS * (turn < 0 ? TURNS_OF_DEVICES + (await this.#options.rank()) : Math.min(turn, 1));
+  }
+
+  async #tasksOf(house: HouseQueue): Promise<Task[]> {
+    const { queue, place } = house;
+    if (queue.sounding === undefined || !queue.isComplete) return [];
+    const sleep = this.#sleepTask(house);
+    if (isParty(house) || !(place.playing || queue.source.radio?.isStale)) return sleep;
+    const { moreSongs, people } = this.#options;
+    const [hasAutoplay, isWindowOutdated] = await people(async ({ queues }) => [
+      queues.hasAutoplay(house.profile),
+      await queues.isWindowOutdated(house),
+    ]);
+    const isLastSong = queue.index === queue.entries.length - 1 && queue.sounding.repeat === 'off';
+    const task = (name: string, run: Task['run']): Task[] => [...sleep, { name, queue: house, inMs: 0, run }];
+    if (isEndless(queue.source) ? needsMore(queue) : hasAutoplay && isLastSong) {
+      const state = [queue.entries.at(-1)?.id, queue.index, JSON.stringify(queue.source)].join();
+      return task(`fill ${state}`, async () => this.#edit(house, await moreSongs.extend(house.profile, queue)));
+    }
+    return isWindowOutdated ? task('window', () => this.#edit(house, (contents) => contents)) : sleep;
+  }
+
+  #sleepTask(house: HouseQueue): Task[] {
+    const { profile, person, device, queue, now } = house;
+    const { sleep } = queue;
+    // Devices of this version stop after the song by themselves. Older ones start the next song, and are stopped here.
+    if (sleep === undefined || (sleep.kind === 'song' && sleep.entry === queue.entries[queue.index]?.id)) return [];
+    const update = { playing: false, sleep: {}, ...(sleep.kind === 'song' && { positionMs: 0 }) };
+    const run = (): Promise<unknown> => this.#options.remote.change({ who: { profile, name: person }, device }, update);
+    const inMs = sleep.kind === 'at' ? Math.max(0, sleep.at - now) : 0;
+    return [{ name: `sleep ${JSON.stringify(sleep)}`, queue: house, inMs, run }];
+  }
+
+  #edit({ profile, person, device }: HouseQueue, edit: Extension): Promise<unknown> {
+    return this.#options.people(({ queues }) =>
+      queues.change(() => {
+        const queue = queues.of(profile).get(device);
+        return queue ? [{ who: { profile, name: person }, device, queue: { ...queue, ...edit(queue) } }] : [];
+      }),
+    );
+  }
+}

@@ -1,0 +1,173 @@
+// Everyone's queues and autoplay settings, as a kind of user data.
+//
+// `session/<profile>/<device>` and the keys below it: see session-record.ts and list-records.ts
+// `session/<profile>/autoplay` -> true; deleted when autoplay is off
+import { encode } from '../../../lib/codec.ts';
+import { type DeviceId, isId, shortId, type SongId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import { newEntryId } from '../../../lib/music/queue-edits.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import { defineKind, defineRegister } from '../kind.ts';
+import { newest, setWithin } from '../merge.ts';
+import { type NamedProfile, parseProfilePart, PARTY, type Profile, profilePart } from '../profile.ts';
+import type { Writer } from '../writer.ts';
+import { NO_SOURCE, type OwnedQueue, type Queue, type QueueChange, type QueueOwner } from './queue.ts';
+import { decodeSession } from './session-record.ts';
+import { SESSION_PART, StoredQueue } from './stored-queue.ts';
+
+const AUTOPLAY = 'autoplay';
+
+interface Queues {
+  readonly stored: Map<Profile, Map<DeviceId, StoredQueue>>;
+  readonly autoplay: Set<Profile>;
+}
+
+/** A whole queue, as a music app saves it. */
+export type SavedQueue = Pick<Queue, 'app' | 'index' | 'playing' | 'positionMs' | 'songs'>;
+
+export const queueKey = ({ profile, device }: QueueOwner, part = SESSION_PART): string =>
+  `session/${profilePart(profile)}/${device}${part && `/${part}`}`;
+
+interface KeyParts {
+  readonly profile: Profile;
+  /** Undefined for the autoplay setting. */
+  readonly device?: DeviceId;
+  readonly part?: string;
+}
+
+function parseKey(key: string): KeyParts | undefined {
+  const [, name, device, ...more] = key.split('/');
+  const profile = parseProfilePart(name);
+  if (profile === undefined) return undefined;
+  if (device === AUTOPLAY && more.length === 0) return { profile };
+  if (!isId(device)) return undefined;
+  return { profile, device: device as DeviceId, ...(more.length > 0 && { part: more.join('/') }) };
+}
+
+class QueuesOfPeople {
+  readonly #writer: Writer;
+  readonly #data: () => Queues;
+
+  constructor(writer: Writer, data: () => Queues) {
+    this.#writer = writer;
+    this.#data = data;
+  }
+
+  /** A person's queues, by the device that started them. */
+  of(profile: Profile): ReadonlyMap<DeviceId, Queue> {
+    const queues = new Map<DeviceId, Queue>();
+    for (const [device, stored] of this.#data().stored.get(profile) ?? []) {
+      const queue = stored.read(this.#writer.recordings)?.queue;
+      if (queue) queues.set(device, queue);
+    }
+    return queues;
+  }
+
+  all(): readonly OwnedQueue[] {
+    return [...this.#data().stored.keys()].flatMap((profile) =>
+      Array.from(this.of(profile), ([device, queue]) => ({ profile, device, queue })),
+    );
+  }
+
+  get isEmpty(): boolean {
+    return this.#data().stored.size === 0;
+  }
+
+  /** The songs that follow this one, in every queue that is playing it. */
+  nextAfter(song: SongId): readonly SongId[] {
+    const { recordings } = this.#writer;
+    const next = this.all().flatMap(({ queue: { playing, songs, index } }) => {
+      const [current, following] = [songs[index], songs[index + 1]];
+      return playing && current && following && recordings.idOf(current) === recordings.idOf(song) ? [following] : [];
+    });
+    return [...new Set(next)];
+  }
+
+  /** Whether older computers are about to run out of the songs that they see of a queue. */
+  async isWindowOutdated({ profile, device }: QueueOwner): Promise<boolean> {
+    const stored = this.#data().stored.get(profile)?.get(device);
+    return stored?.isWindowOutdated(this.#writer.recordings) === true && this.#writer.hasOlderPeers();
+  }
+
+  hasAutoplay(profile: Profile): boolean {
+    return this.#data().autoplay.has(profile);
+  }
+
+  setAutoplay(who: NamedProfile, isOn: boolean): Promise<Acknowledgement> {
+    const change = { key: `session/${profilePart(who.profile)}/${AUTOPLAY}`, value: isOn ? encode(true) : null };
+    return this.#writer.inTurn('queues', () => this.#writer.write([...this.#writer.introduce(who), change]));
+  }
+
+  /** Apps save their whole queue every few seconds. The list is only stored again if its songs have changed. */
+  save(who: NamedProfile, device: DeviceId, { songs, ...state }: SavedQueue): Promise<Acknowledgement> {
+    return this.change(() => {
+      const before = this.of(who.profile).get(device);
+      const first = newEntryId();
+      const entries =
+        before?.songs.join() === songs.join()
+          ? before.entries
+          : songs.map((song, i) => ({ id: first + i, song, isAdded: false }));
+      return [{ who, device, queue: { ...state, entries, source: NO_SOURCE } }];
+    });
+  }
+
+  /** Changes several queues in one step. @param decide sees the queues as they are at that moment */
+  change(decide: (now: Lamport) => readonly QueueChange[]): Promise<Acknowledgement> {
+    const writer = this.#writer;
+    return writer.inTurn('queues', async () => {
+      const needsWindow = await writer.hasOlderPeers();
+      const recordings = await writer.settledRecordings();
+      const context = { self: writer.self, stamp: writer.lamport() + 1, at: writer.wall(), recordings };
+      const changes = decide(writer.lamport()).flatMap((change) => {
+        const { who, device } = change;
+        const stored = this.#data().stored.get(who.profile)?.get(device) ?? new StoredQueue();
+        // Votes decide the order of a party, so its queue only holds the few songs that have played.
+        const sessionSongs = who.profile === PARTY.profile ? 'whole' : needsWindow ? 'window' : 'current';
+        const values = [...stored.write(change, { ...context, sessionSongs })];
+        const owner = { profile: who.profile, device };
+        return [...writer.introduce(who), ...values.map(([part, value]) => ({ key: queueKey(owner, part), value }))];
+      });
+      return writer.write(changes);
+    });
+  }
+}
+
+export const queues = defineKind({
+  registers: {
+    session: defineRegister<Queues, KeyParts>({
+      parts: parseKey,
+      put: ({ stored, autoplay }, { profile, device, part = SESSION_PART }, winners) => {
+        if (device === undefined) {
+          if (newest(winners, () => true)) autoplay.add(profile);
+          else autoplay.delete(profile);
+          return;
+        }
+        const queue = stored.get(profile)?.get(device) ?? new StoredQueue();
+        queue.put(part, winners);
+        setWithin(stored, profile, device, queue);
+      },
+      facts: (value) => {
+        const { songs, index, positionMs, playing, at, cursor } = decodeSession(value);
+        return {
+          song: songs[index] ?? null,
+          songs: Math.max(songs.length, cursor?.list.length ?? 0),
+          positionMs,
+          playing,
+          at,
+        };
+      },
+      sentence: {
+        needs: ['profile', 'device'],
+        words: async ({ profile, device = '', song }, { event, deleted, names }) => {
+          const where = `on device ${shortId(device)}`;
+          if (deleted) return `${profile} ended the queue ${where}`;
+          if (typeof song === 'string')
+            return `${profile} ${event['playing'] === true ? 'was playing' : 'paused'} ${await names.song(song)} ${where}`;
+          return `${profile} ${event['songs'] === 0 ? 'cleared' : 'changed'} the queue ${where}`;
+        },
+      },
+    }),
+  },
+  empty: (): Queues => ({ stored: new Map(), autoplay: new Set() }),
+  actions: (writer, data) => new QueuesOfPeople(writer, data),
+});

@@ -1,0 +1,83 @@
+// Builds a queue from its session record and its list, and works out what an older computer did to the window.
+import type { SongId } from '../../../lib/ids.ts';
+import { type EntryList, indexOfEntry } from '../../../lib/music/queue-edits.ts';
+import type { SongRelations } from '../song-relations.ts';
+import type { MergedList } from './merge-list.ts';
+import { toPickedSongs } from './queue-tracks.ts';
+import { entriesOfSongs, NO_SOURCE, type Queue, type QueueEntry } from './queue.ts';
+import { checksumOf, type Cursor, type SessionRecord } from './session-record.ts';
+
+export interface ReadQueue {
+  readonly queue: Queue;
+  /** Index of the window's first song in the queue. */
+  readonly windowStart: number;
+  /** Whether the queue is the stored list. If not, an older computer chose its songs. */
+  readonly isListed: boolean;
+}
+
+const songLists = new WeakMap<readonly QueueEntry[], readonly SongId[]>();
+
+/** Cached, because every request for the house's queues reads all of them. */
+function songsOf(entries: readonly QueueEntry[]): readonly SongId[] {
+  const songs = songLists.get(entries) ?? entries.map(({ song }) => song);
+  songLists.set(entries, songs);
+  return songs;
+}
+
+function inList(list: MergedList, cursor: Cursor, index: number, window: readonly SongId[]): EntryList<QueueEntry> {
+  const { entries } = list;
+  const song = window[index];
+  const at = entries[cursor.index]?.id === cursor.entry ? cursor.index : indexOfEntry(entries, cursor.entry);
+  if (song === undefined) return { entries, index: 0 };
+  if (index !== cursor.window.index) {
+    // An older computer has moved on within the window.
+    const guess = (at < 0 ? cursor.index : at) + index - cursor.window.index;
+    const found = entries[guess]?.song === song ? guess : songsOf(entries).indexOf(song, Math.max(0, at));
+    return { entries, index: found < 0 ? Math.max(0, Math.min(guess, entries.length - 1)) : found };
+  }
+  if (at >= 0) return { entries, index: at };
+  // The song keeps playing if it was removed on another computer just as it started, or its page has not arrived yet.
+  const place = Math.min(cursor.index, entries.length);
+  return { entries: entries.toSpliced(place, 0, { id: cursor.entry, song, isAdded: false }), index: place };
+}
+
+/** An older computer saves its edits and its new queues alike, as a whole window. If most of the window is still
+ *  there, it was an edit, and the songs outside the window stay. */
+function outsideWindow({ entries }: MergedList, cursor: Cursor, songs: readonly SongId[]): readonly QueueEntry[][] {
+  const start = Math.max(0, indexOfEntry(entries, cursor.entry) - cursor.window.index);
+  const end = start + cursor.window.length;
+  const now = new Set(songs);
+  const kept = entries.slice(start, end).filter(({ song }) => now.has(song)).length;
+  const isEdit = kept > Math.max(1, cursor.window.length / 2);
+  return isEdit ? [entries.slice(0, start), entries.slice(end)] : [];
+}
+
+export function readQueue(record: SessionRecord, list: MergedList, recordings: SongRelations): ReadQueue {
+  const { index, positionMs, playing, at, app, sounding, cursor, sleep } = record;
+  const state = { positionMs, playing, at, app, sounding };
+  const window = toPickedSongs(record.songs, record.hints, recordings);
+  if (cursor?.window.checksum === checksumOf(record.songs)) {
+    const place = inList(list, cursor, index, window);
+    const { source, isComplete } = list;
+    const queue = { ...state, ...place, songs: songsOf(place.entries), source, sleep, isComplete };
+    return { queue, windowStart: Math.max(0, place.index - index), isListed: true };
+  }
+  const inside = entriesOfSongs(window);
+  const ids = new Set(inside.map(({ id }) => id));
+  const outside = (cursor ? outsideWindow(list, cursor, window) : []).map((some) =>
+    some.filter(({ id }) => !ids.has(id)),
+  );
+  const [before = [], after = []] = outside;
+  const entries = [...before, ...inside, ...after];
+  const queue = {
+    ...state,
+    entries,
+    index: before.length + index,
+    songs: songsOf(entries),
+    source: outside.length > 0 ? list.source : NO_SOURCE,
+    // The ids have changed, so the timer no longer names a song of this queue.
+    sleep: cursor && sleep?.kind === 'song' ? undefined : sleep,
+    isComplete: true,
+  };
+  return { queue, windowStart: before.length, isListed: false };
+}

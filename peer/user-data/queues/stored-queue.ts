@@ -1,0 +1,131 @@
+// One queue's registers: reads the queue from them, and turns a change into the writes that it needs.
+import type { PeerId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import { QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Winners } from '../merge.ts';
+import type { SongRelations } from '../song-relations.ts';
+import { encodeSource, SOURCE_PART } from './list-records.ts';
+import { type MergedList, mergeList } from './merge-list.ts';
+import { toStoredSongs } from './queue-tracks.ts';
+import { NO_SOURCE, type QueueChange, type QueueState } from './queue.ts';
+import { type ReadQueue, readQueue } from './read-queue.ts';
+import { checksumOf, encodeSession, type ListRef, mergeSessions, type SessionRecord } from './session-record.ts';
+import { type ListWrite, writeEdits, writeList } from './write-list.ts';
+
+/** The key of the session record has no further part. */
+export const SESSION_PART = '';
+
+/** The window moves when fewer songs than this are left in it, and then keeps as many behind the current one. It moves
+ *  rarely because an older speaker reopens the song when its index changes. */
+const WINDOW_MARGIN = 20;
+
+export interface WriteContext {
+  readonly self: PeerId;
+  readonly stamp: Lamport;
+  readonly at: WallClock;
+  readonly recordings: SongRelations;
+  /** `whole`: the session record is the queue, and there is no list. `window`: it has the songs that older computers
+   *  see. `current`: it has only the current song. */
+  readonly sessionSongs: 'whole' | 'window' | 'current';
+}
+
+const isSame = (a: Value, b: Value): boolean => Buffer.compare(a, b) === 0;
+
+function windowStart({ entries, index }: QueueState, before: number): number {
+  const last = Math.max(0, entries.length - QUEUE_WINDOW_SONGS_MAX);
+  const fits = before <= index && index < before + QUEUE_WINDOW_SONGS_MAX - WINDOW_MARGIN;
+  return Math.min(last, fits ? before : Math.max(0, index - WINDOW_MARGIN));
+}
+
+export class StoredQueue {
+  readonly #parts = new Map<string, Winners>();
+  #record: SessionRecord | undefined;
+  #list: MergedList | undefined;
+
+  put(part: string, winners: Winners): void {
+    if (part === SESSION_PART) {
+      this.#record = mergeSessions(winners);
+    } else {
+      this.#parts.set(part, winners);
+      this.#list = undefined;
+    }
+  }
+
+  read(recordings: SongRelations): ReadQueue | undefined {
+    return this.#record && readQueue(this.#record, this.#merged(), recordings);
+  }
+
+  isWindowOutdated(recordings: SongRelations): boolean {
+    const { queue, windowStart: start = 0 } = this.read(recordings) ?? {};
+    if (queue === undefined) return false;
+    const length = Math.min(queue.entries.length, QUEUE_WINDOW_SONGS_MAX);
+    return windowStart(queue, start) !== start || length !== this.#record?.songs.length;
+  }
+
+  /** The registers that change, by the last parts of their keys. The session record comes last, so that other
+   *  computers have the list by the time they hear of it. */
+  write(change: QueueChange, context: WriteContext): ReadonlyMap<string, Value | null> {
+    const before = this.read(context.recordings);
+    const list = context.sessionSongs === 'whole' ? undefined : this.#writeList(change, before, context);
+    const values = new Map(list?.values);
+    if (list) {
+      const source = encodeSource(list.ref.id, change.queue.source);
+      const known = list.ref === this.#merged().ref ? this.#merged().source : NO_SOURCE;
+      if (!isSame(source, encodeSource(list.ref.id, known))) values.set(SOURCE_PART, source);
+    }
+    const record = this.#sessionFor(change.queue, { ref: list?.ref, start: before?.windowStart ?? 0 }, context);
+    if (!this.#isStored(record)) values.set(SESSION_PART, encodeSession(record));
+    return values;
+  }
+
+  #merged(): MergedList {
+    const ref = this.#record?.cursor?.list;
+    if (this.#list === undefined || this.#list.ref?.id !== ref?.id) this.#list = mergeList(this.#parts, ref);
+    return this.#list;
+  }
+
+  #writeList({ queue, moved }: QueueChange, before: ReadQueue | undefined, { self, stamp }: WriteContext): ListWrite {
+    const list = this.#merged();
+    const context = { list, parts: this.#parts, self, stamp };
+    if (!before?.isListed || list.ref === undefined) return writeList(context, queue);
+    const { entries } = queue;
+    const known = before.queue.entries;
+    if (entries.length === known.length && entries.every(({ id }, i) => id === known[i]?.id))
+      return { ref: list.ref, values: new Map() };
+    const isReplaced = !entries.some(({ id, isAdded }) => !isAdded && list.positions.has(id));
+    const isEdit = !isReplaced || entries.some(({ id }) => id === known[before.queue.index]?.id);
+    return (isEdit ? writeEdits(context, entries, moved) : undefined) ?? writeList(context, queue);
+  }
+
+  #sessionFor(
+    queue: QueueState,
+    { ref, start: startBefore }: { readonly ref: ListRef | undefined; readonly start: number },
+    { at, recordings, sessionSongs }: WriteContext,
+  ): SessionRecord {
+    const { entries, index, positionMs, playing, app, sounding, sleep } = queue;
+    const start = sessionSongs === 'current' ? index : windowStart(queue, startBefore);
+    const shown = entries.slice(start, start + (sessionSongs === 'current' ? 1 : QUEUE_WINDOW_SONGS_MAX));
+    const { songs, hints } = toStoredSongs(
+      shown.map(({ song }) => song),
+      recordings,
+    );
+    const window = { index: index - start, length: songs.length, checksum: checksumOf(songs) };
+    const cursor = ref && { list: ref, entry: entries[index]?.id ?? 0, index, window };
+    const rest = this.#record?.rest ?? [];
+    const record = { songs, index: window.index, positionMs, playing, at, app, sounding, cursor, sleep, rest };
+    const hinted = { ...record, hints: hints ?? undefined };
+    // A full window with a very long app name has no room for hints.
+    return encodeSession(hinted).byteLength <= VALUE_BYTES_MAX ? hinted : record;
+  }
+
+  /** An edit of the list leaves the session record alone if it can, so that it cannot undo a press on another computer.
+   *  A queue that a music app saves always gets the new time. */
+  #isStored(record: SessionRecord): boolean {
+    const stored = this.#record;
+    if (stored?.sounding === undefined) return false;
+    const cursor = record.cursor && { ...record.cursor, index: stored.cursor?.index ?? 0 };
+    return isSame(encodeSession({ ...record, at: stored.at, cursor }), encodeSession(stored));
+  }
+}

@@ -15,6 +15,7 @@ import { testParty } from './app-parts/party.ts';
 import { testPrivacy } from './app-parts/privacy.ts';
 import { testRecordings } from './app-parts/recordings.ts';
 import { testRecovery } from './app-parts/recovery.ts';
+import { testRemote } from './app-parts/remote.ts';
 import { testSettings } from './app-parts/settings.ts';
 import { Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
@@ -52,6 +53,7 @@ t.test('the web app', { skip }, async (t) => {
   await testPrivacy(t, page);
   await testSettings(t, { page, watch });
   await testNext(t, page);
+  await t.test('remote control', (t) => testRemote(t, browser));
   await testRecordings(t, page);
   await testAudiobooks(t, page);
   await testRecovery(t, page);

@@ -32,6 +32,7 @@ export const isMine = ({ person }: Owner): boolean => isSameName(person, profile
 export const sounding = signal<readonly string[]>([device]);
 /** Devices that are on; undefined until the house has told them. */
 export const devicesOn = signal<readonly string[] | undefined>(undefined);
+const deviceList = computed(() => devicesOn.value?.join());
 
 /** True if the sound comes from this page. */
 export const isHere = computed(() => isPlayerTab.value && sounding.value.includes(device));
@@ -200,7 +201,7 @@ let player: Player | undefined;
 export function followQueue(one: Player): void {
   player = one;
   effect(() => {
-    void [changes.playing.value, returns.value, profile.value];
+    void [changes.playing.value, returns.value, profile.value, deviceList.value];
     if (!isIn.value) return;
     if (updates.isEmpty) look();
     else void updates.send();
@@ -242,15 +243,19 @@ export async function followShown(isListed = true): Promise<void> {
   });
 }
 
+/** The state of a queue that was left playing on this device. The page may not be allowed to pause it. */
+let abandoned = '';
+
 /** The queue that this page should switch to: music that someone has sent to this device, or else the listener's own
  *  music on another device while nothing is playing here. */
 function queueToShow(all: readonly QueueJson[], present: QueueJson | undefined): QueueJson | undefined {
-  const others = all.filter((queue) => queue !== present && queue.playing);
+  const others = all.filter((queue) => queue !== present && queue.playing && stateOf(queue) !== abandoned);
   const sent = others.find(({ devices }) => devices.includes(device));
   if (sent && sent.chosen > (present?.chosen ?? 0)) return sent;
   // People who have not entered a name share one profile.
   const isIdle = hasName.peek() && isMine(shown.peek()) && !present?.playing;
-  return isIdle ? others.find((queue) => isMine(queue) && queue.devices.length > 0) : undefined;
+  const isOn = (id: string): boolean => devicesOn.peek()?.includes(id) === true;
+  return isIdle ? others.find((queue) => isMine(queue) && queue.devices.some(isOn)) : undefined;
 }
 
 let hasLooked = false;
@@ -285,6 +290,7 @@ const look = oneAtATime(async () => {
 
 /** The page was closed while it played, and could not say so. It does not start again by itself. */
 function stayPaused(queue: QueueJson): void {
+  abandoned = stateOf(queue);
   const others = queue.devices.filter((one) => one !== device);
   const place = player?.place();
   const isExact = others.length === 0 && place?.entry.id === queue.entry && isSame(queue, shown.peek());

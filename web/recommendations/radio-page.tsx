@@ -31,7 +31,7 @@ type Radio = NonNullable<QueueSourceJson['radio']>;
 function Reason({ radio, entry: { song, isAdded, reason } }: { readonly radio: Radio; readonly entry: Entry }) {
   if (isAdded) return <Why text={reasons.added} person={profile.value} />;
   if (radio.skipped.includes(song.id)) return <Why text={reasons.skipped} icon="less" />;
-  return <WhyThis reason={reason ?? { kind: 'start' }} song={song} />;
+  return <WhyThis reason={reason ?? { kind: radio.from.includes(song.id) ? 'start' : 'rest' }} song={song} />;
 }
 
 function Opinions({ entry }: { readonly entry: Entry }) {

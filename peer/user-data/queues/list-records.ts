@@ -25,6 +25,7 @@ export const PAGE_ENTRIES = 250;
 export const SOURCE_PART = 'source';
 export const songsPart = (page: number): string => `songs/${page}`;
 export const editsPart = (page: number): string => `edits/${page}`;
+export const isEditsPart = (part: string): boolean => /^edits\/\d+$/.test(part);
 
 export interface Edit {
   readonly id: EntryId;

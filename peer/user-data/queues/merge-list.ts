@@ -10,6 +10,7 @@ import {
   decodeSongs,
   decodeSource,
   type Edit,
+  isEditsPart,
   PAGE_ENTRIES,
   songsPart,
   SOURCE_PART,
@@ -61,7 +62,7 @@ export function latestEdits(pages: readonly EditPage[], list: ListRef | undefine
 
 const editPagesOf = (parts: Parts): EditPage[] =>
   [...parts].flatMap(([part, winners]) =>
-    part.startsWith('edits/')
+    isEditsPart(part)
       ? winners.map(({ origin, value }) => ({ origin, part, edits: (value && readable(value, decodeEdits)) ?? [] }))
       : [],
   );

@@ -110,7 +110,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
       await isChosen;
       await route.continue();
     };
-    await page.route(/\/api\/songs\?/, late, { times: 1 });
+    await page.route('**/api/queues/*/*', late, { times: 1 });
     await page.locator('.player .lamp').click();
     await album('Kitchen Window');
     await press('Play Kettle');
@@ -133,17 +133,17 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
     await page.locator('.queue-song', { hasText: 'Blue Plates' }).focus();
     // The house is slow, and hears of the undo only when it has taken the song out.
-    const tellsSongs = (request: Request): boolean => request.postData()?.includes('"songs"') === true;
+    const isEdit = (request: Request): boolean => request.postData()?.match(/"(remove|insert)"/) != null;
     await page.route('**/api/queues/**', async (route) => {
-      if (tellsSongs(route.request())) await sleep(500);
+      if (isEdit(route.request())) await sleep(500);
       await route.continue();
     });
-    const told = page.waitForRequest(tellsSongs).then(() => page.waitForRequest(tellsSongs));
+    const told = page.waitForRequest(isEdit).then(() => page.waitForRequest(isEdit));
     await page.keyboard.press('Delete');
     await follow('Low Tide', 'Seven Spoons');
     await page.keyboard.press('Control+z');
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
-    t.equal((await told).postDataJSON().songs.length, 4);
+    t.equal((await told).postDataJSON().insert.songs.length, 1);
     await page.unroute('**/api/queues/**');
     await page.getByRole('button', { name: 'Move Seven Spoons', exact: true }).focus();
     await page.keyboard.press('Alt+ArrowUp');
@@ -165,7 +165,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await page.locator('.player').getByRole('button', { name: 'Shuffle', exact: true }).click();
     const tracks = Object.keys(SALT.songs);
     const now = await page.locator('.playing-song strong').textContent();
-    await follow('Blue Plates', 'Seven Spoons', 'Low Tide', ...tracks.slice(tracks.indexOf(now as string) + 1));
+    await follow('Low Tide', ...tracks.slice(tracks.indexOf(now as string) + 1));
     await press('Clear');
     await follow();
     await press('Repeat');

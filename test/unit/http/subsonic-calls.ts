@@ -180,7 +180,7 @@ t.test('a play reported twice counts once, and a queue of 1,000 songs keeps the 
     t.match(playQueue, { current: b, position: 4_000, username: 'Anna', changedBy: 'test' });
     const { playQueueByIndex } = await app.ask('getPlayQueueByIndex');
     t.equal(playQueueByIndex.entry[playQueueByIndex.currentIndex].id, b);
-    t.same([playQueueByIndex.currentIndex, playQueueByIndex.entry.length], [100, 400], 'the part around the song is kept');
+    t.same([playQueueByIndex.currentIndex, playQueueByIndex.entry.length], [700, 1_000], 'a long queue is kept whole');
     t.match(await app.ask(call), { status: 'ok' });
     t.match((await app.ask('getPlayQueue')).playQueue, { username: 'Anna', entry: [] }, 'cleared');
   }

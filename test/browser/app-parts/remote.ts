@@ -1,0 +1,125 @@
+// A phone as the remote control of a speaker. The speaker is only listed here; test/lab has real ones.
+import type { Browser } from 'playwright-core';
+import type { Test } from 'tap';
+import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { machineWith, SALT, WINDOW } from './house.ts';
+import { following, heardTo, shows, visit, Watch } from './visitor.ts';
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, userAgent: 'Mobile' } as const;
+const SPEAKER = contentId<DeviceId>('device', 'speaker');
+
+export async function testRemote(t: Test, browser: Browser): Promise<void> {
+  const peer = await machineWith(t, [WINDOW, SALT], { name: 'kitchen' });
+  const { remote, party, house } = peer.core;
+  house.devices.open({ id: SPEAKER, type: 'speaker', person: '', isHere: true });
+  const all = await songsOf(peer);
+  const idOf = (title: string): SongId => all.find((song) => song.title === title)?.id as SongId;
+  const albumOf = (title: string): string =>
+    `${peer.httpUrl}/albums/${all.find((song) => song.title === title)?.albumId}`;
+  const playOnSpeaker = (name: string, songs: readonly SongId[], more = {}) =>
+    remote.change({ who: profileNamed(name), device: SPEAKER }, { songs, playing: true, devices: [SPEAKER], ...more });
+  const onSpeaker = async () => (await remote.queues()).find(({ devices }) => devices.includes(SPEAKER))!;
+  const becomes = (what: string, isDone: (queue: Awaited<ReturnType<typeof onSpeaker>>) => unknown) =>
+    until(what, SOON_MS, onSpeaker, (queue) => Boolean(isDone(queue)));
+
+  const watch = new Watch();
+  const phone = await watch.open(browser, PHONE);
+  const player = phone.locator('.player');
+  const press = (name: string): Promise<void> => phone.getByRole('button', { name, exact: true }).first().click();
+  const controlsSpeaker = (): Promise<void> => phone.locator('.new-source', { hasText: 'on kitchen' }).waitFor();
+
+  await t.test('a phone with nothing playing can pause a speaker', async () => {
+    await playOnSpeaker('Ben', [idOf('Kettle')]);
+    await visit(phone, albumOf('Low Tide'), 'Anna');
+    await player.getByRole('button', { name: 'Connect to a device' }).click();
+    await press('Control playback on kitchen');
+    await player.getByRole('button', { name: 'Pause' }).click();
+    await becomes('the speaker is paused', ({ place }) => !place.playing);
+    await player.getByRole('button', { name: 'Play', exact: true }).click();
+    await becomes('the speaker plays', ({ place }) => place.playing);
+  });
+
+  await t.test("taking a speaker that is playing someone else's music asks first", async (t) => {
+    await phone.getByRole('button', { name: 'Play Low Tide' }).click();
+    await phone.getByRole('dialog', { name: 'kitchen is in use' }).getByText('Ben is listening').waitFor();
+    await press('Cancel');
+    t.equal((await onSpeaker()).person, 'Ben');
+    await phone.getByRole('button', { name: 'Play Harbour Light' }).click();
+    await press('Play anyway');
+    await becomes('Anna has the speaker', ({ person, place }) => person === 'Anna' && place.playing);
+  });
+
+  await t.test('a reloaded page and a new one control that speaker, without any warning', async (t) => {
+    for (const open of [() => phone.reload(), () => visit(phone, `${peer.httpUrl}/playing`, 'Anna')]) {
+      await open();
+      await phone.locator('.new-source', { hasText: 'on kitchen' }).waitFor({ state: 'attached' });
+      await phone.locator('.lamp[aria-label=Pause]').first().waitFor({ state: 'attached' });
+      t.equal(await phone.getByText('Press play once').count(), 0);
+    }
+    await press('Sleep timer');
+    await phone.getByRole('menuitem', { name: '15 minutes' }).click();
+    await becomes('the timer is in the queue', ({ queue }) => queue.sleep?.kind === 'at');
+    await phone.reload();
+    await phone.getByRole('button', { name: 'Sleep timer', pressed: true }).first().waitFor();
+    await phone.getByRole('switch', { name: /^Autoplay/ }).click();
+    await phone.getByRole('switch', { name: /^Autoplay/, checked: true }).waitFor();
+    await press('Clear');
+    await becomes('autoplay has added songs', ({ queue }) => queue.entries.at(-1)?.reason);
+    await phone.getByRole('switch', { name: /^Autoplay/ }).click();
+  });
+
+  await t.test('a queue of 10,000 songs is edited, cleared and restored as a whole', async () => {
+    const songs = Array.from({ length: 10_000 }, (_, i) => idOf(i % 2 === 0 ? 'Kettle' : 'Blue Plates'));
+    await playOnSpeaker('Anna', songs.toSpliced(5_001, 1, idOf('Driftwood')), { index: 5_000 });
+    await phone.getByText('song 5,001 of 10,000').waitFor();
+    await phone.getByText('and 4,899 more').waitFor();
+    await press('Remove Driftwood from queue');
+    await becomes('one song is gone', ({ queue }) => queue.songs.length === 9_999);
+    await press('Clear');
+    await until(
+      'nothing follows',
+      SOON_MS,
+      () => following(phone),
+      ({ length }) => length === 0,
+    );
+    await press('Undo');
+    await phone.getByText('song 1 of 4,999').waitFor();
+  });
+
+  await t.test('at a party, a tap on a song offers to add it', async (t) => {
+    await party.begin(profileNamed('Ben'), { songs: [idOf('Kettle'), idOf('Blue Plates')], devices: [SPEAKER] });
+    await phone.goto(albumOf('Driftwood'));
+    await player.getByRole('button', { name: 'Connect to a device' }).click();
+    await press('Control playback on kitchen');
+    await controlsSpeaker();
+    await phone.getByRole('button', { name: 'Play Driftwood' }).click();
+    await phone.getByRole('dialog', { name: 'Add to party, or play now?' }).waitFor();
+    await press('Add to party');
+    await becomes('the song is next', ({ queue }) => queue.songs[1] === idOf('Driftwood'));
+    t.has(await onSpeaker(), { place: { playing: true } });
+    await party.end();
+  });
+  t.same(watch.errors, []);
+
+  await t.test('a pause holds while unplayable songs are being skipped', async (t) => {
+    await visit(phone, albumOf('Low Tide'), 'Clara');
+    let fail = (): void => undefined;
+    const isPaused = new Promise<void>((resolve) => (fail = resolve));
+    await phone.route(`**/api/songs/${idOf('Low Tide')}/**`, async (route) => {
+      await isPaused;
+      await route.fulfill({ status: 404, json: { error: { code: 'NOT_FOUND', message: 'gone' } } });
+    });
+    await phone.getByRole('button', { name: 'Play Low Tide' }).click();
+    await player.getByRole('button', { name: 'Pause' }).click();
+    fail();
+    await shows(phone, 'Harbour Light');
+    await phone.waitForTimeout(500);
+    t.ok(await player.getByRole('button', { name: 'Play', exact: true }).isVisible());
+    await player.getByRole('button', { name: 'Play', exact: true }).click();
+    await heardTo(phone, 1);
+  });
+  await phone.context().close();
+}

@@ -234,6 +234,7 @@ export class Party {
       skipped: [],
       far: FAR,
       limit: 2 * ADDED_AT_ONCE,
+      musicOnly: true,
     });
     const ids = await this.#idsAtParty(
       found.map(({ song }) => song.id as SongId),

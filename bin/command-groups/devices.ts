@@ -4,8 +4,8 @@ import { allOptions, examples } from './shared.ts';
 
 const ON = 'Device to control (default: the only one playing or paused)';
 
-const devicesFile = () => import('../commands/devices.ts');
-const controlFile = () => import('../commands/control.ts');
+const devicesFile = () => import('../commands/playback/devices.ts');
+const controlFile = () => import('../commands/playback/control.ts');
 
 export function declareDevices(program: Command): void {
   const all = allOptions(program);

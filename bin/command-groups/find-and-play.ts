@@ -74,7 +74,7 @@ export function declareFindAndPlay(program: Command): void {
     .action(async (words, options, command: Command) => {
       const isEmpty = words.length === 0 && !options.album && !options.artist && !options.on;
       if (isEmpty) command.error("error: missing required argument 'words-or-id'");
-      await (await import('../commands/play.ts')).play(words, all(options));
+      await (await import('../commands/playback/play.ts')).play(words, all(options));
     });
 
   program
@@ -91,5 +91,5 @@ export function declareFindAndPlay(program: Command): void {
     .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('radio please hold', 'radio --artist marisol quay --limit 10'))
-    .action(async (words, options) => (await import('../commands/radio.ts')).radio(words, all(options)));
+    .action(async (words, options) => (await import('../commands/playback/radio.ts')).radio(words, all(options)));
 }

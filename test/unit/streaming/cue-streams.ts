@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { play } from '../../../bin/commands/play.ts';
+import { play } from '../../../bin/commands/playback/play.ts';
 import { Loudspeaker } from '../../../bin/speaker/loudspeaker.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';

@@ -1,16 +1,16 @@
 // Plays songs, or writes one to a file.
 import type { IncomingMessage } from 'node:http';
 import { pipeline } from 'node:stream/promises';
-import type { SongJson } from '../../lib/api/songs.ts';
-import { NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
-import { Client } from '../client.ts';
-import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { profileOf } from '../options/profile.ts';
-import { writeOutput } from '../output/file.ts';
-import { titleOf } from '../output/user-data.ts';
-import { listen } from '../player/listen.ts';
-import { playOn, takeTo } from '../player/play-on.ts';
-import { songsMeant } from '../resolve/selection.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
+import { Client } from '../../client.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { profileOf } from '../../options/profile.ts';
+import { writeOutput } from '../../output/file.ts';
+import { titleOf } from '../../output/user-data.ts';
+import { listen } from '../../player/listen.ts';
+import { playOn, takeTo } from '../../player/play-on.ts';
+import { songsMeant } from '../../resolve/selection.ts';
 
 export interface PlayOptions extends DataOptions {
   readonly profile?: string;

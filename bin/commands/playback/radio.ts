@@ -1,19 +1,19 @@
 // Plays songs that fit a song, album, artist, genre or playlist, without an end. Skips teach it. Lists them instead
 // when a number or JSON is asked for, or a way to another song.
-import type { SuggestionJson } from '../../lib/api/recommendations.ts';
-import type { SongJson } from '../../lib/api/songs.ts';
-import { PeerError } from '../../lib/errors.ts';
-import { Client } from '../client.ts';
-import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { profileOf } from '../options/profile.ts';
-import { wholeNumber } from '../options/whole-number.ts';
-import { suggestionTable } from '../output/recommendations.ts';
-import { lookOf } from '../output/table.ts';
-import { playSongs } from '../player/play-songs.ts';
-import { PlayRecorder } from '../player/record-plays.ts';
-import { findOne, isIdOf } from '../resolve/albums.ts';
-import { findPlaylist } from '../resolve/playlist.ts';
-import { chooseSongs } from '../resolve/songs.ts';
+import type { SuggestionJson } from '../../../lib/api/recommendations.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { Client } from '../../client.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { profileOf } from '../../options/profile.ts';
+import { wholeNumber } from '../../options/whole-number.ts';
+import { suggestionTable } from '../../output/recommendations.ts';
+import { lookOf } from '../../output/table.ts';
+import { playSongs } from '../../player/play-songs.ts';
+import { PlayRecorder } from '../../player/record-plays.ts';
+import { findOne, isIdOf } from '../../resolve/albums.ts';
+import { findPlaylist } from '../../resolve/playlist.ts';
+import { chooseSongs } from '../../resolve/songs.ts';
 
 export interface RadioOptions extends DataOptions {
   readonly profile?: string;
@@ -100,7 +100,13 @@ async function playRadio(
   async function* songs(): AsyncGenerator<SongJson> {
     for (;;) {
       const next = await client.api('POST /api/radio', {
-        body: { from: [from], profile, limit: AHEAD, heard: heard.slice(-HEARD_MAX), skipped: skipped.slice(-HEARD_MAX) },
+        body: {
+          from: [from],
+          profile,
+          limit: AHEAD,
+          heard: heard.slice(-HEARD_MAX),
+          skipped: skipped.slice(-HEARD_MAX),
+        },
       });
       if (next.length === 0) throw new PeerError('SONG_UNAVAILABLE', 'no similar songs are available right now');
       for (const { song } of next) {

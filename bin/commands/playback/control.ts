@@ -1,13 +1,13 @@
 // Remote control: pauses, goes on, skips and seeks on a device of the house, and sets its volume.
-import type { QueueJson, WholeQueueJson } from '../../lib/api/playback.ts';
-import type { Input } from '../../lib/api/request.ts';
-import { PeerError } from '../../lib/errors.ts';
-import { Client } from '../client.ts';
-import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { wholeNumber } from '../options/whole-number.ts';
-import { printable } from '../output/text.ts';
-import { program } from '../program.ts';
-import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
+import type { QueueJson, WholeQueueJson } from '../../../lib/api/playback.ts';
+import type { Input } from '../../../lib/api/request.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { Client } from '../../client.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { wholeNumber } from '../../options/whole-number.ts';
+import { printable } from '../../output/text.ts';
+import { program } from '../../program.ts';
+import { devicesHere, findDevice, type NamedDevice } from '../../resolve/device.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];
@@ -36,9 +36,13 @@ function onlyOne(
 ): NamedDevice {
   const playing = devices.filter((device) => queueOn(device)?.playing);
   const [device, another] = playing.length > 0 ? playing : devices.filter((one) => queueOn(one) !== undefined);
-  if (device === undefined) throw new PeerError('NOT_FOUND', `nothing is playing on any device; see: ${program} play --help`);
+  if (device === undefined)
+    throw new PeerError('NOT_FOUND', `nothing is playing on any device; see: ${program} play --help`);
   if (another)
-    throw new PeerError('BAD_USAGE', `more than one device is in use; choose one with --on (to list them, run: ${program} devices)`);
+    throw new PeerError(
+      'BAD_USAGE',
+      `more than one device is in use; choose one with --on (to list them, run: ${program} devices)`,
+    );
   return device;
 }
 
@@ -51,8 +55,7 @@ async function change(options: ControlOptions, wish: (queue: WholeQueueJson) => 
 
 export const pause = (options: ControlOptions): Promise<void> =>
   change(options, (): QueueUpdate => ({ playing: false }));
-export const goOn = (options: ControlOptions): Promise<void> =>
-  change(options, (): QueueUpdate => ({ playing: true }));
+export const goOn = (options: ControlOptions): Promise<void> => change(options, (): QueueUpdate => ({ playing: true }));
 
 export const next = (options: ControlOptions): Promise<void> =>
   change(options, ({ index, songs, repeat }): QueueUpdate => {

@@ -1,11 +1,11 @@
 // Lists the devices of the house and what each plays, and gives them names.
-import type { QueueJson } from '../../lib/api/playback.ts';
-import { shortId } from '../../lib/ids.ts';
-import { Client } from '../client.ts';
-import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { lookOf, table } from '../output/table.ts';
-import { titleOf } from '../output/user-data.ts';
-import { devicesHere, findDevice } from '../resolve/device.ts';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import { shortId } from '../../../lib/ids.ts';
+import { Client } from '../../client.ts';
+import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
+import { lookOf, table } from '../../output/table.ts';
+import { titleOf } from '../../output/user-data.ts';
+import { devicesHere, findDevice } from '../../resolve/device.ts';
 
 export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;

@@ -61,4 +61,18 @@ export function declareDevices(program: Command): void {
     .option('--on <device...>', ON)
     .addHelpText('after', examples('control volume 40 --on kitchen'))
     .action(async (percent, options) => (await controlFile()).volume(percent, all(options)));
+  control
+    .command('sleep')
+    .description('Set or turn off the sleep timer')
+    .argument('<when>', "Minutes until playback stops, 'song' for the end of the current song, or 'off'")
+    .option('--on <device...>', ON)
+    .addHelpText('after', examples('control sleep 30 --on kitchen', 'control sleep song', 'control sleep off'))
+    .action(async (when, options) => (await controlFile()).sleep(when, all(options)));
+
+  program
+    .command('pause')
+    .description('Pause playback on a device (same as control pause)')
+    .option('--on <device...>', ON)
+    .addHelpText('after', examples('pause --on kitchen'))
+    .action(async (options) => (await controlFile()).pause(all(options)));
 }

@@ -1,6 +1,6 @@
 // Commands that find and play music.
 import { type Command, Option } from 'commander';
-import { allOptions, examples, filePath, PROFILE } from './shared.ts';
+import { allOptions, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 export function declareFindAndPlay(program: Command): void {
   const all = allOptions(program);
@@ -69,6 +69,7 @@ export function declareFindAndPlay(program: Command): void {
     .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
     .option('--shuffle', 'Shuffle all matching songs')
     .option('--on <device...>', 'Play on another device, or move your current playback there if no song is given')
+    .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
     .addHelpText('after', examples('play please hold', 'play --album salt roads', 'play please hold --on kitchen'))
     .action(async (words, options, command: Command) => {
@@ -89,7 +90,12 @@ export function declareFindAndPlay(program: Command): void {
     .option('--limit <n>', 'List this many songs instead of playing them')
     .option('--json', 'Output songs and the reason for each as JSON instead of playing them')
     .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
+    .option('--on <device...>', PLAY_ON)
+    .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('radio please hold', 'radio --artist marisol quay --limit 10'))
+    .addHelpText(
+      'after',
+      examples('radio please hold', 'radio --genre folk --on kitchen', 'radio --artist marisol quay --limit 10'),
+    )
     .action(async (words, options) => (await import('../commands/playback/radio.ts')).radio(words, all(options)));
 }

@@ -1,6 +1,6 @@
 // The command `playlist` and those below it.
 import { Argument, type Command } from 'commander';
-import { allOptions, collect, examples, filePath, PROFILE } from './shared.ts';
+import { allOptions, collect, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
 const commands = () => import('../commands/playlist.ts');
 const fileCommands = () => import('../commands/playlist-files.ts');
@@ -39,8 +39,10 @@ export function declarePlaylists(program: Command): void {
     .argument('<name-or-id...>', 'Playlist name or ID')
     .option('--shuffle', 'Shuffle the songs')
     .option('--player <name>', 'Audio player to use: mpv, ffplay or mpg123')
+    .option('--on <device...>', PLAY_ON)
+    .option('--yes', TAKE_OVER)
     .option('--profile <name>', PROFILE)
-    .addHelpText('after', examples('playlist play Road trip'))
+    .addHelpText('after', examples('playlist play Road trip', 'playlist play Road trip --shuffle --on kitchen'))
     .action(async (playlist, options) => (await commands()).play(playlist, all(options)));
   playlist
     .command('create')

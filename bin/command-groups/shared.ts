@@ -4,6 +4,8 @@ import { expandHome } from '../../lib/home-path.ts';
 import { program as name } from '../program.ts';
 
 export const PROFILE = 'Profile to use (default: your username on this computer)';
+export const PLAY_ON = 'Play on another device';
+export const TAKE_OVER = "Don't ask before interrupting someone else's music on that device";
 
 /** Gathers the values of an option that may be given several times. */
 export const collect = (value: string, all: readonly string[] = []): string[] => [...all, value];

@@ -11,7 +11,7 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { plural, printable } from '../output/text.ts';
 import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
 import { program } from '../program.ts';
-import { songsMeant } from '../resolve/selection.ts';
+import { selectSongs } from '../resolve/selection.ts';
 
 export interface CorrectOptions extends ProfileOptions {
   readonly title?: readonly string[];
@@ -38,7 +38,7 @@ export async function correct(words: readonly string[], { title, artist, album, 
   if (words.length === 0 && (undo || !isEmpty)) throw new PeerError('BAD_USAGE', `specify a song, for example: ${program} correct SONG ${undo ? '--undo' : '--title …'}`);
   if (words.length === 0) return list(client, options);
   if (undo !== isEmpty) throw new PeerError('BAD_USAGE', undo ? "--undo reverts all your edits and can't be combined with new ones" : `specify what to change, for example: ${program} correct ${words.join(' ')} --title …`);
-  const songs = await songsMeant(client, { words, album: undefined, artist: undefined, all: false });
+  const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false });
   if (songs.length > HTTP_SONGS_MAX) throw new PeerError('BAD_USAGE', `you can edit up to ${HTTP_SONGS_MAX} songs at once, but ${songs.length} were selected`);
   if (songs.length > 1 && (title || track !== undefined)) throw new PeerError('BAD_USAGE', `${songs.length} songs were selected, but the ${title ? 'title' : 'track number'} can only be set for one; use more search terms or a song ID`);
   const ids = songs.map(({ id }) => id);

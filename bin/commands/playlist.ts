@@ -14,9 +14,11 @@ import { lookOf } from '../output/table.ts';
 import { plural, printable, quoted } from '../output/text.ts';
 import { playlistTable, playlistText, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
 import { listen } from '../player/listen.ts';
+import { type DeviceOptions, playOn } from '../player/play-on.ts';
+import { pageSource } from '../player/queue-source.ts';
 import { program } from '../program.ts';
 import { findPlaylist, findPlaylistAndWords, itemAt, nameAndId, numberIn, readPlaylist } from '../resolve/playlist.ts';
-import { songsMeant } from '../resolve/selection.ts';
+import { selectSongs } from '../resolve/selection.ts';
 
 type All = { readonly all?: boolean };
 
@@ -88,7 +90,7 @@ export async function add(
     (album ?? artist)
       ? { playlist: await findPlaylist(client, typed.join(' '), profile), words: [] }
       : await findPlaylistAndWords(client, typed, profile);
-  const songs = await songsMeant(client, { words, album: album?.join(' '), artist: artist?.join(' '), all });
+  const { songs } = await selectSongs(client, { words, album: album?.join(' '), artist: artist?.join(' '), all });
   const items: string[] = [];
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
   for (let i = 0; i < songs.length; i += HTTP_SONGS_MAX) {
@@ -105,11 +107,17 @@ export async function add(
   tellWritten(options, { id: playlist.id, items, acknowledged }, `Added ${what} to ${printable(playlist.name)}`);
 }
 
+export interface PlayOptions extends ProfileOptions, DeviceOptions {
+  readonly shuffle?: boolean;
+  readonly player?: string;
+}
+
 /** Plays a playlist in its order, or shuffled. */
 export async function play(
   name: readonly string[],
-  { shuffle = false, player, ...options }: ProfileOptions & { readonly shuffle?: boolean; readonly player?: string },
+  { shuffle = false, player, on, yes, ...options }: PlayOptions,
 ): Promise<void> {
+  if (on && player !== undefined) throw new PeerError('BAD_USAGE', "--on can't be combined with --player");
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const playlist = await readPlaylist(client, (await findPlaylist(client, name.join(' '), profile)).id);
@@ -121,6 +129,7 @@ export async function play(
       printable(missing > 0 ? `none of the songs in ${playlist.name} are available` : `${playlist.name} is empty`),
     );
   if (missing > 0) process.stderr.write(`Skipping ${plural(missing, 'unavailable song')}\n`);
+  if (on) return playOn(client, songs, { on: on.join(' '), profile, yes, shuffle, source: pageSource('playlists', playlist) });
   await listen(client, songs, { profile, shuffle, player });
 }
 

@@ -59,7 +59,7 @@ async function hiddenSongs(client: Client, profile: string): Promise<ReadonlySet
 }
 
 /** Fisher and Yates. */
-function shuffled<T>(items: readonly T[]): T[] {
+export function shuffled<T>(items: readonly T[]): T[] {
   const all = [...items];
   for (let i = all.length - 1; i > 0; i--) {
     const j = Math.floor(Math.random() * (i + 1));

@@ -1,43 +1,94 @@
-// Plays songs on another device of the house, or takes the music there that somebody hears now.
+// Plays music on another device, or moves the current playback there. The peers run the queue, so the command can exit.
+import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { PeerError } from '../../lib/errors.ts';
+import { codeOf, PeerError } from '../../lib/errors.ts';
+import { comparable } from '../../lib/typed-names.ts';
+import { PARTY } from '../../peer/user-data/profile.ts';
 import type { Client } from '../client.ts';
+import { confirm } from '../confirm.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
-import { devicesHere, findDevice } from '../resolve/device.ts';
-import { heardSongs } from './listen.ts';
+import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
+import { heardSongs, shuffled } from './listen.ts';
+import { type Named, radioSource, type Source } from './queue-source.ts';
 
-export interface PlayOnOptions {
+export type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
+
+/** The command-line options of every command that can play on a device. */
+export interface DeviceOptions {
+  readonly on?: readonly string[];
+  readonly yes?: boolean;
+}
+
+export interface Destination {
   /** Name of the device. */
   readonly on: string;
   readonly profile: string;
-  readonly shuffle: boolean;
+  /** Whether to interrupt someone else's music without asking. */
+  readonly yes: boolean | undefined;
+}
+
+/** Finds the device, and asks first if someone else is listening on it.
+ *  @throws PeerError NOT_FOUND, BAD_USAGE, CANCELLED */
+async function claimDevice(client: Client, { on, profile, yes }: Destination): Promise<NamedDevice> {
+  const [devices, queues] = await Promise.all([devicesHere(client), client.api('GET /api/queues')]);
+  const device = findDevice(devices, on);
+  const person = queues.find((queue) => queue.playing && queue.devices.includes(device.id))?.person;
+  if (person !== undefined && comparable(person) !== comparable(profile)) {
+    const activity = comparable(person) === PARTY.profile ? 'A party is playing' : `${person} is listening`;
+    await confirm(printable(`${activity} on ${device.called}. Play your music there instead?`), { yes });
+  }
+  return device;
+}
+
+const start = (client: Client, person: string, { id }: NamedDevice, update: QueueUpdate): Promise<unknown> =>
+  client.api('POST /api/queues/:person/:id', {
+    params: { person, id },
+    body: { ...update, playing: true, devices: [id] },
+  });
+
+function announce(what: string, device: NamedDevice): void {
+  process.stdout.write(`${printable(`Playing ${what} on ${device.called}`)}\n`);
 }
 
 export async function playOn(
   client: Client,
   songs: readonly SongJson[],
-  { on, profile, shuffle }: PlayOnOptions,
+  { shuffle, source, ...destination }: Destination & { readonly shuffle: boolean; readonly source: Source | undefined },
 ): Promise<void> {
-  const device = findDevice(await devicesHere(client), on);
-  const wanted = await heardSongs(client, songs, { profile, shuffle });
-  await client.api('POST /api/queues/:person/:id', {
-    params: { person: profile, id: device.id },
-    body: { songs: wanted.map(({ id }) => id), playing: true, devices: [device.id] },
-  });
-  const what = wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song');
-  process.stdout.write(printable(`Playing ${what} on ${device.called}`).concat('\n'));
+  const { profile } = destination;
+  // The peer shuffles, so that it knows the original order when someone turns shuffle off.
+  const wanted = await heardSongs(client, songs, { profile, shuffle: false });
+  const device = await claimDevice(client, destination);
+  const ids = wanted.map(({ id }) => id);
+  try {
+    await start(client, profile, device, { songs: ids, source, shuffle });
+  } catch (error) {
+    // Version 74aa06c rejects `source` and `shuffle`.
+    if (codeOf(error) !== 'BAD_USAGE') throw error;
+    await start(client, profile, device, { songs: shuffle ? shuffled(ids) : ids });
+  }
+  announce(wanted.length === 1 ? titleOf(wanted[0] as SongJson) : plural(wanted.length, 'song'), device);
 }
 
-/** Takes the music that a person heard last to a device. It goes on at the same second.
+/** Starts a radio that the peers keep filling. */
+export async function playRadioOn(client: Client, seed: Named, destination: Destination): Promise<void> {
+  const device = await claimDevice(client, destination);
+  const source = radioSource(seed);
+  await start(client, destination.profile, device, { songs: [], source });
+  announce(source.name, device);
+}
+
+/** Moves a person's most recent queue to a device, where it continues from the same position.
  *  @throws PeerError NOT_FOUND */
-export async function takeTo(client: Client, { on, profile }: Omit<PlayOnOptions, 'shuffle'>): Promise<void> {
-  const device = findDevice(await devicesHere(client), on);
+export async function takeTo(client: Client, destination: Destination): Promise<void> {
+  const { profile } = destination;
   const queues = await client.api('GET /api/queues');
-  const own = queues.filter(({ person, song }) => person.toLowerCase() === profile.toLowerCase() && song !== null);
+  const own = queues.filter(({ person, song }) => comparable(person) === comparable(profile) && song !== null);
   const queue = own.find(({ playing }) => playing) ?? own[0];
   if (!queue?.song)
     throw new PeerError('NOT_FOUND', printable(`${profile} hasn't played anything yet; specify a song`));
+  const device = await claimDevice(client, destination);
   await client.api('POST /api/queues/:person/:id', { params: queue, body: { playing: true, devices: [device.id] } });
-  process.stdout.write(printable(`Playing ${titleOf(queue.song)} on ${device.called}`).concat('\n'));
+  announce(titleOf(queue.song), device);
 }

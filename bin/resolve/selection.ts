@@ -1,8 +1,9 @@
 // Finds the songs that somebody names by words, by ids, or by an album or artist.
-import type { ArtistJson, TrackJson } from '../../lib/api/library.ts';
+import type { ArtistJson } from '../../lib/api/library.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { Client } from '../client.ts';
+import { pageSource, searchSource, type Source } from '../player/queue-source.ts';
 import { findOne, isIdOf } from './albums.ts';
 import { chooseSongs, looksLikeSongId, SONGS_MAX } from './songs.ts';
 
@@ -16,37 +17,48 @@ export interface Wish {
   readonly all: boolean;
 }
 
+export interface Selection {
+  readonly songs: readonly SongJson[];
+  /** Undefined if the web app has no page for these songs. */
+  readonly source?: Source;
+}
+
 /** @throws PeerError NOT_FOUND, BAD_USAGE */
-export async function songsMeant(client: Client, { words, album, artist, all }: Wish): Promise<readonly SongJson[]> {
-  if (album === undefined && artist === undefined) return songsOfWords(client, words, { all });
+export async function selectSongs(client: Client, { words, album, artist, all }: Wish): Promise<Selection> {
+  if (album === undefined && artist === undefined) return selectByWords(client, words, { all });
   if (words.length > 0)
     throw new PeerError('BAD_USAGE', "search terms and IDs can't be combined with --album or --artist");
   const person = artist === undefined ? undefined : await findOne(client, 'artists', artist);
-  if (album === undefined) return songsOfArtist(client, person as ArtistJson);
+  if (album === undefined) return selectArtist(client, person as ArtistJson);
   const { id } = await findOne(client, 'albums', album, person ? { artist: person.id } : {});
-  return songsOfAlbum(client, id);
+  return selectAlbum(client, id);
 }
 
-async function songsOfWords(
-  client: Client,
-  words: readonly string[],
-  { all }: Pick<Wish, 'all'>,
-): Promise<readonly SongJson[]> {
+async function selectByWords(client: Client, words: readonly string[], { all }: Pick<Wish, 'all'>): Promise<Selection> {
   const isAlbum = (word: string): boolean => isIdOf('albums', word);
   const areIds = words.every((word) => isAlbum(word) || looksLikeSongId(word));
-  if (!areIds || !words.some(isAlbum)) return chooseSongs(client, words, { all });
+  if (!areIds) return { songs: await chooseSongs(client, words, { all }), source: searchSource(words.join(' ')) };
+  if (!words.some(isAlbum)) return { songs: await chooseSongs(client, words, { all }) };
+  if (words.length === 1) return selectAlbum(client, words[0] as string);
   const songs: SongJson[] = [];
   for (const id of words) {
-    songs.push(...(isAlbum(id) ? await songsOfAlbum(client, id) : await chooseSongs(client, [id], { all: false })));
+    songs.push(
+      ...(isAlbum(id) ? (await selectAlbum(client, id)).songs : await chooseSongs(client, [id], { all: false })),
+    );
   }
-  return songs;
+  return { songs };
 }
 
 /** Reads the songs in the order of discs and tracks. */
-async function songsOfAlbum(client: Client, id: string): Promise<readonly TrackJson[]> {
-  return (await client.api('GET /api/albums/:id', { params: { id } })).tracks;
+async function selectAlbum(client: Client, id: string): Promise<Selection> {
+  const { album, tracks } = await client.api('GET /api/albums/:id', { params: { id } });
+  return { songs: tracks, source: pageSource('albums', album) };
 }
 
-async function songsOfArtist(client: Client, { id }: ArtistJson): Promise<readonly SongJson[]> {
-  return (await client.api('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS_MAX } })).songs;
+async function selectArtist(client: Client, artist: ArtistJson): Promise<Selection> {
+  const { songs } = await client.api('GET /api/artists/:id/songs', {
+    params: { id: artist.id },
+    query: { limit: SONGS_MAX },
+  });
+  return { songs, source: pageSource('artists', artist) };
 }

@@ -1,19 +1,18 @@
-// Remote control: pauses, goes on, skips and seeks on a device of the house, and sets its volume.
-import type { QueueJson, WholeQueueJson } from '../../../lib/api/playback.ts';
-import type { Input } from '../../../lib/api/request.ts';
+// Remote control: pauses, resumes, skips and seeks on a device, and sets its volume and sleep timer.
+import type { QueueJson } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { SLEEP_MINUTES_MAX } from '../../../lib/limits.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { wholeNumber } from '../../options/whole-number.ts';
-import { printable } from '../../output/text.ts';
+import { plural, printable } from '../../output/text.ts';
+import type { QueueUpdate } from '../../player/play-on.ts';
 import { program } from '../../program.ts';
 import { devicesHere, findDevice, type NamedDevice } from '../../resolve/device.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];
 }
-
-type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
 interface Target {
   readonly client: Client;
@@ -46,32 +45,61 @@ function onlyOne(
   return device;
 }
 
-async function change(options: ControlOptions, wish: (queue: WholeQueueJson) => QueueUpdate): Promise<void> {
+/** Updates the queue that is on the chosen device, and returns that device. */
+async function change(
+  options: ControlOptions,
+  updateOf: (queue: QueueJson, client: Client) => QueueUpdate | Promise<QueueUpdate>,
+): Promise<NamedDevice> {
   const { client, device, queue } = await find(options);
   if (queue === undefined) throw new PeerError('NOT_FOUND', printable(`nothing is queued on ${device.called}`));
-  const whole = await client.api('GET /api/queues/:person/:id', { params: queue });
-  await client.api('POST /api/queues/:person/:id', { params: queue, body: wish(whole) });
+  await client.api('POST /api/queues/:person/:id', { params: queue, body: await updateOf(queue, client) });
+  return device;
 }
 
-export const pause = (options: ControlOptions): Promise<void> =>
-  change(options, (): QueueUpdate => ({ playing: false }));
-export const goOn = (options: ControlOptions): Promise<void> => change(options, (): QueueUpdate => ({ playing: true }));
+export async function pause(options: ControlOptions): Promise<void> {
+  await change(options, () => ({ playing: false }));
+}
 
-export const next = (options: ControlOptions): Promise<void> =>
-  change(options, ({ index, songs, repeat }): QueueUpdate => {
-    if (index + 1 < songs.length) return { index: index + 1, playing: true };
-    if (repeat === 'off') throw new PeerError('NOT_FOUND', 'there is no next song in the queue');
+export async function goOn(options: ControlOptions): Promise<void> {
+  await change(options, () => ({ playing: true }));
+}
+
+export async function next(options: ControlOptions): Promise<void> {
+  await change(options, async (queue, client) => {
+    // Version 74aa06c doesn't report the length.
+    const length = queue.length ?? (await client.api('GET /api/queues/:person/:id', { params: queue })).songs.length;
+    if (queue.index + 1 < length) return { index: queue.index + 1, playing: true };
+    if (queue.repeat === 'off') throw new PeerError('NOT_FOUND', 'there is no next song in the queue');
     return { index: 0, playing: true };
   });
+}
 
-export const previous = (options: ControlOptions): Promise<void> =>
-  change(options, ({ index }): QueueUpdate => ({ index: Math.max(0, index - 1), playing: true }));
+export async function previous(options: ControlOptions): Promise<void> {
+  await change(options, ({ index }) => ({ index: Math.max(0, index - 1), playing: true }));
+}
+
+/** @throws PeerError BAD_USAGE */
+function parseTimer(when: string): { readonly timer: NonNullable<QueueUpdate['sleep']>; readonly outcome: string } {
+  if (when === 'off') return { timer: {}, outcome: 'The sleep timer is off' };
+  if (when === 'song') return { timer: { afterSong: true }, outcome: 'Playback will stop after this song' };
+  const minutes = /^\d+$/.test(when) ? Number(when) : 0;
+  if (minutes < 1 || minutes > SLEEP_MINUTES_MAX)
+    throw new PeerError('BAD_USAGE', `invalid sleep timer; use 1 to ${SLEEP_MINUTES_MAX} minutes, 'song' or 'off'`);
+  return { timer: { afterMs: minutes * 60_000 }, outcome: `Playback will stop in ${plural(minutes, 'minute')}` };
+}
+
+/** @param when a number of minutes, `song` or `off` */
+export async function sleep(when: string, options: ControlOptions): Promise<void> {
+  const { timer, outcome } = parseTimer(when);
+  const { called } = await change(options, () => ({ sleep: timer }));
+  process.stdout.write(`${outcome} on ${printable(called)}\n`);
+}
 
 /** @param time seconds, or minutes and seconds as in 1:30 */
 export async function seek(time: string, options: ControlOptions): Promise<void> {
   const [, minutes = '0', seconds = ''] = /^(?:(\d{1,4}):)?(\d{1,5})$/.exec(time) ?? [];
   if (seconds === '') throw new PeerError('BAD_USAGE', 'invalid time; use seconds (90) or minutes and seconds (1:30)');
-  await change(options, (): QueueUpdate => ({ positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 }));
+  await change(options, () => ({ positionMs: (Number(minutes) * 60 + Number(seconds)) * 1_000 }));
 }
 
 /** @param percent 0 to 100 */

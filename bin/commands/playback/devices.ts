@@ -11,30 +11,62 @@ export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;
 }
 
+interface Activity {
+  readonly state: 'idle' | 'paused' | 'playing';
+  /** Only a playing queue, because scripts use this field to tell whether a device is playing. */
+  readonly queue: QueueJson | null;
+  readonly pausedQueue: QueueJson | null;
+  /** Null without a sleep timer. `remainingMs` is null if playback stops after the current song. */
+  readonly sleep: { readonly remainingMs: number | null } | null;
+}
+
+function sleepOf({ sleep }: QueueJson, houseMs: number): Activity['sleep'] {
+  if (!sleep) return null;
+  if (sleep.atMs === null) return { remainingMs: null };
+  return sleep.atMs > houseMs ? { remainingMs: Math.round(sleep.atMs - houseMs) } : null;
+}
+
+function activityOf(device: string, queues: readonly QueueJson[], houseMs: number): Activity {
+  const own = queues.filter(({ devices }) => devices.includes(device));
+  const playing = own.find((queue) => queue.playing);
+  if (playing) return { state: 'playing', queue: playing, pausedQueue: null, sleep: sleepOf(playing, houseMs) };
+  const paused = own.find(({ song }) => song !== null);
+  if (paused) return { state: 'paused', queue: null, pausedQueue: paused, sleep: sleepOf(paused, houseMs) };
+  return { state: 'idle', queue: null, pausedQueue: null, sleep: null };
+}
+
+function sleepText(sleep: Activity['sleep']): string {
+  if (sleep === null) return '-';
+  return sleep.remainingMs === null ? 'end of song' : `${Math.ceil(sleep.remainingMs / 60_000)} min`;
+}
+
 export async function listDevices({ json, ...options }: DevicesOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const [devices, queues] = await Promise.all([devicesHere(client), client.api('GET /api/queues')]);
-  const queueOn = (device: string): QueueJson | undefined =>
-    queues.find((queue) => queue.playing && queue.devices.includes(device));
-  if (json) {
-    const shown = devices.map(({ called, ...device }) => ({ ...device, called, queue: queueOn(device.id) ?? null }));
-    process.stdout.write(`${JSON.stringify(shown)}\n`);
-    return;
-  }
+  const [online, queues, { houseMs }] = await Promise.all([
+    devicesHere(client),
+    client.api('GET /api/queues'),
+    client.api('GET /api/time'),
+  ]);
+  const devices = online.map((device) => ({ ...device, ...activityOf(device.id, queues, houseMs) }));
+  if (json) return void process.stdout.write(`${JSON.stringify(devices)}\n`);
   if (devices.length === 0) {
     process.stdout.write('No devices are online. Open the web app, or start spotify-peer with --speaker.\n');
     return;
   }
+  const hasTimer = devices.some(({ sleep }) => sleep !== null);
   const columns = [
     { name: 'DEVICE', share: 2 },
-    { name: 'PLAYING', share: 3 },
+    { name: 'SONG', share: 3 },
     { name: 'LISTENER', share: 1 },
     { name: 'VOLUME', share: 0, align: 'right' },
+    { name: 'STATUS', share: 0 },
+    ...(hasTimer ? [{ name: 'SLEEP', share: 0 }] : []),
     { name: 'ID', share: 0 },
   ] as const;
-  const rows = devices.map(({ called, volume, id }) => {
-    const queue = queueOn(id);
-    return [called, queue?.song ? titleOf(queue.song) : '-', queue?.person ?? '-', `${volume ?? 100}`, shortId(id)];
+  const rows = devices.map(({ called, volume, id, state, queue, pausedQueue, sleep }) => {
+    const { song, person = '-' } = queue ?? pausedQueue ?? {};
+    const timer = hasTimer ? [sleepText(sleep)] : [];
+    return [called, song ? titleOf(song) : '-', person, `${volume ?? 100}`, state, ...timer, shortId(id)];
   });
   process.stdout.write(`${table(columns, rows, lookOf(process.stdout)).join('\n')}\n`);
 }

@@ -9,10 +9,10 @@ import { profileOf } from '../../options/profile.ts';
 import { writeOutput } from '../../output/file.ts';
 import { titleOf } from '../../output/user-data.ts';
 import { listen } from '../../player/listen.ts';
-import { playOn, takeTo } from '../../player/play-on.ts';
-import { songsMeant } from '../../resolve/selection.ts';
+import { type DeviceOptions, playOn, takeTo } from '../../player/play-on.ts';
+import { selectSongs } from '../../resolve/selection.ts';
 
-export interface PlayOptions extends DataOptions {
+export interface PlayOptions extends DataOptions, DeviceOptions {
   readonly profile?: string;
   readonly output?: string;
   readonly file?: string;
@@ -20,12 +20,11 @@ export interface PlayOptions extends DataOptions {
   readonly shuffle?: boolean;
   readonly album?: readonly string[];
   readonly artist?: readonly string[];
-  readonly on?: readonly string[];
 }
 
 export async function play(
   words: readonly string[],
-  { output, shuffle = false, album, artist, on, ...options }: PlayOptions,
+  { output, shuffle = false, album, artist, on, yes, ...options }: PlayOptions,
 ): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
@@ -33,17 +32,17 @@ export async function play(
   if (device !== undefined) {
     if (output ?? options.file ?? options.player)
       throw new PeerError('BAD_USAGE', "--on can't be combined with --output, --file or --player");
-    if (words.length === 0 && !album && !artist) return takeTo(client, { on: device, profile });
+    if (words.length === 0 && !album && !artist) return takeTo(client, { on: device, profile, yes });
   }
   const names = { album: album?.join(' '), artist: artist?.join(' ') };
-  const songs = await songsMeant(client, { words, ...names, all: shuffle && output === undefined });
+  const { songs, source } = await selectSongs(client, { words, ...names, all: shuffle && output === undefined });
   const [first, another] = songs;
   if (!first) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (another && (output ?? options.file) !== undefined) {
     const what = output === undefined ? '--file' : '--output';
     throw new PeerError('BAD_USAGE', `${what} works with only one song, but ${songs.length} were selected`);
   }
-  if (device !== undefined) return playOn(client, songs, { on: device, profile, shuffle });
+  if (device !== undefined) return playOn(client, songs, { on: device, profile, yes, shuffle, source });
   if (output !== undefined) return write(client, first, output, options.file);
   return listen(client, songs, { profile, shuffle, player: options.player, file: options.file });
 }

@@ -9,13 +9,15 @@ import { profileOf } from '../../options/profile.ts';
 import { wholeNumber } from '../../options/whole-number.ts';
 import { suggestionTable } from '../../output/recommendations.ts';
 import { lookOf } from '../../output/table.ts';
+import { type DeviceOptions, playRadioOn } from '../../player/play-on.ts';
 import { playSongs } from '../../player/play-songs.ts';
+import type { Named } from '../../player/queue-source.ts';
 import { PlayRecorder } from '../../player/record-plays.ts';
 import { findOne, isIdOf } from '../../resolve/albums.ts';
 import { findPlaylist } from '../../resolve/playlist.ts';
 import { chooseSongs } from '../../resolve/songs.ts';
 
-export interface RadioOptions extends DataOptions {
+export interface RadioOptions extends DataOptions, DeviceOptions {
   readonly profile?: string;
   readonly player?: string;
   readonly album?: readonly string[];
@@ -34,13 +36,17 @@ const AHEAD = 3;
 const HEARD_MAX = 400;
 
 export async function radio(words: readonly string[], options: RadioOptions): Promise<void> {
-  const { limit, json, to } = options;
+  const { limit, json, to, on, yes, player } = options;
+  const isListing = limit !== undefined || json || to !== undefined;
+  if (on && (isListing || player !== undefined))
+    throw new PeerError('BAD_USAGE', "--on can't be combined with --limit, --json, --to or --player");
   const count = limit === undefined ? LISTED : wholeNumber('--limit', limit, 1);
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  const from = await beginning(client, words, { ...options, profile });
-  if (limit === undefined && !json && to === undefined)
-    return playRadio(client, { from, profile, player: options.player });
+  const seed = await beginning(client, words, { ...options, profile });
+  const from = seed.id;
+  if (!isListing)
+    return on ? playRadioOn(client, seed, { on: on.join(' '), profile, yes }) : playRadio(client, { from, profile, player });
   const suggestions =
     to === undefined
       ? await client.api('POST /api/radio', { body: { from: [from], profile, limit: count } })
@@ -50,27 +56,31 @@ export async function radio(words: readonly string[], options: RadioOptions): Pr
   );
 }
 
-/** Id of what the radio begins with. */
+/** The song, album, artist, genre or playlist that the radio is based on. */
 async function beginning(
   client: Client,
   words: readonly string[],
   { album, artist, genre, playlist, profile }: RadioOptions & { readonly profile: string },
-): Promise<string> {
+): Promise<Named> {
   const named = { albums: album, artists: artist, genres: genre } as const;
   const kinds = (Object.keys(named) as (keyof typeof named)[]).filter((kind) => named[kind] !== undefined);
   if (kinds.length + Number(playlist !== undefined) + Number(words.length > 0) !== 1)
     throw new PeerError('BAD_USAGE', 'specify either a song or one of --album, --artist, --genre or --playlist');
-  if (playlist !== undefined) return `pl-${(await findPlaylist(client, playlist.join(' '), profile)).id}`;
+  if (playlist !== undefined) {
+    const { id, name } = await findPlaylist(client, playlist.join(' '), profile);
+    return { id: `pl-${id}`, name };
+  }
   const [kind] = kinds;
-  if (kind !== undefined) return (await findOne(client, kind, (named[kind] ?? []).join(' '))).id;
-  const [word = ''] = words;
-  if (words.length === 1 && (['albums', 'artists', 'genres'] as const).some((one) => isIdOf(one, word))) return word;
-  return oneSong(client, words);
+  if (kind !== undefined) return findOne(client, kind, (named[kind] ?? []).join(' '));
+  const text = words.join(' ');
+  const kindOfId = (['albums', 'artists', 'genres'] as const).find((one) => isIdOf(one, text));
+  return kindOfId ? findOne(client, kindOfId, text) : oneSong(client, words);
 }
 
-async function oneSong(client: Client, words: readonly string[]): Promise<string> {
+async function oneSong(client: Client, words: readonly string[]): Promise<Named> {
   const [song] = await chooseSongs(client, words, { all: false });
-  return (song as SongJson).id;
+  const { id, title } = song as SongJson;
+  return { id, name: title || 'Unknown title' };
 }
 
 async function pathTo(
@@ -86,7 +96,7 @@ async function pathTo(
     throw new PeerError('BAD_USAGE', '--to needs a song to start from, not an album, artist, genre or playlist');
   return client.api('GET /api/songs/:id/path', {
     params: { id: from },
-    query: { to: await oneSong(client, [to]), limit: count, profile },
+    query: { to: (await oneSong(client, [to])).id, limit: count, profile },
   });
 }
 

@@ -1,0 +1,127 @@
+// Commands that play on a device and control it.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import type { QueuePageJson } from '../../../../lib/api/playback.ts';
+import { flac } from '../../../fixtures/audio.ts';
+import { type CommandHouse, commandHouse, KITCHEN, TITLES } from '../../../fixtures/command-house.ts';
+import { carryOut, type Ended, quickly } from '../../../fixtures/command.ts';
+import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../../fixtures/released.ts';
+import { home, SOON_MS } from '../../../fixtures/whole-peer.ts';
+import { until } from '../../../lab/until.ts';
+
+t.setTimeout(120_000);
+
+const ON = ['--on', 'kitchen', '--profile', 'Anna'];
+
+const queueUrl = ({ peer }: CommandHouse): string => `${peer.httpUrl}/api/queues/Anna/${KITCHEN}`;
+const queueOf = async (house: CommandHouse): Promise<QueuePageJson> =>
+  (await fetch(`${queueUrl(house)}/entries`)).json() as Promise<QueuePageJson>;
+
+t.test('--on starts a queue that links to what it is playing from', async (t) => {
+  const house = await commandHouse(t);
+  const { run, attempt } = house;
+  const sources: readonly [name: string, href: RegExp, ...args: string[]][] = [
+    ['Blue Hour', /^\/albums\/al-/, 'play', '--album', 'blue'],
+    ['Nora Feld', /^\/artists\/ar-/, 'play', '--artist', 'nora'],
+    ['Search: beta', /^\/search\?q=beta$/, 'play', 'beta'],
+    ['Nora Feld Radio', /^\/radio\/ar-\w+\?name=Nora\+Feld$/, 'radio', '--artist', 'nora'],
+    ['Beta Radio', /^\/radio\/\w+\?name=Beta$/, 'radio', 'beta'],
+  ];
+  for (const [name, href, ...args] of sources) {
+    t.match(await run(...args, ...ON), /^Playing .* on Kitchen\n$/);
+    t.match(await queueOf(house), { playing: true, devices: [KITCHEN], source: { name, href } });
+  }
+  const radio = await queueOf(house);
+  t.same(radio.source.radio?.from, [radio.song?.id]);
+  t.ok(radio.length > 1, 'the peer fills the radio');
+  t.match(await attempt('radio', 'beta', '--limit', '3', ...ON), { code: 2, stderr: /can't be combined/ });
+  t.match(await attempt('playlist', 'play', 'x', '--player', 'mpv', ...ON), { code: 2, stderr: /can't be combined/ });
+
+  const { id } = JSON.parse(await run('playlist', 'create', 'Trip', '--profile', 'Anna', '--json'));
+  for (const title of TITLES) await run('playlist', 'add', 'Trip', title, '--profile', 'Anna');
+  await run('radio', '--playlist', 'trip', ...ON);
+  t.match((await queueOf(house)).source, { name: 'Trip Radio', radio: { from: [`pl-${id}`] } });
+  await run('playlist', 'play', 'trip', '--shuffle', ...ON);
+  t.match((await queueOf(house)).source, { name: 'Trip', href: `/playlists/${id}`, isShuffled: true, radio: null });
+  const headers = { 'content-type': 'application/json' };
+  await fetch(queueUrl(house), { method: 'POST', headers, body: JSON.stringify({ shuffle: false }) });
+  const titles = (await queueOf(house)).entries?.map(({ song }) => song?.title);
+  t.same(titles, TITLES, 'turning shuffle off restores the order');
+});
+
+t.test("interrupting someone else's music asks first, but only in a terminal", async (t) => {
+  const { run, data } = await commandHouse(t);
+  const answering = (input: string, ...args: string[]): Promise<Ended> =>
+    carryOut({ args: [...args, '--data', data], input, isTerminal: true });
+  const listener = async (): Promise<string> => JSON.parse(await run('devices', '--json'))[0].queue.person;
+  const benPlays = (): Promise<string> => run('play', 'alpha', '--on', 'kitchen', '--profile', 'Ben');
+  await run('play', 'beta', ...ON);
+  await benPlays();
+  for (const args of [['play', 'beta'], ['radio', 'beta'], ['play']])
+    t.match(await answering('n\n', ...args, ...ON), { code: 1, stderr: /Ben is listening on Kitchen\. .*\[y\/N\]/ });
+  t.equal(await listener(), 'Ben');
+  t.match(await answering('y\n', 'play', 'beta', ...ON), { code: 0 });
+  t.equal(await listener(), 'Anna');
+  t.match(await answering('n\n', 'play', 'gamma', ...ON), { code: 0, stderr: /^$/ }, 'her own music');
+  await benPlays();
+  t.match(await answering('n\n', 'play', 'beta', '--yes', ...ON), { code: 0, stderr: /^$/ });
+  await benPlays();
+  await run('pause');
+  t.match(await answering('n\n', 'play', 'beta', ...ON), { code: 0, stderr: /^$/ }, 'paused music');
+});
+
+t.test('devices shows what control and pause have done', async (t) => {
+  const house = await commandHouse(t);
+  const { run, attempt } = house;
+  const device = async (): Promise<unknown> => JSON.parse(await run('devices', '--json'))[0];
+  t.match(await run('devices'), /^Kitchen +- +- +100 +idle /m);
+  await run('play', '--album', 'blue', ...ON);
+  for (const _ of TITLES.slice(1)) await run('control', 'next');
+  await run('control', 'previous');
+  t.match(await queueOf(house), { index: TITLES.length - 2 });
+
+  t.equal(await run('control', 'sleep', '30'), 'Playback will stop in 30 minutes on Kitchen\n');
+  t.match(await run('devices'), / Anna +100 +playing +30 min /);
+  await run('control', 'sleep', 'song', '--on', 'kitchen');
+  t.match(await run('devices'), / playing +end of song /);
+  t.match(await device(), { state: 'playing', queue: { playing: true }, sleep: { remainingMs: null } });
+  await run('control', 'sleep', 'off');
+  t.notMatch(await run('devices'), /SLEEP/);
+  for (const when of ['0', '1441', 'soon'])
+    t.match(await attempt('control', 'sleep', when), { code: 2, stderr: /1 to 1440 minutes/ });
+
+  await run('pause');
+  t.match(await run('devices'), /^Kitchen +Nora Feld - \w+ +Anna +100 +paused /m);
+  t.match(await device(), { state: 'paused', queue: null, pausedQueue: { person: 'Anna' } });
+});
+
+t.test('stop is a command, not a misspelling of star', async (t) => {
+  const { stderr } = await quickly('stop', '--data', t.testdir());
+  t.notMatch(stderr, /unknown command|did you mean/);
+});
+
+t.test(`the commands still control a peer that runs ${SECOND}`, { skip: releasedMissing() }, async (t) => {
+  const { music, data } = await home(t);
+  for (const [i, title] of TITLES.entries())
+    await writeFile(
+      join(music, `${i}.flac`),
+      flac({ seconds: 40, frequency: 300 + 20 * i, tags: { title, artist: 'Nora' } }),
+    );
+  const { http } = await startProgram(t, releasedProgram(SECOND), [music, '--data', data]);
+  const attempt = (...args: string[]): Promise<Ended> => quickly(...args, '--data', data);
+  await until(
+    'the songs are scanned',
+    SOON_MS,
+    () => attempt('search'),
+    ({ stdout }) => TITLES.every((title) => stdout.includes(title)),
+  );
+  const page = await fetch(`${http}/api/events?device=${KITCHEN}&type=phone&profile=Anna`);
+  t.match(await attempt('play', 'nora', '--shuffle', '--on', KITCHEN, '--profile', 'Anna'), {
+    code: 0,
+    stdout: /5 songs/,
+  });
+  t.match(await attempt('control', 'next'), { code: 0 });
+  t.match(JSON.parse((await attempt('devices', '--json')).stdout), [{ state: 'playing', queue: { index: 1 } }]);
+  await page.body?.cancel();
+});

@@ -1,10 +1,19 @@
-// Commands for stars, ratings, hidden songs, private listening and corrected tags.
+// Commands for the profile, stars, ratings, hidden songs, private listening and corrected tags.
 import { Argument, type Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
 export function declareMakeItYours(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Your library:');
+
+  program
+    .command('profile')
+    .description('Show or change the profile that commands use on this computer')
+    .argument('[name...]', 'Profile to use from now on, such as your name in the web app')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', '\nUntil you choose a profile, commands use your username on this computer.')
+    .addHelpText('after', examples('profile Anna'))
+    .action(async (name, options) => (await import('../commands/profile.ts')).profile(name, all(options)));
 
   program
     .command('star')

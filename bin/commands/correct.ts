@@ -6,7 +6,7 @@ import { messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_PICTURE_BYTES_MAX, HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 import { plural, printable } from '../output/text.ts';
 import { tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
@@ -48,6 +48,7 @@ export async function correct(words: readonly string[], { title, artist, album, 
     });
     return tellWritten(options, undone, `Undid ${plural(undone.undone, 'edit')} to ${named(songs)}`);
   }
+  await hintAtNewProfile(client, options);
   const written = await client.api('POST /api/corrections', {
     body: { profile: profileOf(options), songs: ids, ...fields },
   });

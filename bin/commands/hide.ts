@@ -6,7 +6,7 @@ import { shortId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { lookOf, table } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { tellWritten, titleOf } from '../output/user-data.ts';
@@ -24,6 +24,7 @@ export async function hide(words: readonly string[], { artist = false, ...option
   const found: { readonly ids: Ids; readonly name: string } = artist
     ? await findOne(client, 'artists', words.join(' ')).then(({ id, name }) => ({ ids: { artists: [id] }, name: printable(name) }))
     : await chooseSongs(client, words, { all: false }).then((songs) => ({ ids: { songs: songs.map(({ id }) => id) }, name: songs.map(titleOf).join(', ') }));
+  await hintAtNewProfile(client, options);
   const hidden = await client.api('POST /api/hidden', { body: { profile, ...found.ids, hidden: true } });
   tellWritten(options, { ...hidden, ...found.ids }, `Hid ${found.name} for ${profile}`);
 }

@@ -5,7 +5,7 @@ import type { StarJson } from '../../lib/api/stars.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
 import { ratingTable, starTable, tellWritten, titleOf, titleOrId } from '../output/user-data.ts';
@@ -21,6 +21,7 @@ export async function star(words: readonly string[], options: ProfileOptions): P
   const client = await Client.any(dataFolder(options));
   const found = await chooseSongs(client, words, { all: false });
   const songs = found.map(({ id }) => id);
+  await hintAtNewProfile(client, options);
   const starred = await client.api('POST /api/stars', { body: { profile, songs, starred: true } });
   tellWritten(options, { ...starred, songs }, `Liked ${found.map(titleOf).join(', ')}`);
 }
@@ -78,6 +79,7 @@ export async function rate(
     );
   }
   const songs = found.map(({ songId }) => songId);
+  await hintAtNewProfile(client, options);
   let acknowledged: WrittenJson['acknowledged'] = 'replicated';
   for (const song of songs) {
     const rated = await client.api('POST /api/ratings', { body: { profile, song, rating } });

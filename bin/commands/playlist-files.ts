@@ -12,7 +12,7 @@ import { decodeRules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder } from '../options/data-folder.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { writeOutput } from '../output/file.ts';
 import { plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
@@ -27,6 +27,7 @@ export async function importFiles(paths: readonly string[], { name, ...options }
   if (paths.length === 0 && name) throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
   if (paths.length === 0) return offer(client, options);
   if (name && paths.length > 1) throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
+  await hintAtNewProfile(client, options);
   const imported: ImportedJson[] = [];
   for (const path of paths) {
     try {

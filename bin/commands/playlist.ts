@@ -8,7 +8,7 @@ import { playlistName } from '../../peer/user-data/playlists/playlist-records.ts
 import { Client } from '../client.ts';
 import { dataFolder } from '../options/data-folder.ts';
 import { type RuleOptions, rulesFrom } from '../options/playlist-rules.ts';
-import { profileOf, type ProfileOptions } from '../options/profile.ts';
+import { hintAtNewProfile, profileOf, type ProfileOptions } from '../options/profile.ts';
 import { privacyNotice } from '../output/privacy.ts';
 import { lookOf } from '../output/table.ts';
 import { plural, printable, quoted } from '../output/text.ts';
@@ -61,6 +61,7 @@ export async function create(
   const rules = rulesFrom({ rule, any, order, limit });
   const client = await Client.any(dataFolder(options));
   const visibility = options.private ? 'private' : undefined;
+  await hintAtNewProfile(client, options);
   const created = await client.api('POST /api/playlists', { body: { profile, name, rules, visibility } });
   const called = printable(quoted(name));
   const next = rules
@@ -88,7 +89,7 @@ export async function add(
   const profile = profileOf(options);
   const { playlist, words } =
     (album ?? artist)
-      ? { playlist: await findPlaylist(client, typed.join(' '), profile), words: [] }
+      ? { playlist: await findPlaylist(client, typed.join(' '), profile, 'edit'), words: [] }
       : await findPlaylistAndWords(client, typed, profile);
   const { songs } = await selectSongs(client, { words, album: album?.join(' '), artist: artist?.join(' '), all });
   const items: string[] = [];
@@ -129,7 +130,15 @@ export async function play(
       printable(missing > 0 ? `none of the songs in ${playlist.name} are available` : `${playlist.name} is empty`),
     );
   if (missing > 0) process.stderr.write(`Skipping ${plural(missing, 'unavailable song')}\n`);
-  if (on) return playOn(client, songs, { on: on.join(' '), profile, yes, shuffle, source: pageSource('playlists', playlist) });
+  await hintAtNewProfile(client, options);
+  if (on)
+    return playOn(client, songs, {
+      on: on.join(' '),
+      profile,
+      yes,
+      shuffle,
+      source: pageSource('playlists', playlist),
+    });
   await listen(client, songs, { profile, shuffle, player });
 }
 
@@ -137,7 +146,7 @@ export async function play(
 export async function remove(name: string, numbers: readonly string[], options: ProfileOptions): Promise<void> {
   for (const number of numbers) if (number.length < 16) numberIn(number);
   const client = await Client.any(dataFolder(options));
-  const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options))).id);
+  const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options), 'edit')).id);
   const items = [...new Set(numbers.map((number) => itemAt(playlist, number)))];
   if (items.length > HTTP_SONGS_MAX)
     throw new PeerError(
@@ -156,7 +165,7 @@ export async function remove(name: string, numbers: readonly string[], options: 
 export async function move(name: string, from: string, to: string, options: ProfileOptions): Promise<void> {
   const target = numberIn(to);
   const client = await Client.any(dataFolder(options));
-  const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options))).id);
+  const playlist = await readPlaylist(client, (await findPlaylist(client, name, profileOf(options), 'edit')).id);
   const item = itemAt(playlist, from);
   if (target > playlist.items.length) {
     throw new PeerError(
@@ -180,7 +189,7 @@ export async function move(name: string, from: string, to: string, options: Prof
 export async function rename(name: string, words: readonly string[], options: ProfileOptions): Promise<void> {
   const newName = playlistName(words.join(' '));
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name, profileOf(options));
+  const playlist = await findPlaylist(client, name, profileOf(options), 'edit');
   const renamed = await client.api('POST /api/playlists/:id/rename', {
     params: { id: playlist.id },
     body: { name: newName },
@@ -191,7 +200,7 @@ export async function rename(name: string, words: readonly string[], options: Pr
 export async function setVisibility(name: string, visibility: Visibility, options: ProfileOptions): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name, profile);
+  const playlist = await findPlaylist(client, name, profile, 'own');
   const changed = await client.api('POST /api/playlists/:id/visibility', {
     params: { id: playlist.id },
     body: { profile, visibility },
@@ -205,7 +214,7 @@ export async function setVisibility(name: string, visibility: Visibility, option
 
 export async function describe(name: string, words: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name, profileOf(options));
+  const playlist = await findPlaylist(client, name, profileOf(options), 'edit');
   const changed = await client.api('POST /api/playlists/:id/comment', {
     params: { id: playlist.id },
     body: { comment: words.join(' ') },
@@ -220,7 +229,7 @@ export async function describe(name: string, words: readonly string[], options: 
 /** The command `playlist delete`. JavaScript reserves the shorter name. */
 export async function deletePlaylist(name: readonly string[], options: ProfileOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const playlist = await findPlaylist(client, name.join(' '), profileOf(options));
+  const playlist = await findPlaylist(client, name.join(' '), profileOf(options), 'own');
   const deleted = await client.api('POST /api/playlists/:id/delete', {
     params: { id: playlist.id },
     body: { profile: profileOf(options) },

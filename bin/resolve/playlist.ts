@@ -14,31 +14,60 @@ const ID_START = /^[0-9a-f]{4,32}$/i;
 const ITEM_ID = /^[0-9a-f]{16}$/;
 const NUMBER = /^\d{1,9}$/;
 
-/** Finds a playlist of this profile by its name, or anybody's by the start of its id.
+/** What a command does with a playlist. `own` is for what only its owner should do, such as deleting it. */
+export type Access = 'edit' | 'own' | 'read';
+
+/** Finds a playlist by the start of its id or by its name. The profile's own playlists come first; someone else's is
+ *  found if no other has that name and `access` allows it.
  *  @throws PeerError NOT_FOUND, BAD_USAGE if several fit */
-export async function findPlaylist(client: Client, asked: string, profile: string): Promise<PlaylistJson> {
-  return choosePlaylist(await readPlaylists(client), asked, profile);
+export async function findPlaylist(
+  client: Client,
+  asked: string,
+  profile: string,
+  access: Access = 'read',
+): Promise<PlaylistJson> {
+  return choosePlaylist(await readPlaylists(client, profile), asked, profile, access);
 }
 
-/** Finds the playlist that the first words name. The other words are for songs.
+/** Finds the playlist that the first words name. The other words are for songs to add to it.
  *  @throws PeerError NOT_FOUND, BAD_USAGE */
 export async function findPlaylistAndWords(
   client: Client,
   typed: readonly string[],
   profile: string,
 ): Promise<{ readonly playlist: PlaylistJson; readonly words: readonly string[] }> {
-  const all = await readPlaylists(client);
+  const playlists = await readPlaylists(client, profile);
   const isTerminal = Boolean(process.stdin.isTTY && process.stderr.isTTY);
-  const isMine = (name: string): boolean => fittingPlaylists(all, name, profile).length > 0;
-  const isSomebodys = (name: string): boolean => all.some((playlist) => isNamed(playlist, name));
+  const isMine = (name: string): boolean => fittingPlaylists(playlists.all, name, profile).length > 0;
+  const isSomebodys = (name: string): boolean => playlists.shared.some((playlist) => isNamed(playlist, name));
   const { name, words } = partPlaylistName(typed, { isPlaylist: isMine, isTerminal }) ??
     partPlaylistName(typed, { isPlaylist: isSomebodys, isTerminal }) ?? { name: typed[0] ?? '', words: [] };
-  return { playlist: choosePlaylist(all, name, profile), words };
+  return { playlist: choosePlaylist(playlists, name, profile, 'edit'), words };
 }
 
-const readPlaylists = (client: Client): Promise<readonly PlaylistJson[]> => client.api('GET /api/playlists');
+interface Playlists {
+  readonly all: readonly PlaylistJson[];
+  /** Other people's playlists that the profile may see. */
+  readonly shared: readonly PlaylistJson[];
+}
 
-function choosePlaylist(all: readonly PlaylistJson[], asked: string, profile: string): PlaylistJson {
+/** The computer's token sees every playlist, so the command has to leave out the private ones itself. */
+async function readPlaylists(client: Client, profile: string): Promise<Playlists> {
+  const all = await client.api('GET /api/playlists');
+  const others = all.filter(
+    ({ owner, visibility }) => comparable(owner) !== comparable(profile) && visibility !== 'private',
+  );
+  // With accounts, a smart playlist may be based on private listening or on a private playlist.
+  const hidesSmart = others.some(({ rules }) => rules) && (await hasAccounts(client));
+  return { all, shared: hidesSmart ? others.filter(({ rules }) => !rules) : others };
+}
+
+const hasAccounts = async (client: Client): Promise<boolean> => (await client.api('GET /api/users')).length > 0;
+
+const allows = ({ visibility }: PlaylistJson, access: Access): boolean =>
+  access === 'read' || (access === 'edit' && visibility !== 'visible');
+
+function choosePlaylist({ all, shared }: Playlists, asked: string, profile: string, access: Access): PlaylistJson {
   typedName(asked, { what: 'a playlist name', charactersMax: PLAYLIST_NAME_CHARACTERS_MAX });
   const fitting = fittingPlaylists(all, asked, profile);
   const [playlist, another] = fitting;
@@ -50,9 +79,11 @@ function choosePlaylist(all: readonly PlaylistJson[], asked: string, profile: st
     );
   }
   if (playlist) return playlist;
-  const ofOthers = all.find((one) => isNamed(one, asked));
-  const hint = ofOthers
-    ? `to use ${ofOthers.owner}'s, add --profile '${ofOthers.owner}'`
+  const ofOthers = shared.filter((one) => isNamed(one, asked));
+  const [only] = ofOthers;
+  if (only && ofOthers.length === 1 && allows(only, access)) return only;
+  const hint = only
+    ? ofOthers.map(({ owner }) => `to use ${owner}'s, add --profile '${owner}'`).join('; ')
     : `see: ${program} playlist list (names with spaces need quotes)`;
   throw new PeerError('NOT_FOUND', printable(`${profile} has no playlist named '${asked}'; ${hint}`));
 }

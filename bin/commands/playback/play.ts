@@ -5,7 +5,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { profileOf } from '../../options/profile.ts';
+import { hintAtNewProfile, profileOf } from '../../options/profile.ts';
 import { writeOutput } from '../../output/file.ts';
 import { titleOf } from '../../output/user-data.ts';
 import { listen } from '../../player/listen.ts';
@@ -42,6 +42,7 @@ export async function play(
     const what = output === undefined ? '--file' : '--output';
     throw new PeerError('BAD_USAGE', `${what} works with only one song, but ${songs.length} were selected`);
   }
+  if (output === undefined) await hintAtNewProfile(client, options);
   if (device !== undefined) return playOn(client, songs, { on: device, profile, yes, shuffle, source });
   if (output !== undefined) return write(client, first, output, options.file);
   return listen(client, songs, { profile, shuffle, player: options.player, file: options.file });

@@ -5,7 +5,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { profileOf } from '../../options/profile.ts';
+import { hintAtNewProfile, profileOf } from '../../options/profile.ts';
 import { wholeNumber } from '../../options/whole-number.ts';
 import { suggestionTable } from '../../output/recommendations.ts';
 import { lookOf } from '../../output/table.ts';
@@ -45,8 +45,12 @@ export async function radio(words: readonly string[], options: RadioOptions): Pr
   const client = await Client.any(dataFolder(options));
   const seed = await beginning(client, words, { ...options, profile });
   const from = seed.id;
-  if (!isListing)
-    return on ? playRadioOn(client, seed, { on: on.join(' '), profile, yes }) : playRadio(client, { from, profile, player });
+  if (!isListing) {
+    await hintAtNewProfile(client, options);
+    return on
+      ? playRadioOn(client, seed, { on: on.join(' '), profile, yes })
+      : playRadio(client, { from, profile, player });
+  }
   const suggestions =
     to === undefined
       ? await client.api('POST /api/radio', { body: { from: [from], profile, limit: count } })

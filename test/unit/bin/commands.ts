@@ -74,7 +74,7 @@ t.test('playlists and stars are made, shown and edited by commands', async (t) =
     t.match(result.stderr, says, what);
     t.equal(result.stderr.trim().split('\n').length, 1, `${what}: one line`);
   }
-  t.match((await quickly('playlist', 'show', 'home', '--data', data, '--profile', 'Ben')).stderr, /to use Nora's, add --profile 'Nora'/);
+  t.match((await quickly('playlist', 'delete', 'home', '--data', data, '--profile', 'Ben')).stderr, /to use Nora's, add --profile 'Nora'/);
   await does('playlist', 'delete', 'home');
   t.same((await json('playlist', 'list')).length, 1);
 });

@@ -39,6 +39,7 @@ async function peerOf(t: Test, refusal?: string): Promise<Peer> {
     const answer = (): object => {
       if (path === '/api/play') return { url: `/play/${SONGS[body.song]?.playsFor}` };
       if (path === '/healthz') return {};
+      if (path === '/api/profiles') return [];
       if (path.startsWith('/api/hidden')) return { hidden: [], songs: [] };
       if (path === '/api/radio') {
         asked.push(body);

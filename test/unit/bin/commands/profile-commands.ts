@@ -1,0 +1,60 @@
+// The profile that commands use, and other people's playlists.
+import t from 'tap';
+import { addPeople } from '../../../fixtures/closed-house.ts';
+import { commandHouse } from '../../../fixtures/command-house.ts';
+import { quickly } from '../../../fixtures/command.ts';
+
+t.setTimeout(120_000);
+
+t.test('the profile is remembered, and --profile overrides it once', async (t) => {
+  const { run, attempt } = await commandHouse(t);
+  t.match(JSON.parse(await run('profile', '--json')), { remembered: false });
+  await run('star', 'alpha', '--profile', 'Ben');
+  t.equal(await run('profile', 'Anna', 'Lee'), 'Commands use the profile Anna Lee\n');
+  t.equal((await attempt('star', 'beta')).stderr, '', 'a chosen profile needs no hint');
+  t.match(await run('stars', '--profile', 'anna lee'), /Beta/);
+  t.notMatch(await run('stars', '--profile', 'Ben'), /Beta/);
+  t.match(await attempt('profile', ' '), { code: 2 });
+  t.same(JSON.parse(await run('profile', '--json')), { name: 'Anna Lee', remembered: true });
+  t.match(await quickly('profile', 'Ida', '--data', `${t.testdir()}/new`), { code: 0 }, 'without a peer');
+});
+
+t.test('a command that creates a profile for the username points to the existing ones', async (t) => {
+  const { run, attempt } = await commandHouse(t);
+  await run('star', 'alpha', '--profile', 'Anna Lee');
+  t.equal((await attempt('stars')).stderr, '', 'reading creates no profile');
+  const hint = /^Using a new profile, .* existing one \(Anna Lee\), run: .* profile NAME\n$/;
+  t.match(await attempt('star', 'beta'), { code: 0, stderr: hint });
+  t.equal((await attempt('star', 'gamma')).stderr, '', 'the profile exists now');
+});
+
+t.test("someone else's playlist is found by a unique name, as far as its owner allows", async (t) => {
+  const { peer, run, attempt } = await commandHouse(t);
+  const anna = (...args: string[]): Promise<string> => run('playlist', ...args, '--profile', 'Anna');
+  await run('profile', 'Ben');
+  await anna('create', 'Road trip');
+  await anna('create', 'Unheard', '--rule', 'never played');
+  await run('playlist', 'add', 'Road', 'trip', 'beta');
+  t.match(await run('playlist', 'show', 'road', 'trip'), /Beta/);
+  t.match(await run('playlist', 'show', 'unheard'), /Beta/);
+  t.match(await attempt('playlist', 'delete', 'road trip'), { code: 4, stderr: /add --profile 'Anna'/ });
+
+  await anna('create', 'Mix');
+  await run('playlist', 'create', 'Mix', '--profile', 'Ida');
+  t.match(await attempt('playlist', 'show', 'mix'), { code: 4, stderr: /(?=.*'Anna')(?=.*'Ida')/ });
+  await run('playlist', 'create', 'Mix');
+  t.match(JSON.parse(await run('playlist', 'show', 'mix', '--json')), { owner: 'Ben' }, 'his own comes first');
+
+  await peer.core.network.close({ newKey: false });
+  await addPeople(peer, { Anna: 'member', Ben: 'member' });
+  await anna('visibility', 'Road trip', 'visible');
+  await run('playlist', 'show', 'road trip');
+  t.match(await attempt('playlist', 'add', 'road trip', 'alpha'), { code: 4 });
+  t.match(await attempt('playlist', 'rename', 'road trip', 'Mine'), { code: 4 });
+  await anna('visibility', 'Road trip', 'private');
+  for (const name of ['road trip', 'unheard']) {
+    const { code, stderr } = await attempt('playlist', 'show', name);
+    t.equal(code, 4);
+    t.notMatch(stderr, /Anna/, 'the error does not reveal the playlist');
+  }
+});

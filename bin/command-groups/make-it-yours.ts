@@ -86,6 +86,7 @@ export function declareMakeItYours(program: Command): void {
     .option('--title <words...>', 'Set the title (one song only)')
     .option('--artist <words...>', 'Set the artist')
     .option('--album <words...>', 'Set the album')
+    .option('--genre <words...>', 'Set the genre')
     .option('--track <n>', 'Set the track number (one song only)')
     .option('--year <n>', 'Set the year')
     .option('--cover <file>', 'Set the cover from an image file', filePath)

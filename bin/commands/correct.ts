@@ -17,17 +17,19 @@ export interface CorrectOptions extends ProfileOptions {
   readonly title?: readonly string[];
   readonly artist?: readonly string[];
   readonly album?: readonly string[];
+  readonly genre?: readonly string[];
   readonly track?: string;
   readonly year?: string;
   readonly cover?: string;
   readonly undo?: boolean;
 }
 
-export async function correct(words: readonly string[], { title, artist, album, track, year, cover, undo = false, ...options }: CorrectOptions): Promise<void> {
+export async function correct(words: readonly string[], { title, artist, album, genre, track, year, cover, undo = false, ...options }: CorrectOptions): Promise<void> {
   const fields: Omit<Input<'POST /api/corrections'>['body'], 'profile' | 'songs'> = {
     title: title?.join(' '),
     artist: artist?.join(' '),
     album: album?.join(' '),
+    genre: genre?.join(' '),
     track: track === undefined ? undefined : wholeNumber('--track', track, 0),
     year: year === undefined ? undefined : wholeNumber('--year', year, 0),
     cover: cover === undefined ? undefined : await pictureIn(cover),

@@ -41,6 +41,7 @@ export const correctionRoutes = {
         title: tag,
         artist: tag,
         album: tag,
+        genre: { ...tag, description: 'Replaces all genres; empty for none' },
         track: tagNumber,
         year: tagNumber,
         cover: { ...text, description: 'Base64-encoded image (JPEG, PNG or WebP)' },

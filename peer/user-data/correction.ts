@@ -20,7 +20,7 @@ import { newest, setWithin } from './merge.ts';
 import { checkProfile, type NamedProfile, type Profile } from './profile.ts';
 import type { Writer } from './writer.ts';
 
-const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover'] as const;
+const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre'] as const;
 export type Field = (typeof FIELDS)[number];
 const NUMBERS: readonly Field[] = ['track', 'year'];
 const NUMBER_MAX = 9_999;

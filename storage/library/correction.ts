@@ -3,7 +3,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { albumsOfTags } from './names.ts';
 
-export type Correction = Partial<Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & { /** Id of a picture. */ readonly cover: string }>;
+export type Correction = Partial<Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & { /** Id of a picture. */ readonly cover: string; /** Replaces all genres; empty for none. */ readonly genre: string }>;
 
 /** When and for which album a correction was made. */
 export interface CorrectionOrigin {
@@ -30,9 +30,10 @@ export interface Corrections {
 
 export function corrected(file: FileDescription, correction: Correction | undefined): FileDescription {
   if (correction === undefined) return file;
-  const { cover, ...fields } = correction;
+  const { cover, genre, ...fields } = correction;
   const { tags: before, details } = file;
   const tags = { ...before, ...fields };
+  if (genre !== undefined) tags.genre = genre === '' ? [] : [genre];
   // the artist of the song was that of the album too
   if (fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
   const isMoved = tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;

@@ -24,7 +24,7 @@ import {
 import { CoverField } from './cover-field.tsx';
 import { correctPage as words } from './words.ts';
 
-type Field = Exclude<keyof Tags, 'cover'>;
+type Field = Exclude<keyof Tags, 'cover' | 'genre'>;
 /** Texts that somebody typed, by field. */
 type Typed = Readonly<Partial<Record<Field, string>>>;
 

@@ -1,8 +1,10 @@
-// The profile that commands use, and other people's playlists.
+// The profile that commands use, other people's playlists, and edited genres.
 import t from 'tap';
 import { addPeople } from '../../../fixtures/closed-house.ts';
 import { commandHouse } from '../../../fixtures/command-house.ts';
 import { quickly } from '../../../fixtures/command.ts';
+import { SOON_MS } from '../../../fixtures/whole-peer.ts';
+import { until } from '../../../lab/until.ts';
 
 t.setTimeout(120_000);
 
@@ -57,4 +59,14 @@ t.test("someone else's playlist is found by a unique name, as far as its owner a
     t.equal(code, 4);
     t.notMatch(stderr, /Anna/, 'the error does not reveal the playlist');
   }
+});
+
+t.test('correct --genre changes the genre until it is undone', async (t) => {
+  const { run, attempt } = await commandHouse(t);
+  const genres = async (): Promise<string> => (await attempt('genres')).stdout;
+  t.match(await run('correct', 'beta', '--genre', 'Sea', 'Shanty'), /genre Sea Shanty/);
+  await until('the genre is listed', SOON_MS, genres, (text) => text.includes('Sea Shanty'));
+  t.match(await run('correct'), /Beta: genre Sea Shanty/);
+  await run('correct', 'beta', '--undo');
+  await until('the genre is gone', SOON_MS, genres, (text) => !text.includes('Sea Shanty'));
 });

@@ -108,7 +108,16 @@ export function editedContents(
   if (update.source) source = first?.source ?? sourceOf(update.source, now);
   if (insert) list = withInserted({ ...list, source }, insert);
   if (move) list = edits.moved(list, move.entry, move.after);
-  if (remove) list = edits.removed(list, new Set(remove));
+  if (remove) {
+    const ids = new Set(remove);
+    // A radio must not choose a removed song again, but keeps the others that it has chosen.
+    for (const { song } of list.entries.filter(({ id, reason }) => ids.has(id) && reason))
+      source = {
+        ...source,
+        radio: source.radio && { ...steered(source.radio, { skip: song }), isStale: source.radio.isStale },
+      };
+    list = edits.removed(list, ids);
+  }
   if (shuffle !== undefined && shuffle !== source.isShuffled && !isEndless(source)) {
     list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);
     source = { ...source, isShuffled: shuffle };

@@ -10,11 +10,11 @@ import { Icon } from '../components/icon.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { tellTrouble } from '../components/toast.tsx';
 import { titleOf } from '../library/song-names.ts';
-import { party } from '../party/party.ts';
+import { isAtParty, party } from '../party/party.ts';
 import { party as partyWords } from '../party/words.ts';
-import { current } from '../player/now.ts';
+import { current, isPlaying } from '../player/now.ts';
 import { soundOn } from '../player/player.ts';
-import { control, isSame, isSameName, queues, shown, sounding } from '../player/shared-queue.ts';
+import { control, isMine, isSame, isSameName, queues, shown, sounding } from '../player/shared-queue.ts';
 import { unlessInUse } from '../player/takeover.ts';
 import { number } from '../i18n/language.ts';
 import { askDevices, devices, nameOfDevice, setLate } from './devices.ts';
@@ -87,7 +87,10 @@ function Row({ device }: { readonly device: DeviceJson }) {
   const isEmpty = current.value === undefined;
   const move = (): void => {
     closeSheet();
-    unlessInUse({ devices: [device.id], isMove: true }, () => soundOn([device.id]));
+    // Moving someone else's music takes it away from where they are listening.
+    const isBorrowed = !isMine(shown.peek()) && !isAtParty.peek() && !isOn;
+    const affected = isBorrowed ? [device.id, ...sounding.peek()] : [device.id];
+    unlessInUse({ devices: affected, isMove: !isBorrowed }, () => soundOn([device.id]));
   };
   const addOrRemove = (): void => {
     const others = sounding.value.filter((id) => id !== device.id);
@@ -99,7 +102,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
   };
   const isTogether = isOn && !isEmpty && sounding.value.length > 1;
   const off = isTogether && device.offMs !== null ? number(Math.round(Math.abs(device.offMs) * 10) / 10) : undefined;
-  const state = off === undefined ? words.soundsNow : words.inStep(off);
+  const state = off !== undefined ? words.inStep(off) : isPlaying.value ? words.soundsNow : words.selected;
   const what = other?.song ? words.playsThere(other.person, titleOf(other.song)) : isOn ? state : words.nothing;
   return (
     <li class={`device ${isOn && !isEmpty ? 'is-on' : ''}`}>
@@ -108,7 +111,6 @@ function Row({ device }: { readonly device: DeviceJson }) {
           type="button"
           class="choice"
           aria-label={words.playOn(name)}
-          disabled={isEmpty && other === undefined}
           onClick={() => (isEmpty && other ? takeControl(other) : move())}
         >
           <Icon name={ICONS[device.type]} />

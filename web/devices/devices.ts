@@ -8,7 +8,8 @@ import { isGuest, isIn } from '../api/session.ts';
 import { device as here, lateMs } from '../api/this-device.ts';
 import { nameOf } from '../api/status.ts';
 import { volume } from '../player/now.ts';
-import { devicesOn, isHere, sounding } from '../player/shared-queue.ts';
+import { isAtParty } from '../party/party.ts';
+import { devicesOn, isHere, isMine, shown, sounding } from '../player/shared-queue.ts';
 import { number } from '../i18n/language.ts';
 import { devices as words } from './words.ts';
 
@@ -32,7 +33,8 @@ export function namesOf(ids: readonly string[]): string {
 export const elsewhere = computed<string | undefined>(() => {
   const others = sounding.value.filter((id) => id !== here);
   if (others.length === 0) return undefined;
-  return isHere.value ? words.hereAndOn(namesOf(others)) : words.on(namesOf(others));
+  const where = isHere.value ? words.hereAndOn(namesOf(others)) : words.on(namesOf(others));
+  return isMine(shown.value) || isAtParty.value ? where : words.whose(shown.value.person, where);
 });
 
 export const askDevices = oneAtATime(async () => {

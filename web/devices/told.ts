@@ -2,19 +2,22 @@
 import { effect } from '@preact/signals';
 import { tell } from '../components/toast.tsx';
 import { isPlaying } from '../player/now.ts';
-import { isHere, isSame, queues, shown, sounding } from '../player/shared-queue.ts';
+import { isHere, isMine, isSame, queues, shown, sounding } from '../player/shared-queue.ts';
 import { namesOf } from './devices.ts';
 import { devices as words } from './words.ts';
 
 let before = sounding.peek();
+/** The devices that the music on this page has lost, until it is known who took them. */
+let lost: readonly string[] = [];
 
-/** Somebody took all devices of the music that this page shows. */
 effect(() => {
-  const lost = before;
-  before = sounding.value;
-  if (before.length > 0 || lost.length === 0) return;
-  const other = queues.peek().find(({ playing, devices }) => playing && devices.some((id) => lost.includes(id)));
-  if (other && !isSame(other, shown.peek())) tell(words.taken(other.person, namesOf(lost)));
+  const now = sounding.value;
+  if (now.length > 0 || before.length > 0) lost = now.length > 0 ? [] : before;
+  before = now;
+  const other = queues.value.find(({ playing, devices }) => playing && devices.some((id) => lost.includes(id)));
+  if (other === undefined || isSame(other, shown.peek())) return;
+  if (!isMine(other)) tell(words.taken(other.person, namesOf(lost)));
+  lost = [];
 });
 
 /** Somebody plays music on this page, and nobody has pressed anything here yet. */

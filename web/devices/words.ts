@@ -7,6 +7,8 @@ const en = {
   of: { computer: 'computer', phone: 'phone', tablet: 'tablet', speaker: 'speaker' },
   ofPerson: (person: string, type: string): string => `${person}’s ${type}`,
   on: (device: string): string => `on ${device}`,
+  whose: (person: string, where: string): string => `${person}’s music ${where}`,
+  selected: 'Selected',
   hereAndOn: (device: string): string => `here and on ${device}`,
   other: 'another device',
   andMore: (device: string, others: string): string => `${device} and ${others} more`,
@@ -30,8 +32,7 @@ const en = {
     'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings on a computer with speakers.',
   pressPlay: (person: string): string =>
     `${person} wants to play music on this device. Press play once to allow sound in this browser.`,
-  taken: (person: string, device: string): string =>
-    `${person} is now playing music on ${device}. Your music is paused.`,
+  taken: (person: string, device: string): string => `${person} took over ${device}, so your music is paused.`,
 };
 export const devices = inLanguage({
   en,
@@ -41,6 +42,8 @@ export const devices = inLanguage({
     of: { computer: 'ordenador', phone: 'móvil', tablet: 'tableta', speaker: 'altavoz' },
     ofPerson: (person, type) => `${type} de ${person}`,
     on: (device) => `en ${device}`,
+    whose: (person, where) => `Música de ${person} ${where}`,
+    selected: 'Seleccionado',
     hereAndOn: (device) => `aquí y en ${device}`,
     other: 'otro dispositivo',
     andMore: (device, others) => `${device} y ${others} más`,

@@ -9,7 +9,7 @@ import { EndParty } from './end-party.tsx';
 import { Guests } from './guests.tsx';
 import { Invitation } from './invitation.tsx';
 import { NowPlaying } from './now-playing.tsx';
-import { mayChange, party, partyQueue } from './party.ts';
+import { hasJoined, mayChange, party, partyQueue } from './party.ts';
 import './party.css';
 import { Porch } from './porch.tsx';
 import { StartParty } from './start-party.tsx';
@@ -49,6 +49,9 @@ export function PartyPage() {
     if (!queue?.playing) return;
     hasJustStarted.value = false;
     act(control(queue));
+  });
+  useSignalEffect(() => {
+    if (party.value.queue !== null) hasJoined.value = true;
   });
   const { queue, playing } = party.value;
   if (queue === null) return <StartParty onStarted={() => (hasJustStarted.value = true)} />;

@@ -8,7 +8,7 @@ import { changes, returns } from '../api/live.ts';
 import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isGuest, isIn, profile } from '../api/session.ts';
 import { tell, tellTrouble } from '../components/toast.tsx';
-import { isSame, queues, showOwn, shown } from '../player/shared-queue.ts';
+import { isSame, isSameName, queues, showOwn, shown } from '../player/shared-queue.ts';
 import { party as words } from './words.ts';
 
 const NONE: PartyJson = {
@@ -30,6 +30,7 @@ export const mayChange = computed(() => isIn.value && !isGuest.value);
 export const askParty = oneAtATime(async () => {
   const before = party.peek().queue;
   party.value = await api('GET /api/party');
+  if (party.value.queue === null) hasJoined.value = false;
   // Songs that somebody adds after the end belong to their own queue, and begin no party.
   if (before && party.value.queue === null && isSame(before, shown.peek())) showOwn();
 });
@@ -41,6 +42,14 @@ effect(() => {
 
 /** True if the player shows the party's queue. */
 export const isAtParty = computed(() => party.value.queue !== null && isSame(party.value.queue, shown.value));
+
+/** Whether the listener has opened the page of the party that is running. */
+export const hasJoined = signal(false);
+
+/** Whether the songs that the listener picks may be meant for the party. */
+export const isInParty = (): boolean =>
+  party.peek().queue !== null &&
+  (hasJoined.peek() || isAtParty.peek() || party.peek().people.some((name) => isSameName(name, profile.peek())));
 
 /** The party's queue, once this page has loaded it. Guests without an account never get it. */
 export const partyQueue = computed(() => {

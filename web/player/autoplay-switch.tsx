@@ -4,13 +4,19 @@ import { api } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { tellTrouble } from '../components/toast.tsx';
+import { removeEntries } from './edit-queue.ts';
+import { queue } from './now.ts';
+import { autoplayed } from './queue.ts';
 import { player as words } from './words.ts';
 
 export function AutoplaySwitch(): VNode {
   const query = { profile: profile.value };
   const setting = useAnswer('GET /api/autoplay', { query }, ['playing']).value.value;
-  const change = (isOn: boolean): void =>
-    void api('POST /api/autoplay', { body: { ...query, isOn } }).catch(tellTrouble);
+  const change = (isOn: boolean): void => {
+    api('POST /api/autoplay', { body: { ...query, isOn } })
+      .then(() => isOn || removeEntries(autoplayed(queue.peek()).map(({ id }) => id)))
+      .catch(tellTrouble);
+  };
   return (
     <label class="line">
       <input

@@ -2,8 +2,8 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import * as edits from '../../lib/music/queue-edits.ts';
 import { api } from '../api/client.ts';
-import { tell } from '../components/toast.tsx';
-import { changeParty, isAtParty } from '../party/party.ts';
+import { tell, tellTrouble } from '../components/toast.tsx';
+import { addToParty, changeParty, isAtParty, isInParty } from '../party/party.ts';
 import { begin, current, heard, isPlaying, queue } from './now.ts';
 import { next, playSongs } from './player.ts';
 import { currentOf, EMPTY, entriesOf, type Entry, type Queue } from './queue.ts';
@@ -37,6 +37,7 @@ export function removeEntries(ids: readonly edits.EntryId[]): boolean {
 
 /** Songs that are added to an empty queue start playing. */
 export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, message: string): void {
+  if (isInParty() && !isPlaying.peek()) return void addToParty(songs).catch(tellTrouble);
   if (current.peek() === undefined) return playSongs(songs, { isShuffled: false });
   const firstEntry = edits.newEntryId();
   const entries = entriesOf(songs, firstEntry, true);
@@ -47,10 +48,15 @@ export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, m
 
 export function removeEntry(entry: Entry, message: string): void {
   const { entries } = queue.peek();
-  const where = { place: 'next', after: entries[edits.indexOfEntry(entries, entry.id) - 1]?.id } as const;
-  const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
-  if (removeEntries([entry.id]))
-    tell(message, () => void edit(edits.inserted(queue.peek(), [entry], where), { insert }));
+  const earlier = entries.slice(0, edits.indexOfEntry(entries, entry.id));
+  const undo = (): void => {
+    // Someone may have removed its neighbour too.
+    const after = earlier.findLast(({ id }) => edits.indexOfEntry(queue.peek().entries, id) >= 0)?.id;
+    const where = { place: 'next', after } as const;
+    const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
+    edit(edits.inserted(queue.peek(), [entry], where), { insert });
+  };
+  if (removeEntries([entry.id])) tell(message, undo);
 }
 
 /** @param to the index that the entry should have afterwards. It stays after the current song. */
@@ -63,14 +69,20 @@ export function moveEntry(id: edits.EntryId, to: number): void {
 }
 
 export async function clearQueue(message: string): Promise<void> {
-  const { source, after } = queue.peek();
+  const { entries, index, source, after } = queue.peek();
+  const ahead = entries.slice(index + 1);
   // Undo needs the songs that this page doesn't have.
   const whole = after > 0 ? await api('GET /api/queues/:person/:id', { params: shown.peek() }) : undefined;
-  const songs = whole?.songs.slice(whole.index + 1) ?? songsAhead(queue.peek()).map(({ id }) => id);
+  const idsOf = (isAdded: boolean): string[] =>
+    ahead.filter((one) => one.isAdded === isAdded).map(({ song }) => song.id);
+  const listed = [...idsOf(false), ...(whole?.songs.slice(-after) ?? [])];
   const { name, href, radio, isLibrary } = source;
-  const undo: Update = {
-    insert: { songs, place: 'end', isAdded: false },
-    source: { name, href, isLibrary, ...(radio && { radio: radio.from }) },
+  const undo = (): void => {
+    void updateQueue({ insert: { songs: idsOf(true), place: 'next' } });
+    void updateQueue({
+      insert: { songs: listed, place: 'end', isAdded: false },
+      source: { name, href, isLibrary, ...(radio && { radio: radio.from }) },
+    });
   };
-  if (edit({ ...EMPTY, ...edits.cleared(queue.peek()) }, { clear: true })) tell(message, () => void updateQueue(undo));
+  if (edit({ ...EMPTY, ...edits.cleared(queue.peek()) }, { clear: true })) tell(message, undo);
 }

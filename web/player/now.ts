@@ -91,8 +91,17 @@ export function begin(atSeconds = 0, how: Pick<PlayOptions, 'isRunning' | 'pause
   standAt(atSeconds);
 }
 
-/** True while the player does what another device asked for, and does not tell it again. */
-let isObeying = false;
+let isQuiet = false;
+
+/** Changes the player without reporting what the engine does on the way: the peer knows, or is told afterwards. */
+export function quietly(change: () => void): void {
+  isQuiet = true;
+  try {
+    change();
+  } finally {
+    isQuiet = false;
+  }
+}
 
 function placeNow(): Place | undefined {
   const entry = queues.currentOf(queue.peek());
@@ -112,7 +121,7 @@ const remember = (): void => keepPlace({ owner: shown.peek(), queue: queue.peek(
  *  @param start a new list, which the current entry belongs to */
 export function keep(how: Told = {}, start?: Update): void {
   const place = placeNow();
-  if (isObeying || place === undefined) return;
+  if (isQuiet || place === undefined) return;
   remember();
   tellPlace(place, how, start);
 }
@@ -234,15 +243,12 @@ function obey({ page, seconds, isKnownPlace }: Followed): void {
 
 followQueue({
   place: placeNow,
-  follow(followed) {
-    isObeying = true;
-    if (followed) obey(followed);
-    else {
+  follow: (followed) =>
+    quietly(() => {
+      if (followed) return obey(followed);
       queue.value = queues.EMPTY;
       engine.stop();
-    }
-    isObeying = false;
-  },
+    }),
 });
 
 /** Gets ready to resume where this browser stopped. */

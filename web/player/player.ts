@@ -14,6 +14,7 @@ import {
   keep,
   position,
   queue,
+  quietly,
   repeat,
   sleep,
   standAt,
@@ -93,9 +94,11 @@ function startList(songs: readonly SongJson[], start: Start): EntryId {
     source: { ...queues.EMPTY.source, name, href, isShuffled },
   };
   heard.begin(current.value, true);
-  showOwn();
-  soundWhereShown();
-  begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
+  quietly(() => {
+    showOwn();
+    soundWhereShown();
+    begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
+  });
   const ids = songs.map(({ id }) => id);
   const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
   keep({ devices: sounding.value, isJump: true }, { ...update, ...(source && { source: fitted(source) }) });
@@ -186,5 +189,7 @@ export function setSleep(timer: NonNullable<Update['sleep']>): void {
 /** Moves the music to other devices. It continues there at the same second. */
 export function soundOn(devices: readonly string[]): void {
   if (devices.includes(device)) soundInThisTab();
+  // With nothing playing yet, this chooses where the next music will play.
+  if (current.peek() === undefined) sounding.value = devices;
   keep({ devices });
 }

@@ -25,6 +25,8 @@ import { QueueList } from './queue-list.tsx';
 import { Elapsed, SeekLine } from './seek-line.tsx';
 import { SleepButton } from './sleep-button.tsx';
 import { player as words } from './words.ts';
+import { elsewhere } from '../devices/devices.ts';
+import { isHere } from './shared-queue.ts';
 
 /** The queue is below the words on a phone. */
 const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
@@ -83,7 +85,11 @@ const Song = ({ song }: { readonly song: SongJson }) => (
       </div>
       <Controls />
     </div>
-    <Safety song={song} />
+    {isHere.value ? (
+      <Safety song={song} />
+    ) : (
+      elsewhere.value && <p class="soft small">{words.playingWhere(elsewhere.value)}</p>
+    )}
   </section>
 );
 
@@ -115,7 +121,12 @@ export function Playing() {
           {words.songOf(number(before + index + 1), number(before + entries.length + after))}
         </span>
         <span class="line push slim">
-          <IconButton icon="speaker" label={devices.title} onClick={openDevices} />
+          <IconButton
+            icon="speaker"
+            label={devices.title}
+            aria-pressed={elsewhere.value !== undefined}
+            onClick={openDevices}
+          />
           <IconButton icon="queue" label={words.queue} onClick={showQueue} />
           <SleepButton />
         </span>

@@ -13,6 +13,9 @@ import { queue } from './now.ts';
 import { AutoplaySwitch } from './autoplay-switch.tsx';
 import { clearQueue, moveEntry, removeEntry } from './edit-queue.ts';
 import { jump } from './player.ts';
+import { isAtParty } from '../party/party.ts';
+import { autoplayed } from './queue.ts';
+import { isMine, shown } from './shared-queue.ts';
 import './queue-list.css';
 import { player as words } from './words.ts';
 
@@ -53,7 +56,7 @@ export function QueueList() {
     <section class="queue" aria-label={words.queue}>
       <div class="heading">
         <h2>{words.comesNext}</h2>
-        {following.length > 0 && (
+        {following.length > 0 && !isAtParty.value && (
           <button
             type="button"
             class="link small push"
@@ -84,6 +87,7 @@ export function QueueList() {
               <button type="button" class="queue-song" onClick={() => jump(key)}>
                 <Cover id={song.cover} name={song.album || song.title} pixels={96} />
                 <SongNames song={song} />
+                {autoplayed(queue.value).includes(entry) && <span class="soft small">{words.autoplayed}</span>}
                 <span class="number soft small">{clock(song.durationMs / 1000)}</span>
               </button>
               <IconButton icon="close" label={words.takeOut(titleOf(song))} onClick={() => take(entry)} />
@@ -101,7 +105,7 @@ export function QueueList() {
         })}
       </ol>
       {more > 0 && <p class="soft small">{words.andMore(number(more))}</p>}
-      <AutoplaySwitch />
+      {isMine(shown.value) && <AutoplaySwitch />}
     </section>
   );
 }

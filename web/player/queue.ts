@@ -61,3 +61,7 @@ export function indexAfter(
   if (index + 1 < entries.length) return index + 1;
   return repeat === 'off' || before + after > 0 ? undefined : 0;
 }
+
+/** The upcoming songs that autoplay has chosen. */
+export const autoplayed = ({ entries, index, source }: Queue): readonly Entry[] =>
+  source.radio ? [] : entries.slice(index + 1).filter(({ reason }) => reason !== undefined);

@@ -88,13 +88,14 @@ const isKnownPlace = (queue: QueueJson): boolean =>
 let known = '';
 const stateOf = ({ person, id, savedAtMs, entry, playing, devices }: QueueJson): string =>
   JSON.stringify([person, id, savedAtMs, entry, playing, devices]);
-/** The entries that were fetched last, which need not be sent again. */
-let fetched: Pick<Required<QueuePageJson>, 'entries' | 'version'> | undefined;
+/** The queue as it was fetched last. Its entries need not be sent again. */
+let fetched: Required<QueuePageJson> | undefined;
 
 const updates = new QueueUpdates({
   isPlayer: () => isHere.peek(),
   onSent(hasDropped) {
-    if (hasDropped) known = '';
+    // A press that failed is taken back, even if no peer answers any more.
+    if (hasDropped && fetched && isSame(fetched, shown.peek())) follow(fetched);
     look();
   },
 });
@@ -233,6 +234,10 @@ export async function followShown(isListed = true): Promise<void> {
   const state = JSON.stringify([stateOf(page), page.version, page.length, page.source, page.next?.id]);
   if (state === known) return;
   known = state;
+  follow(page);
+}
+
+function follow(page: Required<QueuePageJson>): void {
   const followed = { page, seconds: secondsOf(page), isKnownPlace: isKnownPlace(page) };
   timeline = page;
   // First, so that a page that only controls the music never tries to play it.

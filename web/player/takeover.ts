@@ -1,13 +1,12 @@
 // Asks before music takes a speaker away from someone else, or from a party.
 import type { QueueJson } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { profile } from '../api/session.ts';
 import { device } from '../api/this-device.ts';
 import { later } from '../components/later.ts';
 import { openSheet } from '../components/sheet.tsx';
 import { tellTrouble } from '../components/toast.tsx';
-import { isAtParty, party } from '../party/party.ts';
-import { isMine, isSame, isSameName, queues, shown } from './shared-queue.ts';
+import { isAtParty, isInParty } from '../party/party.ts';
+import { isMine, isSame, queues, shown } from './shared-queue.ts';
 
 const sheet = later(() => import('./takeover-sheet.tsx'));
 
@@ -28,9 +27,6 @@ function interrupted({ devices, isMove = false }: Takeover): QueueJson | undefin
     return queue.devices.some((id) => devices.includes(id) && (id !== device || isOnlyOne));
   });
 }
-
-const isInParty = (): boolean =>
-  isAtParty.peek() || party.peek().people.some((name) => isSameName(name, profile.peek()));
 
 /** Calls `play` at once if that disturbs nobody, and otherwise only if the listener confirms. */
 export function unlessInUse(takeover: Takeover, play: () => void): void {

@@ -50,7 +50,7 @@ export async function testParty(t: Test, { browser, watch, laptop, peer }: House
     await phone.getByRole('region', { name: 'Now playing' }).getByText('Driftwood').waitFor();
 
     await laptop.keyboard.press('q');
-    await laptop.getByRole('button', { name: 'Clear' }).click();
+    await laptop.getByRole('button', { name: 'Move Blue Plates', exact: true }).press('Alt+ArrowDown');
     await laptop.getByText('votes decide the order').waitFor();
     await laptop.goBack();
     await waiting.filter({ hasText: 'Blue Plates' }).waitFor();

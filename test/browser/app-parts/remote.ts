@@ -89,6 +89,25 @@ export async function testRemote(t: Test, browser: Browser): Promise<void> {
     await phone.getByText('song 1 of 4,999').waitFor();
   });
 
+  await t.test('songs that were added by hand survive Clear and Undo, a pause, and another album', async () => {
+    await playOnSpeaker('Anna', [idOf('Low Tide'), idOf('Harbour Light')], { insert: { songs: [idOf('Kettle')] } });
+    await phone.getByText('song 1 of 3').waitFor();
+    await press('Clear');
+    await press('Undo');
+    await becomes('all are back', ({ queue }) => queue.entries.length === 3);
+    await remote.change({ who: profileNamed('Anna'), device: SPEAKER }, { playing: false });
+    await phone.goto(albumOf('Low Tide'));
+    await controlsSpeaker();
+    await phone.getByRole('button', { name: 'Play Harbour Light' }).click();
+    const wanted = ['Low Tide', 'Harbour Light', 'Kettle', 'Driftwood'].map(idOf).join();
+    await becomes('the added song is next', ({ queue }) => queue.songs.join() === wanted);
+  });
+
+  await t.test('a listener is told who took the speaker', async () => {
+    await playOnSpeaker('Ben', [idOf('Kettle')]);
+    await phone.getByText('Ben took over kitchen').waitFor();
+  });
+
   await t.test('at a party, a tap on a song offers to add it', async (t) => {
     await party.begin(profileNamed('Ben'), { songs: [idOf('Kettle'), idOf('Blue Plates')], devices: [SPEAKER] });
     await phone.goto(albumOf('Driftwood'));

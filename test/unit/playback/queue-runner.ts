@@ -76,6 +76,13 @@ t.test('a radio learns from skips and likes, and keeps what was added by hand', 
   t.has(radioQueries.at(-1), { far: 0.8 });
 });
 
+t.test("a song that was removed from a radio doesn't come back", async (t) => {
+  const { update, playThrough, entry } = running(t, { library: 12 });
+  await update(RADIO);
+  await update({ remove: [await entry('2')] });
+  for (let i = 0; i < 11; i += 1) t.not(await playThrough(), song('2'));
+});
+
 t.test('a radio without any songs is refused, and the music plays on', async (t) => {
   const { update, order } = running(t, { library: 0 });
   await update({ songs: songs('a'), ...ON_KITCHEN });

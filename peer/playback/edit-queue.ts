@@ -75,6 +75,7 @@ function jumped(list: List, { entry, index: asked, song }: QueueUpdate): List {
     checkIndex(index, entries.length);
     return { entries, index };
   }
+  if (entries[index]?.song === song) return { entries, index };
   const near = index < 0 ? list.index : index;
   // A song that has not played yet is more likely to be meant than the same song earlier on.
   const distance = (at: number): number => Math.abs(at - near) + (at < list.index && at !== index ? entries.length : 0);

@@ -6,7 +6,7 @@
 //   last press] or null, hints at the picked tracks (queue-tracks.ts) or null, cursor or null, sleep timer or null, …]
 // cursor: [list id, Lamport time of the list, its length, position of its first song, current entry, index of that
 //   entry in the list, its index in the window, length of the window, checksum of the window]
-// sleep timer: ['at', house ms] or ['song', entry]
+// sleep timer: ['at', house ms, Lamport time of the change], ['song', entry, Lamport time] or ['off', 0, Lamport time]
 import { REPEATS } from '../../../lib/api/playback.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
@@ -55,6 +55,8 @@ export interface SessionRecord {
   /** Undefined if `songs` is the whole queue. */
   readonly cursor?: Cursor | undefined;
   readonly sleep?: Sleep | undefined;
+  /** When the timer was last set or turned off. */
+  readonly sleepChanged?: Lamport | undefined;
   /** Elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }
@@ -108,20 +110,26 @@ function decodeCursor(value: unknown): Cursor | undefined {
   };
 }
 
-function decodeSleep(value: unknown): Sleep | undefined {
-  const [kind, number] = Array.isArray(value) ? value : [];
-  if (kind === 'at') return { kind, at: check.count(number) };
-  return kind === 'song' ? { kind, entry: check.count(number) } : undefined;
+function encodeSleep({ sleep, sleepChanged = 0 }: SessionRecord): unknown[] | null {
+  if (sleep) return [sleep.kind, sleep.kind === 'at' ? sleep.at : sleep.entry, sleepChanged];
+  return sleepChanged > 0 ? ['off', 0, sleepChanged] : null;
+}
+
+function decodeSleep(value: unknown): Pick<SessionRecord, 'sleep' | 'sleepChanged'> {
+  const [kind, number, changed = 0] = Array.isArray(value) ? value : [];
+  const sleepChanged = check.count(changed) || undefined;
+  if (kind === 'at') return { sleep: { kind, at: check.count(number) }, sleepChanged };
+  return { sleep: kind === 'song' ? { kind, entry: check.count(number) } : undefined, sleepChanged };
 }
 
 export function encodeSession(record: SessionRecord): Value {
-  const { songs, index, positionMs, playing, at, app, sounding, hints, cursor, sleep, rest } = record;
+  const { songs, index, positionMs, playing, at, app, sounding, hints, cursor, rest } = record;
   const further = [
     app ?? null,
     sounding ? encodeSounding(sounding, at) : null,
     hints ?? null,
     cursor ? encodeCursor(cursor) : null,
-    sleep ? [sleep.kind, sleep.kind === 'at' ? sleep.at : sleep.entry] : null,
+    encodeSleep(record),
     ...rest,
   ];
   while (further.at(-1) === null) further.pop();
@@ -146,12 +154,21 @@ export function decodeSession(value: Value): SessionRecord {
     sounding: decodeSounding(sounding, at),
     hints: hints instanceof Uint8Array ? hints : undefined,
     cursor: decodeCursor(cursor),
-    sleep: decodeSleep(sleep),
+    ...decodeSleep(sleep),
     rest,
   };
 }
 
 const compareLists = (a: ListRef, b: ListRef): number => a.stamp - b.stamp || a.id - b.id;
+
+/** The timer merges by itself, or it would be lost when a speaker starts the next song at the same moment. A timer
+ *  that has run out is different: if its pause loses against the next song, it has to stay and fire again. */
+function withLatestSleep(winner: SessionRecord, records: readonly SessionRecord[]): SessionRecord {
+  const { sleep, sleepChanged } = records
+    .filter((record) => record.sleep !== undefined || record.playing)
+    .reduce((latest, record) => ((record.sleepChanged ?? 0) > (latest.sleepChanged ?? 0) ? record : latest), winner);
+  return { ...winner, sleep, sleepChanged };
+}
 
 /** The record that counts. It belongs to the latest list, because the pages of earlier lists get overwritten. Among
  *  those the latest press wins: a device that corrects its position may not have heard of that press yet. */
@@ -167,5 +184,6 @@ export function mergeSessions(winners: Winners): SessionRecord | undefined {
   const candidates = records.filter(({ cursor }) => list === undefined || cursor?.list.id === list.id);
   if (candidates[0]?.sounding === undefined) return candidates[0];
   const pressed = Math.max(...candidates.map(({ sounding }) => sounding?.pressed ?? 0));
-  return candidates.find(({ sounding }) => sounding?.pressed === pressed);
+  const winner = candidates.find(({ sounding }) => sounding?.pressed === pressed);
+  return winner && withLatestSleep(winner, records);
 }

@@ -1,4 +1,5 @@
 // One queue's registers: reads the queue from them, and turns a change into the writes that it needs.
+import { isDeepStrictEqual } from 'node:util';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import { QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
@@ -9,7 +10,7 @@ import type { SongRelations } from '../song-relations.ts';
 import { encodeSource, SOURCE_PART } from './list-records.ts';
 import { type MergedList, mergeList } from './merge-list.ts';
 import { toStoredSongs } from './queue-tracks.ts';
-import { NO_SOURCE, type QueueChange, type QueueState } from './queue.ts';
+import { NO_SOURCE, type QueueChange, type QueueEntry, type QueueState } from './queue.ts';
 import { type ReadQueue, readQueue } from './read-queue.ts';
 import { checksumOf, encodeSession, type ListRef, mergeSessions, type SessionRecord } from './session-record.ts';
 import { type ListWrite, writeEdits, writeList } from './write-list.ts';
@@ -32,6 +33,9 @@ export interface WriteContext {
 }
 
 const isSame = (a: Value, b: Value): boolean => Buffer.compare(a, b) === 0;
+
+const hasSameIds = (a: readonly QueueEntry[], b: readonly QueueEntry[]): boolean =>
+  a === b || (a.length === b.length && a.every(({ id }, i) => id === b[i]?.id));
 
 function windowStart({ entries, index }: QueueState, before: number): number {
   const last = Math.max(0, entries.length - QUEUE_WINDOW_SONGS_MAX);
@@ -68,6 +72,8 @@ export class StoredQueue {
    *  computers have the list by the time they hear of it. */
   write(change: QueueChange, context: WriteContext): ReadonlyMap<string, Value | null> {
     const before = this.read(context.recordings);
+    const unlisted = before && this.#unlistedSessionFor(change.queue, before, context);
+    if (unlisted) return new Map([[SESSION_PART, encodeSession(unlisted)]]);
     const list = context.sessionSongs === 'whole' ? undefined : this.#writeList(change, before, context);
     const values = new Map(list?.values);
     if (list) {
@@ -86,14 +92,30 @@ export class StoredQueue {
     return this.#list;
   }
 
+  /** Playing songs that an older computer chose does not store them as a list. A new list would win over a press
+   *  that the older computer makes at the same time, and the two versions would disagree about the queue. */
+  #unlistedSessionFor(
+    queue: QueueState,
+    before: ReadQueue,
+    { at, sessionSongs }: WriteContext,
+  ): SessionRecord | undefined {
+    const record = this.#record;
+    if (record === undefined || before.isListed || sessionSongs !== 'window') return undefined;
+    const { entries, source, sleep, positionMs, playing, app, sounding } = queue;
+    const index = queue.index - before.windowStart;
+    const isPlayback = sounding !== undefined && sounding.placeAt !== record.sounding?.placeAt;
+    const fits = index >= 0 && index < record.songs.length && !sleep && !record.sleep && source === before.queue.source;
+    if (!isPlayback || !fits || !hasSameIds(entries, before.queue.entries)) return undefined;
+    return { ...record, index, positionMs, playing, at, app, sounding };
+  }
+
   #writeList({ queue, moved }: QueueChange, before: ReadQueue | undefined, { self, stamp }: WriteContext): ListWrite {
     const list = this.#merged();
     const context = { list, parts: this.#parts, self, stamp };
     if (!before?.isListed || list.ref === undefined) return writeList(context, queue);
     const { entries } = queue;
     const known = before.queue.entries;
-    if (entries.length === known.length && entries.every(({ id }, i) => id === known[i]?.id))
-      return { ref: list.ref, values: new Map() };
+    if (hasSameIds(entries, known)) return { ref: list.ref, values: new Map() };
     const isReplaced = !entries.some(({ id, isAdded }) => !isAdded && list.positions.has(id));
     const isEdit = !isReplaced || entries.some(({ id }) => id === known[before.queue.index]?.id);
     return (isEdit ? writeEdits(context, entries, moved) : undefined) ?? writeList(context, queue);
@@ -102,7 +124,7 @@ export class StoredQueue {
   #sessionFor(
     queue: QueueState,
     { ref, start: startBefore }: { readonly ref: ListRef | undefined; readonly start: number },
-    { at, recordings, sessionSongs }: WriteContext,
+    { at, stamp, recordings, sessionSongs }: WriteContext,
   ): SessionRecord {
     const { entries, index, positionMs, playing, app, sounding, sleep } = queue;
     const start = sessionSongs === 'current' ? index : windowStart(queue, startBefore);
@@ -114,7 +136,9 @@ export class StoredQueue {
     const window = { index: index - start, length: songs.length, checksum: checksumOf(songs) };
     const cursor = ref && { list: ref, entry: entries[index]?.id ?? 0, index, window };
     const rest = this.#record?.rest ?? [];
-    const record = { songs, index: window.index, positionMs, playing, at, app, sounding, cursor, sleep, rest };
+    const sleepChanged = isDeepStrictEqual(sleep, this.#record?.sleep) ? this.#record?.sleepChanged : stamp;
+    const timer = { sleep, sleepChanged };
+    const record = { songs, index: window.index, positionMs, playing, at, app, sounding, cursor, ...timer, rest };
     const hinted = { ...record, hints: hints ?? undefined };
     // A full window with a very long app name has no room for hints.
     return encodeSession(hinted).byteLength <= VALUE_BYTES_MAX ? hinted : record;

@@ -34,6 +34,22 @@ t.test('a skip on one computer and edits on another both take effect', async (t)
   t.same([await a.order(), await b.order()], ['a[c]dx', 'a[c]dx']);
 });
 
+t.test('a sleep timer that changes just as the next song starts elsewhere', async (t) => {
+  const [a, b] = await twoComputers('abcdefg');
+  let index = 0;
+  const whileSongsStart = async (update: QueueUpdate) => {
+    await a.update(update);
+    // The second change makes sure that this computer has the later press.
+    for (const _ of [1, 2]) await b.update({ index: (index += 1) });
+    sync(a, b);
+    return a.queue();
+  };
+  t.has(await whileSongsStart({ sleep: { afterMs: 60_000 } }), { index: 2, sleep: { kind: 'at' } }, 'is set');
+  const expired = await whileSongsStart({ sleep: {}, playing: false });
+  t.has(expired, { playing: true, sleep: { kind: 'at' } }, 'stays if it has failed to stop the music');
+  t.equal((await whileSongsStart({ sleep: {} })).sleep, undefined, 'is turned off');
+});
+
 t.test('a song that is removed just as it starts elsewhere plays to its end', async (t) => {
   const [a, b] = await twoComputers('abc');
   await a.update({ index: 1 });
@@ -166,6 +182,18 @@ t.test('beside an older computer', async (t) => {
     t.equal((await queue()).songs.join(), edited);
     await update({ index: 1_001 });
     t.equal((await queue()).songs.join(), edited);
+  });
+
+  t.test('its pause wins over a simultaneous correction of the position in its queue', async (t) => {
+    const { window, olderWrites, queue, update, says } = await mixed();
+    olderWrites({ songs: songs('abc'), index: 0 });
+    const before = window();
+    const sounding = before.sounding!;
+    await update({ positionMs: 0, placeAtMs: sounding.placeAt + 50, ifBeganAtMs: sounding.placeAt });
+    t.equal(window().sounding?.placeAt, sounding.placeAt + 50);
+    const paused = { ...before, playing: false, sounding: { ...sounding, pressed: sounding.pressed + 1 } };
+    says('b'.repeat(32) as PeerId, key, encodeSession(paused));
+    t.has(await queue(), { playing: false });
   });
 
   t.test('its new queue replaces the whole list, and can be edited by entry', async (t) => {

@@ -74,6 +74,8 @@ export class Loudspeaker {
   #isLooking = false;
   /** Songs that people chose. */
   #choices = 0;
+  /** Where mpv was last told to start or seek, and when. */
+  #aim: Place = { seconds: 0, atMs: 0 };
 
   constructor(options: LoudspeakerOptions) {
     this.#options = options;
@@ -158,13 +160,17 @@ export class Loudspeaker {
     const mpv = await this.#open().catch(() => undefined);
     // run() tries again, and reports why mpv does not start.
     if (!mpv) return this.#listing?.abort();
-    const [queues, known] = await Promise.all([
+    const pageOf = (params: QueueJson): Promise<QueuePageJson> =>
+      client.api('GET /api/queues/:person/:id/entries', { params, query: { limit: 0 } });
+    // Most changes concern the queue that is already playing, so asking for it at once saves a round trip.
+    const [queues, known, likely] = await Promise.all([
       client.api('GET /api/queues'),
       client.api('GET /api/devices/:id', { params: { id: device } }),
+      this.#playing && pageOf(this.#playing.queue).catch(() => undefined),
     ]);
     const followed = queues.find(({ devices }) => devices.includes(device));
     if (!followed?.playing) return this.#pause();
-    const queue = await client.api('GET /api/queues/:person/:id/entries', { params: followed, query: { limit: 0 } });
+    const queue = likely?.devices.includes(device) ? likely : await pageOf(followed);
     if (!queue.playing || !queue.song || queue.entry === null) return this.#pause();
     mpv.volume = (known.volume ?? 100) / 100;
     this.#lateMs = known.lateMs;
@@ -175,18 +181,34 @@ export class Loudspeaker {
     if (!isSame) {
       const track = await this.#trackOf(queue.song);
       this.#choices += 1;
-      mpv.play(track, { atSeconds: this.#secondsOf(queue), paused: false });
+      mpv.play(track, { atSeconds: this.#aimAt(queue), paused: false });
     } else if (this.#isPaused) {
-      mpv.seek(this.#secondsOf(queue));
+      mpv.seek(this.#aimAt(queue));
       mpv.resume();
-    } else {
-      const place = await mpv.place();
-      if (place && Math.abs(place.seconds - this.#secondsOf(queue)) > SAME_SECONDS) mpv.seek(this.#secondsOf(queue));
-    }
+    } else await this.#followSeek(mpv, before, queue);
     this.#isPaused = false;
     if (isSame && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
     else this.#begin(queue, queue.entry, queue.song);
     await this.#prepareNext();
+  }
+
+  async #followSeek(mpv: Mpv, before: Playing, queue: QueuePageJson): Promise<void> {
+    const place = await mpv.place();
+    const isElsewhere = (seconds: number): boolean => Math.abs(seconds - this.#secondsOf(queue)) > SAME_SECONDS;
+    if (place) {
+      if (isElsewhere(place.seconds)) mpv.seek(this.#aimAt(queue));
+    } else if (before.queue.entry === before.entry && isElsewhere(this.#secondsOf(before.queue))) {
+      // mpv cannot seek while it is loading, and #tellStart would then move the queue back to where mpv started.
+      const track = await this.#trackOf(before.song);
+      this.#choices += 1;
+      mpv.play(track, { atSeconds: this.#aimAt(queue), paused: false });
+      this.#playing = { ...before, next: undefined };
+    }
+  }
+
+  #aimAt(queue: QueueJson): number {
+    this.#aim = { seconds: this.#secondsOf(queue), atMs: systemClock.now() };
+    return this.#aim.seconds;
   }
 
   /** Second that should be heard now. */
@@ -299,6 +321,9 @@ export class Loudspeaker {
     const queue = this.#playing?.queue;
     const place = await this.#mpv?.place();
     if (!queue || !place || queue.devices.length > 1) return;
+    // mpv reports its former position until it has carried out a seek. Passing that on would undo the seek.
+    const played = place.seconds - this.#aim.seconds;
+    if (played < -SAME_SECONDS || played > (place.atMs - this.#aim.atMs) / 1_000 + SAME_SECONDS) return;
     const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
     const ifBeganAtMs = queue.placeAtMs - queue.positionMs;
     if (Math.abs(late) > EXACT_SECONDS) await this.#tell({ ...this.#placeOf(place), ifBeganAtMs });
@@ -322,7 +347,7 @@ export class Loudspeaker {
     if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
     const track = await this.#trackOf(song);
     this.#choices += 1;
-    this.#mpv?.play(track, { atSeconds: this.#secondsOf(queue), paused: this.#isPaused });
+    this.#mpv?.play(track, { atSeconds: this.#aimAt(queue), paused: this.#isPaused });
     this.#playing = { ...playing, next: undefined, restarts: restarts + 1 };
     await this.#prepareNext();
     return true;

@@ -57,6 +57,7 @@ export const lists = {
       'paths',
       'released',
       'released-data',
+      'released-speakers',
       'released-sync',
       'runner',
       'scanner',
@@ -65,12 +66,13 @@ export const lists = {
       'setup',
       'song-fetch',
       'transcoding',
+      'unattended-speaker',
       'windows-and-mac-files',
     ],
     /** CPU-bound and without deadlines. They run at the lowest priority, next to tests that mostly wait. */
     cpuBound: ['coordination', 'durability', 'membership', 'mutants', 'sim', 'simulation', 'small-worlds'],
     /** Left out of `npm test` and run by `--slow`. */
-    slow: ['mutants', 'roles', 'sim', 'small-worlds'],
+    slow: ['mutants', 'released-speakers', 'roles', 'sim', 'small-worlds', 'unattended-speaker'],
     /** Randomized tests, which try many more cases under `--soak`. */
     randomized: ['coordination', 'durability', 'membership', 'people', 'simulation'],
   },

@@ -29,6 +29,7 @@ const all = [
   'monitor',
   'in-step/in-step',
   'in-step/speakers-in-step',
+  'in-step/remote-control',
 ];
 const words = process.argv.slice(2);
 

@@ -16,6 +16,7 @@ import { MovedBanner } from './layout/moved-banner.tsx';
 import { NetworkBanner } from './layout/network-banner.tsx';
 import { StorageBanner } from './layout/storage-banner.tsx';
 import { PlayerBar } from './player/player-bar.tsx';
+import { QueuePanel } from './player/queue-panel.tsx';
 import './app.css';
 
 function page<T extends string>(load: () => Promise<{ readonly [K in T]: ComponentType }>, name: T) {
@@ -153,6 +154,9 @@ export function App() {
       <div class="frame">
         <Side />
         <Page />
+        <ErrorBoundary onError={tellTrouble}>
+          <QueuePanel />
+        </ErrorBoundary>
       </div>
       <PlayerBar />
       <Tabs />

@@ -17,6 +17,7 @@ import { testRecordings } from './app-parts/recordings.ts';
 import { testRecovery } from './app-parts/recovery.ts';
 import { testRemote } from './app-parts/remote.ts';
 import { testSettings } from './app-parts/settings.ts';
+import { testSongLists } from './app-parts/song-lists.ts';
 import { Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
@@ -54,6 +55,7 @@ t.test('the web app', { skip }, async (t) => {
   await testSettings(t, { page, watch });
   await testNext(t, page);
   await t.test('remote control', (t) => testRemote(t, browser));
+  await t.test('song lists', (t) => testSongLists(t, browser));
   await testRecordings(t, page);
   await testAudiobooks(t, page);
   await testRecovery(t, page);

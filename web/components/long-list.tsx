@@ -17,7 +17,7 @@ interface LongListProps<T> {
   readonly top?: Signal<number>;
   readonly rowPixels: number;
   /** Role for those who listen to the page. A list within a table is a `rowgroup`; rows without keys of their own make a `list`. */
-  readonly role?: 'grid' | 'list' | 'rowgroup';
+  readonly role?: 'grid' | 'list' | 'presentation' | 'rowgroup';
   readonly label?: string;
   /** Draws one row. An item that has not come yet is undefined: its row has the same height. */
   readonly row: (item: T | undefined, index: number) => VNode;

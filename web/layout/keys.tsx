@@ -6,7 +6,7 @@ import { addToPlaylist } from '../library/song-menu.ts';
 import { navigate } from '../components/navigate.ts';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { undoTold } from '../components/toast.tsx';
-import { toggleLarge } from '../player/player-bar.tsx';
+import { toggleLarge, toggleQueue } from '../player/queue-panel.tsx';
 import { pressPlay } from '../player/any-music.ts';
 import { current } from '../player/now.ts';
 import { next, previous, seekBy } from '../player/player.ts';
@@ -20,6 +20,8 @@ const KEYS: readonly (readonly [keys: string, what: string])[] = [
   ['← →', words.keys.seek],
   ['Shift ← →', words.keys.songs],
   ['↑ ↓', words.keys.choose],
+  ['Shift ↑ ↓', words.keys.several],
+  ['Ctrl A', words.keys.selectAll],
   ['Alt ↑ ↓', words.keys.move],
   ['Enter', words.keys.enter],
   ['/', words.keys.search],
@@ -27,7 +29,8 @@ const KEYS: readonly (readonly [keys: string, what: string])[] = [
   ['N', words.keys.next],
   ['A', words.keys.add],
   ['E', words.keys.correct],
-  ['Q W', words.keys.queue],
+  ['Q', words.keys.queue],
+  ['W', words.keys.nowPlaying],
   ['H', words.keys.house],
   ['Ctrl Z', words.keys.undo],
   ['?', words.keys.all],
@@ -69,7 +72,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   '/': goToSearch,
   l: onCurrent((song) => toggleLove('songs', recordingOf(song))),
   a: onCurrent((song) => addToPlaylist([song])),
-  q: toggleLarge,
+  q: toggleQueue,
   w: toggleLarge,
   h: () => navigate('/house'),
   '?': showKeys,
@@ -82,12 +85,17 @@ const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   (target.isContentEditable || target.matches('input:not([type=range]), textarea, select'));
 
-/** Whether a control does something with a key itself: Space presses a button, and arrows move a slider. */
-const hasOwnUse = (target: EventTarget | null, key: string): boolean =>
-  target instanceof HTMLElement &&
-  ((key === ' ' && target.matches('button, a, summary')) || (key.startsWith('Arrow') && target.matches('input')));
+/** Whether the focus was last moved by a click or a tap. Space then pauses, instead of pressing that button again. */
+let isFocusByPointer = false;
 
-const SONGS = '.song-play, .queue-song, .radio-play, .table-row[tabindex]';
+/** Whether a control does something with a key itself: Space presses a button, and arrows move a slider. */
+function hasOwnUse(target: EventTarget | null, key: string): boolean {
+  if (!(target instanceof HTMLElement)) return false;
+  if (key === ' ') return !isFocusByPointer && target.matches('button, summary');
+  return key.startsWith('Arrow') && target.matches('input');
+}
+
+const SONGS = '.song[tabindex], .radio-play';
 
 /** First song on the screen: the arrow down begins there. */
 const firstSong = (): HTMLElement | undefined =>
@@ -97,6 +105,16 @@ const firstSong = (): HTMLElement | undefined =>
   });
 
 export function followKeys(): void {
+  addEventListener('pointerdown', () => (isFocusByPointer = true), { capture: true });
+  addEventListener('keydown', ({ key }) => /^(Tab|ArrowUp|ArrowDown)$/.test(key) && (isFocusByPointer = false), {
+    capture: true,
+  });
+  // Firefox presses a button when Space is released, whatever happened when it went down.
+  addEventListener('keyup', (event) => {
+    const { key, target } = event;
+    const isOnPage = target instanceof HTMLButtonElement && target.closest('dialog, .menu') === null;
+    if (key === ' ' && isFocusByPointer && isOnPage) event.preventDefault();
+  });
   addEventListener('keydown', (event) => {
     const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
     if (isTyping(target) || altKey || event.defaultPrevented) return;

@@ -24,6 +24,7 @@ import { SongList } from './song-list.tsx';
 import { addToPlaylist, addToQueue } from './song-menu.ts';
 import { albumPage as words, songMenu } from './words.ts';
 import { usePinItems } from './pins.ts';
+import { ArtistLinks } from '../song-list/links.tsx';
 
 function Actions({ album, tracks }: AlbumPageJson) {
   const pinItems = usePinItems({ kind: 'album', id: album.id });
@@ -60,13 +61,7 @@ function Actions({ album, tracks }: AlbumPageJson) {
   );
 }
 
-/** Songs of each disc. */
-function discsOf(tracks: readonly TrackJson[]): readonly (readonly [disc: number, tracks: readonly TrackJson[]])[] {
-  const discs = new Map<number, TrackJson[]>();
-  for (const track of tracks)
-    discs.set(Math.max(track.disc, 1), [...(discs.get(Math.max(track.disc, 1)) ?? []), track]);
-  return [...discs];
-}
+const discOf = (track: TrackJson | undefined): number => Math.max(track?.disc ?? 1, 1);
 
 function TimeLeft({ song }: { readonly song: TrackJson }) {
   const heardMs = resumeSeconds(song) * 1000;
@@ -75,24 +70,18 @@ function TimeLeft({ song }: { readonly song: TrackJson }) {
 }
 
 function Songs({ album, tracks }: AlbumPageJson) {
-  const discs = discsOf(tracks);
-  const artist = (song: TrackJson): string | undefined => (song.artist === album.artist ? undefined : song.artist);
+  const hasDiscs = tracks.some((track) => discOf(track) !== discOf(tracks[0]));
+  const heading = (track: TrackJson, index: number): string | undefined =>
+    index === 0 || discOf(tracks[index - 1]) !== discOf(track) ? words.disc(discOf(track)) : undefined;
   return (
-    <>
-      {discs.map(([disc, songs]) => (
-        <div key={disc}>
-          {discs.length > 1 && <h2 class="disc">{words.disc(disc)}</h2>}
-          <SongList
-            songs={songs}
-            queue={tracks}
-            source={sourceOf(album)}
-            detail={artist}
-            more={(song) => <TimeLeft song={song} />}
-            isNumbered
-          />
-        </div>
-      ))}
-    </>
+    <SongList
+      songs={tracks}
+      source={sourceOf(album)}
+      detail={(song) => song.artist !== album.artist && <ArtistLinks song={song} />}
+      more={(song) => <TimeLeft song={song} />}
+      {...(hasDiscs && { heading })}
+      isNumbered
+    />
   );
 }
 

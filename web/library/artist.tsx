@@ -22,6 +22,7 @@ import { isLoved, recordingOf, withoutHidden } from './marks.ts';
 import { PlayButtons } from './play-lamp.tsx';
 import { SongList } from './song-list.tsx';
 import { artistPage as words } from './words.ts';
+import { AlbumLink } from '../song-list/links.tsx';
 
 /** The most that one answer holds. */
 const SONGS = 1_000;
@@ -94,7 +95,7 @@ function Songs({ songs, source }: { readonly songs: readonly TrackJson[]; readon
           </button>
         )}
       </div>
-      <SongList songs={shown} queue={wanted} source={source} detail={({ album }) => album} />
+      <SongList songs={shown} queue={wanted} source={source} detail={(song) => <AlbumLink song={song} />} />
       {shown.length < wanted.length && (
         <Button class="all-songs" onClick={() => (areAll.value = true)}>
           {words.allSongs(wanted.length)}

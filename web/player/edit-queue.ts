@@ -46,17 +46,18 @@ export function addSongs(songs: readonly SongJson[], place: edits.InsertPlace, m
     tell(message, () => void removeEntries(entries.map(({ id }) => id)));
 }
 
-export function removeEntry(entry: Entry, message: string): void {
+/** @param some in the order of the queue */
+export function removeWithUndo(some: readonly Entry[], message: string): void {
   const { entries } = queue.peek();
-  const earlier = entries.slice(0, edits.indexOfEntry(entries, entry.id));
-  const undo = (): void => {
+  const putBack = (entry: Entry): void => {
+    const earlier = entries.slice(0, edits.indexOfEntry(entries, entry.id));
     // Someone may have removed its neighbour too.
     const after = earlier.findLast(({ id }) => edits.indexOfEntry(queue.peek().entries, id) >= 0)?.id;
     const where = { place: 'next', after } as const;
     const insert = { ...where, songs: [entry.song.id], firstEntry: entry.id, isAdded: entry.isAdded };
     edit(edits.inserted(queue.peek(), [entry], where), { insert });
   };
-  if (removeEntries([entry.id])) tell(message, undo);
+  if (removeEntries(some.map(({ id }) => id))) tell(message, () => some.forEach(putBack));
 }
 
 /** @param to the index that the entry should have afterwards. It stays after the current song. */

@@ -11,12 +11,13 @@ import { recordingOf } from '../library/marks.ts';
 import { addToPlaylist } from '../library/song-menu.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
-import { goBack, navigate } from '../components/navigate.ts';
-import { artistOf, titleOf } from '../library/song-names.ts';
+import { AlbumLink, ArtistLinks } from '../song-list/links.tsx';
+import { titleOf } from '../library/song-names.ts';
 import { hasMusic } from './any-music.ts';
 import './player-bar.css';
 import { Controls } from './player-controls.tsx';
 import { current } from './now.ts';
+import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
 import { SeekLine } from './seek-line.tsx';
 import { SleepButton } from './sleep-button.tsx';
 import { NewSource, SaidSource, Source } from './source.tsx';
@@ -27,13 +28,13 @@ const Playing = ({ song }: { readonly song: SongJson }) => (
     <a href="/playing" aria-label={words.open}>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
     </a>
-    {/* The names can be pressed too. The link above says so to those who listen to the page. */}
-    <div class="cut" onClick={toggleLarge}>
+    {/* Beside its links, this opens Now playing too. Screen readers have the link above for that. */}
+    <div class="cut" onClick={({ target }) => target instanceof HTMLAnchorElement || toggleLarge()}>
       <strong class="cut" dir="auto">
-        {titleOf(song)}
+        <AlbumLink song={song} text={titleOf(song)} />
       </strong>
       <span class="soft small cut" dir="auto">
-        {artistOf(song)}
+        <ArtistLinks song={song} />
       </span>
       <NewSource />
     </div>
@@ -56,9 +57,6 @@ const Nothing = () => (
   </div>
 );
 
-/** Opens what is playing, or goes back from there. */
-export const toggleLarge = (): void => (location.pathname === '/playing' ? goBack() : navigate('/playing'));
-
 /** Loudness before it was muted. */
 let loud = 1;
 function mute(): void {
@@ -71,7 +69,8 @@ export function PlayerBar() {
   const song = current.value;
   const isEmpty = song === undefined;
   const level = volumeOf(loudest.value);
-  const isLarge = useLocation().path === '/playing';
+  const { path } = useLocation();
+  const isLarge = path === '/playing';
   return (
     <footer class="player night" aria-label={words.player}>
       <SeekLine />
@@ -94,7 +93,7 @@ export function PlayerBar() {
           onClick={openDevices}
         />
         <IconButton icon="words" label={words.lyrics} aria-pressed={isLarge} disabled={isEmpty} onClick={toggleLarge} />
-        <IconButton icon="queue" label={words.queue} aria-pressed={isLarge} disabled={isEmpty} onClick={toggleLarge} />
+        <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
         <IconButton icon="volume" label={words.mute} aria-pressed={level === 0} onClick={mute} />
         <VolumeSlider device={loudest.value} label={words.volume} />

@@ -1,62 +1,69 @@
-// The queue. Songs are moved by dragging, or with Alt and the arrow keys, and taken out with Delete.
-import { useSignal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
-import { titleOf } from '../library/song-names.ts';
-import type { Entry } from './queue.ts';
-import { Cover } from '../components/cover.tsx';
+// The queue: what has played, what is playing, and what comes next.
+import type { ComponentChildren, VNode } from 'preact';
+import { PLAYLIST_ITEMS_MAX } from '../../lib/limits.ts';
+import { api } from '../api/client.ts';
+import { isGuest } from '../api/session.ts';
 import { IconButton } from '../components/controls.tsx';
-import { useRowKeys } from '../components/row-keys.ts';
-import { SongNames } from '../library/song-row.tsx';
 import { tellTrouble } from '../components/toast.tsx';
-import { clock, number } from '../i18n/language.ts';
-import { queue } from './now.ts';
-import { AutoplaySwitch } from './autoplay-switch.tsx';
-import { clearQueue, moveEntry, removeEntry } from './edit-queue.ts';
-import { jump } from './player.ts';
+import { date, number, timeOfDay } from '../i18n/language.ts';
+import { titleOf } from '../library/song-names.ts';
 import { isAtParty } from '../party/party.ts';
-import { autoplayed } from './queue.ts';
-import { isMine, shown } from './shared-queue.ts';
+import { keep } from '../recommendations/keep.ts';
+import type { List } from '../song-list/list.ts';
+import { SongGrid } from '../song-list/song-grid.tsx';
+import { AutoplaySwitch } from './autoplay-switch.tsx';
+import { clearQueue, moveEntry, removeWithUndo } from './edit-queue.ts';
+import { queue } from './now.ts';
+import { jump } from './player.ts';
+import { autoplayed, currentOf, type Entry } from './queue.ts';
 import './queue-list.css';
+import { isMine, shown } from './shared-queue.ts';
 import { player as words } from './words.ts';
 
 /** Upcoming songs that are listed. The rest are only counted. */
 const SHOWN = 100;
 
-const take = (entry: Entry): void => removeEntry(entry, words.taken(titleOf(entry.song)));
+const listOf = (items: readonly Entry[], label: string): List<Entry> => ({
+  items,
+  label,
+  keyOf: ({ id }) => String(id),
+  songOf: ({ song }) => song,
+  isCurrent: ({ id }) => id === currentOf(queue.value)?.id,
+  onPlay: ({ id }) => jump(id),
+});
 
-export function QueueList() {
+function remove(entries: readonly Entry[]): void {
+  const [first, second] = entries;
+  if (first)
+    removeWithUndo(entries, second ? words.takenSeveral(number(entries.length)) : words.taken(titleOf(first.song)));
+}
+
+async function saveAsPlaylist(): Promise<void> {
+  const { songs } = await api('GET /api/queues/:person/:id', { params: shown.peek() });
+  await keep(words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`), songs.slice(0, PLAYLIST_ITEMS_MAX));
+}
+
+function UpNext(): VNode {
   const { entries, index, after } = queue.value;
-  const following = entries.slice(index + 1, index + 1 + SHOWN);
+  const upcoming = entries.slice(index + 1, index + 1 + SHOWN);
   const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
-  /** Id of the entry that is dragged. */
-  const held = useSignal<number | null>(null);
-  const list = useRef<HTMLOListElement>(null);
-  useRowKeys(list);
-  const press = (event: KeyboardEvent, entry: Entry, at: number): void => {
-    if (event.key === 'Delete') {
-      const row = event.currentTarget as HTMLElement;
-      const other = row.nextElementSibling ?? row.previousElementSibling;
-      other?.querySelector<HTMLElement>('.queue-song')?.focus();
-      take(entry);
-      return;
-    }
-    const step = event.altKey ? { ArrowUp: -1, ArrowDown: 1 }[event.key] : undefined;
-    if (step === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    moveEntry(entry.id, at + step);
-  };
-  /** Moves what is held to the row under the pointer. */
-  const drag = (event: PointerEvent): void => {
-    if (held.value === null) return;
-    const row = document.elementFromPoint(event.clientX, event.clientY)?.closest<HTMLElement>('[data-at]');
-    if (row != null && Number(row.dataset['key']) !== held.value) moveEntry(held.value, Number(row.dataset['at']));
+  const [firstAutoplayed] = autoplayed(queue.value);
+  const list: List<Entry> = {
+    ...listOf(upcoming, words.comesNext),
+    heading: (entry) => (entry === firstAutoplayed ? words.autoplayed : undefined),
+    more: (entry) => (
+      <IconButton icon="close" label={words.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
+    ),
+    remove: { label: words.removeFromQueue, act: remove },
+    onMove(moves) {
+      for (const { item, to } of moves) moveEntry(item.id, queue.peek().index + 1 + to);
+    },
   };
   return (
-    <section class="queue" aria-label={words.queue}>
+    <>
       <div class="heading">
-        <h2>{words.comesNext}</h2>
-        {following.length > 0 && !isAtParty.value && (
+        <h3>{words.comesNext}</h3>
+        {upcoming.length > 0 && !isAtParty.value && (
           <button
             type="button"
             class="link small push"
@@ -66,45 +73,38 @@ export function QueueList() {
           </button>
         )}
       </div>
-      {following.length === 0 && <p class="soft">{words.nothingNext}</p>}
-      <ol
-        ref={list}
-        onPointerMove={drag}
-        onPointerUp={() => (held.value = null)}
-        onPointerCancel={() => (held.value = null)}
-      >
-        {following.map((entry, i) => {
-          const { id: key, song } = entry;
-          const at = index + 1 + i;
-          return (
-            <li
-              key={key}
-              data-at={at}
-              data-key={key}
-              class={held.value === key ? 'held' : ''}
-              onKeyDown={(event) => press(event, entry, at)}
-            >
-              <button type="button" class="queue-song" onClick={() => jump(key)}>
-                <Cover id={song.cover} name={song.album || song.title} pixels={96} />
-                <SongNames song={song} />
-                {autoplayed(queue.value).includes(entry) && <span class="soft small">{words.autoplayed}</span>}
-                <span class="number soft small">{clock(song.durationMs / 1000)}</span>
-              </button>
-              <IconButton icon="close" label={words.takeOut(titleOf(song))} onClick={() => take(entry)} />
-              <IconButton
-                icon="grip"
-                class="grip"
-                label={words.move(titleOf(song))}
-                onPointerDown={(event) => {
-                  event.currentTarget.releasePointerCapture(event.pointerId);
-                  held.value = key;
-                }}
-              />
-            </li>
-          );
-        })}
-      </ol>
+      {upcoming.length === 0 && <p class="soft">{words.nothingNext}</p>}
+      <SongGrid list={list} class="queue-next" />
       {more > 0 && <p class="soft small">{words.andMore(number(more))}</p>}
+    </>
+  );
+}
+
+/** @param children more buttons beside the title */
+export function QueueList({ children }: { readonly children?: ComponentChildren }): VNode {
+  const { entries, index } = queue.value;
+  return (
+    <section class="queue" aria-label={words.queue}>
+      <div class="line">
+        <h2>{words.queue}</h2>
+        <span class="line push">
+          {entries.length > 0 && !isGuest.value && (
+            <button type="button" class="link small" onClick={() => void saveAsPlaylist().catch(tellTrouble)}>
+              {words.saveAsPlaylist}
+            </button>
+          )}
+          {children}
+        </span>
+      </div>
+      {index > 0 && (
+        <details>
+          <summary>{words.history}</summary>
+          <SongGrid list={listOf(entries.slice(0, index), words.history)} />
+        </details>
+      )}
+      {entries.length > 0 && <h3>{words.nowPlaying}</h3>}
+      <SongGrid list={listOf(entries.slice(index, index + 1), words.nowPlaying)} />
+      <UpNext />
       {isMine(shown.value) && <AutoplaySwitch />}
     </section>
   );

@@ -7,7 +7,7 @@ import type { Input } from '../../lib/api/request.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { api, Refusal } from '../api/client.ts';
 import { profile } from '../api/session.ts';
-import { SongRow } from '../library/song-row.tsx';
+import { SongGrid } from '../song-list/song-grid.tsx';
 import { Button, Lamp } from '../components/controls.tsx';
 import { navigate } from '../components/navigate.ts';
 import { tell, tellTrouble } from '../components/toast.tsx';
@@ -224,11 +224,15 @@ function Found({ preview, rules, name, href, owner }: FoundProps) {
         {songs.length > 0 && <span class="soft">{common.length(preview.durationMs)}</span>}
       </div>
       {songs.length === 0 && <p class="soft">{words.nothingFits}</p>}
-      <ol aria-label={words.firstSongs}>
-        {songs.map((song, i) => (
-          <SongRow key={song.id} song={song} onPlay={() => void play(i).catch(tellTrouble)} />
-        ))}
-      </ol>
+      <SongGrid
+        list={{
+          items: songs,
+          label: words.firstSongs,
+          keyOf: ({ id }) => id,
+          songOf: (song) => song,
+          onPlay: (_song, index) => void play(index).catch(tellTrouble),
+        }}
+      />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// The long list of songs: its order, its filters, and which songs are selected.
+// The long list of songs: its order and its filters.
 import { computed, signal } from '@preact/signals';
 import type { SongListJson } from '../../lib/api/song-list.ts';
 import { api, type QueryOf } from '../api/client.ts';
@@ -60,39 +60,3 @@ export function orderBy(by: Order): void {
 /** The ids of as many songs of the list as a queue should get at once. */
 export const idsFrom = (offset: number): Promise<{ readonly total: number; readonly songs: readonly string[] }> =>
   api('GET /api/songs/ids', { query: { ...query.value, version, offset } });
-
-// --- selection
-
-interface Selected {
-  readonly song: ListedSong;
-  /** Place in the list when it was selected. */
-  readonly index: number;
-}
-
-/** Selected songs by their ids, since their places change with the library. */
-export const selected = signal<ReadonlyMap<string, Selected>>(new Map());
-
-/** Selected songs in the order of the list. */
-export const selectedSongs = computed(() =>
-  [...selected.value.values()].sort((a, b) => a.index - b.index).map(({ song }) => song),
-);
-
-/** Place from which Shift selects. */
-let anchor = 0;
-export const selectFrom = (index: number): void => void (anchor = index);
-
-export const clearSelection = (): void => void (selected.value = new Map());
-
-export function toggleSelected(index: number, song: ListedSong): void {
-  const now = new Map(selected.value);
-  if (!now.delete(song.id)) now.set(song.id, { song, index });
-  anchor = index;
-  selected.value = now;
-}
-
-/** Selects all songs between the last one that was chosen and this one. */
-export async function selectTo(index: number): Promise<void> {
-  const [first, last] = [Math.min(anchor, index), Math.max(anchor, index)];
-  const songs = await pages.value.slice(first, last - first + 1);
-  selected.value = new Map(songs.map((song, i) => [song.id, { song, index: first + i }]));
-}

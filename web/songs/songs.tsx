@@ -1,23 +1,23 @@
 // All songs of the house, in a table that scrolls as fast as somebody wants.
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import { Shelves } from '../layout/side.tsx';
 import { changes } from '../api/live.ts';
 import { hiddenCount } from '../library/marks.ts';
 import { Lamp } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
-import { LongList } from '../components/long-list.tsx';
+import { Panes } from '../components/panes.tsx';
 import { Trouble } from '../components/nothing.tsx';
 import { tell, tellTrouble } from '../components/toast.tsx';
 import { hasMusic, shuffleLibrary } from '../player/any-music.ts';
 import { playSongs, playWhenHere, type Wish } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
-import { number } from '../i18n/language.ts';
+import { day, number } from '../i18n/language.ts';
 import { LetterRail } from './letters.tsx';
 import {
-  clearSelection,
   lengthMs,
+  type ListedSong,
   type Only,
   only,
   type Order,
@@ -28,14 +28,15 @@ import {
   idsFrom,
   words as filter,
 } from './list.ts';
-import { SelectionBar } from './selection-bar.tsx';
 import './songs.css';
-import { TableRow } from './table-row.tsx';
+import { AlbumCell, ArtistLinks } from '../song-list/links.tsx';
+import type { List, LongItems } from '../song-list/list.ts';
+import { SongGrid } from '../song-list/song-grid.tsx';
 import { songs as words } from './words.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 
 const ROW_PIXELS = 34;
-const PHONE_ROW_PIXELS = 52;
+const PHONE_ROW_PIXELS = 56;
 const TYPING_PAUSE_MS = 150;
 
 const COLUMNS: readonly (readonly [by: Order | null, name: string])[] = [
@@ -44,8 +45,8 @@ const COLUMNS: readonly (readonly [by: Order | null, name: string])[] = [
   ['album', words.album],
   ['added', words.added],
   ['plays', words.plays],
-  ['length', words.time],
   [null, words.kept],
+  ['length', words.time],
 ];
 
 const FILTERS: readonly (readonly [only: Only | null, name: string])[] = [
@@ -78,8 +79,29 @@ async function shuffleAll(): Promise<void> {
   await playWhenHere(pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1).then(start));
 }
 
+const ROWS: Omit<List<ListedSong>, 'items'> = {
+  label: common.songsPage,
+  keyOf: ({ id }) => id,
+  songOf: (song) => song,
+  onPlay: (_song, index) => playFrom(index),
+  classOf: () => 'table-row',
+  detail: (song) => <ArtistLinks song={song} />,
+  columns: (song) => (
+    <>
+      <AlbumCell song={song} />
+      <span role="gridcell" class="song-fact soft">
+        {song.addedAtMs ? day(song.addedAtMs) : ''}
+      </span>
+      <span role="gridcell" class="song-fact number">
+        {song.plays > 0 ? number(song.plays) : ''}
+      </span>
+    </>
+  ),
+  more: (song) => <Panes computers={song.machines ?? song.providers.length} />,
+};
+
 const Head = () => (
-  <div class="table-row table-head" role="row">
+  <div class="table-head" role="row">
     <span role="columnheader">
       <span class="unseen">{words.state}</span>
     </span>
@@ -140,8 +162,6 @@ const Filters = () => {
 
 export function Songs() {
   const top = useSignal(0);
-  /** Row that the keyboard was on last. */
-  const focused = useSignal(0);
   const table = useRef<HTMLDivElement>(null);
   const isPhone = matchMedia('(max-width: 700px)').matches;
   const rowPixels = isPhone ? PHONE_ROW_PIXELS : ROW_PIXELS;
@@ -151,13 +171,20 @@ export function Songs() {
   useEffect(() => {
     if (query['q'] !== undefined) filter.value = query['q'];
   }, [query['q']]);
-  useEffect(clearSelection, [list]);
   useSignalEffect(() => {
     void [changes.catalog.value, hiddenCount.value];
     refreshSongs();
   });
-  const isSeen = focused.value >= top.value && focused.value < top.value + innerHeight / rowPixels;
-  const stop = isSeen ? focused.value : top.value;
+  const items = useMemo(
+    (): LongItems<ListedSong> => ({
+      total: list.total,
+      version: list.version,
+      at: (index) => list.at(index),
+      want: (first, last) => list.want(first, last),
+      between: (first, last) => list.slice(first, last - first + 1),
+    }),
+    [list],
+  );
   const jumpTo = (index: number): void => {
     const place = table.current?.querySelector('.long-list')?.getBoundingClientRect().top ?? 0;
     scrollTo({ top: scrollY + place + index * rowPixels - ROW_PIXELS });
@@ -176,30 +203,12 @@ export function Songs() {
         </Lamp>
       </div>
       <Filters />
-      <div
-        class="song-table"
-        ref={table}
-        role="grid"
-        aria-label={common.songsPage}
-        aria-rowcount={total}
-        aria-multiselectable="true"
-      >
-        <Head />
-        <LongList
-          pages={list}
-          top={top}
+      <div class="song-table" ref={table}>
+        <SongGrid
+          list={{ ...ROWS, items, ...(!isPhone && { numberOf: () => 0 }) }}
+          head={<Head />}
           rowPixels={rowPixels}
-          role="rowgroup"
-          row={(song, index) => (
-            <TableRow
-              key={index}
-              song={song}
-              index={index}
-              isStop={index === stop}
-              onFocus={() => (focused.value = index)}
-              onPlay={() => playFrom(index)}
-            />
-          )}
+          top={top}
         />
       </div>
       {list.isWaiting && list.error.value !== undefined && <Trouble error={list.error.value} />}
@@ -210,7 +219,6 @@ export function Songs() {
         </section>
       )}
       <LetterRail top={top.value} onJump={jumpTo} />
-      <SelectionBar />
     </>
   );
 }

@@ -88,7 +88,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await page.waitForURL(({ pathname }) => pathname !== '/search');
     await keyboard.press('h');
     await page.getByRole('heading', { name: '2 computers online.' }).waitFor();
-    await keyboard.press('q');
+    await keyboard.press('w');
     await page.locator('.playing-page').waitFor();
   });
 
@@ -125,13 +125,14 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await album('Salt Hours');
     await press('More options for Low Tide');
     await page.getByRole('menuitem', { name: 'Play next' }).click();
-    await page.keyboard.press('q');
+    await page.keyboard.press('w');
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
+    await page.locator('.queue-next .song', { hasText: 'Blue Plates' }).hover();
     await press('Remove Blue Plates from queue');
     await follow('Low Tide', 'Seven Spoons');
     await page.keyboard.press('Control+z');
     await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
-    await page.locator('.queue-song', { hasText: 'Blue Plates' }).focus();
+    await page.locator('.queue-next .song', { hasText: 'Blue Plates' }).focus();
     // The house is slow, and hears of the undo only when it has taken the song out.
     const isEdit = (request: Request): boolean => request.postData()?.match(/"(remove|insert)"/) != null;
     await page.route('**/api/queues/**', async (route) => {
@@ -150,6 +151,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await follow('Low Tide', 'Seven Spoons', 'Blue Plates');
     await page.keyboard.press('Alt+ArrowUp');
     await follow('Seven Spoons', 'Low Tide', 'Blue Plates');
+    await page.locator('.queue-next .song').last().hover();
     const [grip, place] = await Promise.all(
       ['Move Blue Plates', 'Move Seven Spoons'].map((name) => page.getByRole('button', { name, exact: true }).boundingBox()),
     );
@@ -161,7 +163,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
 
     await album('Salt Hours');
     await page.locator('main').getByRole('button', { name: 'Shuffle', exact: true }).click();
-    await page.keyboard.press('q');
+    await page.keyboard.press('w');
     await page.locator('.player').getByRole('button', { name: 'Shuffle', exact: true }).click();
     const tracks = Object.keys(SALT.songs);
     const now = await page.locator('.playing-song strong').textContent();
@@ -300,12 +302,12 @@ export async function testLongTable(t: Test, page: Page): Promise<void> {
   await t.test('a hundred thousand songs scroll to the end, with a few dozen rows in the page', async (t) => {
     const long = await longHouse(t, 100_000);
     await visit(page, `${long.url}/songs`);
-    const row = (number: number) => page.locator(`.table-row[aria-rowindex="${number}"][aria-selected]`);
+    const row = (number: number) => page.locator(`.song[aria-rowindex="${number}"][aria-selected]`);
     await row(2).getByRole('button', { name: /^More options for/ }).click();
     await page.getByRole('menuitem', { name: 'Play next' }).waitFor();
     await page.keyboard.press('Escape');
-    await row(1).click({ modifiers: ['Control'] });
-    await row(4).click({ modifiers: ['Shift'] });
+    await row(1).locator('.song-title').click();
+    await row(4).locator('.song-title').click({ modifiers: ['Shift'] });
     const tools = page.getByRole('toolbar', { name: 'Actions for 4 songs' });
     await tools.getByRole('button', { name: 'Play next' }).click();
     await page.locator('.playing-song strong', { hasText: 'Song 1' }).waitFor();

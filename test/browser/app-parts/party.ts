@@ -49,7 +49,7 @@ export async function testParty(t: Test, { browser, watch, laptop, peer }: House
     await heardTo(laptop, 1);
     await phone.getByRole('region', { name: 'Now playing' }).getByText('Driftwood').waitFor();
 
-    await laptop.keyboard.press('q');
+    await laptop.keyboard.press('w');
     await laptop.getByRole('button', { name: 'Move Blue Plates', exact: true }).press('Alt+ArrowDown');
     await laptop.getByText('votes decide the order').waitFor();
     await laptop.goBack();

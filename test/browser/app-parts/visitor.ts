@@ -62,4 +62,4 @@ export const shows = (page: Page, title: string): Promise<void> =>
   page.locator('.playing-song strong', { hasText: title }).waitFor();
 
 /** Titles that follow, on the page of what is playing. */
-export const following = (page: Page): Promise<string[]> => page.locator('.queue li b').allTextContents();
+export const following = (page: Page): Promise<string[]> => page.locator('.queue-next .song-title').allTextContents();

@@ -1,20 +1,31 @@
 // Actions for the selected songs, at the foot of the list.
+import type { VNode } from 'preact';
 import { isGuest } from '../api/session.ts';
 import { isLoved, love, recordingOf } from '../library/marks.ts';
-import { addToPlaylist, playNext, songMenuOf } from '../library/song-menu.ts';
+import { addToPlaylist, playNext } from '../library/song-menu.ts';
 import { Button, IconButton } from '../components/controls.tsx';
 import { openMenu } from '../components/menu.tsx';
 import { playSongs } from '../player/player.ts';
 import { common } from '../i18n/common.ts';
 import { songMenu } from '../library/words.ts';
-import { clearSelection, selectedSongs } from './list.ts';
+import { type List, songsOf } from './list.ts';
+import { menuOf } from './menu.ts';
+import type { Selection } from './selection.ts';
 import './selection-bar.css';
-import { songs as words } from './words.ts';
+import { words } from './words.ts';
 
-export function SelectionBar() {
-  const songs = selectedSongs.value;
-  if (songs.length === 0) return null;
-  const count = common.songs(songs.length);
+/** A click selects one song all the time, so the bar waits for a second one. */
+export function SelectionBar<T>({
+  list,
+  selection,
+}: {
+  readonly list: List<T>;
+  readonly selection: Selection<T>;
+}): VNode | null {
+  const picked = selection.all(list);
+  if (picked.length < (selection.isByTouch.value ? 1 : 2)) return null;
+  const songs = songsOf(list, picked);
+  const count = common.songs(picked.length);
   const ids = songs.map(recordingOf);
   const areLoved = ids.every(isLoved);
   return (
@@ -47,9 +58,9 @@ export function SelectionBar() {
         icon="more"
         label={common.more}
         aria-haspopup="menu"
-        onClick={(event) => openMenu(event, count, songMenuOf(songs))}
+        onClick={(event) => openMenu(event, count, menuOf(list, picked))}
       />
-      <IconButton icon="close" label={words.clear} onClick={clearSelection} />
+      <IconButton icon="close" label={words.clear} onClick={() => selection.clear()} />
     </div>
   );
 }

@@ -246,6 +246,8 @@ export const SUGGESTIONS_MAX = 100;
 export const HTTP_SONGS_MAX = 400;
 /** Songs of one answer to a search: a few milliseconds to write as JSON, which delay no beat. */
 export const HTTP_PAGE_SONGS_MAX = 1_000;
+/** Songs, artists or albums in one list of a listening history. One response holds up to three such lists. */
+export const HISTORY_ITEMS_MAX = 200;
 /** Albums or artists of one answer: some music apps ask for all that there are in one go. */
 export const HTTP_PAGE_ALBUMS_MAX = 10_000;
 /** The largest body that most requests need is a network's code. */

@@ -58,7 +58,7 @@ export const ArtistSchema = object(
 );
 export type ArtistJson = Infer<typeof ArtistSchema>;
 
-const GenreSchema = object({ id: genreId, name: text, songs: count }, { albums: count });
+export const GenreSchema = object({ id: genreId, name: text, songs: count }, { albums: count });
 export type GenreJson = Infer<typeof GenreSchema>;
 
 const albums = array(AlbumSchema);

@@ -1,8 +1,10 @@
 // Plays, skips, bookmarks and listening history.
+import { HISTORY_ITEMS_MAX } from '../limits.ts';
 import { count, id, paging, profile, songId, text, time, WrittenSchema } from './fields.ts';
+import { AlbumSchema, ArtistSchema } from './library.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, object } from './schema.ts';
-import { song } from './songs.ts';
+import { array, flag, type Infer, input, integer, nullable, object } from './schema.ts';
+import { song, SongSchema } from './songs.ts';
 
 const HistorySchema = object({
   counts: { ...flag, description: "Whether this profile's listening history may be used for recommendations" },
@@ -39,6 +41,24 @@ const PlaysSchema = object({
     }),
   ),
 });
+
+const limit = integer({ minimum: 1, maximum: HISTORY_ITEMS_MAX, description: 'Length of each list. Default: 20.' });
+
+const RecentSchema = object({
+  firstPlayedAtMs: { ...nullable(time), description: 'Time of the earliest play; null if there is none' },
+  songs: array(object({ song: SongSchema, playedAtMs: time }), { description: 'Each song once, with its latest play' }),
+  albums: array(AlbumSchema),
+});
+export type RecentJson = Infer<typeof RecentSchema>;
+
+const TopSchema = object({
+  plays: { ...count, description: 'Number of plays in the period, of songs that are still in the library' },
+  durationMs: { ...count, description: 'Total length of the songs of those plays' },
+  songs: array(object({ song: SongSchema, times: count })),
+  artists: array(object({ artist: ArtistSchema, times: count })),
+  albums: array(object({ album: AlbumSchema, times: count })),
+});
+export type TopJson = Infer<typeof TopSchema>;
 
 const BookmarkSchema = object({
   songIds: array(id, { description: 'IDs of the recording, in all its encodings and on all its albums' }),
@@ -90,6 +110,25 @@ export const playRoutes = {
     audience: 'listener',
     query: input({ profile }),
     response: HistorySchema,
+  },
+  'GET /api/history/recent': {
+    summary: 'List the songs and albums that a profile has played, most recent first',
+    audience: 'listener',
+    query: input({ profile }, { limit }),
+    response: RecentSchema,
+  },
+  'GET /api/history/top': {
+    summary: "List a profile's most played songs, artists and albums in a period",
+    audience: 'listener',
+    query: input(
+      { profile },
+      {
+        from: { ...time, description: 'Start of the period, in milliseconds since the Unix epoch. Default: no start.' },
+        to: { ...time, description: 'End of the period (exclusive). Default: no end.' },
+        limit,
+      },
+    ),
+    response: TopSchema,
   },
   'POST /api/history': {
     summary: "Set whether a profile's listening history may be used for recommendations",

@@ -1,7 +1,7 @@
-// Search across songs, albums, artists and playlists.
+// Search across songs, albums, artists, genres and playlists.
 import { HTTP_PAGE_SONGS_MAX, QUERY_CHARACTERS_MAX } from '../limits.ts';
 import { count } from './fields.ts';
-import { AlbumSchema, ArtistSchema } from './library.ts';
+import { AlbumSchema, ArtistSchema, GenreSchema } from './library.ts';
 import { PlaylistsSchema } from './playlists.ts';
 import type { Routes } from './route.ts';
 import { array, extend, flag, type Infer, input, integer, nullable, object, string } from './schema.ts';
@@ -13,11 +13,11 @@ const SearchSchema = object({
 });
 export type SearchJson = Infer<typeof SearchSchema>;
 
-/** A search for songs, with albums, artists and playlists where they were asked for. */
+/** A search for songs, with albums, artists, genres and playlists where they were asked for. */
 const GroupedSearchSchema = extend(
   SearchSchema,
   {},
-  { albums: array(AlbumSchema), artists: array(ArtistSchema), playlists: PlaylistsSchema },
+  { albums: array(AlbumSchema), artists: array(ArtistSchema), genres: array(GenreSchema), playlists: PlaylistsSchema },
 );
 
 export const searchRoutes = {
@@ -33,7 +33,10 @@ export const searchRoutes = {
         }),
         limit: integer({ minimum: 1, maximum: HTTP_PAGE_SONGS_MAX }),
         offset: integer({ minimum: 0 }),
-        groups: { ...flag, description: 'Whether to also return the top few matching albums, artists and playlists' },
+        groups: {
+          ...flag,
+          description: 'Whether to also return the top few matching albums, artists, genres and playlists',
+        },
       },
     ),
     response: GroupedSearchSchema,

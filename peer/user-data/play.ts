@@ -248,6 +248,16 @@ class Plays {
     return [...new Set(played.map(({ song }) => this.#writer.recordings.trackOf(song)))];
   }
 
+  /** When a person played each recording, whether or not their listening is private or used for recommendations. */
+  timesByRecording(profile: Profile): TimesOfSongs {
+    return this.#timesBy(profile);
+  }
+
+  /** The same plays by the ids that they are stored under, which tell from which album a recording was played. */
+  timesByStoredId(profile: Profile): TimesOfSongs {
+    return this.#heard().play.get(profile) ?? new Map();
+  }
+
   skipsOf(profile: Profile): ReadonlyMap<SongId, Count> {
     return new Map(Array.from(this.#timesBy(profile, 'skip'), ([song, times]) => [song, countOf(times)]));
   }

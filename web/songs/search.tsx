@@ -1,4 +1,4 @@
-// Results as somebody types: songs, artists, albums and playlists.
+// Results as somebody types: songs, artists, albums, genres and playlists.
 import { useEffect, useRef } from 'preact/hooks';
 import { useLocation } from 'preact-iso';
 import type { AlbumJson, ArtistJson } from '../../lib/api/library.ts';
@@ -86,7 +86,7 @@ function fieldHere(): HTMLElement | null {
 
 function Results({ found, query }: { readonly found: Found; readonly query: string }) {
   const best = bestOf(found, query);
-  const { songs, albums = [], artists = [], playlists = [], total } = found;
+  const { songs, albums = [], artists = [], genres = [], playlists = [], total } = found;
   const source = { name: words.results(query), href: `/search?${new URLSearchParams({ q: query })}` };
   const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
   const results = useRef<HTMLDivElement>(null);
@@ -98,9 +98,24 @@ function Results({ found, query }: { readonly found: Found; readonly query: stri
   }, [found, isFirstWanted.value]);
   return (
     <div class="search-results" ref={results} onKeyDown={step}>
-      {(best !== undefined || others.length > 0) && (
+      {(best !== undefined || others.length > 0 || genres.length > 0) && (
         <section>
           {best !== undefined && <Best best={best} query={query} />}
+          {genres.length > 0 && (
+            <>
+              <h2>{common.genresPage}</h2>
+              <div class="line wrap found-genres">
+                {genres.map((genre) => (
+                  <a key={genre.id} class="button" href={`/genres/${genre.id}`}>
+                    <span dir="auto">
+                      <Marked text={genre.name} words={query} />
+                    </span>
+                    <span class="soft small">{common.songs(genre.songs)}</span>
+                  </a>
+                ))}
+              </div>
+            </>
+          )}
           {others.length > 0 && (
             <>
               <h2>{common.artistsPage}</h2>
@@ -189,7 +204,7 @@ export function Search() {
   }, []);
   const isEmpty =
     found !== undefined &&
-    [found.songs, found.albums, found.artists, found.playlists].every((group = []) => group.length === 0);
+    [found.songs, found.albums, found.artists, found.genres, found.playlists].every((group = []) => group.length === 0);
   return (
     <>
       <h1 class="unseen">{common.search}</h1>

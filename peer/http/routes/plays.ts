@@ -2,6 +2,7 @@
 import type { playRoutes } from '../../../lib/api/plays.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { isAudiobook } from '../../../storage/library/audiobooks.ts';
+import { mostPlayedIn, recentlyPlayed } from '../../library/listening-history.ts';
 import { resumePosition } from '../../playback/resume.ts';
 import type { Report } from '../../user-data/play.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
@@ -10,6 +11,8 @@ import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
 import { pageOf, songData, withSongs, written } from './shared.ts';
 import { PeerError } from '../../../lib/errors.ts';
+
+const HISTORY_LIMIT_DEFAULT = 20;
 
 const heardIn = ({
   profile: who,
@@ -61,6 +64,26 @@ export const playHandlers: Handlers<typeof playRoutes> = {
       counts: plays.historyOf(who).counts,
       plays: plays.of(who).reduce((sum, { times }) => sum + times, 0),
     }));
+  },
+
+  'GET /api/history/recent': async (call) => {
+    const { profile, limit = HISTORY_LIMIT_DEFAULT } = call.query;
+    const who = await readableProfile(call, profile);
+    const { catalog, lives } = await call.core.session();
+    const library = await catalog.library();
+    return songData(call.core, ({ plays }) => recentlyPlayed(plays.timesByStoredId(who), { library, lives, limit }));
+  },
+
+  'GET /api/history/top': async (call) => {
+    const { profile, from = 0, to = Infinity, limit = HISTORY_LIMIT_DEFAULT } = call.query;
+    const who = await readableProfile(call, profile);
+    if (to < from) throw new PeerError('BAD_USAGE', 'the period ends before it starts; swap "from" and "to"');
+    const { catalog, lives } = await call.core.session();
+    const library = await catalog.library();
+    return songData(call.core, ({ plays }) => {
+      const played = { byRecording: plays.timesByRecording(who), byStoredId: plays.timesByStoredId(who) };
+      return mostPlayedIn({ from, to }, played, { library, lives, limit });
+    });
   },
 
   'POST /api/history': ({ body, core }) =>

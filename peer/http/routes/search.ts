@@ -1,4 +1,4 @@
-// Routes for search across songs, albums, artists and playlists.
+// Routes for search across songs, albums, artists, genres and playlists.
 import type { Output } from '../../../lib/api/request.ts';
 import type { SearchJson, searchRoutes } from '../../../lib/api/search.ts';
 import type { Core } from '../../core/core.ts';
@@ -9,7 +9,7 @@ import { playlistsNamed } from './playlists.ts';
 
 const SEARCH_LIMIT_DEFAULT = 50;
 
-/** Albums, artists and playlists to show above the songs of a search: as many as fit there. */
+/** Albums, artists, genres and playlists to show above the songs of a search: as many as fit there. */
 const GROUP = { limit: 6, offset: 0 };
 
 async function groupsOf(
@@ -18,12 +18,17 @@ async function groupsOf(
   words: string,
 ): Promise<Omit<Output<'GET /api/search'>, keyof SearchJson>> {
   const { library } = await core.session();
-  const [{ albums }, { artists }, playlists] = await Promise.all([
+  const years = /^[12]\d{3}$/.test(words) ? { from: Number(words), to: Number(words) } : undefined;
+  const [named, ofYear, { artists }, { genres }, playlists] = await Promise.all([
     library.albums({ words, order: 'name', seed: 0, ...GROUP }),
+    years && library.albums({ words: '', years, order: 'newest', seed: 0, ...GROUP }),
     library.artists(words, GROUP),
+    library.genres(words, GROUP),
     playlistsNamed({ core, viewer }, words, GROUP.limit),
   ]);
-  return { albums, artists, playlists };
+  // An album called "1989" comes before the albums released in 1989.
+  const albums = new Map([...named.albums, ...(ofYear?.albums ?? [])].map((album) => [album.id, album]));
+  return { albums: [...albums.values()].slice(0, GROUP.limit), artists, genres, playlists };
 }
 
 export const searchHandlers: Handlers<typeof searchRoutes> = {

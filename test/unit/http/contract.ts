@@ -139,6 +139,8 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/plays', { body: { profile, song, listenedMs: 1_000 } });
   await api('POST /api/skips', { body: { profile, song: other, listenedMs: 10 } });
   await api('GET /api/bookmarks', { query: { profile } });
+  await api('GET /api/history/recent', { query: { profile } });
+  await api('GET /api/history/top', { query: { profile } });
   await api('POST /api/history', { body: { profile, counts: true } });
   await api('POST /api/privacy', { body: { profile, privateListening: false } });
   await api('POST /api/hidden', { body: { profile: 'Ben', songs: [song], hidden: true } });

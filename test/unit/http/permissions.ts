@@ -165,6 +165,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/skips': ['guest', by({ song, listenedMs: 1 })],
   'GET /api/bookmarks': ['guest', own],
   'GET /api/history': ['guest', own],
+  'GET /api/history/recent': ['guest', own],
+  'GET /api/history/top': ['guest', own],
   'POST /api/history': ['guest', by({ counts: true })],
   'POST /api/history/forget': ['guest', by({})],
   'GET /api/privacy': ['guest', own],

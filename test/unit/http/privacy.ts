@@ -150,6 +150,8 @@ t.test("private listening is hidden from everyone else, and guests see nobody el
     'ratings',
     'hidden',
     'history',
+    'history/recent',
+    'history/top',
     'privacy',
     'playback-sessions',
     'mixes',

@@ -1,4 +1,4 @@
-// The cover of a song or an album. Music without one gets a drawn window, coloured by its name.
+// The cover of a song or an album. Music without one gets its initials, on a colour derived from its name.
 import { computed, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { urlOf } from '../api/client.ts';
@@ -6,6 +6,7 @@ import { returns } from '../api/live.ts';
 import { ask, machines } from '../api/machines.ts';
 import './cover.css';
 import { hueOf } from './hue.ts';
+import { initialsOf } from './initials.ts';
 
 /** Sizes that the pages use, in pixels. Few sizes mean that a cover is seldom made anew. */
 export type CoverPixels = 96 | 320 | 800;
@@ -13,7 +14,7 @@ export type CoverPixels = 96 | 320 | 800;
 interface CoverProps {
   /** Id of the picture; null without one. */
   readonly id: string | null | undefined;
-  /** Name of the album, for the colour of the drawn window. */
+  /** Name of the album, for the placeholder's initials and colour. */
   readonly name: string;
   readonly pixels?: CoverPixels;
 }
@@ -82,7 +83,12 @@ function Picture({ path }: { readonly path: string }) {
 export function Cover({ id, name, pixels = 320 }: CoverProps) {
   const path = id == null ? null : urlOf('GET /api/covers/:id', { params: { id }, query: { size: pixels } });
   return (
-    <span class="cover" style={{ '--hue': hueOf(name) }}>
+    <span
+      class="cover"
+      style={{ '--hue': hueOf(name) }}
+      data-initials={path === null ? initialsOf(name) : undefined}
+      aria-hidden="true"
+    >
       {path !== null && <Picture key={path} path={path} />}
     </span>
   );

@@ -20,7 +20,7 @@ import { Because } from './because.tsx';
 import { HistoryChoice } from './history-choice.tsx';
 import { keep } from './keep.ts';
 import './mix.css';
-import { nameOf } from './mixes-shelf.tsx';
+import { iconOf, nameOf } from './mixes-shelf.tsx';
 import { RadioButton } from './radio-button.tsx';
 import { mixes as words, radio } from './words.ts';
 
@@ -57,7 +57,7 @@ export function Mix() {
   return (
     <>
       <section class="playlist-head">
-        <ArchedWindow covers={mix.covers} />
+        <ArchedWindow covers={mix.covers} name={name} icon={iconOf(mix)} />
         <div>
           <p class="soft">{words.madeFor(hasName.value ? profile.value : null)}</p>
           <h1 dir="auto">{name}</h1>

@@ -2,6 +2,7 @@
 import type { MixesJson } from '../../lib/api/recommendations.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { profile } from '../api/session.ts';
+import type { IconName } from '../components/icon.tsx';
 import { ArchedTile } from '../playlists/arched-tile.tsx';
 import { ArchedWindow } from '../playlists/arched-window.tsx';
 import './mixes-shelf.css';
@@ -10,6 +11,17 @@ import { mixes as words } from './words.ts';
 type Mix = MixesJson['mixes'][number];
 
 export const nameOf = ({ kind, name }: Mix): string => words.names[kind](name);
+
+const ICONS: Readonly<Record<Mix['kind'], IconName>> = {
+  artist: 'artist',
+  forgotten: 'clock',
+  together: 'wave',
+  new: 'spark',
+  genre: 'genre',
+};
+
+/** Shown on a mix whose songs have no covers. */
+export const iconOf = ({ kind }: Mix): IconName => ICONS[kind];
 
 const aboutOf = ({ kind, times }: Mix): string => (kind === 'artist' ? words.about.artist(times) : words.about[kind]);
 
@@ -42,7 +54,13 @@ export function MixesShelf() {
             {mix === undefined ? (
               <Waiting />
             ) : (
-              <ArchedTile href={`/mixes/${mix.id}`} name={nameOf(mix)} detail={aboutOf(mix)} covers={mix.covers} />
+              <ArchedTile
+                href={`/mixes/${mix.id}`}
+                name={nameOf(mix)}
+                detail={aboutOf(mix)}
+                covers={mix.covers}
+                icon={iconOf(mix)}
+              />
             )}
           </li>
         ))}

@@ -35,6 +35,8 @@ const Songs = page(() => import('./songs/songs.tsx'), 'Songs');
 const Search = page(() => import('./songs/search.tsx'), 'Search');
 const Genres = page(() => import('./library/genres.tsx'), 'Genres');
 const Genre = page(() => import('./library/genre.tsx'), 'Genre');
+const Liked = page(() => import('./listening/liked.tsx'), 'Liked');
+const History = page(() => import('./listening/history.tsx'), 'History');
 const Log = page(() => import('./log/log.tsx'), 'Log');
 const Playlists = page(() => import('./playlists/playlists.tsx'), 'Playlists');
 const Playlist = page(() => import('./playlists/playlist.tsx'), 'Playlist');
@@ -99,6 +101,9 @@ function Page() {
           <Route path="/search" component={Search} />
           <Route path="/genres" component={Genres} />
           <Route path="/genres/:id" component={Genre} />
+          <Route path="/liked" component={Liked} />
+          <Route path="/history" component={History} />
+          <Route path="/history/top" component={History} />
           <Route path="/log" component={Log} />
           <Route path="/playlists" component={Playlists} />
           <Route path="/playlists/:id" component={Playlist} />

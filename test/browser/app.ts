@@ -6,6 +6,7 @@ import { testAudiobooks } from './app-parts/audiobooks.ts';
 import { testChanges } from './app-parts/changes.ts';
 import { testDevices } from './app-parts/devices.ts';
 import { knowsSongs, machineWith, ODD, SALT, WINDOW } from './app-parts/house.ts';
+import { testLikedAndHistory } from './app-parts/liked-and-history.ts';
 import { testListening, testLongTable } from './app-parts/listening.ts';
 import { testLog, testLongLog } from './app-parts/log.ts';
 import { testLongDay } from './app-parts/long-day.ts';
@@ -56,6 +57,7 @@ t.test('the web app', { skip }, async (t) => {
   await testNext(t, page);
   await t.test('remote control', (t) => testRemote(t, browser));
   await t.test('song lists', (t) => testSongLists(t, browser));
+  await t.test('Liked Songs and listening history', (t) => testLikedAndHistory(t, page));
   await testRecordings(t, page);
   await testAudiobooks(t, page);
   await testRecovery(t, page);

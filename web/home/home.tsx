@@ -1,5 +1,6 @@
 // The first page: where somebody stopped, what is new, and what the house plays most.
 import { useRef } from 'preact/hooks';
+import type { AlbumJson } from '../../lib/api/library.ts';
 import type { QueryOf } from '../api/client.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { profile } from '../api/session.ts';
@@ -26,8 +27,8 @@ const DAY_MS = 24 * 60 * 60_000;
 /** The same albums all day long, and others tomorrow. */
 const seedOfDay = (): number => Math.floor(Date.now() / DAY_MS);
 
-const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => {
-  const albums = useAnswer('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums;
+/** @param albums undefined while they are loading */
+const AlbumShelf = ({ albums }: { readonly albums: readonly AlbumJson[] | undefined }) => {
   const list = useRef<HTMLUListElement>(null);
   useRowKeys(list, true);
   return (
@@ -46,6 +47,26 @@ const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => 
     </ul>
   );
 };
+
+const AlbumRow = ({ query }: { readonly query: QueryOf<'GET /api/albums'> }) => (
+  <AlbumShelf albums={useAnswer('GET /api/albums', { query: { ...query, limit: ALBUMS } }).value.value?.albums} />
+);
+
+/** New plays appear on the next visit, so that the page doesn't move while someone is using it. */
+function RecentlyPlayed() {
+  const query = { profile: profile.value, limit: ALBUMS };
+  const albums = useAnswer('GET /api/history/recent', { query }, []).value.value?.albums ?? [];
+  if (albums.length === 0) return null;
+  return (
+    <section>
+      <div class="heading">
+        <h2>{words.recent}</h2>
+        <a href="/history">{words.history}</a>
+      </div>
+      <AlbumShelf albums={albums} />
+    </section>
+  );
+}
 
 const loadWelcome = later(() => import('../setup/welcome.tsx'));
 const Welcome = lazy(() => loadWelcome().then((module) => module.Welcome));
@@ -70,6 +91,7 @@ export function Home() {
       <JoinBanner />
       <GoOn key={profile.value} />
       {soundsOnTop.current && <SoundingNow />}
+      <RecentlyPlayed />
       <MixesShelf />
       <section>
         <div class="heading">

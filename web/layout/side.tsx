@@ -29,6 +29,11 @@ const LIBRARY: readonly Place[] = [
 const HOME: Place = ['/', 'home', common.home];
 const SEARCH: Place = ['/search', 'search', common.search];
 const PLAYLISTS: Place = ['/playlists', 'list', common.playlistsPage];
+const LIKED: Place = ['/liked', 'heart', common.likedPage];
+const HISTORY: Place = ['/history', 'clock', common.historyPage];
+
+/** Guests can't like songs. */
+const liked = (): readonly Place[] => (isGuest.value ? [] : [LIKED]);
 
 const isAt = (path: string, place: string): boolean =>
   place === '/' ? path === '/' : path === place || path.startsWith(`${place}/`);
@@ -38,6 +43,8 @@ const places = (): readonly Place[] => [
   SEARCH,
   ...LIBRARY,
   PLAYLISTS,
+  ...liked(),
+  HISTORY,
   ...(party.value.queue === null ? [] : [['/party', 'spark', partyWords.title] as const]),
 ];
 const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
@@ -119,7 +126,7 @@ export function Side() {
 
 export function Tabs() {
   const { path } = useLocation();
-  const isLibrary = [...LIBRARY, PLAYLISTS].some(([place]) => isAt(path, place));
+  const isLibrary = [...LIBRARY, PLAYLISTS, LIKED].some(([place]) => isAt(path, place));
   return (
     <nav class="tabs night slim" aria-label={words.pages}>
       <a href="/" {...mark(path === '/')}>
@@ -147,7 +154,7 @@ export function Shelves() {
   const { path } = useLocation();
   return (
     <nav class="shelves slim" aria-label={words.library}>
-      {[...LIBRARY, PLAYLISTS].map(([place, , name]) => (
+      {[PLAYLISTS, ...liked(), ...LIBRARY].map(([place, , name]) => (
         <a key={place} class="chip" href={place} {...mark(isAt(path, place))}>
           {name}
         </a>

@@ -6,43 +6,14 @@ import { useAnswer } from '../api/use-query.ts';
 import { Trouble } from '../components/nothing.tsx';
 import { Tile, Tiles } from '../components/tile.tsx';
 import { common } from '../i18n/common.ts';
-import { month } from '../i18n/language.ts';
 import { ChartSongs, Listeners } from './chart-songs.tsx';
+import { monthsAgo, PeriodSelect, yearsAgo } from './period-select.tsx';
 import { charts as words } from './words.ts';
 
 const MONTHS = 12;
 const YEARS = 4;
 /** Songs and artists to show. */
 const MOST = 30;
-
-interface Time {
-  readonly name: string;
-  readonly from: number;
-  readonly to: number;
-}
-
-const now = new Date();
-const startOf = (year: number, monthOfYear = 0): number => new Date(year, monthOfYear).getTime();
-const months: readonly Time[] = Array.from({ length: MONTHS }, (_, ago) => {
-  const [year, at] = [now.getFullYear(), now.getMonth() - ago];
-  const from = startOf(year, at);
-  return { name: month(from), from, to: startOf(year, at + 1) };
-});
-const years: readonly Time[] = Array.from({ length: YEARS }, (_, ago) => {
-  const year = now.getFullYear() - ago;
-  return { name: String(year), from: startOf(year), to: startOf(year + 1) };
-});
-const times = [...months, ...years];
-
-const Choice = ({ title, of }: { readonly title: string; readonly of: readonly Time[] }) => (
-  <optgroup label={title}>
-    {of.map((time) => (
-      <option key={time.name} value={times.indexOf(time)}>
-        {time.name}
-      </option>
-    ))}
-  </optgroup>
-);
 
 const Artists = ({ artists }: Pick<ChartsJson, 'artists'>) => (
   <section>
@@ -61,8 +32,8 @@ const Artists = ({ artists }: Pick<ChartsJson, 'artists'>) => (
 );
 
 export function Charts() {
-  const chosen = useSignal(0);
-  const { name, from, to } = times[chosen.value] as Time;
+  const chosen = useSignal(monthsAgo(0));
+  const { name, from, to } = chosen.value;
   const { value: charts, error } = useAnswer(
     'GET /api/charts',
     { query: { from, to, limit: MOST } },
@@ -73,15 +44,12 @@ export function Charts() {
       <section>
         <h1>{words.favourites}</h1>
         <div class="line wrap actions">
-          <select
-            class="button"
-            aria-label={words.time}
-            value={chosen.value}
-            onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
-          >
-            <Choice title={words.months} of={months} />
-            <Choice title={words.years} of={years} />
-          </select>
+          <PeriodSelect
+            months={Array.from({ length: MONTHS }, (_, ago) => monthsAgo(ago))}
+            years={Array.from({ length: YEARS }, (_, ago) => yearsAgo(ago))}
+            chosen={chosen.value}
+            onChoose={(period) => (chosen.value = period)}
+          />
           <span class="soft" role="status">
             {charts && words.sum(charts.plays, common.length(charts.durationMs))}
           </span>

@@ -144,7 +144,7 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
 
   const pages = [
     ['/', `/albums/${album}`, '/albums', `/artists/${idOf(artists, SALT.artist)}`, '/artists', '/songs', '/search?q=k'],
-    [`/like/${songs[0].id}`, `/radio/${songs[0].id}?name=Kettle`, '/charts'],
+    [`/like/${songs[0].id}`, `/radio/${songs[0].id}?name=Kettle`, '/charts', '/liked', '/history', '/history/top'],
     ['/genres', `/genres/${idOf(genres, 'Folk')}`, '/playlists', `/playlists/${playlist}`, '/playlists/smart'],
     ['/playing', '/party', '/house', '/log', '/settings', '/nowhere'],
   ].flat();

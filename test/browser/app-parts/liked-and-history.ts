@@ -1,0 +1,87 @@
+// Liked Songs, Recently played, the listening history, genres in search, and albums without covers.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import type { Test } from 'tap';
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { addAlbums, knowsSongs, SALT, WINDOW } from './house.ts';
+import { shows, visit } from './visitor.ts';
+
+export async function testLikedAndHistory(t: Test, page: Page): Promise<void> {
+  const where = await home(t);
+  await addAlbums(where, [WINDOW, SALT]);
+  await rm(join(where.music, 'album 1', 'cover.png'));
+  const peer = await startPeerOf(t, where);
+  await knowsSongs(peer, 6);
+  const ask = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
+  const { songs } = await ask('/api/search?q=');
+  const idOf = (title: string): string => songs.find((song: any) => song.title === title).id;
+  const like = (title: string, starred = true): Promise<unknown> =>
+    ask('/api/stars', { profile: 'Anna', songs: [idOf(title)], starred });
+  const play = (title: string, at: number): Promise<unknown> =>
+    ask('/api/plays', { profile: 'Anna', song: idOf(title), listenedMs: 20_000, at });
+  const open = (name: string): Promise<void> => page.getByRole('link', { name, exact: true }).click();
+  const section = (name: string) => page.locator('main section', { has: page.getByRole('heading', { name }) });
+  const lists = (titles: readonly string[]): Promise<unknown> =>
+    until(
+      `the page lists ${titles.join(', ')}`,
+      SOON_MS,
+      () => page.locator('main .song-title').allTextContents(),
+      (shown) => shown.join() === titles.join(),
+    );
+
+  const lastYear = new Date().getFullYear() - 1;
+  for (const day of [1, 2]) await play('Kettle', new Date(lastYear, 5, day).getTime());
+  await play('Blue Plates', new Date(lastYear, 6).getTime());
+  await play('Low Tide', Date.now());
+  await visit(page, peer.httpUrl, 'Anna');
+
+  await t.test('Home shows recent albums, with initials for a missing cover', async (t) => {
+    const recent = section('Recently played');
+    await recent.waitFor();
+    t.same(await recent.locator('h3').allTextContents(), [SALT.name, WINDOW.name]);
+    const initials = recent.locator('.cover').evaluateAll((all) => all.map((one) => one.getAttribute('data-initials')));
+    t.same(await initials, ['SH', null]);
+  });
+
+  await t.test('the history shows recent songs and the top lists of a year, until it is cleared', async (t) => {
+    await open('Show history');
+    await lists(['Low Tide', 'Blue Plates', 'Kettle']);
+    await open('Most played');
+    await page.getByLabel('Period').selectOption(String(lastYear));
+    await lists(['Kettle', 'Blue Plates']);
+    t.same(await section('Top artists').locator('h3').allTextContents(), [WINDOW.artist]);
+    t.same(await section('Top albums').locator('h3').allTextContents(), [WINDOW.name]);
+    await ask('/api/history/forget', { profile: 'Anna' });
+    await page.getByText('Nothing played yet').waitFor();
+  });
+
+  await t.test('search leads to a genre', async () => {
+    await page.locator('.side input[type=search]').fill('folk');
+    await section('Genres').getByRole('link', { name: 'Folk' }).click();
+    await page.getByRole('heading', { name: 'Folk', level: 1 }).waitFor();
+  });
+
+  await t.test('Liked Songs follows likes, latest first, and plays', async () => {
+    await open('Liked Songs');
+    await page.getByText('Songs you like will appear here').waitFor();
+    for (const title of ['Driftwood', 'Low Tide', 'Kettle']) await like(title);
+    await lists(['Kettle', 'Low Tide', 'Driftwood']);
+    await like('Low Tide', false);
+    await lists(['Kettle', 'Driftwood']);
+    await page.locator('.playlist-head').getByRole('button', { name: 'Play', exact: true }).click();
+    await shows(page, 'Kettle');
+  });
+
+  await t.test("a phone shows all of the library's tabs, with Playlists first", async (t) => {
+    const size = page.viewportSize();
+    await page.setViewportSize({ width: 360, height: 700 });
+    const tabs = page.locator('.shelves a');
+    t.same((await tabs.allTextContents()).slice(0, 2), ['Playlists', 'Liked Songs']);
+    t.ok(await tabs.evaluateAll((all) => all.every((tab) => tab.getBoundingClientRect().right <= 360)));
+    if (size) await page.setViewportSize(size);
+  });
+  await page.goto('about:blank');
+}

@@ -50,9 +50,9 @@ const Playing = ({ song }: { readonly song: SongJson }) => (
 const Nothing = () => (
   <div class="playing-song">
     <span class="cover" />
-    <div>
-      <strong>{words.nothing}</strong>
-      <span class="soft small">{hasMusic() ? words.anyMusic : words.noMusic}</span>
+    <div class="cut">
+      <strong class="cut">{words.nothing}</strong>
+      <span class="soft small cut">{hasMusic() ? words.anyMusic : words.noMusic}</span>
     </div>
   </div>
 );

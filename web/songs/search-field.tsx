@@ -23,7 +23,7 @@ const press = (event: KeyboardEvent): void => {
     goBack();
   } else if (event.key === 'ArrowDown') {
     event.preventDefault();
-    document.querySelector<HTMLElement>('.search-results a, .search-results button')?.focus();
+    document.querySelector<HTMLElement>('.search-results :is(a, button, .song)')?.focus();
   } else if (event.key === 'Enter') {
     event.preventDefault();
     isFirstWanted.value = true;

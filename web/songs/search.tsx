@@ -64,9 +64,9 @@ const Best = ({ best, query }: { readonly best: NonNullable<ReturnType<typeof be
 function step(event: KeyboardEvent): void {
   const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (way === undefined || event.altKey || event.ctrlKey || event.shiftKey) return;
-  const placeOf = (control: Element | null): Element | null | undefined => control?.closest('li, .best');
+  const placeOf = (control: Element | null): Element | null | undefined => control?.closest('li, .best, .song');
   const here = placeOf(event.target as Element);
-  const controls = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('a, button')];
+  const controls = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('a, button, .song')];
   const stops = controls.filter((control) => control.tabIndex >= 0 || placeOf(control) === here);
   const others = stops.filter((control) => placeOf(control) !== here || control === event.target);
   const next = others[others.indexOf(event.target as HTMLElement) + way];

@@ -2,7 +2,7 @@
 import type { SongId } from '../ids.ts';
 import { count, fileId, id, maybeId, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
-import { array, flag, type Infer, input, integer, nullable, number, object, string } from './schema.ts';
+import { array, choice, flag, type Infer, input, integer, nullable, number, object, string } from './schema.ts';
 
 const ids = array(id);
 const artists = array(object({ id: text, name: text }));
@@ -106,6 +106,13 @@ const PlayUrlSchema = object({
   expiresMs: count,
 });
 
+const format = {
+  ...choice(['wav']),
+  description:
+    'Decodes the song to WAV, for a player that cannot decode it. Ranges work as usual. ' +
+    'Anything but FLAC and WAV needs ffmpeg on this computer. Not together with `original`.',
+};
+
 export const songRoutes = {
   'GET /api/songs/:id': {
     summary: 'Get a song',
@@ -125,6 +132,7 @@ export const songRoutes = {
           description: 'Whether to return the exact bytes of the original file, instead of the version for players',
         },
         file: { ...fileId, description: 'ID of a specific file of the song' },
+        format,
         next: {
           ...songId,
           description: 'ID of the song that will play next, so that it can be prefetched',
@@ -143,7 +151,7 @@ export const songRoutes = {
   'POST /api/play': {
     summary: 'Create a temporary URL for one player to play one song. The URL grants access to nothing else.',
     audience: 'listener',
-    body: input({ song: songId }, { file: fileId, original: flag, next: songId }),
+    body: input({ song: songId }, { file: fileId, original: flag, format, next: songId }),
     response: PlayUrlSchema,
   },
   'GET /play/:key': {

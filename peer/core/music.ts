@@ -364,10 +364,10 @@ export class Music {
 
   /** External players hide the reason for a failure, so this is checked before one is started.
    *  @throws PeerError NEEDS_FFMPEG */
-  async checkDecodable(id: SongId): Promise<void> {
+  async checkDecodable(id: SongId, format?: 'wav'): Promise<void> {
     const song = await this.#options.catalog.song(id);
-    if (!song || (await this.#cueTracks.canDecode(song.shown.description))) return;
-    if ((await this.#encodings.playable(song)).length === 0) throw needsFfmpeg(song.shown.description);
+    if (!song || (await this.#cueTracks.canDecode(song.shown.description, format))) return;
+    if (format || (await this.#encodings.playable(song)).length === 0) throw needsFfmpeg(song.shown.description);
   }
 
   /** Brings it to this machine. */

@@ -18,6 +18,8 @@ import type { Prefetch } from './prefetch.ts';
 export interface AudioOptions extends Wish, StreamRequest {
   /** Only the id's own encoding will do, even if it is offline. By default, the same as `original`. */
   readonly exact?: boolean | undefined;
+  /** Decodes the song, for a player that cannot. */
+  readonly format?: 'wav' | undefined;
   /** What its player says comes next. */
   readonly next?: SongId | undefined;
 }
@@ -32,7 +34,7 @@ export interface AudioRequest extends AudioOptions {
 export interface AudioMeans {
   readonly files: Pick<FileReader, 'open' | 'bringEdges'>;
   readonly chosen: Pick<ChosenFiles, 'begin' | 'gave'>;
-  readonly cueTracks: Pick<CueTracks, 'open'>;
+  readonly cueTracks: Pick<CueTracks, 'open' | 'openWhole'>;
   readonly sources: Pick<Sources, 'want'>;
   readonly prefetch: Pick<Prefetch, 'began'>;
   readonly guard: Pick<PlaybackGuard, 'touch'>;
@@ -81,12 +83,17 @@ export async function probeSong(song: Song, signal: AbortSignal, means: FetchMea
 
 /** @throws PeerError NOT_FOUND when the song has no such file, and as `CueTracks.open` */
 export async function audioOf(song: Song, request: AudioRequest, means: AudioMeans): Promise<AudioSource> {
-  const { next, askedAt, requested = song.id, ...wish } = request;
+  const { next, format, askedAt, requested = song.id, ...wish } = request;
   const { files, chosen, cueTracks, sources, prefetch, guard, stats, now } = means;
   const { original } = wish;
   const letGo = sources.want(song);
   const stored = await chosen.begin(song, wish).finally(letGo);
-  const track = await cueTracks.open(song.shown.description, stored, wish.signal).finally(sources.want(song));
+  const { description } = song.shown;
+  const opening =
+    format === 'wav' && !description.excerpt
+      ? cueTracks.openWhole(stored, wish.signal)
+      : cueTracks.open(description, stored, wish.signal);
+  const track = await opening.finally(sources.want(song));
   const file = track?.file ?? stored;
   const foundAfterMs = now() - askedAt;
   const whole = { start: 0, end: sizeOf(file) };

@@ -11,6 +11,7 @@ export interface Playable {
   readonly song: SongId;
   readonly file?: FileId;
   readonly original: boolean;
+  readonly format?: 'wav' | undefined;
   /** Never plays another encoding of the song. */
   readonly exact?: boolean;
   readonly next?: SongId;

@@ -1,4 +1,5 @@
-// Presents a track of a cue sheet as a WAV file of its own, decoded on demand from the image.
+// Presents a track of a cue sheet as a WAV file of its own, decoded on demand from the image. A whole song that
+// a browser cannot decode is presented in the same way.
 import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../../lib/errors.ts';
 import type { FileId, SongId } from '../../../lib/ids.ts';
@@ -8,7 +9,15 @@ import type { FileRange, FileReader } from '../../sharing/file-reader.ts';
 import { Ffmpeg } from '../transcoding/ffmpeg.ts';
 import { ffmpegImage } from './ffmpeg-image.ts';
 import { flacImage } from './flac-image.ts';
-import { audioIdOf, blockBytesOf, pcmFormatOf, sampleAt, WAV_HEADER_BYTES, wavHeader } from './format.ts';
+import {
+  audioIdOf,
+  blockBytesOf,
+  expectedSamples,
+  pcmFormatOf,
+  sampleAt,
+  WAV_HEADER_BYTES,
+  wavHeader,
+} from './format.ts';
 import type { Image, ImageFile } from './image.ts';
 import { wavImage } from './wav-image.ts';
 
@@ -26,10 +35,12 @@ export interface CueTrack {
   open(range: Omit<FileRange, 'file'>): AsyncGenerator<Uint8Array, void>;
 }
 
-export const needsFfmpeg = ({ suffix }: FileDescription): PeerError =>
+export const needsFfmpeg = ({ suffix, excerpt }: FileDescription): PeerError =>
   new PeerError(
     'NEEDS_FFMPEG',
-    `tracks of a cue sheet can only be played from this .${suffix} file with ffmpeg; ` +
+    (excerpt
+      ? `tracks of a cue sheet can only be played from this .${suffix} file with ffmpeg; `
+      : `this .${suffix} file can only be converted with ffmpeg; `) +
       'install ffmpeg on the computer that your player is connected to',
   );
 
@@ -44,9 +55,9 @@ export class CueTracks {
     this.#files = files;
   }
 
-  /** False for a cue track that needs ffmpeg if this computer has none. */
-  async canDecode({ excerpt, suffix }: FileDescription): Promise<boolean> {
-    return !excerpt || BUILT_IN.has(suffix) || this.#ffmpeg.isInstalled();
+  /** False for a cue track or a conversion to WAV that needs ffmpeg, if this computer has none. */
+  async canDecode({ excerpt, suffix }: FileDescription, format?: 'wav'): Promise<boolean> {
+    return !(excerpt || format) || BUILT_IN.has(suffix) || this.#ffmpeg.isInstalled();
   }
 
   /** @param file any file of the image
@@ -63,13 +74,17 @@ export class CueTracks {
     const first = sampleAt(startFrames, image.format);
     const end = endFrames === null ? await this.#lengthOf(image, file, signal) : sampleAt(endFrames, image.format);
     if (end <= first) throw new PeerError('BAD_FILE', 'the cue sheet starts this track after the end of its file');
-    const payloadBytes = (end - first) * blockBytesOf(image.format);
-    const header = wavHeader(image.format, payloadBytes);
-    const sizes = { prefixBytes: WAV_HEADER_BYTES, payloadBytes, suffixBytes: 0 };
-    return {
-      file: { ...track, ...sizes, file: audioIdOf(track) as string as FileId, codec: 'wav', suffix: 'wav' },
-      open: (range) => wavRange({ image, header, first }, { signal, ...range }),
-    };
+    return asWav(track, { image, first, end }, signal);
+  }
+
+  /** A whole file as WAV. @throws PeerError NEEDS_FFMPEG, SONG_UNAVAILABLE, BAD_FILE */
+  async openWhole(file: FileDescription, signal: AbortSignal = new AbortController().signal): Promise<CueTrack> {
+    const image = await this.#imageOf(file, file, signal);
+    // The stated length is used if there is one, because measuring can mean fetching the whole file before it plays.
+    const end =
+      expectedSamples({ startFrames: 0, endFrames: null }, file.durationMs, image.format) ||
+      (await this.#lengthOf(image, file, signal));
+    return asWav(file, { image, first: 0, end }, signal);
   }
 
   close(): Promise<void> {
@@ -85,7 +100,7 @@ export class CueTracks {
       const image = builtIn(source, Buffer.concat(prefix));
       if (image) return image;
     }
-    if (!(await this.#ffmpeg.isInstalled())) throw needsFfmpeg(file);
+    if (!(await this.#ffmpeg.isInstalled())) throw needsFfmpeg({ ...track, suffix: file.suffix });
     return ffmpegImage(source, pcmFormatOf(track), this.#ffmpeg);
   }
 
@@ -94,6 +109,21 @@ export class CueTracks {
     this.#lengths.set(song, length);
     return length;
   }
+}
+
+/** The samples [first, end) of an image as a WAV file. */
+function asWav(
+  track: FileDescription,
+  { image, first, end }: { readonly image: Image; readonly first: number; readonly end: number },
+  signal: AbortSignal,
+): CueTrack {
+  const payloadBytes = (end - first) * blockBytesOf(image.format);
+  const header = wavHeader(image.format, payloadBytes);
+  const sizes = { prefixBytes: WAV_HEADER_BYTES, payloadBytes, suffixBytes: 0 };
+  return {
+    file: { ...track, ...sizes, file: audioIdOf(track) as string as FileId, codec: 'wav', suffix: 'wav' },
+    open: (range) => wavRange({ image, header, first }, { signal, ...range }),
+  };
 }
 
 /** Exactly the bytes [start, end) of the WAV file whose audio begins at sample `first` of the image. */

@@ -13,8 +13,9 @@ import { bytesFor, type Image, type ImageFile } from './image.ts';
 
 /** A lossy frame depends on the ones before it, so decoding starts at least this much too early. */
 const LEAD_IN_SECONDS = 1;
-/** ffmpeg cannot seek to an exact sample in these, so they are always decoded from the start. */
-const INEXACT_SUFFIXES = ['wma', 'mka', 'webm', 'mpc'];
+/** ffmpeg cannot seek to an exact sample in these, so they are always decoded from the start. A WAV only gets
+ *  here if it is compressed, and its header can then state a wrong bit rate. */
+const INEXACT_SUFFIXES = ['wma', 'mka', 'webm', 'mpc', 'wav'];
 /** To find its exact length, an image is decoded from this long before its stated end. */
 const TAIL_SECONDS = 2;
 

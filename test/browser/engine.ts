@@ -133,9 +133,10 @@ t.test('the audio engine', withChromium, async (t) => {
       server.songs.set('good.wav', [{ bytes: good, etag: 'good' }]);
       server.songs.set('junk.mp3', [{ bytes: Buffer.alloc(50_000, 'junk'), etag: 'junk' }]);
       server.songs.set('short.wav', [{ bytes: good, etag: 'short' }]);
+      server.needFfmpeg.add('apple.m4a');
       const next = ['song', 'playing', 'idle', 'ended'];
       const bad = [
-        { song: { ...songOf('apple.m4a', 3), codec: 'alac' }, told: ['ALAC', ...next] },
+        { song: { ...songOf('apple.m4a', 3), codec: 'alac' }, told: ['NEEDS_FFMPEG', ...next] },
         { song: songOf('junk.mp3', 3), told: ['FORMAT', ...next] },
         { song: songOf('missing.mp3', 3), told: ['NOT_FOUND', ...next] },
         { song: songOf('short.wav', 60), told: ['playing', 'CUT_OFF', ...next] },

@@ -83,6 +83,8 @@ export interface Question extends Omit<RequestInit, 'headers' | 'signal'> {
   readonly signal?: AbortSignal | undefined;
   /** Whether the answer is read while it comes. All others are whole before ask() returns them. */
   readonly isStream?: boolean;
+  /** Recognises a refusal that only means that this machine lacks something, so that all others are asked. */
+  readonly isUnable?: (refusal: Response) => Promise<boolean>;
 }
 
 function askOne(
@@ -109,9 +111,11 @@ function nextAfter(asked: ReadonlySet<string>): Machine | undefined {
 
 /** Asks the machine in use, and the others in turn if it does not answer. Throws NoAnswer if all are silent. A
  *  change is not repeated after silence, since it may have been made. */
-export async function ask(path: string, question: Question = {}): Promise<Response> {
+export async function ask(path: string, { isUnable, ...question }: Question = {}): Promise<Response> {
   const asked = new Set<string>();
   let refusal: Response | undefined;
+  let inability: Response | undefined;
+  let unable = 0;
   let failure: unknown;
   for (let machine = nextAfter(asked); machine !== undefined; machine = nextAfter(asked)) {
     asked.add(machine.url);
@@ -119,9 +123,14 @@ export async function ask(path: string, question: Question = {}): Promise<Respon
       const isLast = machines.peek().every(({ url }) => asked.has(url) || silent.has(url));
       const answer = await askOne(machine, path, { ...question, isLast });
       answered(machine);
+      if (!answer.ok && (await isUnable?.(answer.clone()))) {
+        inability ??= answer;
+        unable += 1;
+        continue;
+      }
       if (answer.status !== UNAVAILABLE || question.method === 'POST') return answer;
       refusal = answer;
-      if (asked.size > HELPERS) break;
+      if (asked.size - unable > HELPERS) break;
     } catch (error) {
       if (question.signal?.aborted) throw error;
       failure = error;
@@ -130,6 +139,7 @@ export async function ask(path: string, question: Question = {}): Promise<Respon
     }
   }
   if (refusal !== undefined) return refusal;
+  if (inability !== undefined) return inability;
   // Without the network of the house nobody answers. The machine in use is the first to be asked again.
   silent.clear();
   throw new NoAnswer(failure);

@@ -3,7 +3,6 @@ import type { RouteName } from '../../lib/api/request.ts';
 import { inLanguage, language } from './language.ts';
 
 const en = {
-  ALAC: 'This browser can’t play Apple Lossless (ALAC) files.',
   BAD_CODE: 'That join code isn’t valid.',
   BAD_FILE: 'That file couldn’t be read.',
   BAD_ID: 'That link isn’t valid.',
@@ -20,11 +19,13 @@ const en = {
   FORBIDDEN: 'You don’t have permission to do that.',
   FORMAT: 'This browser can’t play this song’s format.',
   INTERNAL: 'Something went wrong. Try again.',
-  NEEDS_FFMPEG: 'This song is part of a cue sheet and needs ffmpeg. Install it on the computer that serves this page.',
+  NEEDS_FFMPEG:
+    'This song has to be converted for this browser. Install ffmpeg on one of your computers, and keep it online.',
   NO_PEER: 'The computer needed for this isn’t responding.',
   NO_RULES: 'This isn’t a smart playlist, so it has no rules.',
   NOT_FOUND: 'Couldn’t find that. It may have been removed.',
   ROLE_UNAVAILABLE: 'The computer that handles this isn’t available. Try again in a moment.',
+  SLOW_CONNECTION: 'Couldn’t load this song because the connection is too slow. Check your network and try again.',
   SONG_UNAVAILABLE: 'This song is unavailable. The computers that have it may be offline.',
   TIMED_OUT: 'That took too long. Try again.',
   TOO_LARGE: 'That’s over the limit.',
@@ -33,7 +34,6 @@ const en = {
 };
 
 const es: typeof en = {
-  ALAC: 'Este navegador no puede reproducir archivos Apple Lossless (ALAC).',
   BAD_CODE: 'El código de acceso no es válido.',
   BAD_FILE: 'No se ha podido leer el archivo.',
   BAD_ID: 'El enlace no es válido.',
@@ -50,11 +50,14 @@ const es: typeof en = {
   FORBIDDEN: 'No tienes permiso para hacer eso.',
   FORMAT: 'Este navegador no puede reproducir el formato de esta canción.',
   INTERNAL: 'Algo ha salido mal. Vuelve a intentarlo.',
-  NEEDS_FFMPEG: 'Esta pista de una hoja CUE necesita ffmpeg. Instálalo en el ordenador que sirve esta página.',
+  NEEDS_FFMPEG:
+    'Hay que convertir esta canción para este navegador. Instala ffmpeg en uno de tus ordenadores y mantenlo conectado.',
   NO_PEER: 'El ordenador necesario para esto no responde.',
   NO_RULES: 'Esta lista no es inteligente, así que no tiene reglas.',
   NOT_FOUND: 'No se ha encontrado. Puede que se haya eliminado.',
   ROLE_UNAVAILABLE: 'El ordenador que se encarga de esto no está disponible. Vuelve a intentarlo en un momento.',
+  SLOW_CONNECTION:
+    'No se ha podido cargar la canción porque la conexión es demasiado lenta. Comprueba la red y vuelve a intentarlo.',
   SONG_UNAVAILABLE: 'Esta canción no está disponible. Puede que los ordenadores que la tienen estén sin conexión.',
   TIMED_OUT: 'La operación ha tardado demasiado. Vuelve a intentarlo.',
   TOO_LARGE: 'Se ha superado el límite.',

@@ -20,6 +20,8 @@ export class MusicServer {
   readonly pages = new Map<string, string>();
   /** Paths that were asked for. */
   readonly asked: string[] = [];
+  /** Songs that are refused, as by a machine without ffmpeg. */
+  readonly needFfmpeg = new Set<string>();
   isSilent = false;
   #awaited: { readonly byte: number; readonly resolve: () => void } | undefined;
   #server: Server;
@@ -77,7 +79,10 @@ export class MusicServer {
       return void request.on('data', (body: Buffer) =>
         response.end(`{"url":"/api/songs/${JSON.parse(body.toString()).song}/audio"}`),
       );
-    const files = this.songs.get(/^\/api\/songs\/([^/]+)\/audio$/.exec(pathname)?.[1] ?? '') ?? [];
+    const id = /^\/api\/songs\/([^/]+)\/audio$/.exec(pathname)?.[1] ?? '';
+    if (this.needFfmpeg.has(id))
+      return void response.writeHead(503).end('{"error":{"code":"NEEDS_FFMPEG","message":"install ffmpeg"}}');
+    const files = this.songs.get(id) ?? [];
     const wanted = searchParams.get('file');
     const from = Number(/^bytes=(\d+)-/.exec(headers.range ?? '')?.[1] ?? 0);
     const file = files.find(({ etag, isGone }) => (wanted === null ? !isGone || from > 0 : etag === wanted));

@@ -1,7 +1,8 @@
 // Reads the bytes of a song from whatever machine answers, as fast as the engine needs them. If a machine dies or
 // falls silent, the next one goes on at the byte reached.
 import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
-import { ask, machines, passOver } from '../../api/machines.ts';
+import { machines, passOver } from '../../api/machines.ts';
+import { askForAudio } from './conversion.ts';
 
 /** A file from which cutters read. */
 export interface Bytes {
@@ -41,6 +42,7 @@ export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
 export class SongBytes implements Bytes {
   size = Infinity;
   readonly #song: string;
+  readonly #isConverted: boolean;
   readonly #life = new AbortController();
   #etag: string | null = null;
   /** Set when the machine in use would choose another file by itself. */
@@ -56,9 +58,13 @@ export class SongBytes implements Bytes {
   #attempts = 0;
   #refusals = 0;
 
-  /** @param same another reading of the same file, which must not have changed */
-  constructor(song: string, same?: SongBytes) {
+  /** @param options.same another reading of the same file, which must not have changed */
+  constructor(
+    song: string,
+    { same, isConverted = false }: { readonly same?: SongBytes | undefined; readonly isConverted?: boolean } = {},
+  ) {
     this.#song = song;
+    this.#isConverted = isConverted;
     if (same === undefined) return;
     this.size = same.size;
     this.#etag = same.#etag;
@@ -121,12 +127,13 @@ export class SongBytes implements Bytes {
   async #ask(): Promise<ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined> {
     const path = urlOf('GET /api/songs/:id/audio', {
       params: { id: this.#song },
-      query: { file: this.#file || undefined },
+      query: { file: this.#file || undefined, format: this.#isConverted ? 'wav' : undefined },
     });
-    const answer = await ask(path, {
-      headers: { range: `bytes=${this.#end}-` },
-      signal: this.#life.signal,
-      isStream: true,
+    const question = { headers: { range: `bytes=${this.#end}-` }, signal: this.#life.signal };
+    const answer = await askForAudio(path, question, this.#isConverted).catch((error: unknown) => {
+      // In mid-song, the computer with ffmpeg may only be restarting.
+      const mayReturn = error instanceof Refusal && this.#etag !== null && ++this.#refusals < REFUSALS_MAX;
+      throw mayReturn ? new Error(error.message) : error;
     });
     this.#sender = new URL(answer.url).origin;
     if (!answer.ok) {

@@ -1,16 +1,20 @@
 // Plays a song through an <audio> element: for formats that slices cannot play, and for phones that stop Web Audio
 // when they are locked. Songs follow each other with a short gap.
-import { api, Refusal, urlOf } from '../../api/client.ts';
+import { prepare } from '../../../lib/api/request.ts';
+import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
 import { machines, passOver } from '../../api/machines.ts';
+import { askForAudio, needsConversion } from './conversion.ts';
 import type { Wanted } from './in-step.ts';
 import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
-import { idsToTry, isUnsupported } from './versions.ts';
+import { idsToTry } from './versions.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
 const SILENCE_MS = 2_500;
 const WATCH_MS = 500;
 /** Addresses without any sound after which the song is given up. */
 const ATTEMPTS_MAX = 4;
+/** Addresses that stopped delivering, after which the connection is blamed. Each one gets more time than the last. */
+const STALLS_MAX = 4;
 /** Questions that no machine answered, after which the song is given up, half a minute or more. */
 const SILENCES_MAX = 12;
 
@@ -18,19 +22,25 @@ const SILENCES_MAX = 12;
 const FAR_SECONDS = 0.3;
 const SPEED_CHANGE = 0.02;
 
-const NOT_PLAYED = 'This browser cannot play this song. Another copy of it may play.';
-const ALAC = 'This browser cannot play Apple Lossless (ALAC). Another copy of the song may play.';
-
 const isSafeHere = (): boolean => machines.peek()[0]?.url === location.origin;
 
 /** Address of the song for an element, which cannot send a login to another machine. */
-async function addressElsewhere(id: string): Promise<string> {
-  const { url } = await api('POST /api/play', { body: { song: id } });
-  return new URL(url, machines.peek()[0]?.url).href;
+async function addressElsewhere(song: string, isConverted: boolean): Promise<string> {
+  const { method, path, body } = prepare('POST /api/play', { body: { song, format: isConverted ? 'wav' : undefined } });
+  const response = await askForAudio(
+    path,
+    { method, headers: { 'content-type': 'application/json' }, body },
+    isConverted,
+  );
+  if (!response.ok) throw await refusalOf(response);
+  const { url } = (await response.json()) as { readonly url: string };
+  return new URL(url, response.url).href;
 }
 
 export class ElementWay implements Way {
   readonly #emit: Emit;
+  /** Plays a converted version of the song, from this second on. */
+  readonly #convert: (song: Playable, atSeconds: number) => void;
   readonly #wanted: Wanted;
   readonly #audio = new Audio();
   #song: Playable | undefined;
@@ -42,11 +52,13 @@ export class ElementWay implements Way {
   /** Second at which the song has to begin, until the element is there. */
   #startAt = 0;
   #attempts = 0;
+  #stalls = 0;
   #silences = 0;
   #moved = { at: 0, time: 0 };
   #watch: ReturnType<typeof setInterval> | undefined;
 
-  constructor(emit: Emit, wanted: Wanted) {
+  constructor(emit: Emit, convert: (song: Playable, atSeconds: number) => void, wanted: Wanted) {
+    this.#convert = convert;
     this.#emit = emit;
     this.#wanted = wanted;
     const audio = this.#audio;
@@ -63,7 +75,9 @@ export class ElementWay implements Way {
     // The headphones were pulled, or a key of the keyboard paused the element.
     on('pause', () => audio.paused && !audio.ended && audio.error === null && this.#isWanted && this.pause());
     on('ended', () => this.#end());
-    on('error', () => void this.#goOn());
+    on('error', () => void this.#goOn({ isStalled: audio.error?.code === MediaError.MEDIA_ERR_NETWORK }));
+    // On a slow link, a large cover at the start of a file can take many seconds before the first sound.
+    on('progress', () => (this.#moved.time = Math.max(this.#moved.time, performance.now())));
   }
 
   play(song: Playable, { atSeconds = 0, paused = false }: PlayOptions = {}): void {
@@ -71,12 +85,17 @@ export class ElementWay implements Way {
     this.#ids = idsToTry(song);
     this.#isWanted = !paused;
     this.#startAt = atSeconds;
-    this.#attempts = this.#silences = 0;
+    this.#attempts = this.#stalls = this.#silences = 0;
     this.volume = this.#volume;
     this.#become(paused ? 'paused' : 'loading');
-    if (song.codec === 'alac' && this.#ids[0] === song.id && isUnsupported(song)) return this.#give(song, 'ALAC', ALAC);
-    if (isSafeHere()) this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
-    else void this.#goOn();
+    if (isSafeHere() && !needsConversion(song))
+      this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
+    else {
+      // Until the new address is known, the element would keep the sound and position of the previous song.
+      this.#audio.removeAttribute('src');
+      this.#audio.load();
+      void this.#goOn();
+    }
     clearInterval(this.#watch);
     this.#watch = setInterval(() => this.#look(), WATCH_MS);
   }
@@ -176,17 +195,18 @@ export class ElementWay implements Way {
   #look(): void {
     const { currentTime } = this.#audio;
     if (!this.#isWanted || currentTime !== this.#moved.at) {
-      if (this.#isWanted && this.#audio.readyState > 2) this.#attempts = this.#silences = 0;
+      if (this.#isWanted && this.#audio.readyState > 2) this.#attempts = this.#stalls = this.#silences = 0;
       this.#moved = { at: currentTime, time: performance.now() };
-    } else if (performance.now() - this.#moved.time > SILENCE_MS) {
+    } else if (performance.now() - this.#moved.time > SILENCE_MS * (1 + this.#stalls)) {
       const [machine] = machines.peek();
       if (machine) passOver(machine.url);
-      void this.#goOn();
+      void this.#goOn({ isStalled: true });
     }
   }
 
-  /** Plays on at the same second, from whatever machine answers. */
-  async #goOn(): Promise<void> {
+  /** Plays on at the same second, from whatever machine answers.
+   *  @param options.isStalled the bytes stopped coming, which says nothing about whether the browser can decode them */
+  async #goOn({ isStalled = false } = {}): Promise<void> {
     const song = this.#song;
     if (song === undefined) return;
     this.#startAt = this.position;
@@ -199,11 +219,14 @@ export class ElementWay implements Way {
       this.#attempts = 0;
     }
     try {
-      const address = await addressElsewhere(this.#ids[0]);
+      const address = await addressElsewhere(this.#ids[0], needsConversion(song));
       if (song !== this.#song) return;
-      this.#attempts += 1;
-      if (this.#attempts > ATTEMPTS_MAX) this.#give(song, 'FORMAT', NOT_PLAYED);
-      else this.#open(address);
+      if (isStalled) this.#stalls += 1;
+      else this.#attempts += 1;
+      if (this.#stalls > STALLS_MAX) this.#give(song, 'SLOW_CONNECTION', 'The connection is too slow.');
+      else if (this.#attempts <= ATTEMPTS_MAX) this.#open(address);
+      else if (needsConversion(song)) this.#give(song, 'FORMAT', 'This browser cannot play this song.');
+      else this.#convert(song, this.#startAt);
     } catch (error) {
       if (song !== this.#song) return;
       this.#silences += 1;

@@ -1,4 +1,5 @@
 // The audio engine: plays songs one after the other. The player tells it what to play and listens to its events.
+import { needsConversion } from './conversion.ts';
 import { ElementWay } from './element.ts';
 import type { Wanted } from './in-step.ts';
 import { SliceWay } from './schedule.ts';
@@ -22,7 +23,11 @@ class Ways implements Engine {
   /** Time of the music that comes here from another device, until it sounds. */
   #comes: Wanted = () => undefined;
   readonly #reference: Wanted = () => this.wanted() ?? this.#comes();
-  readonly #element: Way = new ElementWay((event) => this.#hear(event), this.#reference);
+  readonly #element: Way = new ElementWay(
+    (event) => this.#hear(event),
+    (song, atSeconds) => this.#convert(song, atSeconds),
+    this.#reference,
+  );
   readonly #slices: Way = new SliceWay(
     (event) => this.#hear(event),
     (song, atSeconds) => this.#takeOver(song, atSeconds),
@@ -115,7 +120,9 @@ class Ways implements Engine {
     if (this.#isSilent) return this.#silent;
     // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
     const isSliced =
-      idsToTry(song)[0] !== song.id || (SLICED.includes(song.codec) && !NOT_SLICED.includes(song.suffix ?? ''));
+      needsConversion(song) ||
+      idsToTry(song)[0] !== song.id ||
+      (SLICED.includes(song.codec) && !NOT_SLICED.includes(song.suffix ?? ''));
     return this.#always ?? (isSliced ? this.#slices : this.#element);
   }
 
@@ -140,6 +147,12 @@ class Ways implements Engine {
   /** The element plays what turned out not to be cut. */
   #takeOver(song: Playable, atSeconds: number): void {
     this.#start(this.#element, song, { atSeconds, paused: this.#isPaused, next: this.#next });
+  }
+
+  /** Has a computer convert what the element could not decode either. */
+  #convert(song: Playable, atSeconds: number): void {
+    const converted = { ...song, isConverted: true };
+    this.#start(this.#wayOf(converted), converted, { atSeconds, paused: this.#isPaused, next: this.#next });
   }
 
   #tell(event: EngineEvent): void {

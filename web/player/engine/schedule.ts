@@ -2,6 +2,7 @@
 // missed.
 import { Refusal } from '../../api/client.ts';
 import { OtherFile, SongBytes } from './bytes.ts';
+import { needsConversion } from './conversion.ts';
 import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
 import type { Wanted } from './in-step.ts';
 import { cutSong, decode } from './sound.ts';
@@ -55,7 +56,8 @@ export class SliceWay implements Way {
   }
 
   play(song: Playable, { atSeconds = 0, next, paused = false }: PlayOptions = {}): void {
-    const known = this.#track?.song.id === song.id ? this.#track : undefined;
+    const before = this.#track?.song;
+    const known = before?.id === song.id && before.isConverted === song.isConverted ? this.#track : undefined;
     this.#clear();
     this.#next = next;
     this.#isWanted = !paused;
@@ -158,7 +160,8 @@ export class SliceWay implements Way {
   async #fill(track: Track, known?: Track, restarts = 0): Promise<void> {
     const { song, ready } = track;
     const seconds = song.durationMs / 1000;
-    const bytes = (track.bytes = new SongBytes(idsToTry(song)[0], known?.cut && known.bytes));
+    const options = { same: known?.cut && known.bytes, isConverted: needsConversion(song) };
+    const bytes = (track.bytes = new SongBytes(idsToTry(song)[0], options));
     try {
       const cut = (track.cut = known?.cut ?? (await cutSong(bytes, seconds)));
       const rate = cut.samplesPerSecond;

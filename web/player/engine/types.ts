@@ -8,6 +8,8 @@ export interface Playable {
   readonly suffix?: string;
   /** Ids of the track's other encodings, best first. */
   readonly versions?: readonly string[];
+  /** Set by the engine once the browser has failed to decode the song. */
+  readonly isConverted?: boolean;
   readonly durationMs: number;
   /** Loudness levelling; 0 if unknown. The engine applies it as it is, so it must leave the peaks below full scale. */
   readonly gainDb: number;

@@ -2,7 +2,7 @@
 import type { Playable } from './types.ts';
 
 /** No browser decodes these. */
-const NEVER_PLAYED = ['ape', 'wavpack', 'musepack', 'wma', 'dsd', 'dsf'];
+const NEVER_PLAYED = ['ape', 'wavpack', 'musepack', 'wma', 'dsd', 'dsf', 'speex'];
 /** Only some browsers decode these. */
 const TYPES: Readonly<Partial<Record<string, string>>> = { alac: 'audio/mp4; codecs="alac"', aiff: 'audio/aiff' };
 
@@ -14,6 +14,6 @@ export function isUnsupported({ codec }: Playable): boolean {
 /** The ids to request for a song, in order. The first is the song's own unless that cannot work. */
 export function idsToTry(song: Playable): readonly [string, ...string[]] {
   const [first, ...rest] = song.versions ?? [];
-  if (first === undefined) return [song.id];
+  if (first === undefined || song.isConverted) return [song.id];
   return isUnsupported(song) ? [first, ...rest] : [song.id, first, ...rest];
 }

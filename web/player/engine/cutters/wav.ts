@@ -14,6 +14,17 @@ const chunk = (name: string, length: number): Uint8Array => {
   return bytes;
 };
 
+/** @param format content of the `fmt ` chunk */
+export const wavFile = (format: Uint8Array, samples: Uint8Array): Uint8Array<ArrayBuffer> =>
+  joined([
+    chunk('RIFF', 20 + format.length + samples.length),
+    chunk('WAVE', 0).subarray(0, 4),
+    chunk('fmt ', format.length),
+    format,
+    chunk('data', samples.length),
+    samples,
+  ]);
+
 export const cutWav: Cutter = async (bytes) => {
   const head = await bytes.read(0, 12);
   if (textAt(head, 0) !== 'RIFF' || textAt(head, 8) !== 'WAVE') throw new NotCut('no WAV header');
@@ -36,7 +47,7 @@ export const cutWav: Cutter = async (bytes) => {
   if (!FORMATS.includes(view.getUint16(0, true)) || sampleBytes === 0 || samplesPerSecond === 0)
     throw new NotCut('a coded WAV');
   // A recorder that was switched off leaves a length of 0 or of 4 GB.
-  const end = size === 0 ? bytes.size : Math.min(bytes.size, offset + size);
+  const end = size === 0 || size === 0xffff_ffff ? bytes.size : Math.min(bytes.size, offset + size);
   const total = Math.floor((end - offset) / sampleBytes);
   const fields = format;
 
@@ -47,13 +58,7 @@ export const cutWav: Cutter = async (bytes) => {
       while (at < total) {
         const next = Math.min(total, at + Math.round(length() * samplesPerSecond));
         const samples = await bytes.read(offset + at * sampleBytes, offset + next * sampleBytes);
-        const header = [
-          chunk('RIFF', 20 + fields.length + samples.length),
-          chunk('WAVE', 0).subarray(0, 4),
-          chunk('fmt ', fields.length),
-          fields,
-        ];
-        yield { file: joined([...header, chunk('data', samples.length), samples]), at, samples: Infinity, after: 0 };
+        yield { file: wavFile(fields, samples), at, samples: Infinity, after: 0 };
         at = next;
       }
     },

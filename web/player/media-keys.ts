@@ -2,10 +2,14 @@
 import { effect } from '@preact/signals';
 import { urlOf } from '../api/client.ts';
 import { artistOf, titleOf } from '../library/song-names.ts';
+import { AudioFocus } from './engine/audio-focus.ts';
 import { current, isPlaying, jumps, position } from './now.ts';
 import { next, previous, seek, seekBy, toggle } from './player.ts';
+import { isHere } from './shared-queue.ts';
 
 const STEP_SECONDS = 10;
+/** The size of artwork in Android's media notification. */
+const ARTWORK_PIXELS = 512;
 
 /** Names the song in the title of the page, which browsers show on its tab. */
 export function nameSongInTitle(): void {
@@ -15,9 +19,18 @@ export function nameSongInTitle(): void {
   });
 }
 
+/** A phone that only controls another device leaves the audio focus to other apps. */
+function holdAudioFocus(): void {
+  const focus = new AudioFocus((isWanted) => isWanted !== isPlaying.peek() && toggle());
+  effect(() =>
+    focus.set(current.value === undefined || !isHere.value ? 'none' : isPlaying.value ? 'playing' : 'paused'),
+  );
+}
+
 export function followMediaKeys(): void {
   const { mediaSession } = navigator;
   if (mediaSession === undefined) return;
+  if (navigator.userAgent.includes('Android')) holdAudioFocus();
   const actions: readonly [MediaSessionAction, MediaSessionActionHandler][] = [
     // Headphones that are switched off say "pause" to silence too.
     ['play', () => isPlaying.value || toggle()],
@@ -39,8 +52,11 @@ export function followMediaKeys(): void {
     const song = current.value;
     if (song === undefined) return void (mediaSession.metadata = null);
     const path =
-      song.cover == null ? null : urlOf('GET /api/covers/:id', { params: { id: song.cover }, query: { size: 320 } });
-    const artwork = path === null ? [] : [{ src: location.origin + path, sizes: '320x320' }];
+      song.cover == null
+        ? null
+        : urlOf('GET /api/covers/:id', { params: { id: song.cover }, query: { size: ARTWORK_PIXELS } });
+    const artwork =
+      path === null ? [] : [{ src: location.origin + path, sizes: `${ARTWORK_PIXELS}x${ARTWORK_PIXELS}` }];
     const names = { title: titleOf(song), artist: artistOf(song), album: song.album };
     mediaSession.metadata = new MediaMetadata({ ...names, artwork });
   });

@@ -44,6 +44,8 @@ export const position = signal(0);
 export const jumps = signal(0);
 export const buffered = signal(0);
 export const volume = signal(Number(stored('volume') ?? 1));
+/** Whether this browser applies ReplayGain tags. */
+export const isLevelled = signal(stored('levelling') !== 'off');
 
 export const current = computed(() => queues.currentOf(queue.value)?.song);
 /** True if sound is wanted, also while it is on its way. */
@@ -64,7 +66,7 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
   ...(song.suffix !== undefined && { suffix: song.suffix }),
   ...(song.versions !== undefined && { versions: song.versions }),
   durationMs: song.durationMs,
-  gainDb: gainOf(song, neighbour),
+  gainDb: isLevelled.peek() ? gainOf(song, neighbour) : 0,
 });
 
 /** The song that follows by itself. */
@@ -101,6 +103,13 @@ export function quietly(change: () => void): void {
   } finally {
     isQuiet = false;
   }
+}
+
+/** Turns volume levelling on or off, also for the song that is playing. */
+export function setLevelling(isOn: boolean): void {
+  isLevelled.value = isOn;
+  store('levelling', isOn ? 'on' : 'off');
+  if (state.peek() !== 'idle') quietly(() => begin(engine.position, { isRunning: true, paused: !isPlaying.peek() }));
 }
 
 function placeNow(): Place | undefined {

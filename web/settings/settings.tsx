@@ -18,6 +18,7 @@ import { Network } from './network.tsx';
 import { NeverPlayed } from './never-played.tsx';
 import { Part } from './part.tsx';
 import { People } from './people.tsx';
+import { Playback } from './playback/playback.tsx';
 import { PrivateListening } from './privacy.tsx';
 import './settings.css';
 import { You } from './you.tsx';
@@ -72,6 +73,7 @@ export function Settings() {
           <Part id="notices" title={notices.title} about={notices.about}>
             <NoticeChoices />
           </Part>
+          <Playback />
           <Look />
           <LanguageSetting />
           <Keys />

@@ -1,0 +1,23 @@
+// The playback settings of this browser.
+import { isLevelled, setLevelling } from '../../player/now.ts';
+import { Part } from '../part.tsx';
+import { page as words } from '../words/page.ts';
+
+export const Playback = () => (
+  <Part id="playback" title={words.playback}>
+    <label class="line">
+      <input
+        type="checkbox"
+        role="switch"
+        class="switch"
+        aria-describedby="levelling-about"
+        checked={isLevelled.value}
+        onChange={({ currentTarget }) => setLevelling(currentTarget.checked)}
+      />
+      {words.levelling}
+    </label>
+    <p id="levelling-about" class="soft">
+      {words.levellingMore}
+    </p>
+  </Part>
+);

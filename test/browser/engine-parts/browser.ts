@@ -16,8 +16,8 @@ export const openBrowser = (executablePath: string): Promise<Browser> =>
   chromium.launch({ executablePath, args: FLAGS });
 
 /** The functions of `page.ts`, as a script that puts them into `tests`. */
-async function pageScript(): Promise<string> {
-  const bundle = await rolldown({ input: 'test/browser/engine-parts/page.ts', logLevel: 'warn' });
+export async function pageScript(input = 'test/browser/engine-parts/page.ts'): Promise<string> {
+  const bundle = await rolldown({ input, logLevel: 'warn' });
   const { output } = await bundle.generate({ format: 'iife', name: 'tests', codeSplitting: false });
   return output[0].code;
 }

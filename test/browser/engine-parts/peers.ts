@@ -14,10 +14,12 @@ const SOON_MS = 60_000;
 
 export class KilledPeer {
   readonly #folder: string;
+  readonly #env: NodeJS.ProcessEnv;
   #child: ChildProcess | undefined;
   url = '';
 
-  constructor(t: Test, folder: string) {
+  constructor(t: Test, folder: string, env: NodeJS.ProcessEnv = {}) {
+    this.#env = { ...process.env, ...env };
     this.#folder = folder;
     t.teardown(() => this.kill());
   }
@@ -27,6 +29,7 @@ export class KilledPeer {
     const port = this.url === '' ? '0' : new URL(this.url).port;
     // Other runs of this test have networks of their own.
     const child = spawn(process.execPath, [PROGRAM, this.#folder, String(process.pid), port], {
+      env: this.#env,
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     this.#child = child;

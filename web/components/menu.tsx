@@ -1,6 +1,7 @@
 // A menu beside what was pressed. On a phone it lies at the lower edge.
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { useCloseOnBack } from './close-on-back.ts';
 import { Icon, type IconName } from './icon.tsx';
 import './menu.css';
 import { tellTrouble } from './toast.tsx';
@@ -49,6 +50,7 @@ const MOVES: Readonly<Record<string, (at: number, count: number) => number>> = {
 function Menu({ label, items, at }: OpenMenu) {
   const box = useRef<HTMLDivElement>(null);
   const buttons = (): HTMLElement[] => [...(box.current?.querySelectorAll<HTMLElement>('button') ?? [])];
+  useCloseOnBack(close);
   useEffect(() => {
     const { current } = box;
     if (current === null) return;

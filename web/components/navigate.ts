@@ -1,4 +1,5 @@
 // Ways between the pages of the app for what is no link.
+import { hasPreviousPage } from './close-on-back.ts';
 
 /** Goes to another page as a link does, so that it begins at its top. */
 export function navigate(path: string): void {
@@ -9,11 +10,9 @@ export function navigate(path: string): void {
   link.remove();
 }
 
-const lengthAtStart = history.length;
-
 /** Goes back to the page before. Somebody who began on this one gets the first page. */
 export function goBack(): void {
-  if (history.length > lengthAtStart) history.back();
+  if (hasPreviousPage()) history.back();
   else navigate('/');
 }
 

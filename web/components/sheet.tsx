@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useId, useRef } from 'preact/hooks';
 import { common } from '../i18n/common.ts';
+import { useCloseOnBack } from './close-on-back.ts';
 import { IconButton } from './controls.tsx';
 import './sheet.css';
 import { ToastPlace } from './toast.tsx';
@@ -19,6 +20,7 @@ export function Sheet({ title, isWide = false, onClose, children }: SheetProps) 
   const dialog = useRef<HTMLDialogElement>(null);
   const titleId = useId();
   useEffect(() => dialog.current?.showModal(), []);
+  useCloseOnBack(() => dialog.current?.close());
   return (
     <dialog
       class={`sheet ${isWide ? 'wide-sheet' : ''}`}

@@ -1,10 +1,11 @@
 // News from the house: which kind of data has changed. Whoever shows such data asks for it again.
-import { batch, type Signal, signal } from '@preact/signals';
+import { batch, computed, effect, type Signal, signal } from '@preact/signals';
 import { type ApiEventData, type ApiEventKind, USER_DATA_KINDS, type UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { ask } from './machines.ts';
-import { entered, openSession, profile } from './session.ts';
+import { isIn, openSession, profile } from './session.ts';
+import { needsEvents, receiveRelayed, relay, release, shouldHold, type StreamUpdate } from './shared-stream.ts';
 import { device, deviceType, isPlayerTab, tabsAsked } from './this-device.ts';
 
 const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
@@ -74,37 +75,61 @@ const refresh = (): void =>
     userDataChanged();
   });
 
-/** True if this page follows the news. A browser has six connections to one machine for all its tabs together, so a
- *  hidden tab does without, unless it is the player that others may control. */
-const isFollowing = (): boolean => !document.hidden || isPlayerTab.value;
-
-/** Calls back when a page that follows the news stops to do so, or the other way round.
- *  @returns a function that ends it */
-function onTurn(turned: () => void): () => void {
-  document.addEventListener('visibilitychange', turned);
-  const end = isPlayerTab.subscribe(turned);
-  return () => {
-    document.removeEventListener('visibilitychange', turned);
-    end();
-  };
+function apply(update: StreamUpdate): void {
+  if (typeof update === 'object') {
+    if (update.kind === 'userData') userDataChanged(update.changes);
+    else changes[update.kind].value += 1;
+    return;
+  }
+  isConnected.value = update !== 'unreachable';
+  if (update === 'connected') refresh();
+  // The network was made private, or the login has expired, so the page has to show the login form.
+  if (update === 'forbidden') openSession().catch(console.warn);
 }
 
-async function following(): Promise<void> {
+function publish(update: StreamUpdate): void {
+  relay(update);
+  apply(update);
+}
+
+/** Applies what another tab relays. A hidden tab makes no requests, and catches up when it is shown. */
+function followOtherTabs(): void {
+  let missed: StreamUpdate | undefined;
+  receiveRelayed((update) => {
+    if (!isIn.peek()) return;
+    if (needsEvents.peek()) apply(update);
+    else missed = typeof update === 'object' ? 'connected' : update;
+  });
+  needsEvents.subscribe((isNeeded) => {
+    if (isNeeded && missed !== undefined) apply(missed);
+    missed = undefined;
+  });
+}
+
+/** The address of the stream that this tab should hold, if any. The peer learns the player and its person from it. */
+const wantedStream = computed(() => {
+  if (!shouldHold.value || !isIn.value) return undefined;
+  const query: QueryOf<'GET /api/events'> = isPlayerTab.value
+    ? { device, type: deviceType, profile: profile.value }
+    : {};
+  return urlOf('GET /api/events', { query });
+});
+
+async function nextStream(): Promise<string> {
+  if (wantedStream.peek() === undefined) release();
   let end = (): void => undefined;
-  await new Promise<void>((resolve) => (end = onTurn(() => isFollowing() && resolve())));
+  const url = await new Promise<string>((resolve) => (end = wantedStream.subscribe((one) => one && resolve(one))));
   end();
+  return url;
 }
 
-/** Reads server-sent events until the machine falls silent or the page is hidden. `EventSource` could neither log in
- *  nor go on to another machine. */
-async function follow(answer: Response): Promise<void> {
+/** Reads server-sent events until the machine falls silent or this stream is no longer wanted. `EventSource` could
+ *  neither log in nor go on to another machine. */
+async function follow(answer: Response, url: string): Promise<void> {
   const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
   if (reader === undefined) return;
   const stop = (): void => void reader.cancel();
-  // The machine knows the player and its person by this connection.
-  const [wasPlayer, who] = [isPlayerTab.peek(), profile.peek()];
-  const end = onTurn(() => (!isFollowing() || isPlayerTab.peek() !== wasPlayer) && stop());
-  const endPerson = profile.subscribe((name) => name !== who && stop());
+  const end = effect(() => void (wantedStream.value !== url && stop()));
   let text = '';
   let kind: ApiEventKind | undefined;
   try {
@@ -112,38 +137,38 @@ async function follow(answer: Response): Promise<void> {
       const silence = setTimeout(stop, SILENCE_MS);
       const { done, value } = await reader.read().finally(() => clearTimeout(silence));
       if (done) return;
+      relay();
       const lines = (text + value).split('\n');
       text = lines.pop() ?? '';
       for (const line of lines) {
         if (line.startsWith('event: ')) kind = KINDS.find((one) => line === `event: ${one}`);
         if (kind === undefined || !line.startsWith(DATA)) continue;
-        if (kind === 'userData') userDataChanged((JSON.parse(line.slice(DATA.length)) as ApiEventData).changes);
-        else changes[kind].value += 1;
+        publish(kind === 'userData' ? { ...(JSON.parse(line.slice(DATA.length)) as ApiEventData), kind } : { kind });
       }
     }
   } finally {
     end();
-    endPerson();
   }
 }
 
-/** Listens for as long as the page is open. Whatever ends the news, the next machine is asked at once. */
+/** Listens for as long as the page is open. Whatever ends the stream, the next machine is asked at once. */
 export async function listen(): Promise<never> {
+  followOtherTabs();
   await tabsAsked;
-  for (let isFirst = true; ; isFirst = false) {
-    await Promise.all([following(), entered()]);
-    const me: QueryOf<'GET /api/events'> = isPlayerTab.peek()
-      ? { device, type: deviceType, profile: profile.peek() }
-      : {};
-    const answer = await ask(urlOf('GET /api/events', { query: me }), { isStream: true }).catch(() => undefined);
+  // A page that connects as it opens has missed nothing. One that takes over from another tab may have.
+  for (let isFresh = isPlayerTab.peek(); ; isFresh = false) {
+    const url = await nextStream();
+    relay();
+    const answer = await ask(url, { isStream: true }).catch(() => undefined);
     isConnected.value = answer !== undefined;
-    // The house was closed, or the login has ended: the page shows the door.
-    if (answer?.status === FORBIDDEN) await openSession().catch(console.warn);
-    if (answer?.ok) {
-      if (!isFirst) refresh();
+    if (answer === undefined) relay('unreachable');
+    else if (answer.status === FORBIDDEN) publish('forbidden');
+    else if (answer.ok) {
+      relay('connected');
+      if (!isFresh) refresh();
       const since = performance.now();
-      await follow(answer).catch(() => undefined);
-      if (performance.now() - since > PAUSE_MS) continue;
+      await follow(answer, url).catch(() => undefined);
+      if (wantedStream.peek() !== url || performance.now() - since > PAUSE_MS) continue;
     }
     await sleep(PAUSE_MS);
   }

@@ -29,6 +29,7 @@ const en = {
   afterSong: 'End of song',
   afterMinutes: (minutes: string): string => `${minutes} minutes`,
   stopsAt: (time: string): string => `Playback will stop at ${time}.`,
+  showLyrics: 'Show lyrics',
   noLyrics: 'No lyrics available',
   comesNext: 'Up next',
   nothingNext: 'Your queue is empty. Choose “Play next” or “Add to queue” in a song’s menu.',
@@ -87,6 +88,7 @@ export const player = inLanguage({
     afterSong: 'Al terminar la canción',
     afterMinutes: (minutes) => `${minutes} minutos`,
     stopsAt: (time) => `Hora de apagado: ${time}.`,
+    showLyrics: 'Mostrar letra',
     noLyrics: 'No hay letra disponible',
     comesNext: 'A continuación',
     nothingNext:

@@ -17,6 +17,7 @@ import { NetworkBanner } from './layout/network-banner.tsx';
 import { StorageBanner } from './layout/storage-banner.tsx';
 import { PlayerBar } from './player/player-bar.tsx';
 import { QueuePanel } from './player/queue-panel.tsx';
+import { WhosListening } from './profiles/whos-listening.tsx';
 import './app.css';
 
 function page<T extends string>(load: () => Promise<{ readonly [K in T]: ComponentType }>, name: T) {
@@ -90,6 +91,7 @@ function Page() {
       <NetworkBanner />
       <StorageBanner />
       <IndexingBanner />
+      <WhosListening />
       <ErrorBoundary onError={tellTrouble}>
         <Router onRouteChange={arrive}>
           <Route path="/" component={Home} />

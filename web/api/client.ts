@@ -11,6 +11,7 @@ import {
 } from '../../lib/api/request.ts';
 import { common } from '../i18n/common.ts';
 import { errorText } from '../i18n/errors.ts';
+import { recordGuestRequest } from './guest-activity.ts';
 import { ask, NoAnswer } from './machines.ts';
 
 /** A refusal, with the code and the sentence of the machine that refused. */
@@ -65,10 +66,16 @@ export const api = <Name extends JsonRoute>(
   name: Name,
   ...[input]: InputArguments<Name, RequestOptions>
 ): Promise<Output<Name>> =>
-  send(prepare(name, input), input?.signal).catch((error: unknown) => {
-    if (error instanceof Refusal) error.route = name;
-    throw error;
-  }) as Promise<Output<Name>>;
+  send(prepare(name, input), input?.signal).then(
+    (response) => {
+      recordGuestRequest(name, (input as { body?: unknown } | undefined)?.body, response);
+      return response;
+    },
+    (error: unknown) => {
+      if (error instanceof Refusal) error.route = name;
+      throw error;
+    },
+  ) as Promise<Output<Name>>;
 
 /** Calls a route on the computer that served this page, without failover or a time limit. Use it for anything that
  *  concerns that computer's disks. */

@@ -2,12 +2,16 @@
 import { computed, signal } from '@preact/signals';
 import type { Output } from '../../lib/api/request.ts';
 import { api } from './client.ts';
+import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, pass } from './machines.ts';
 import { store, stored } from './stored.ts';
 import { setCommand } from '../../lib/command.ts';
+import { common } from '../i18n/common.ts';
 
-/** For a listener who has not said who it is. */
-export const NOBODY = 'Guest';
+export { NOBODY };
+
+/** A profile's name in the language of the page. */
+export const shownName = (name: string): string => (name === NOBODY ? common.guest : name);
 
 const STORED = 'profile';
 
@@ -15,6 +19,8 @@ const STORED = 'profile';
 export const session = signal<Output<'GET /api/session'> | undefined>(undefined);
 
 const chosen = signal(stored(STORED));
+// A name that is chosen in one tab applies to all of them.
+addEventListener('storage', ({ key, newValue }) => key === STORED && (chosen.value = newValue));
 
 /** Whether this browser had no name when the page opened. */
 export const isNewBrowser = chosen.peek() === null;
@@ -42,8 +48,9 @@ export async function entered(): Promise<void> {
   stop();
 }
 
-/** Takes a name, on an open network. */
+/** Takes a name, on an open network. The first name also gets what this browser saved as Guest. */
 export function beCalled(name: string): void {
+  if (chosen.peek() === null) claimGuestActivity(name);
   store(STORED, name);
   chosen.value = name;
 }
@@ -64,12 +71,6 @@ export async function openSession(): Promise<void> {
   }
   indexingPercent.value = null;
   if (now.command !== undefined) setCommand(now.command);
-  // A QR code leads guests to the party, who are none of the house.
-  if (now.open && !now.refused && chosen.peek() === null && location.pathname !== '/party') {
-    const names = await api('GET /api/profiles');
-    const [only] = names;
-    if (only !== undefined && names.length === 1) beCalled(only.name);
-  }
   session.value = now;
 }
 

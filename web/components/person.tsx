@@ -1,4 +1,5 @@
 // A person: an arched door with the first letter of the name.
+import { shownName } from '../api/session.ts';
 import { hueOf } from './hue.ts';
 import './person.css';
 
@@ -9,9 +10,9 @@ export const Person = ({ name, isBig = false }: { readonly name: string; readonl
     class={`person ${isBig ? 'big' : ''}`}
     style={{ '--hue': hueOf(name) }}
     role="img"
-    aria-label={name}
-    title={name}
+    aria-label={shownName(name)}
+    title={shownName(name)}
   >
-    {firstLetter(name)}
+    {firstLetter(shownName(name))}
   </span>
 );

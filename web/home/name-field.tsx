@@ -9,9 +9,11 @@ interface NameFieldProps {
   readonly onName: (name: string) => void;
   /** Also saves when the field loses the focus. */
   readonly savesOnBlur?: boolean;
+  /** Starts empty, for adding a person. */
+  readonly isNew?: boolean;
 }
 
-export const NameField = ({ onName, savesOnBlur = false }: NameFieldProps) => (
+export const NameField = ({ onName, savesOnBlur = false, isNew = false }: NameFieldProps) => (
   <form
     class="line"
     onChange={({ currentTarget }) => savesOnBlur && currentTarget.requestSubmit()}
@@ -25,8 +27,8 @@ export const NameField = ({ onName, savesOnBlur = false }: NameFieldProps) => (
       <input
         name="name"
         aria-label={words.yourName}
-        placeholder={words.yourName}
-        defaultValue={hasName.value ? profile.value : ''}
+        placeholder={isNew && hasName.value ? words.newName : words.yourName}
+        defaultValue={hasName.value && !isNew ? profile.value : ''}
         maxLength={CHARACTERS_MAX}
         autocomplete="nickname"
         dir="auto"

@@ -47,10 +47,10 @@ export const home = inLanguage({
   } satisfies typeof homeEn,
 });
 
-const nameFieldEn = { yourName: 'Your name', save: 'Save' };
+const nameFieldEn = { yourName: 'Your name', newName: 'New name', save: 'Save' };
 export const nameField = inLanguage({
   en: nameFieldEn,
-  es: { yourName: 'Tu nombre', save: 'Guardar' } satisfies typeof nameFieldEn,
+  es: { yourName: 'Tu nombre', newName: 'Nombre nuevo', save: 'Guardar' } satisfies typeof nameFieldEn,
 });
 
 const loginEn = {

@@ -7,6 +7,7 @@ const counted =
     count === 1 ? `1 ${one}` : `${number(count)} ${many}`;
 
 const en = {
+  guest: 'Guest',
   songs: counted('song', 'songs'),
   albums: counted('album', 'albums'),
   computers: counted('computer', 'computers'),
@@ -50,6 +51,7 @@ const en = {
 };
 
 const es: typeof en = {
+  guest: 'Invitado',
   songs: counted('canción', 'canciones'),
   albums: counted('álbum', 'álbumes'),
   computers: counted('ordenador', 'ordenadores'),

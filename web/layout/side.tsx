@@ -11,6 +11,7 @@ import { openSheet } from '../components/sheet.tsx';
 import { party } from '../party/party.ts';
 import { party as partyWords } from '../party/words.ts';
 import { Person } from '../components/person.tsx';
+import { AccountButton } from '../profiles/account-button.tsx';
 import { SearchField } from '../songs/search-field.tsx';
 import { common } from '../i18n/common.ts';
 import { Mark } from './mark.tsx';
@@ -55,12 +56,6 @@ const newPlaylist = async (): Promise<void> => {
   openSheet(newSheet());
 };
 
-const Account = () => (
-  <a class="push" href="/settings" aria-label={words.account(profile.value)}>
-    <Person name={profile.value} />
-  </a>
-);
-
 function Playlists({ path }: { readonly path: string }) {
   const lists = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
   return (
@@ -92,7 +87,7 @@ export function Side() {
         <div class="brand">
           <Mark />
           <span>spotify-peer</span>
-          <Account />
+          <AccountButton />
         </div>
         <SearchField />
         <nav class="side-nav" aria-label={words.library}>
@@ -118,7 +113,7 @@ export function Side() {
       </aside>
       <header class="top slim">
         <Mark />
-        <Account />
+        <AccountButton />
       </header>
     </>
   );

@@ -1,15 +1,14 @@
 // The name of this browser on an open network, where nobody logs in.
-import { useAnswer } from '../api/use-query.ts';
 import { beCalled, profile } from '../api/session.ts';
 import { NameField } from '../home/name-field.tsx';
 import { Person } from '../components/person.tsx';
 import { tell } from '../components/toast.tsx';
+import { ProfileChips } from '../profiles/profile-chips.tsx';
 import { Part } from './part.tsx';
 import { people as words } from './words/people.ts';
 
 /** Takes one of the names that the house knows, or a new one. */
 export function You() {
-  const names = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']).value.value ?? [];
   const take = (name: string): void => {
     beCalled(name);
     tell(words.nameIs(name));
@@ -19,18 +18,7 @@ export function You() {
       <div class="line">
         <Person name={profile.value} isBig />
         <div class="line wrap">
-          {names.map(({ name }) => (
-            <button
-              key={name}
-              type="button"
-              class="chip"
-              aria-pressed={name === profile.value}
-              onClick={() => take(name)}
-              dir="auto"
-            >
-              {name}
-            </button>
-          ))}
+          <ProfileChips onChoose={take} />
           <NameField key={profile.value} onName={take} />
         </div>
       </div>

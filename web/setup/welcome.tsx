@@ -12,6 +12,7 @@ import { NameField } from '../home/name-field.tsx';
 import { number } from '../i18n/language.ts';
 import { openJoin } from '../settings/network-sheets.tsx';
 import { playWhenHere } from '../player/player.ts';
+import { ProfileChips } from '../profiles/profile-chips.tsx';
 import { AddComputer, AddPhone } from './add-devices.tsx';
 import { finishFirstRun } from './first-run.ts';
 import { FolderList, HowToLogIn, ScanProgress } from './folder-list.tsx';
@@ -117,7 +118,8 @@ export function Welcome(): VNode {
             <li>
               <b>{words.name}</b>
               <span class="soft">{words.nameMore}</span>
-              <div class="line">
+              <div class="line wrap">
+                {!hasName.value && <ProfileChips onChoose={beCalled} />}
                 <NameField onName={beCalled} savesOnBlur />
                 <span class="soft cut" role="status">
                   {hasName.value && words.hello(profile.value)}

@@ -265,7 +265,7 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
     await visit(page, `${url}/settings`);
     await page.getByRole('textbox', { name: 'Your name' }).fill('Clara');
     await page.keyboard.press('Enter');
-    await page.getByRole('link', { name: 'Clara: profile and settings' }).waitFor();
+    await page.getByRole('button', { name: 'Clara: profile and settings' }).waitFor();
     await page.getByRole('link', { name: 'Albums', exact: true }).click();
     await page.getByRole('link', { name: 'Salt Hours' }).click();
     const hidden = (): Promise<any> => answerOf('/api/hidden?profile=Clara');

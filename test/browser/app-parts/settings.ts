@@ -35,7 +35,8 @@ export async function testSettings(
 
     const { url } = (await asMachine(peer, '/api/login-link', {})).json;
     await visit(page, peer.httpUrl + url);
-    await page.getByRole('link', { name: /profile and settings/ }).click();
+    await page.getByRole('button', { name: /profile and settings/ }).click();
+    await dialog.getByRole('link', { name: 'Settings' }).click();
     await press('Make private');
     await agree('Make private');
     await introduce('Ida');

@@ -14,6 +14,7 @@ import { testNext } from './app-parts/next.ts';
 import { testPages } from './app-parts/pages.ts';
 import { testParty } from './app-parts/party.ts';
 import { testPlayback } from './app-parts/playback.ts';
+import { testPhones } from './app-parts/phones.ts';
 import { testPrivacy } from './app-parts/privacy.ts';
 import { testRecordings } from './app-parts/recordings.ts';
 import { testRecovery } from './app-parts/recovery.ts';
@@ -60,6 +61,7 @@ t.test('the web app', { skip }, async (t) => {
   await t.test('song lists', (t) => testSongLists(t, browser));
   await t.test('Liked Songs and listening history', (t) => testLikedAndHistory(t, page));
   await t.test('volume levelling and the lock screen', (t) => testPlayback(t, browser));
+  await t.test('phones and new browsers', (t) => testPhones(t, browser));
   await testRecordings(t, page);
   await testAudiobooks(t, page);
   await testRecovery(t, page);

@@ -1,10 +1,13 @@
 // Playlists and smart playlists.
 import type { ItemId, PlaylistId } from '../ids.ts';
 import {
+  HTTP_BODY_BYTES_MAX,
+  HTTP_PICTURE_BYTES_MAX,
   HTTP_SONGS_MAX,
   PLAYLIST_COMMENT_CHARACTERS_MAX,
   PLAYLIST_ITEMS_MAX,
   PLAYLIST_NAME_CHARACTERS_MAX,
+  QUERY_CHARACTERS_MAX,
 } from '../limits.ts';
 import {
   acknowledged,
@@ -32,6 +35,7 @@ import {
   nullable,
   object,
   oneOf,
+  orNull,
   string,
 } from './schema.ts';
 import { missing, song } from './songs.ts';
@@ -61,6 +65,15 @@ const VISIBILITY =
 const visibility = { ...choice(VISIBILITIES), description: VISIBILITY };
 const comment = string({ maxLength: PLAYLIST_COMMENT_CHARACTERS_MAX, description: 'Description of the playlist' });
 
+export const PLAYLIST_SORTS = ['title', 'artist', 'album', 'added', 'duration'] as const;
+export type PlaylistSort = (typeof PLAYLIST_SORTS)[number];
+
+const view = {
+  sort: { ...choice(PLAYLIST_SORTS), description: "Order of the items. Default: the playlist's own order." },
+  descending: { ...flag, description: 'Whether to reverse `sort`' },
+  q: string({ maxLength: QUERY_CHARACTERS_MAX, description: 'Words to search for in the title, artist or album' }),
+};
+
 /** How many covers make up the picture of a playlist. */
 export const PLAYLIST_COVERS = 4;
 
@@ -82,6 +95,7 @@ const PlaylistSchema = object(
       maxItems: PLAYLIST_COVERS,
       description: 'IDs of its first few distinct covers, for /api/covers/{id}',
     }),
+    cover: { ...id, description: 'ID of the cover that was uploaded for it; absent if it has none' },
     editors: array(text, { description: 'Names of the people other than the owner who added songs to it' }),
     has: { ...flag, description: 'Whether it contains the song given in the request; absent if none was given' },
   },
@@ -92,11 +106,20 @@ export type PlaylistJson = Infer<typeof PlaylistsSchema>[number];
 
 const addedBy = { ...nullable(text), description: 'Name of the profile that added it; null if unknown' };
 
-const PlaylistPageSchema = extend(PlaylistSchema, {
-  items: array(object({ id: itemId, songId: id, addedAtMs: time, song }, { addedBy, called, missing }), {
-    description: 'Items in playlist order, starting at `offset`',
-  }),
-});
+const place = { ...count, description: "Index in the playlist's own order, regardless of `sort` and `q`" };
+
+const PlaylistPageSchema = extend(
+  PlaylistSchema,
+  {
+    items: array(
+      object({ id: itemId, songId: id, addedAtMs: time, song }, { addedBy, called, missing, index: place }),
+      {
+        description: 'Items in playlist order, starting at `offset`',
+      },
+    ),
+  },
+  { matching: { ...count, description: 'Number of items that match `q`; absent if none was given' } },
+);
 export type PlaylistPageJson = Infer<typeof PlaylistPageSchema>;
 export type ItemJson = PlaylistPageJson['items'][number];
 
@@ -163,7 +186,7 @@ export const playlistRoutes = {
     summary: 'Get a playlist with its songs (paginated)',
     audience: 'listener',
     params: ParamsSchema,
-    query: input({}, paging),
+    query: input({}, { ...paging, ...view }),
     response: PlaylistPageSchema,
   },
   'POST /api/playlists/:id/add': {
@@ -181,9 +204,21 @@ export const playlistRoutes = {
         },
         at: { ...index, description: 'Index to insert at. Default: the end.' },
         profile: { ...profile, description: 'Name of the profile adding them, for `addedBy`' },
+        addedAtMs: array(count, {
+          maxItems: HTTP_SONGS_MAX,
+          description: 'When each song was first added, for undoing a removal. Default: now.',
+        }),
       },
     ),
+    bodyBytesMax: 2 * HTTP_BODY_BYTES_MAX,
     response: AddedSchema,
+  },
+  'POST /api/playlists/:id/duplicates': {
+    summary: 'Check which of some songs a playlist already contains, from any album and in any encoding',
+    audience: 'member',
+    params: ParamsSchema,
+    body: input({ songs: songIds }),
+    response: object({ songs: array(id) }),
   },
   'POST /api/playlists/:id/remove': {
     summary: 'Remove items from a playlist',
@@ -218,6 +253,16 @@ export const playlistRoutes = {
     audience: 'member',
     params: ParamsSchema,
     body: input({ comment }),
+    response: WrittenSchema,
+  },
+  'POST /api/playlists/:id/cover': {
+    summary: "Upload or remove a playlist's cover",
+    audience: 'member',
+    params: ParamsSchema,
+    body: input({
+      cover: orNull(string({ description: 'Base64-encoded image (JPEG, PNG or WebP). Null removes the cover.' })),
+    }),
+    bodyBytesMax: Math.ceil((HTTP_PICTURE_BYTES_MAX * 4) / 3) + 1_024,
     response: WrittenSchema,
   },
   'POST /api/playlists/:id/visibility': {

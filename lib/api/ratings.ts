@@ -19,7 +19,7 @@ export const ratingRoutes = {
   'GET /api/ratings': {
     summary: "List a profile's rated songs, highest rated first",
     audience: 'listener',
-    query: input({ profile }, paging),
+    query: input({ profile }, { ...paging, song: { ...songId, description: 'List only the rating of this song' } }),
     response: RatingsSchema,
   },
   'POST /api/ratings': {

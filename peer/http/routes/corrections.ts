@@ -33,7 +33,7 @@ export const correctionHandlers: Handlers<typeof correctionRoutes> = {
 
 /** Checks that a cover decodes, and shrinks it to what the web app needs if this computer can.
  *  @throws PeerError BAD_FILE, TOO_LARGE */
-async function coverFrom(base64: string): Promise<Uint8Array> {
+export async function coverFrom(base64: string): Promise<Uint8Array> {
   const picture = Buffer.from(base64, 'base64');
   let small: Uint8Array = picture;
   for (const pixels of COVER_PIXELS) {

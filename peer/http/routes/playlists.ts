@@ -7,11 +7,13 @@ import type { Core } from '../../core/core.ts';
 import { type CalledSong, calledSongOf } from '../../user-data/playlists/playlist-records.ts';
 import type { Playlist, ShownItem } from '../../user-data/playlists/playlist.ts';
 import { decodeRules } from '../../user-data/playlists/smart/rules.ts';
+import { indexesInView } from '../../user-data/playlists/view.ts';
 import { type Profile, profileNamed } from '../../user-data/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
+import { coverFrom } from './corrections.ts';
 import { pageOf, songData, withSongs, withSongsOrTags, written } from './shared.ts';
 
 const RESTRICTING = 'restricting who can see or edit a playlist';
@@ -63,7 +65,7 @@ async function toJson(
   playlist: Playlist,
   { songs: held, adders }: Content,
 ): Promise<PlaylistJson> {
-  const { id, shownName, owner, createdAt, rules: wanted, comment } = playlist;
+  const { id, shownName, owner, createdAt, rules: wanted, comment, cover } = playlist;
   const { library } = await core.session();
   return {
     id,
@@ -72,6 +74,7 @@ async function toJson(
     visibility: viewer.visibilityOf(playlist),
     editable: viewer.mayEdit(playlist),
     ...(comment !== '' && { comment }),
+    ...(cover !== '' && { cover }),
     songs: held.length,
     createdAtMs: createdAt,
     durationMs: await library.lengthOf(held),
@@ -106,6 +109,12 @@ export async function shownItems(core: Core, items: readonly ShownItem[]): Promi
   });
   return withSongsOrTags(core, shown);
 }
+
+const smartItems = (core: Core, { createdAt }: Playlist, songs: readonly SongId[]): Promise<ItemJson[]> =>
+  withSongs(
+    core,
+    songs.map((songId) => ({ id: songId.slice(0, 16), songId, addedAtMs: createdAt, addedBy: null })),
+  );
 
 /** Changes the playlist that a request names, if the caller may edit it. @throws PeerError FORBIDDEN, NOT_FOUND */
 async function edit<T>(
@@ -153,33 +162,46 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
     const viewer = await viewerOf(call);
     const playlist = viewer.playlist(params.id);
     const all = await songData(core, ({ playlists }) => playlists.items(params.id));
-    if (playlist.rules === null) {
-      const content = { songs: all.map((item) => item.track), adders: all.map((item) => item.addedBy) };
-      return {
-        ...(await toJson({ core, viewer }, playlist, content)),
-        items: await shownItems(core, pageOf(all, query)),
-      };
-    }
-    const { smartLists } = await core.session();
-    const found = await smartLists.songs(playlist.id);
-    const page = pageOf(found, query).map((songId) => ({
-      id: songId.slice(0, 16),
-      songId,
-      addedAtMs: playlist.createdAt,
-      addedBy: null,
-    }));
+    const { smartLists, catalog } = await core.session();
+    const isSmart = playlist.rules !== null;
+    const entries = isSmart
+      ? (await smartLists.songs(playlist.id)).map((song) => ({ song, addedAt: playlist.createdAt }))
+      : all.map((item) => ({ song: item.track, addedAt: item.addedAt, called: calledSongOf(item) }));
+    const songs = entries.map(({ song }) => song);
+    const indexes = indexesInView(entries, query, await catalog.library());
+    const page = pageOf(indexes, query);
+    const items = isSmart
+      ? await smartItems(
+          core,
+          playlist,
+          page.map((index) => songs[index] as SongId),
+        )
+      : await shownItems(
+          core,
+          page.map((index) => all[index] as ShownItem),
+        );
     return {
-      ...(await toJson({ core, viewer }, playlist, { songs: found, adders: [] })),
-      items: await withSongs(core, page),
+      ...(await toJson({ core, viewer }, playlist, { songs, adders: all.map((item) => item.addedBy) })),
+      ...(query.q !== undefined && { matching: indexes.length }),
+      items: items.map((item, i) => ({ ...item, index: page[i] as number })),
     };
   },
 
   'POST /api/playlists/:id/add': (call) => {
-    const { songs: known = [], called: unknown = [], at, profile: who } = call.body;
+    const { songs: known = [], called: unknown = [], at, profile: who, addedAtMs: times } = call.body;
     const some = [...known, ...unknown.map(checkCalled)];
     if (some.length === 0) throw new PeerError('BAD_USAGE', 'there are no songs to add');
+    if (times !== undefined && times.length !== some.length)
+      throw new PeerError('BAD_USAGE', 'addedAtMs must have one time for each song');
     const by = who === undefined ? undefined : profileNamed(who);
-    return edit(call, (playlists, id) => playlists.add(id, { songs: some, at, by }));
+    return edit(call, (playlists, id) => playlists.add(id, { songs: some, at, by, times }));
+  },
+
+  'POST /api/playlists/:id/duplicates': async (call) => {
+    const { songs } = await contentOf(call.core, (await viewerOf(call)).playlist(call.params.id));
+    const { recordings } = (await call.core.session()).catalog;
+    const present = new Set(songs.map((song) => recordings.idOf(song)));
+    return { songs: call.body.songs.filter((song) => present.has(recordings.idOf(song))) };
   },
 
   'POST /api/playlists/:id/remove': (call) => edit(call, (playlists, id) => playlists.remove(id, call.body.items)),
@@ -191,6 +213,13 @@ export const playlistHandlers: Handlers<typeof playlistRoutes> = {
 
   'POST /api/playlists/:id/comment': (call) =>
     written(edit(call, (playlists, id) => playlists.changeDetails(id, call.body))),
+
+  'POST /api/playlists/:id/cover': async (call) => {
+    // Decoding is expensive, so the permission is checked first.
+    const { id } = (await viewerOf(call)).editablePlaylist(call.params.id);
+    const picture = call.body.cover === null ? null : await coverFrom(call.body.cover);
+    return written(call.core.people(({ playlists }) => playlists.changeCover(id, picture)));
+  },
 
   'POST /api/playlists/:id/visibility': async (call) => {
     const { profile, visibility } = call.body;

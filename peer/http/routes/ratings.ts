@@ -9,7 +9,11 @@ export const ratingHandlers: Handlers<typeof ratingRoutes> = {
   'GET /api/ratings': async (call) => {
     const { query, core } = call;
     const who = await readableProfile(call, query.profile);
-    const all = await songData(core, ({ ratings }) => ratings.of(who));
+    const all = await songData(core, ({ ratings }) => {
+      if (query.song === undefined) return ratings.of(who);
+      const rating = ratings.ratingOf(who, query.song);
+      return rating === undefined ? [] : [{ song: query.song, rating }];
+    });
     const page = pageOf(all, query).map(({ song: songId, rating }) => ({ songId, rating }));
     return { total: all.length, ratings: await withSongsOrTags(core, page) };
   },

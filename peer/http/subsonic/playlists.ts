@@ -49,14 +49,20 @@ async function songIdsOf({ peer }: Pick<Call, 'peer'>, { id, rules }: Playlist):
   return (await peer.session()).smartLists.songs(id).catch(() => []);
 }
 
-/** Cover of the first song that has one. */
-async function coverOf({ peer }: Pick<Call, 'peer'>, songs: readonly SongId[]): Promise<string | null> {
+/** The uploaded cover, or else that of the first song that has one. */
+async function coverOf(
+  { peer }: Pick<Call, 'peer'>,
+  playlist: Playlist,
+  songs: readonly SongId[],
+): Promise<string | null> {
+  if (playlist.cover !== '') return playlist.cover;
   const [cover = null] = await (await peer.session()).library.coversOf(songs.slice(0, SONGS_ASKED_FOR_COVER), 1);
   return cover;
 }
 
 export async function coverOfPlaylist(call: Call, id: PlaylistId): Promise<string | null> {
-  return coverOf(call, await songIdsOf(call, (await viewerOf(call)).playlist(id)));
+  const playlist = (await viewerOf(call)).playlist(id);
+  return coverOf(call, playlist, await songIdsOf(call, playlist));
 }
 
 /** The playlist without its songs. */
@@ -84,7 +90,7 @@ async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<C
       ),
     ),
     // Apps keep a picture by its id, so the playlist's own id would keep the cover that it began with.
-    coverArt: coverShown(await coverOf(call, songs)),
+    coverArt: coverShown(await coverOf(call, playlist, songs)),
   };
 }
 

@@ -36,8 +36,8 @@ function* profiles({ people }: UserData): Generator<BackupRecord> {
   }
 }
 
-function* playlists({ people }: UserData): Generator<BackupRecord> {
-  for (const { id, profile, name, createdAt, visibility, comment, rules } of people.playlists.all()) {
+async function* playlists({ people }: UserData): AsyncGenerator<BackupRecord> {
+  for (const { id, profile, name, createdAt, visibility, comment, cover, rules } of people.playlists.all()) {
     const items = people.playlists.items(id).map((item) => ({
       id: item.id,
       song: item.song,
@@ -47,6 +47,8 @@ function* playlists({ people }: UserData): Generator<BackupRecord> {
       track: pickedTrackOf(item),
       tags: calledSongOf(item),
     }));
+    const picture = cover === '' ? null : await people.corrections.cover(cover);
+    if (picture) yield { type: 'cover', base64: Buffer.from(picture).toString('base64') };
     yield {
       type: 'playlist',
       id,
@@ -55,6 +57,7 @@ function* playlists({ people }: UserData): Generator<BackupRecord> {
       createdAtMs: createdAt,
       visibility,
       comment,
+      cover: picture ? cover : '',
       rules: rules as object | null,
       items,
     };

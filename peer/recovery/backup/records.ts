@@ -75,6 +75,8 @@ export interface PlaylistRecord {
   readonly createdAtMs: WallClock;
   readonly visibility: Visibility;
   readonly comment: string;
+  /** Id of the picture in a cover record; empty for none. */
+  readonly cover: string;
   readonly rules: object | null;
   readonly items: readonly ItemRecord[];
 }
@@ -151,6 +153,7 @@ function parsePlaylist(line: Fields): PlaylistRecord {
     createdAtMs: check.count(line['createdAtMs']),
     visibility: VISIBILITIES.find((known) => known === line['visibility']) ?? 'private',
     comment: check.text(line['comment'], PLAYLIST_COMMENT_CHARACTERS_MAX),
+    cover: line['cover'] ? id(line['cover']) : '',
     rules,
     items: items.map(parseItem),
   };

@@ -1,8 +1,9 @@
-// A playlist's visibility and comment. Each has a register of its own, so that a rename on a computer that is out of reach,
+// A playlist's visibility, comment and cover. Each has a register of its own, so that a rename on a computer that is out of reach,
 // or runs an older version, cannot make a private playlist public again.
 //
 // `visibility/<playlist>` -> ['private', 'visible' or 'collaborative', …]. Without it, a playlist is collaborative.
 // `comment/<playlist>`    -> [text, …]
+// `cover/<playlist>`      -> [id of a picture in ../chosen-cover.ts, or '' for none, …]
 import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
@@ -17,6 +18,8 @@ import { newest, setOrDelete } from '../merge.ts';
 export interface Details {
   readonly visibility: Visibility;
   readonly comment: string;
+  /** Id of the uploaded cover; empty if there is none. */
+  readonly cover: string;
 }
 
 interface Detail {
@@ -48,7 +51,8 @@ export function detailsOf(all: AllDetails, id: PlaylistId): Details {
   const stored = all.visibility.get(id)?.text ?? 'collaborative';
   // A visibility from a newer version may restrict access in some way, so the safe reading is private.
   const visibility = VISIBILITIES.find((known) => known === stored) ?? 'private';
-  return { visibility, comment: all.comment.get(id)?.text ?? '' };
+  const cover = all.cover.get(id)?.text;
+  return { visibility, comment: all.comment.get(id)?.text ?? '', cover: isId(cover) ? cover : '' };
 }
 
 /** The writes for the details that are given. @throws PeerError BAD_USAGE */
@@ -57,7 +61,7 @@ export function detailChanges(all: AllDetails, id: PlaylistId, wanted: Partial<D
     const limit = PLAYLIST_COMMENT_CHARACTERS_MAX.toLocaleString('en');
     throw new PeerError('BAD_USAGE', `a playlist's description can have at most ${limit} characters`);
   }
-  return (['visibility', 'comment'] as const).flatMap((name) => {
+  return (['visibility', 'comment', 'cover'] as const).flatMap((name) => {
     const text = wanted[name]?.trim();
     return text === undefined
       ? []

@@ -14,10 +14,12 @@ import {
   type SongId,
 } from '../../../lib/ids.ts';
 import { PLAYLIST_ITEMS_MAX, TRASH_KEPT_MS } from '../../../lib/limits.ts';
+import type { WallClock } from '../../../lib/time.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
+import { piecesOf } from '../chosen-cover.ts';
 import { defineKind, defineRegister, type Event, type Said } from '../kind.ts';
 import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../merge.ts';
 import { arrange } from './reorder.ts';
@@ -104,6 +106,16 @@ interface Shown extends AllDetails, DeletionRecords {
   readonly items: Map<PlaylistId, Map<ItemId, ItemRecord>>;
   /** Deleted playlists by id, and deleted items as `playlist/item`. */
   readonly gone: Set<string>;
+}
+
+interface Addition {
+  readonly songs: readonly (SongId | CalledSong)[];
+  /** Index to insert at. Default: the end. */
+  readonly at?: number | undefined;
+  /** Who adds them, if that is known. */
+  readonly by?: NamedProfile | undefined;
+  /** When each song was first added, if this undoes a removal. */
+  readonly times?: readonly WallClock[] | undefined;
 }
 
 interface Insertion {
@@ -265,17 +277,12 @@ class Playlists {
     });
   }
 
-  /** @param at index to insert at; default: the end
-   *  @param by who adds them, if that is known
-   *  @throws PeerError NOT_FOUND, TOO_LARGE */
-  add(
-    id: PlaylistId,
-    { songs, at, by }: { readonly songs: readonly (SongId | CalledSong)[]; readonly at?: number | undefined; readonly by?: NamedProfile | undefined },
-  ): Promise<Omit<Created, 'id'>> {
+  /** @throws PeerError NOT_FOUND, TOO_LARGE */
+  add(id: PlaylistId, { songs, at, by, times }: Addition): Promise<Omit<Created, 'id'>> {
     return this.#itemsInTurn(id, async () => {
       this.#writer.checkSongs(songs.filter((song) => typeof song === 'string'));
       const items = this.#storedItems(id);
-      const { changes, added } = this.#insert(id, items, { songs, at: at ?? items.length, by });
+      const { changes, added } = this.#insert(id, items, { songs, at, by, times });
       const introduced = by === undefined ? [] : this.#writer.introduce(by);
       return { items: added, acknowledged: await this.#writer.write([...introduced, ...changes]) };
     });
@@ -345,6 +352,16 @@ class Playlists {
     return this.#inTurn(id, () => this.#writer.write(detailChanges(this.#shown(), id, details)));
   }
 
+  /** @param picture null removes the cover
+   *  @throws PeerError NOT_FOUND, TOO_LARGE */
+  changeCover(id: PlaylistId, picture: Uint8Array | null): Promise<Acknowledgement> {
+    return this.#inTurn(id, () => {
+      const { cover, changes } = picture === null ? { cover: '', changes: [] } : piecesOf(picture);
+      // The picture is written first, so that other computers have it before the playlist refers to it.
+      return this.#writer.write([...changes, ...detailChanges(this.#shown(), id, { cover })]);
+    });
+  }
+
   /** Gives a smart playlist other rules. Machines that know no rules pass them on unread.
    *  @throws PeerError BAD_USAGE, NOT_FOUND */
   changeRules(id: PlaylistId, rules: object): Promise<Acknowledgement> {
@@ -388,10 +405,11 @@ class Playlists {
 
   /** The changes that create a playlist with a given id and items. */
   recreation(id: PlaylistId, playlist: Omit<PlaylistRecord, 'born'> & Details, items: readonly Item[]): Change[] {
-    const { visibility, comment } = playlist;
+    const { visibility, comment, cover } = playlist;
     const details = detailChanges(this.#shown(), id, {
       ...(visibility !== 'collaborative' && { visibility }),
       ...(comment !== '' && { comment }),
+      ...(cover !== '' && { cover }),
     });
     const value = encodePlaylist({ ...playlist, born: this.#writer.lamport() + details.length });
     return [...details, { key: playlistKey(id), value }, ...items.map((item) => changeOf(id, item))];
@@ -410,20 +428,16 @@ class Playlists {
     });
   }
 
-  #insert(
-    id: PlaylistId,
-    items: readonly Item[],
-    { songs, at, by }: { readonly songs: readonly (SongId | CalledSong)[]; readonly at: number; readonly by: NamedProfile | undefined },
-  ): Insertion {
+  #insert(id: PlaylistId, items: readonly Item[], { songs, at = items.length, by, times }: Addition): Insertion {
     if (items.length + songs.length > PLAYLIST_ITEMS_MAX) refuseSize();
     const { positions, moved } = place(items, at, { count: songs.length });
-    const addedAt = this.#writer.wall();
+    const now = this.#writer.wall();
     const ids = randomHalfIds<ItemId>(songs.length);
     const added = songs.map((song, i) => ({
       id: ids[i] as ItemId,
       ...this.#newItem(song, by),
       position: positions[i] as Item['position'],
-      addedAt,
+      addedAt: Math.min(times?.[i] ?? now, now),
     }));
     return { changes: [...added.map((item) => changeOf(id, item)), ...displaced(id, items, moved)], added: added.map((item) => item.id) };
   }
@@ -474,6 +488,7 @@ export const playlists = defineKind({
     }),
     visibility: detailRegister<Shown>('visibility'),
     comment: detailRegister<Shown>('comment'),
+    cover: detailRegister<Shown>('cover'),
     playlist: defineRegister<Shown, { readonly playlist: PlaylistId }>({
       parts: (key) => {
         const playlist = parsePlaylistKey(key);
@@ -505,6 +520,7 @@ export const playlists = defineKind({
     gone: new Set(),
     visibility: new Map(),
     comment: new Map(),
+    cover: new Map(),
     lastRecords: new Map(),
     deletions: new Map(),
   }),

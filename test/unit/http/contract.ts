@@ -165,6 +165,8 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/playlists/:id/remove', { params, body: { items: items.slice(0, 1) } });
   await api('POST /api/playlists/:id/rename', { params, body: { name: 'Songs' } });
   await api('POST /api/playlists/:id/comment', { params, body: { comment: 'For the car' } });
+  await api('POST /api/playlists/:id/cover', { params, body: { cover: null } });
+  await api('POST /api/playlists/:id/duplicates', { params, body: { songs: ['0'.repeat(32)] } });
   await api('POST /api/playlists/:id/visibility', { params, body: { profile, visibility: 'collaborative' } });
   await api('GET /api/playlists/:id', { params });
   await api('GET /api/search', { query: { q: 'song', groups: true } });

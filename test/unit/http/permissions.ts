@@ -155,6 +155,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/playlists/:id/move': ['member', ofSecret({ item, to: 0 })],
   'POST /api/playlists/:id/rename': ['member', ofSecret({ name: SECRET.name })],
   'POST /api/playlists/:id/comment': ['member', ofSecret({ comment: SECRET.comment })],
+  'POST /api/playlists/:id/cover': ['member', ofSecret({ cover: null })],
+  'POST /api/playlists/:id/duplicates': ['member', ofSecret({ songs: [song] })],
   'POST /api/playlists/:id/rules': ['member', ofSecret({ rules })],
   'POST /api/playlists/:id/visibility': ['member', (profile) => ofSecret({ profile, visibility: 'private' })],
   'POST /api/playlists/:id/delete': ['member', DRY],

@@ -1,0 +1,90 @@
+// Sorts and filters a playlist for display. The stored order does not change.
+import type { PlaylistSort } from '../../../lib/api/playlists.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { findableWords, matching } from '../../../storage/library/matching.ts';
+import { sortText } from '../../../storage/library/names.ts';
+import type { CalledSong } from './playlist-records.ts';
+import { remembering } from './smart/remembering.ts';
+
+export interface View {
+  readonly sort?: PlaylistSort | undefined;
+  readonly descending?: boolean | undefined;
+  /** Words that an item's title, artist or album must have. */
+  readonly q?: string | undefined;
+}
+
+interface Entry {
+  readonly song: SongId;
+  readonly addedAt: WallClock;
+  /** Names from an imported file, which count while the library lacks the song. */
+  readonly called?: CalledSong | undefined;
+}
+
+interface Row extends CalledSong {
+  readonly index: number;
+  readonly addedAt: WallClock;
+  readonly disc: number;
+  readonly track: number;
+}
+
+type Key = 'title' | 'artist' | 'album' | 'disc' | 'track' | 'addedAt' | 'durationMs';
+
+/** Only the first key can be reversed, so that an album's tracks stay in order. Ties keep the playlist's order. */
+const KEYS: Readonly<Record<PlaylistSort, readonly Key[]>> = {
+  title: ['title', 'artist'],
+  artist: ['artist', 'album', 'disc', 'track'],
+  album: ['album', 'disc', 'track'],
+  added: ['addedAt'],
+  duration: ['durationMs'],
+};
+
+const NAMELESS: CalledSong = { title: '', artist: '', album: '', durationMs: 0 };
+
+function rowOf({ song: id, addedAt, called }: Entry, index: number, library: Library): Row {
+  const song = library.song(id);
+  const { title, artist, album } = song?.tags ?? called ?? library.recordings.missing(id) ?? NAMELESS;
+  const { durationMs } = song ?? called ?? library.recordings.missing(id) ?? NAMELESS;
+  const { disc = 0, track = 0 } = song?.tags ?? {};
+  return { index, addedAt, title, artist, album, disc, track, durationMs };
+}
+
+function filtered(rows: readonly Row[], q: string): readonly Row[] {
+  const wordsIn = remembering((text: string) => findableWords(text));
+  const findable = rows.map((row) => ({
+    row,
+    name: '',
+    words: wordsIn(row.title) + wordsIn(row.artist) + wordsIn(row.album),
+  }));
+  return matching(findable, q, 0).map(({ row }) => row);
+}
+
+function sorted(rows: readonly Row[], keys: readonly Key[], descending: boolean): readonly Row[] {
+  const textOf = remembering((text: string) => sortText(text));
+  const keyed = rows.map((row) => ({
+    row,
+    values: keys.map((key) => row[key]).map((value) => (typeof value === 'string' ? textOf(value) : value)),
+  }));
+  keyed.sort((a, b) => {
+    for (let i = 0; i < keys.length; i += 1) {
+      const [x = 0, y = 0] = [a.values[i], b.values[i]];
+      if (x !== y) return (x < y ? -1 : 1) * (descending && i === 0 ? -1 : 1);
+    }
+    return 0;
+  });
+  return keyed.map(({ row }) => row);
+}
+
+/** The indexes of the entries that a view shows, in its order. */
+export function indexesInView(
+  entries: readonly Entry[],
+  { sort, descending = false, q = '' }: View,
+  library: Library,
+): readonly number[] {
+  if (sort === undefined && q === '') return [...entries.keys()];
+  let rows: readonly Row[] = entries.map((entry, index) => rowOf(entry, index, library));
+  if (q !== '') rows = filtered(rows, q);
+  if (sort !== undefined) rows = sorted(rows, KEYS[sort], descending);
+  return rows.map(({ index }) => index);
+}

@@ -21,6 +21,21 @@ export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 
 const adding = later(() => import('../playlists/add-sheet.tsx'));
 const making = later(() => import('../playlists/making.ts'));
 const correcting = later(() => import('./correct-sheet.tsx'));
+const details = later(() => import('../song-details/details-sheet.tsx'));
+const downloading = later(() => import('../song-details/download.ts'));
+
+/** A phone's menu would get too long with Download, so it is only in the details dialog there. */
+const phone = matchMedia('(max-width: 700px)');
+
+function detailItems(song: SongJson): MenuItem[] {
+  const show: MenuItem = {
+    icon: 'info',
+    text: isGuest.value ? words.details : words.detailsAndRating,
+    act: async () => openSheet((await details()).songDetailsSheet(song)),
+  };
+  if (phone.matches) return [show];
+  return [show, { icon: 'download', text: words.download, act: async () => (await downloading()).download(song) }];
+}
 
 /** Opens the dialog that adds songs to a playlist. */
 export async function addToPlaylist(songs: readonly SongJson[]): Promise<void> {
@@ -87,6 +102,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
     ...(artist === undefined
       ? []
       : [{ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) } as const]),
+    ...(songs.length === 1 ? detailItems(song) : []),
     ...(isGuest.value
       ? []
       : ([

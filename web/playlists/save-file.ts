@@ -2,6 +2,7 @@
 import type { ItemJson, PlaylistJson } from '../../lib/api/playlists.ts';
 import { api, inGroups } from '../api/client.ts';
 import { session } from '../api/session.ts';
+import { safeName, saveBlob } from '../components/save.ts';
 import { allItems } from './play.ts';
 
 /** Paths of songs on the machine that serves this page. Only its owner may ask for them. */
@@ -15,14 +16,11 @@ async function pathsOf(ids: readonly string[]): Promise<ReadonlyMap<string, stri
   return paths;
 }
 
-/** A name as a part of a path that every system accepts. */
-const part = (name: string): string => name.replace(/[\p{Cc}/\\:*?"<>|#]/gu, '_').trim() || '_';
-
 function linesOf({ songId, song, missing, called = missing }: ItemJson, paths: ReadonlyMap<string, string>): string[] {
   const { artist, title, album, durationMs } = song ?? called ?? { artist: '', title: '', album: '', durationMs: 0 };
-  const folders = [artist, album].filter((name) => name !== '').map(part);
+  const folders = [artist, album].filter((name) => name !== '').map(safeName);
   // Most people keep their files like this, so other players find them too.
-  const usual = [...folders, `${part(title)}.${song?.suffix ?? 'mp3'}`].join('/');
+  const usual = [...folders, `${safeName(title)}.${song?.suffix ?? 'mp3'}`].join('/');
   const text = [artist, title]
     .filter((name) => name !== '')
     .join(' - ')
@@ -35,16 +33,10 @@ function linesOf({ songId, song, missing, called = missing }: ItemJson, paths: R
 }
 
 export async function saveFile(playlist: PlaylistJson): Promise<void> {
-  const items = await allItems(playlist);
+  const items = await allItems({ id: playlist.id, songs: playlist.songs });
   const paths = await pathsOf([...new Set(items.map(({ songId }) => songId))]);
   const text = ['#EXTM3U', `#PLAYLIST:${playlist.name}`, ...items.flatMap((item) => linesOf(item, paths)), ''].join(
     '\n',
   );
-  const url = URL.createObjectURL(new Blob([text], { type: 'audio/x-mpegurl' }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = `${part(playlist.name)}.m3u8`;
-  link.click();
-  // Some browsers read the file only after the click.
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+  saveBlob(new Blob([text], { type: 'audio/x-mpegurl' }), `${safeName(playlist.name)}.m3u8`);
 }

@@ -90,7 +90,7 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
     await page.getByRole('button', { name: 'More options for Kettle' }).click();
     const items = await page.getByRole('menuitem').allTextContents();
     const PLAYS = ['Play nextN', 'Add to queue', 'Start radio', 'Similar songs'];
-    t.same(items, [...PLAYS, 'Go to album', 'Go to artist']);
+    t.same(items, [...PLAYS, 'Go to album', 'Go to artist', 'Details', 'Download']);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Play Kettle' }).click();
     await heardTo(page, 1);

@@ -15,6 +15,7 @@ import { testPages } from './app-parts/pages.ts';
 import { testParty } from './app-parts/party.ts';
 import { testPlayback } from './app-parts/playback.ts';
 import { testPhones } from './app-parts/phones.ts';
+import { testPlaylistDetails } from './app-parts/playlist-details.ts';
 import { testPrivacy } from './app-parts/privacy.ts';
 import { testRecordings } from './app-parts/recordings.ts';
 import { testRecovery } from './app-parts/recovery.ts';
@@ -62,6 +63,7 @@ t.test('the web app', { skip }, async (t) => {
   await t.test('Liked Songs and listening history', (t) => testLikedAndHistory(t, page));
   await t.test('volume levelling and the lock screen', (t) => testPlayback(t, browser));
   await t.test('phones and new browsers', (t) => testPhones(t, browser));
+  await t.test('playlist and song details', (t) => testPlaylistDetails(t, browser));
   await testRecordings(t, page);
   await testAudiobooks(t, page);
   await testRecovery(t, page);

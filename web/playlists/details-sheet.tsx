@@ -1,9 +1,9 @@
-// The dialog that edits a playlist's description, and who can see and edit the playlist.
+// The dialog that edits a playlist's cover and description, and who can see and edit the playlist.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { PlaylistJson, Visibility } from '../../lib/api/playlists.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { api } from '../api/client.ts';
+import { api, base64Of } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { closeSheet, Sheet } from '../components/sheet.tsx';
@@ -11,6 +11,7 @@ import { isSameName } from '../player/shared-queue.ts';
 import { useAttempt } from '../settings/attempt.tsx';
 import { ExposingComputers, usePrivacy } from '../settings/privacy.tsx';
 import { privacy } from '../settings/words/privacy.ts';
+import { type CoverChange, CoverChoice } from './cover-choice.tsx';
 import './sheets.css';
 import { playlists as words } from './words.ts';
 
@@ -52,6 +53,7 @@ function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
   const { id, owner, comment: oldComment = '', visibility: oldVisibility = 'collaborative' } = playlist;
   const comment = useSignal(oldComment);
   const visibility = useSignal(oldVisibility);
+  const cover = useSignal<CoverChange>(undefined);
   const { isBusy, attempt, fault } = useAttempt();
   const save = async (): Promise<void> => {
     const params = { id };
@@ -59,6 +61,11 @@ function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
       await api('POST /api/playlists/:id/visibility', {
         params,
         body: { profile: profile.value, visibility: visibility.value },
+      });
+    if (cover.value !== undefined)
+      await api('POST /api/playlists/:id/cover', {
+        params,
+        body: { cover: cover.value && (await base64Of(cover.value)) },
       });
     if (comment.value !== oldComment)
       await api('POST /api/playlists/:id/comment', { params, body: { comment: comment.value } });
@@ -73,6 +80,7 @@ function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
           void attempt(save);
         }}
       >
+        <CoverChoice playlist={playlist} change={cover.value} onChange={(change) => (cover.value = change)} />
         <label class="setting-field">
           {words.description}
           <span class="field">

@@ -4,6 +4,7 @@ import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../api/client.ts'
 import { isGuest, profile } from '../api/session.ts';
 import { navigate } from '../components/navigate.ts';
 import { tell } from '../components/toast.tsx';
+import { askAboutDuplicates } from './duplicates-sheet.tsx';
 import { lastUsed, use } from './last-used.ts';
 import { playlists as words } from './words.ts';
 
@@ -37,6 +38,8 @@ interface Adding {
   readonly at?: number | undefined;
   /** Profile that adds them. Default: the listener of this browser. */
   readonly by?: string | null | undefined;
+  /** When each song was first added, if this undoes a removal. */
+  readonly times?: readonly number[] | undefined;
 }
 
 /** Puts songs into a playlist.
@@ -44,13 +47,19 @@ interface Adding {
 export async function addSongs(
   playlist: string,
   songs: readonly Addable[],
-  { at, by }: Adding = {},
+  { at, by, times }: Adding = {},
 ): Promise<readonly string[]> {
   const added: string[] = [];
   for (const request of requestsOf(songs)) {
+    const addedAtMs = times?.slice(added.length, added.length + (request.songs ?? request.called ?? []).length);
     const { items } = await api('POST /api/playlists/:id/add', {
       params: { id: playlist },
-      body: { ...request, at: at === undefined ? undefined : at + added.length, profile: by ?? profile.value },
+      body: {
+        ...request,
+        addedAtMs,
+        at: at === undefined ? undefined : at + added.length,
+        profile: by ?? profile.value,
+      },
     });
     added.push(...items);
   }
@@ -85,8 +94,27 @@ export async function restorePlaylist(id: string): Promise<void> {
   navigate(`/playlists/${(await api('POST /api/playlists/:id/restore', { params: { id } })).id}`);
 }
 
-/** Adds songs that somebody chose, and tells it. */
+async function duplicatesIn(id: string, songs: readonly string[]): Promise<ReadonlySet<string>> {
+  const found: string[] = [];
+  try {
+    for (const some of inGroups(songs))
+      found.push(...(await api('POST /api/playlists/:id/duplicates', { params: { id }, body: { songs: some } })).songs);
+  } catch (error) {
+    // Computers with an older version lack this route. If the playlist itself is gone, adding reports that.
+    if (!isGone(error as Error)) throw error;
+  }
+  return new Set(found);
+}
+
+/** Adds songs that somebody chose. If the playlist already has some of them, opens a dialog that asks what to do. */
 export async function addChosen(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
+  const duplicates = await duplicatesIn(playlist.id, songs);
+  if (duplicates.size === 0) return addWithUndo(playlist, songs);
+  const others = songs.filter((song) => !duplicates.has(song));
+  askAboutDuplicates({ name: playlist.name, songs, others, add: (chosen) => addWithUndo(playlist, chosen) });
+}
+
+async function addWithUndo(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
   const { id, name } = playlist;
   const items = await addSongs(id, songs).catch((error: Error) => {
     // Nobody can use a playlist that is gone.

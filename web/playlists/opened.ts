@@ -1,12 +1,15 @@
 // An open playlist: the items that somebody looked at, in an order that changes at once when they are moved. Changes of
 // others come in without moving the reader's place.
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
-import type { ItemJson, PlaylistJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
-import { api } from '../api/client.ts';
+import type { ItemJson, PlaylistPageJson } from '../../lib/api/playlists.ts';
+import { api, Refusal } from '../api/client.ts';
 import { changes, changesOfPlaylist } from '../api/live.ts';
 import { profile } from '../api/session.ts';
+import { tell } from '../components/toast.tsx';
 import { addable, addSongs, takeOut } from './making.ts';
+import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
+import { playlists as words } from './words.ts';
 
 /** Items that are asked for together, and kept beyond both edges of the screen. */
 const BLOCK = 100;
@@ -22,7 +25,11 @@ interface Place {
 
 export class OpenPlaylist {
   readonly id: string;
-  readonly about = signal<PlaylistJson | undefined>(undefined);
+  readonly about = signal<ViewedPlaylist | undefined>(undefined);
+  /** The sort order and filter that were chosen. `about.view` is the one that the loaded items are in. */
+  readonly view = signal<View>({});
+  /** False while the playlist is sorted or filtered, because a row's index is not its place in the playlist then. */
+  readonly isReorderable = computed(() => isDefault(this.view.value) && isDefault(this.about.value?.view ?? {}));
   readonly error = signal<Error | undefined>(undefined);
   readonly total = signal(0);
   /** Grows with each change of the items. */
@@ -44,6 +51,13 @@ export class OpenPlaylist {
 
   constructor(id: string) {
     this.id = id;
+    this.view.value = savedView(id);
+  }
+
+  /** Sorts or filters the playlist. The old rows stay until the new ones have arrived. */
+  show(view: View): void {
+    this.view.value = view;
+    saveView(this.id, view);
   }
 
   at(index: number): ItemJson | undefined {
@@ -75,19 +89,28 @@ export class OpenPlaylist {
     if (this.#saving > 0) return 0;
     const turn = ++this.#turn;
     const offset = Math.max(0, this.seen.peek().first - BLOCK);
+    const view = this.view.peek();
     try {
-      const page = await this.#read(offset, this.seen.peek().last + BLOCK - offset);
+      const page = await this.#read(view, offset, this.seen.peek().last + BLOCK - offset);
       if (turn !== this.#turn) return 0;
+      const isSameView = view === this.about.peek()?.view;
       const isSame =
-        page.songs === this.total.peek() && page.items.every(({ id }, i) => this.#items[offset + i]?.id === id);
-      const before = this.#items;
+        isSameView &&
+        (page.matching ?? page.songs) === this.total.peek() &&
+        page.items.every(({ id }, i) => this.#items[offset + i]?.id === id);
+      const before = isSameView ? this.#items : [];
       if (!isSame) this.#items = [];
       this.#asked = new Map();
-      this.#put(page, offset);
+      this.#put(page, offset, view);
       if (!isSame) this.#welcome(before);
       return isSame || top === 0 ? 0 : this.#shiftOf(before.slice(top, this.seen.peek().last), top);
     } catch (error) {
-      if (turn === this.#turn) this.error.value = error as Error;
+      if (turn !== this.#turn) return 0;
+      const isUnsupported = !isDefault(view) && error instanceof Refusal && error.code === 'BAD_USAGE';
+      if (isUnsupported) {
+        this.view.value = {};
+        tell(words.cannotSort);
+      } else this.error.value = error as Error;
       return 0;
     }
   }
@@ -101,15 +124,17 @@ export class OpenPlaylist {
   }
 
   /** Takes items out.
-   *  @param items in the order of the list
    *  @returns `undo` puts them back where they were; undefined if nobody could find their songs again */
   takeOut(items: readonly ItemJson[]): {
     readonly saved: Promise<void>;
     readonly undo: (() => Promise<void>) | undefined;
   } {
-    const places = items.map(({ id }) => this.indexOf(id));
+    const removed = items.map((item) => ({ item, place: this.#placeOf(item) })).sort((a, b) => a.place - b.place);
     const saved = this.#change(
-      () => items.forEach(({ id }) => this.#cut(id)),
+      () => {
+        for (const { id } of items) this.#cut(id);
+        this.#closeGaps(removed.map(({ place }) => place));
+      },
       () =>
         takeOut(
           this.id,
@@ -119,14 +144,33 @@ export class OpenPlaylist {
     const putBack = async (): Promise<void> => {
       await saved;
       // Neighbours go back together, if one person added them.
-      for (let i = 0, end = 0; i < items.length; i = end) {
-        const by = items[i]?.addedBy;
+      for (let i = 0, end = 0; i < removed.length; i = end) {
+        const { item: first, place: at } = removed[i] as (typeof removed)[number];
         do end += 1;
-        while (places[end] === (places[end - 1] as number) + 1 && items[end]?.addedBy === by);
-        await addSongs(this.id, addable(items.slice(i, end)), { at: places[i], by });
+        while (removed[end]?.place === at + end - i && removed[end]?.item.addedBy === first.addedBy);
+        const some = removed.slice(i, end).flatMap(({ item }) => (addable([item]).length > 0 ? item : []));
+        // Computers with an older version send no index, and refuse the times.
+        const times = first.index === undefined ? undefined : some.map(({ addedAtMs }) => addedAtMs);
+        await addSongs(this.id, addable(some), { at, by: first.addedBy, times });
       }
     };
     return { saved, undo: addable(items).length === 0 ? undefined : () => this.#change(() => undefined, putBack) };
+  }
+
+  /** An item's index in the playlist's own order. */
+  #placeOf({ id, index = 0 }: ItemJson): number {
+    const row = this.indexOf(id);
+    return isDefault(this.about.peek()?.view ?? {}) && row >= 0 ? row : (this.#items[row]?.index ?? index);
+  }
+
+  /** Keeps the items' indexes right for a second removal that comes before the next refresh. */
+  #closeGaps(places: readonly number[]): void {
+    for (const [row, item] of this.#items.entries()) {
+      if (item?.index === undefined) continue;
+      const { index } = item;
+      const gaps = places.findIndex((place) => place > index);
+      this.#items[row] = { ...item, index: index - (gaps < 0 ? places.length : gaps) };
+    }
   }
 
   #cut(item: string): (ItemJson | undefined)[] {
@@ -159,29 +203,31 @@ export class OpenPlaylist {
 
   async #fetch(block: number): Promise<void> {
     const turn = this.#turn;
+    const view = this.about.peek()?.view ?? this.view.peek();
     try {
-      const page = await this.#read(block * BLOCK, BLOCK);
-      if (turn === this.#turn) this.#put(page, block * BLOCK);
+      const page = await this.#read(view, block * BLOCK, BLOCK);
+      if (turn === this.#turn && view === this.about.peek()?.view) this.#put(page, block * BLOCK, view);
     } catch {
       // Asked again when somebody scrolls there.
       this.#asked.delete(block);
     }
   }
 
-  #read(offset: number, limit: number): Promise<PlaylistPageJson> {
-    return api('GET /api/playlists/:id', { params: { id: this.id }, query: { offset, limit } });
+  #read(view: View, offset: number, limit: number): Promise<PlaylistPageJson> {
+    return api('GET /api/playlists/:id', { params: { id: this.id }, query: { ...view, offset, limit } });
   }
 
-  #put({ items, ...about }: PlaylistPageJson, offset: number): void {
+  #put({ items, ...about }: PlaylistPageJson, offset: number, view: View): void {
+    const total = about.matching ?? about.songs;
     for (const [i, item] of items.entries()) this.#items[offset + i] = item;
-    this.#items.length = about.songs;
+    this.#items.length = total;
     const end = offset + items.length;
     // A block that came in part is asked for again.
-    const whole = end === about.songs ? Math.ceil(end / BLOCK) : Math.floor(end / BLOCK);
+    const whole = end === total ? Math.ceil(end / BLOCK) : Math.floor(end / BLOCK);
     for (let block = Math.ceil(offset / BLOCK); block < whole; block += 1) this.#asked.set(block, Promise.resolve());
-    this.about.value = about;
+    this.about.value = { ...about, view };
     this.error.value = undefined;
-    this.total.value = about.songs;
+    this.total.value = total;
     this.version.value += 1;
   }
 
@@ -236,6 +282,6 @@ export function usePlaylist(id: string): OpenPlaylist {
       // The list has its new height by then.
       if (rows !== 0) requestAnimationFrame(() => scrollBy({ top: rows * ROW_PIXELS, behavior: 'instant' }));
     });
-  }, [playlist, version]);
+  }, [playlist, version, playlist.view.value]);
   return playlist;
 }

@@ -54,7 +54,7 @@ export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem
   const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
   const own: MenuItem[] = [
     { icon: 'pen', text: words.rename, act: editName },
-    { icon: 'key', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
+    { icon: 'info', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
     { icon: 'close', text: words.delete, act: () => askToRemove(playlist) },
   ];
   return [

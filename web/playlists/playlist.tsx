@@ -3,8 +3,10 @@ import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { isGone } from '../api/client.ts';
 import { profile } from '../api/session.ts';
+import { NoneWith } from '../library/list-page.tsx';
 import { PlayButtons } from '../library/play-lamp.tsx';
 import { Button, IconButton } from '../components/controls.tsx';
+import { Cover } from '../components/cover.tsx';
 import { Icon } from '../components/icon.tsx';
 import { later } from '../components/later.ts';
 import { openMenu } from '../components/menu.tsx';
@@ -13,6 +15,7 @@ import { openSheet } from '../components/sheet.tsx';
 import { common } from '../i18n/common.ts';
 import { ExposingComputers } from '../settings/privacy.tsx';
 import { ArchedWindow } from './arched-window.tsx';
+import { detailsSheet } from './details-sheet.tsx';
 import { FindSheet } from './find-sheet.tsx';
 import { ItemList } from './item-list.tsx';
 import { canEdit } from './making.ts';
@@ -23,6 +26,8 @@ import { playlistMenu, rename } from './playlist-menu.ts';
 import './playlist.css';
 import { NoPlaylist, Waiting } from './states.tsx';
 import { inWords } from './rule-words.tsx';
+import type { ViewedPlaylist } from './view.ts';
+import { ViewBar } from './view-bar.tsx';
 import { playlists as words } from './words.ts';
 import { usePinItems } from '../library/pins.ts';
 
@@ -47,8 +52,11 @@ function OnePlaylist({ id }: { readonly id: string }) {
   return (
     <>
       <Head about={about} />
+      {about.songs > 0 && <ViewBar playlist={playlist} isSmart={about.rules !== undefined} />}
       {about.songs === 0 ? (
         <Empty about={about} />
+      ) : about.matching === 0 ? (
+        <NoneWith text={about.view?.q ?? ''} />
       ) : (
         <ItemList playlist={playlist} about={about} canEdit={canEditSongs} />
       )}
@@ -56,15 +64,34 @@ function OnePlaylist({ id }: { readonly id: string }) {
   );
 }
 
-function Head({ about }: { readonly about: PlaylistJson }) {
+function Head({ about }: { readonly about: ViewedPlaylist }) {
   const pinItems = usePinItems({ kind: 'playlist', id: about.id });
   const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
   const isMine = owner === profile.value;
   const isSmart = rules !== undefined;
   const access = canEdit(about) && !(isSmart && visibility === 'collaborative') && words.access[visibility];
+  const editDetails = (): void => openSheet(detailsSheet(about));
+  const picture =
+    about.cover === undefined ? (
+      <ArchedWindow covers={about.covers ?? []} />
+    ) : (
+      <Cover id={about.cover} name={name} pixels={800} />
+    );
   return (
     <section class="playlist-head">
-      <ArchedWindow covers={about.covers ?? []} />
+      {canEdit(about) ? (
+        <button
+          type="button"
+          class="edit-cover"
+          aria-label={words.chooseCover}
+          title={words.chooseCover}
+          onClick={editDetails}
+        >
+          {picture}
+        </button>
+      ) : (
+        picture
+      )}
       <div>
         <p class="soft">
           {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner)}
@@ -74,13 +101,18 @@ function Head({ about }: { readonly about: PlaylistJson }) {
           <Name name={name} canEdit={canEdit(about)} onRename={(typed) => rename(about, typed)} />
         </h1>
         {comment && <p dir="auto">{comment}</p>}
+        {!comment && canEdit(about) && (
+          <button type="button" class="soft add-description" onClick={editDetails}>
+            {words.addDescription}
+          </button>
+        )}
         {visibility === 'private' && <ExposingComputers />}
         {isSmart && <p class="in-words">{inWords(rules, isMine ? null : owner)}</p>}
         <p class="soft">{[common.songs(songs), ...(durationMs ? [common.length(durationMs)] : [])].join(', ')}</p>
         <div class="line wrap actions">
           <PlayButtons
             source={sourceOf(about)}
-            disabled={songs === 0}
+            disabled={(about.matching ?? songs) === 0}
             play={(isShuffled) => playPlaylist(about, { isShuffled })}
           />
           {canEdit(about) && !isSmart && (

@@ -25,12 +25,12 @@ export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string
 export const isOwn = (playlist: PlaylistJson): boolean => peopleOf(playlist).every((name) => name === profile.value);
 
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
-  <li>
+  <li class={playlist.cover === undefined ? undefined : 'own-cover'}>
     <ArchedTile
       href={`/playlists/${playlist.id}`}
       name={playlist.name}
       detail={playlist.rules === undefined ? common.songs(playlist.songs) : words.fillsItself(playlist.songs)}
-      covers={playlist.covers ?? []}
+      covers={playlist.cover === undefined ? (playlist.covers ?? []) : [playlist.cover]}
     >
       {playlist.visibility === 'private' && <p class="soft small">{words.access.private}</p>}
       {!isOwn(playlist) && (

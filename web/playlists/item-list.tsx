@@ -75,7 +75,7 @@ export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
     more: ({ addedBy }) => isShared && addedBy != null && <Person name={addedBy} />,
     classOf: ({ id }) => (playlist.fresh.value.has(id) ? 'item fresh' : 'item'),
     onPlay: (_item, at) => void playPlaylist(about, { at }).catch(tellTrouble),
-    onMove: canEdit ? (moves) => move(playlist, moves) : undefined,
+    onMove: canEdit && playlist.isReorderable.value ? (moves) => move(playlist, moves) : undefined,
     remove: canEdit ? { label: words.takeOut, act: (items) => remove(playlist, items) } : undefined,
   };
   return <SongGrid list={list} class="item-list with-albums" />;

@@ -73,7 +73,7 @@ function Head({ about }: { readonly about: ViewedPlaylist }) {
   const editDetails = (): void => openSheet(detailsSheet(about));
   const picture =
     about.cover === undefined ? (
-      <ArchedWindow covers={about.covers ?? []} />
+      <ArchedWindow covers={about.covers ?? []} name={name} />
     ) : (
       <Cover id={about.cover} name={name} pixels={800} />
     );

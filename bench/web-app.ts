@@ -83,6 +83,24 @@ async function lookAtAll(page: Page): Promise<void> {
   }
 }
 
+/** Scrolls through all songs with a wheel, and by jumps as with the scroll bar. */
+async function scrollSongs(page: Page): Promise<void> {
+  await page.goto(new URL('/songs', page.url()).href);
+  await page.locator('.song-title').first().hover();
+  await page.waitForTimeout(PAUSE_MS);
+  await page.evaluate(`window.tasks = [];
+    new PerformanceObserver((list) => tasks.push(...list.getEntries().map((task) => task.duration))).observe({ type: 'longtask' })`);
+  for (let step = 1; step <= 200; step++) {
+    if (step % 10 === 0) await page.evaluate(`scrollTo(0, document.body.scrollHeight * ${step / 200})`);
+    else await page.mouse.wheel(0, 400);
+    await page.waitForTimeout(30);
+  }
+  const tasks = (await page.evaluate('tasks')) as number[];
+  console.log(
+    `tasks over 50 ms while scrolling all songs: ${tasks.length} in 200 steps, longest ${Math.max(0, ...tasks)} ms`,
+  );
+}
+
 const chromium = await findChromium();
 if (chromium === undefined) throw new Error('this benchmark needs Chromium');
 const folder = mkdtempSync(join(tmpdir(), 'bench-web-app-'));
@@ -98,6 +116,7 @@ try {
   await counted(peer.http);
   await typeWords(page, 'first searches since the start');
   await typeWords(page, 'later');
+  await scrollSongs(page);
   await lookAtAll(page);
 } finally {
   await browser.close();

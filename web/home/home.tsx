@@ -20,6 +20,7 @@ import { othersListening, SoundingNow } from './sounding-now.tsx';
 import { home as words } from './words.ts';
 import { ErrorBoundary, lazy } from 'preact-iso';
 import { tellTrouble } from '../components/toast.tsx';
+import { Shortcuts } from './shortcuts.tsx';
 
 const ALBUMS = 6;
 const DAY_MS = 24 * 60 * 60_000;
@@ -89,6 +90,7 @@ export function Home() {
   return (
     <>
       <JoinBanner />
+      <Shortcuts />
       <GoOn key={profile.value} />
       {soundsOnTop.current && <SoundingNow />}
       <RecentlyPlayed />

@@ -11,9 +11,10 @@ interface NameFieldProps {
   readonly savesOnBlur?: boolean;
   /** Starts empty, for adding a person. */
   readonly isNew?: boolean;
+  readonly hasFocus?: boolean;
 }
 
-export const NameField = ({ onName, savesOnBlur = false, isNew = false }: NameFieldProps) => (
+export const NameField = ({ onName, savesOnBlur = false, isNew = false, hasFocus = false }: NameFieldProps) => (
   <form
     class="line"
     onChange={({ currentTarget }) => savesOnBlur && currentTarget.requestSubmit()}
@@ -26,6 +27,7 @@ export const NameField = ({ onName, savesOnBlur = false, isNew = false }: NameFi
     <label class="field">
       <input
         name="name"
+        autofocus={hasFocus}
         aria-label={words.yourName}
         placeholder={isNew && hasName.value ? words.newName : words.yourName}
         defaultValue={hasName.value && !isNew ? profile.value : ''}

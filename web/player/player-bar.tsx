@@ -8,9 +8,10 @@ import { devices } from '../devices/words.ts';
 import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
 import { recordingOf } from '../library/marks.ts';
-import { addToPlaylist } from '../library/song-menu.ts';
+import { addToPlaylist, songMenuOf } from '../library/song-menu.ts';
 import { IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
+import { openMenu } from '../components/menu.tsx';
 import { AlbumLink, ArtistLinks } from '../song-list/links.tsx';
 import { titleOf } from '../library/song-names.ts';
 import { hasMusic } from './any-music.ts';
@@ -24,7 +25,7 @@ import { NewSource, SaidSource, Source } from './source.tsx';
 import { player as words } from './words.ts';
 
 const Playing = ({ song }: { readonly song: SongJson }) => (
-  <div class="playing-song">
+  <div class="playing-song" onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}>
     <a href="/playing" aria-label={words.open}>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
     </a>

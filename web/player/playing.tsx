@@ -27,6 +27,8 @@ import { SleepButton } from './sleep-button.tsx';
 import { player as words } from './words.ts';
 import { elsewhere } from '../devices/devices.ts';
 import { isHere } from './shared-queue.ts';
+import { formatOf } from '../song-details/formats.tsx';
+import { Rating } from '../song-details/rating.tsx';
 
 /** The queue is below the words on a phone. */
 const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
@@ -75,6 +77,10 @@ const Song = ({ song }: { readonly song: SongJson }) => (
         />
       </span>
     </div>
+    <div class="line playing-facts">
+      {!isGuest.value && <Rating key={song.id} song={song.id} />}
+      <span class="soft small push">{formatOf(song)}</span>
+    </div>
     <div class="playing-deck slim">
       <SeekLine />
       <div class="line number small soft">
@@ -112,7 +118,7 @@ export function Playing() {
     <div class="playing-page" style={{ '--light': light }}>
       <div class="line playing-top">
         <IconButton icon="down" label={common.close} onClick={goBack} />
-        <span class="soft small">
+        <span class="soft small cut">
           {source.name !== '' && isOfSource && (
             <>
               {words.fromSource} <a href={source.href || undefined}>{source.name}</a>,{' '}

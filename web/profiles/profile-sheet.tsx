@@ -21,7 +21,7 @@ const ProfileSheet = (): VNode => (
     <div class="line wrap">
       <ProfileChips onChoose={choose} />
     </div>
-    <NameField onName={choose} isNew />
+    <NameField onName={choose} isNew hasFocus={!hasName.value} />
     <p>
       <a class="chip" href="/settings" onClick={closeSheet}>
         {words.settings}

@@ -56,3 +56,9 @@ export function Formats({ song }: { readonly song: SongJson }) {
     </ul>
   );
 }
+
+/** Such as "MP3 · 320 kbps". */
+export const formatOf = ({ codec, sourceCodec, bitrate }: SongJson): string =>
+  [(sourceCodec ?? codec).toUpperCase(), !sourceCodec && bitrate > 0 && `${number(Math.round(bitrate / 1_000))} kbps`]
+    .filter(Boolean)
+    .join(' · ');

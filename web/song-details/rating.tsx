@@ -5,6 +5,7 @@ import { profile } from '../api/session.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { IconButton } from '../components/controls.tsx';
 import { tellTrouble } from '../components/toast.tsx';
+import './rating.css';
 import { details as words } from './words.ts';
 
 const STARS = [1, 2, 3, 4, 5] as const;

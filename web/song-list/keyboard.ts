@@ -62,10 +62,6 @@ function handle<T>(event: KeyboardEvent, row: Picked<T>, keyboard: Keyboard<T>):
     if (list.songOf(row.item)) list.onPlay(row.item, row.index);
     return true;
   }
-  if (key === 'Escape' && selection.rows.peek().size > 1) {
-    selection.clear();
-    return true;
-  }
   const picked = selection.around(list, row);
   if ((key === 'Delete' || key === 'Backspace') && list.remove) {
     const left = lengthOf(list) - picked.length;

@@ -55,8 +55,12 @@ export function Row<T>({
     missing?.detail ?? list.detail?.(item) ?? (song && number === undefined && <ArtistLinks song={song} />);
   const isAway = song === null || song.machines === 0 || isHidden(song);
   const play = (): void => {
-    if (!isCurrent && song) list.onPlay(item, index);
-    else if (isCurrent && !isPlaying.peek()) toggle();
+    if (song) list.onPlay(item, index);
+  };
+  const pressButton = (): void => {
+    if (selection.isByTouch.peek()) selection.toggle(list, row);
+    else if (isCurrent) toggle();
+    else play();
   };
   return (
     <div
@@ -79,7 +83,7 @@ export function Row<T>({
           disabled={song === null}
           aria-label={isSounding ? common.pause : songMenu.playNow(title)}
           // The second click of a double-click would pause again.
-          onClick={({ detail: clicks }) => clicks < 2 && (isSounding ? toggle() : play())}
+          onClick={({ detail: clicks }) => clicks < 2 && pressButton()}
         >
           {isCurrent ? (
             <Bars />

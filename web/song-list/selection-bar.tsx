@@ -42,7 +42,11 @@ export function SelectionBar<T>({
       </Button>
       {!isGuest.value && (
         <>
-          <Button icon="list" aria-label={songMenu.addToPlaylist} onClick={() => void addToPlaylist(songs)}>
+          <Button
+            icon="list"
+            aria-label={songMenu.addToPlaylist}
+            onClick={() => void addToPlaylist(songs).then(() => selection.clear())}
+          >
             <span>{songMenu.addToPlaylist}</span>
           </Button>
           <IconButton

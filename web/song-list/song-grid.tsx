@@ -51,6 +51,17 @@ export function SongGrid<T>({ list, class: more = '', head, rowPixels = ROW_PIXE
       control.tabIndex = control.closest<HTMLElement>('.song')?.tabIndex ?? -1;
   });
 
+  useEffect(() => {
+    const listening = new AbortController();
+    const clear = ({ target }: Event, keeping: string): void => {
+      if (selection.rows.peek().size > 0 && (target as Element).closest(keeping) === null) selection.clear();
+    };
+    const options = { signal: listening.signal, capture: true };
+    addEventListener('click', (event) => clear(event, '.song, .selection, .menu-veil, dialog, .player'), options);
+    addEventListener('keydown', (event) => event.key === 'Escape' && clear(event, '.menu, dialog'), options);
+    return () => listening.abort();
+  }, [selection]);
+
   const total = lengthOf(list);
   const focused = Math.min(selection.focused.value, total - 1);
   const isOnScreen = isShort(items) || (focused >= topRow.value && focused < topRow.value + innerHeight / rowPixels);

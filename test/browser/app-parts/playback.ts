@@ -43,7 +43,8 @@ export async function testPlayback(t: Test, browser: Browser): Promise<void> {
   await becomes('level.value.toFixed(1)', '0.5', 'volume levelling is on by default');
   await becomes('element.duration >= 5 && !element.paused', true, 'an element holds the audio focus');
 
-  await page.locator('a[href="/settings"]:visible').first().click();
+  await page.getByRole('button', { name: /profile and settings/ }).click();
+  await page.getByRole('link', { name: 'Settings', exact: true }).click();
   const levelling = page.getByRole('switch', { name: 'Normalize volume' });
   await levelling.uncheck();
   await becomes('level.value', 1, 'turning it off changes the song that is playing');

@@ -72,6 +72,8 @@ export async function testSongLists(t: Test, browser: Browser): Promise<void> {
       await page.getByRole('menu').waitFor({ state: 'detached' });
       await page.keyboard.press('Control+a');
       await selects(url ? '01234' : '0123');
+      await page.keyboard.press('Escape');
+      await selects('');
       await page.keyboard.press('End');
       await page.keyboard.press('Shift+ArrowUp');
       await selects(url ? '34' : '23');
@@ -124,17 +126,32 @@ export async function testSongLists(t: Test, browser: Browser): Promise<void> {
   });
   await page.context().close();
 
-  await t.test('a tap plays, and a long press selects', async () => {
-    const phone = await watch.open(browser, PHONE);
-    await visit(phone, album, 'Ben');
-    const title = (text: string): Locator => phone.locator('.song-title', { hasText: text });
-    await title('Tide B').tap();
-    await shows(phone, 'Tide B');
-    await title('Tide A').dispatchEvent('pointerdown', { pointerType: 'touch', button: 0 });
-    await phone.getByRole('toolbar', { name: 'Actions for 1 song' }).waitFor();
-    await title('Tide B').tap();
-    await phone.getByRole('toolbar', { name: 'Actions for 2 songs' }).waitFor();
-    await phone.context().close();
-  });
+  await t.test(
+    'on a phone a tap plays, a long press selects, and ratings and playlists are close at hand',
+    async () => {
+      const phone = await watch.open(browser, PHONE);
+      await visit(phone, album, 'Ben');
+      const title = (text: string): Locator => phone.locator('.song-title', { hasText: text });
+      await title('Tide B').tap();
+      await shows(phone, 'Tide B');
+      await title('Tide A').dispatchEvent('pointerdown', { pointerType: 'touch', button: 0 });
+      await phone.getByRole('toolbar', { name: 'Actions for 1 song' }).waitFor();
+      await title('Tide B').tap();
+      await phone.getByRole('toolbar', { name: 'Actions for 2 songs' }).waitFor();
+      await title('Tide C').locator('xpath=../..').locator('.song-play').tap();
+      await phone.getByRole('button', { name: 'Clear selection' }).tap();
+      await shows(phone, 'Tide B');
+      await phone.getByRole('link', { name: 'Open Now playing' }).tap();
+      await phone.getByText(/^MP3 · /).waitFor();
+      await phone.getByRole('button', { name: '4 stars' }).tap();
+      const rating = () =>
+        peer.core.people(({ ratings }) => ratings.ratingOf(profileNamed('Ben').profile, songs[1]!.id));
+      await until('the song is rated', SOON_MS, rating, (stars) => stars === 4);
+      await phone.goto(peer.httpUrl);
+      await phone.locator('main').getByRole('link', { name: 'Full' }).tap();
+      await phone.getByRole('heading', { name: 'Full' }).waitFor();
+      await phone.context().close();
+    },
+  );
   t.same(watch.errors, []);
 }

@@ -28,6 +28,20 @@ t.test('the page skips deleted songs, and plays the first song after the last on
   t.has(queue, { entries: [entry(2, 'y'), entry(3, 'z'), entry(0, 'a')], index: 1, before: 500, after: 0 });
 });
 
+t.test('dragged rows end up together in the gap, in their order', async () => {
+  const { movesInto } = await webModule('song-list/list.ts');
+  const all = [0, 1, 2, 3, 4, 5, 6];
+  always(
+    fc.property(fc.subarray(all), fc.nat(all.length), (picked, gap) => {
+      const rows = [...all];
+      for (const { item, to } of movesInto(picked.map((index) => ({ item: index, index })), gap))
+        rows.splice(to, 0, ...rows.splice(rows.indexOf(item), 1));
+      const others = all.filter((row) => !picked.includes(row));
+      return rows.join() === [...others.filter((row) => row < gap), ...picked, ...others.filter((row) => row >= gap)].join();
+    }),
+  );
+});
+
 t.test('songs of one album keep their differences, and no sample gets louder than full scale', async (t) => {
   const { gainOf } = await webModule('../lib/music/loudness.ts');
   const [quiet, loud] = [{ gainDb: 6, peak: 0.25 }, { gainDb: 6, peak: 1 }];

@@ -14,6 +14,7 @@ const LAYERS = {
 const PEER_ORDER = [
   'http',
   'core',
+  'imports',
   'recovery',
   'playback',
   'recommendations',

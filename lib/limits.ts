@@ -240,6 +240,16 @@ export const SOUND_LATE_MS_MAX = 2_000;
 /** Songs of one answer with suggestions: an evening of radio. */
 export const SUGGESTIONS_MAX = 100;
 
+// --- imports
+
+/** A Library.xml of 250,000 songs. */
+export const IMPORT_FILE_BYTES_MAX = 512 * MiB;
+/** Fifty plays a day for fifty years. */
+export const IMPORT_PLAYS_MAX = 1_000_000;
+/** Different songs in one import. A long streaming history has some 50,000. */
+export const IMPORT_SONGS_MAX = 300_000;
+export const IMPORT_PLAYLISTS_MAX = 5_000;
+
 // --- HTTP
 
 /** Songs named by one request: 35 bytes each of HTTP_BODY_BYTES_MAX. */

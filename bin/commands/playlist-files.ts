@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import type { ImportedJson } from '../../lib/api/playlist-files.ts';
+import type { ImportedJson } from '../../lib/api/imports.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { HTTP_SONGS_MAX } from '../../lib/limits.ts';
 import type { PlaylistEntry } from '../../peer/user-data/playlists/files/entries.ts';

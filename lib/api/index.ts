@@ -6,13 +6,13 @@ import { correctionRoutes } from './corrections.ts';
 import { eventRoutes } from './events.ts';
 import { hiddenRoutes } from './hidden.ts';
 import { houseRoutes } from './house.ts';
+import { importRoutes, playlistFileRoutes } from './imports.ts';
 import { libraryRoutes } from './library.ts';
 import { logRoutes } from './log.ts';
 import { machineRoutes } from './machines.ts';
 import { networkRoutes } from './network.ts';
 import { partyRoutes } from './party.ts';
 import { playbackRoutes } from './playback.ts';
-import { playlistFileRoutes } from './playlist-files.ts';
 import { playlistRoutes } from './playlists.ts';
 import { playRoutes } from './plays.ts';
 import { queueRoutes } from './queues.ts';
@@ -35,6 +35,7 @@ export const routes = {
   ...eventRoutes,
   ...hiddenRoutes,
   ...houseRoutes,
+  ...importRoutes,
   ...libraryRoutes,
   ...logRoutes,
   ...machineRoutes,

@@ -11,6 +11,8 @@ export interface Route {
   readonly params?: Schema<object>;
   readonly query?: Schema<object>;
   readonly body?: Schema<object>;
+  /** The body is a file, which the handler reads from the request as it arrives. */
+  readonly upload?: true;
   /** Default: HTTP_BODY_BYTES_MAX. */
   readonly bodyBytesMax?: number;
   /** The JSON response. */

@@ -12,6 +12,8 @@ import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { systemAlarms } from '../../lib/timers.ts';
 import { rolesShown } from '../coordination/shown.ts';
+import { Imports } from '../imports/imports.ts';
+import { folderRecords } from '../imports/music-folders.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
 import { toSongJson, toSongsJson } from '../library/song-json.ts';
 import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
@@ -84,6 +86,7 @@ export class Core {
   readonly playlistFiles: PlaylistFiles;
   readonly restore: Restore;
   readonly backups: Backups;
+  readonly imports: Imports;
   readonly storage: StorageSettings;
   readonly #options: CoreOptions;
   readonly #startedAt: Millis;
@@ -186,6 +189,13 @@ export class Core {
       log,
       session,
       match: (entries) => this.playlistFiles.match(entries),
+    });
+    this.imports = new Imports({
+      data: music.caches.data,
+      target: () => this.backups.target(),
+      match: (songs) => this.playlistFiles.match(songs),
+      wall: () => clock.wall(),
+      folderRecords: () => folderRecords(),
     });
     this.storage = new StorageSettings({
       name: () => this.name,

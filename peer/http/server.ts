@@ -118,7 +118,14 @@ export async function openHttp({
       secureCookies(request, reply);
       done();
     });
-    for (const name of Object.keys(routes) as RouteName[]) register(own, name, context);
+    const all = Object.keys(routes) as RouteName[];
+    const isUpload = (name: RouteName): boolean => 'upload' in routes[name];
+    for (const name of all) if (!isUpload(name)) register(own, name, context);
+    own.register(async (uploads) => {
+      uploads.removeAllContentTypeParsers();
+      uploads.addContentTypeParser('application/octet-stream', (_request, _body, done) => done(null));
+      for (const name of all.filter(isUpload)) register(uploads, name, context);
+    });
     for (const path of ['/api/*', '/play/*'])
       own.options(path, async (_request, reply) => reply.code(204).headers(PREFLIGHT).send());
     registerPage(own);

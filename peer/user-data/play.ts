@@ -35,6 +35,9 @@ export interface PlayRecord {
   readonly listenedMs: Millis;
 }
 
+/** Plays from an imported play count have no date, and are stored with times on the first day of 1970. */
+export const UNDATED_BEFORE: WallClock = 86_400_000;
+
 export interface Count {
   readonly times: number;
   /** Wall time at the beginning of the latest play or skip. */
@@ -224,14 +227,20 @@ class Plays {
 
   /** How often a person played a song. Undefined for never. */
   countOf(profile: Profile, song: SongId): Count | undefined {
+    const times = this.timesOfRecording(profile, song);
+    return times.length === 0 ? undefined : countOf(times);
+  }
+
+  /** When a person played a song in any encoding, in order. */
+  timesOfRecording(profile: Profile, song: SongId): readonly WallClock[] {
     const stored = this.#heard().play.get(profile);
-    if (stored === undefined) return undefined;
+    if (stored === undefined) return [];
     let times: Times | undefined;
     for (const id of this.#writer.recordings.storedIds(song)) {
       const some = stored.get(id);
       if (some) times = mergeTimes(times, some);
     }
-    return times && countOf(times);
+    return times ?? [];
   }
 
   /** Whether a play or skip of this recording that began at this time is recorded, or was cleared. */

@@ -1,7 +1,7 @@
 // The dialog that makes a playlist: empty, smart, or from a file of another program.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import type { ImportedJson } from '../../lib/api/playlist-files.ts';
+import type { ImportedJson } from '../../lib/api/imports.ts';
 import type { Visibility } from '../../lib/api/playlists.ts';
 import { api, base64Of, reasonOf } from '../api/client.ts';
 import { profile } from '../api/session.ts';

@@ -8,6 +8,7 @@ import { correctionHandlers } from './corrections.ts';
 import { eventHandlers } from './events.ts';
 import { hiddenHandlers } from './hidden.ts';
 import { houseHandlers } from './house.ts';
+import { importHandlers } from './imports.ts';
 import { libraryHandlers } from './library.ts';
 import { logHandlers } from './log.ts';
 import { machineHandlers } from './machines.ts';
@@ -37,6 +38,7 @@ export const handlers: Handlers<Api> = {
   ...eventHandlers,
   ...hiddenHandlers,
   ...houseHandlers,
+  ...importHandlers,
   ...libraryHandlers,
   ...logHandlers,
   ...machineHandlers,

@@ -1,10 +1,9 @@
 // Routes for playlist files: files in the music folders of this machine, and files that people send.
-import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/playlist-files.ts';
+import type { ImportedJson, playlistFileRoutes } from '../../../lib/api/imports.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
-import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
+import { calledBy, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
-import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import type { Handlers } from '../route.ts';
@@ -71,14 +70,5 @@ async function importSmart(
   };
 }
 
-/** File name without folder and ending. */
-const nameOf = (file: string): string =>
-  file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1).replace(/\.[^.]*$/, '');
-
 /** Folder of a path, with slashes or backslashes. */
 const folderOf = (from: string): string => from.slice(0, Math.max(from.lastIndexOf('/'), from.lastIndexOf('\\'), 0));
-
-/** Names of a song that nobody has. Without a title, the file name serves as one. */
-function calledBy({ path: file = '', artist = '', title = '', album = '', durationMs = 0 }: PlaylistEntry): CalledSong {
-  return { artist, title: title || nameOf(file) || file, album, durationMs };
-}

@@ -52,13 +52,17 @@ export class Backups {
     return encodeBackup(exportUserData(await userDataOf(await session())), Math.round(clock.wall()));
   }
 
+  /** The current network's user data, and a way to add to it. */
+  async target(): Promise<Omit<MergeOptions, 'match'>> {
+    const session = await this.#options.session();
+    return { ...(await userDataOf(session)), write: (changes) => session.replica.writeForUser(changes) };
+  }
+
   /** @throws PeerError BAD_FILE, DISK_FULL */
   merge(file: Buffer): Promise<MergedJson> {
-    const merged = this.#merging.then(async () => {
-      const session = await this.#options.session();
-      const write: MergeOptions['write'] = (changes) => session.replica.writeForUser(changes);
-      return mergeBackup(file, { ...(await userDataOf(session)), write, match: this.#options.match });
-    });
+    const merged = this.#merging.then(async () =>
+      mergeBackup(file, { ...(await this.target()), match: this.#options.match }),
+    );
     this.#merging = merged.catch(() => undefined);
     return merged;
   }

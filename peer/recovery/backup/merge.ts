@@ -35,7 +35,7 @@ export interface MergeOptions {
   readonly match: (songs: readonly CalledSong[]) => Promise<readonly (SongId | undefined)[]>;
 }
 
-class Merge {
+export class Merge {
   readonly added: { -readonly [Name in keyof AddedJson]: number } = {
     playlists: 0,
     playlistSongs: 0,
@@ -49,12 +49,12 @@ class Merge {
     settings: 0,
   };
   acknowledged: Acknowledgement | null = null;
-  readonly #context: MergeContext & MergeOptions;
+  readonly #context: MergeContext & Pick<MergeOptions, 'write'>;
   readonly #pending = new Map<string, Change>();
   readonly #hidden = new Map<Profile, ReadonlySet<string>>();
   #lastSong: SongId | undefined;
 
-  constructor(context: MergeContext & MergeOptions) {
+  constructor(context: MergeContext & Pick<MergeOptions, 'write'>) {
     this.#context = context;
   }
 

@@ -2,6 +2,7 @@
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { pathIn } from './location.ts';
+import type { CalledSong } from '../playlist-records.ts';
 
 /** The result of a reader of one format. */
 export interface Listing {
@@ -71,4 +72,19 @@ export class Entries {
       ...(durationMs > 0 && { durationMs }),
     });
   }
+}
+
+/** File name without folder and ending. */
+export const nameOf = (file: string): string =>
+  file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1).replace(/\.[^.]*$/, '');
+
+/** Names of a song that nobody has. Without a title, the file name serves as one. */
+export function calledBy({
+  path: file = '',
+  artist = '',
+  title = '',
+  album = '',
+  durationMs = 0,
+}: PlaylistEntry): CalledSong {
+  return { artist, title: title || nameOf(file) || file, album, durationMs };
 }

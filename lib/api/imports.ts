@@ -1,0 +1,135 @@
+// Imports from other programs. An import is filled with files, previewed, and then applied. It stays on the computer
+// that it was created on, for half an hour after its last use.
+import { PATH_CHARACTERS_MAX, PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../limits.ts';
+import { acknowledged, count, id, profile, songIds, text } from './fields.ts';
+import type { Routes } from './route.ts';
+import { array, flag, type Infer, input, nullable, object, oneOf, record, string } from './schema.ts';
+
+const TallySchema = object({
+  added: { ...count, description: 'New to the library. In a preview: what would be added.' },
+  known: { ...count, description: 'Already there, and left as it is' },
+  missing: { ...count, description: 'About songs, albums or artists that are not in the library' },
+});
+export type TallyJson = Infer<typeof TallySchema>;
+
+const SummarySchema = object({
+  playlists: TallySchema,
+  playlistSongs: { ...TallySchema, description: 'Missing songs are added too, and play once the library has them' },
+  likes: { ...TallySchema, description: 'Missing songs are liked once the library has them' },
+  ratings: TallySchema,
+  hidden: TallySchema,
+  plays: TallySchema,
+  playsBeforeClear: { ...count, description: 'Plays that were left out because the history was cleared since' },
+  arePlaylistsPrivate: flag,
+  missingSongs: { ...count, description: 'Number of different songs that are not in the library' },
+  missing: array(object({ artist: text, title: text, album: text, times: count }), {
+    description: 'Up to 1,000 of them, those that are mentioned most often first',
+  }),
+});
+export type ImportSummaryJson = Infer<typeof SummarySchema>;
+
+const ImportSchema = object({
+  id,
+  profile: text,
+  state: oneOf(['open', 'matching', 'previewed', 'writing', 'done', 'failed']),
+  files: array(object({ name: text, formats: array(text), records: count })),
+  done: { ...count, description: 'Progress while matching or writing, out of `total`' },
+  total: count,
+  summary: { ...nullable(SummarySchema), description: 'Present once it is previewed or done' },
+  error: { ...nullable(text), description: 'Why it failed' },
+  acknowledged: nullable(acknowledged),
+});
+export type ImportJson = Infer<typeof ImportSchema>;
+
+const one = { audience: 'member', params: input({ id }), response: ImportSchema } as const;
+
+export const importRoutes = {
+  'POST /api/imports': {
+    summary: 'Create an empty import for a profile',
+    audience: 'member',
+    body: input({ profile }),
+    response: ImportSchema,
+  },
+  'POST /api/imports/:id/files': {
+    ...one,
+    summary:
+      'Add an export, sent as the body with the type application/octet-stream. A file that is refused changes nothing.',
+    query: input({ name: string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX, description: 'Name of the file' }) }),
+    upload: true,
+    uncounted: true,
+  },
+  'POST /api/imports/:id/folders': {
+    ...one,
+    summary: "Add the playlists and rating tags in this computer's music folders",
+    audience: 'owner',
+  },
+  'POST /api/imports/:id/preview': { ...one, summary: 'Start working out what the import would add' },
+  'POST /api/imports/:id/apply': { ...one, summary: 'Start adding it to the library' },
+  'GET /api/imports/:id': { ...one, summary: "Show an import's progress and summary" },
+} as const satisfies Routes;
+
+// --- single playlist files
+
+const path = string({ minLength: 1, maxLength: PATH_CHARACTERS_MAX });
+
+const FilesSchema = array(text, { description: 'Paths on this computer' });
+
+const ImportedSchema = object({
+  id,
+  name: text,
+  songs: { ...count, description: 'Number of songs in the playlist, including missing ones' },
+  missing: array(text, {
+    description:
+      'Songs that are not in the library. Each keeps its position and becomes playable once a computer has it.',
+  }),
+  streams: { ...count, description: 'Number of URLs in the file, which were skipped' },
+  acknowledged,
+});
+export type ImportedJson = Infer<typeof ImportedSchema>;
+
+const PathsSchema = object({
+  paths: {
+    ...record(text),
+    description: 'File path for each song ID. Songs that are not on this computer are omitted.',
+  },
+});
+
+export const playlistFileRoutes = {
+  'GET /api/playlists/files': {
+    summary: "List the playlist files in this computer's music folders",
+    audience: 'owner',
+    response: FilesSchema,
+  },
+  'POST /api/playlists/import': {
+    summary: 'Create a playlist from an M3U, PLS or XSPF file, or a smart playlist from an NSP file',
+    audience: 'member',
+    body: input(
+      {
+        profile,
+        path: {
+          ...path,
+          description: 'Path of the playlist file. Relative paths in the file are resolved against its folder.',
+        },
+      },
+      {
+        content: {
+          ...text,
+          description: 'Base64-encoded file content. By default, this computer reads the file from a music folder.',
+        },
+        name: string({
+          minLength: 1,
+          maxLength: 4 * PLAYLIST_NAME_CHARACTERS_MAX,
+          description: 'Name of the new playlist. Default: the name in the file.',
+        }),
+      },
+    ),
+    bodyBytesMax: Math.ceil((PLAYLIST_FILE_BYTES_MAX * 4) / 3) + 4 * PATH_CHARACTERS_MAX,
+    response: ImportedSchema,
+  },
+  'POST /api/songs/paths': {
+    summary: 'Get the file paths of songs on this computer, for local players',
+    audience: 'owner',
+    body: input({ songs: songIds }),
+    response: PathsSchema,
+  },
+} as const satisfies Routes;

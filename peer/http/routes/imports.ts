@@ -1,0 +1,42 @@
+// Routes for imports from other programs.
+import type { importRoutes } from '../../../lib/api/imports.ts';
+import type { Import } from '../../imports/import.ts';
+import { profileNamed } from '../../user-data/profile.ts';
+import type { Handlers, RouteCall } from '../route.ts';
+
+type Call = Pick<RouteCall<(typeof importRoutes)['GET /api/imports/:id']>, 'access' | 'core' | 'params' | 'request'>;
+
+/** On a private network, only the person that an import is for may see or change it.
+ *  @throws PeerError NOT_FOUND, FORBIDDEN */
+async function importOf({ core, params, access, request }: Call): Promise<Import> {
+  const found = core.imports.get(params.id);
+  await access.checkProfile(request, found.who.name);
+  return found;
+}
+
+export const importHandlers: Handlers<typeof importRoutes> = {
+  'POST /api/imports': ({ body, core }) => core.imports.create(profileNamed(body.profile)).toJson(),
+
+  'POST /api/imports/:id/files': async (call) => {
+    const { query, core, request } = call;
+    const target = await importOf(call);
+    await core.imports.upload(target, {
+      name: query.name,
+      body: request.raw,
+      bytes: Number(request.headers['content-length']),
+    });
+    return target.toJson();
+  },
+
+  'POST /api/imports/:id/folders': async (call) => {
+    const target = await importOf(call);
+    await call.core.imports.addFolders(target);
+    return target.toJson();
+  },
+
+  'POST /api/imports/:id/preview': async (call) => (await importOf(call)).start({ isPreview: true }),
+
+  'POST /api/imports/:id/apply': async (call) => (await importOf(call)).start({ isPreview: false }),
+
+  'GET /api/imports/:id': async (call) => (await importOf(call)).toJson(),
+};

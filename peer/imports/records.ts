@@ -1,0 +1,42 @@
+// What the readers of other programs' exports produce. Each format has one reader, and all feed the same matcher and
+// writer. A record holds only these fields, so nothing else in an export, such as an IP address, can be stored.
+import type { SongId } from '../../lib/ids.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+
+/** A song as another program describes it. Texts are tidied, and what the export doesn't say is left out. */
+export interface ImportedSong extends PlaylistEntry {
+  /** Set if the song is known already, as for a rating in a music file's tags. */
+  readonly id?: SongId;
+}
+
+export type ImportRecord =
+  | {
+      readonly type: 'playlist';
+      readonly name: string;
+      readonly description?: string;
+      readonly songs: readonly ImportedSong[];
+    }
+  | { readonly type: 'like' | 'hide'; readonly song: ImportedSong; readonly at?: WallClock }
+  | { readonly type: 'likeAlbum'; readonly artist: string; readonly album: string }
+  | { readonly type: 'likeArtist'; readonly artist: string }
+  /** From 1 to 5. */
+  | { readonly type: 'rating'; readonly song: ImportedSong; readonly rating: number }
+  /** `at` is when the play began. */
+  | { readonly type: 'play'; readonly song: ImportedSong; readonly at: WallClock; readonly listenedMs?: Millis }
+  /** For programs that keep a count but no history. */
+  | { readonly type: 'playCount'; readonly song: ImportedSong; readonly count: number; readonly lastAt?: WallClock };
+
+export interface FormatRecord {
+  /** Names the format for people, such as "Spotify extended history". The same play may be in several formats. */
+  readonly format: string;
+  readonly record: ImportRecord;
+}
+
+/** An uploaded export. */
+export interface ExportFile {
+  /** Where it is on this computer for the moment. */
+  readonly path: string;
+  /** Its original name. Some formats take a playlist's name from it. */
+  readonly name: string;
+}

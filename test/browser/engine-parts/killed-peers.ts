@@ -10,7 +10,7 @@ import { writeLargeTone } from './sounds.ts';
 import { type Heard, isSame, type TestSong } from './types.ts';
 
 export async function testKilledPeer(t: Test, browser: EngineBrowser): Promise<void> {
-  const { peers, songs } = await twoPeers(t, t.testdir(), async (music) => {
+  const { peers, songs } = await twoPeers(t, { folder: t.testdir(), songs: 3 }, async (music) => {
     for (const title of ['1', '2', '3']) {
       const song = wav({ seconds: 1.5, frequency: 300 + 100 * Number(title), tags: { title } });
       await writeFile(join(music, `${title}.wav`), song);
@@ -28,7 +28,7 @@ export async function testKilledPeer(t: Test, browser: EngineBrowser): Promise<v
 export async function testKilledPeerWithImage(t: Test, browser: EngineBrowser): Promise<void> {
   const starts = ['00:00:00', '00:01:31', '00:02:74'];
   const tracks = starts.map((start, i) => `TRACK 0${i + 1} AUDIO\nTITLE "${i + 1}"\nINDEX 01 ${start}\n`);
-  const { peers, songs } = await twoPeers(t, t.testdir(), async (music) => {
+  const { peers, songs } = await twoPeers(t, { folder: t.testdir(), songs: 3 }, async (music) => {
     await writeFile(join(music, 'image.flac'), flac({ seconds: 4.5, audible: true }));
     await writeFile(join(music, 'image.cue'), `FILE "image.flac" WAVE\n${tracks.join('')}`);
   });
@@ -75,7 +75,7 @@ export async function testTwentyKills(t: Test, browser: EngineBrowser): Promise<
   const folder = t.testdir();
   const file = join(folder, 'song.wav');
   await writeLargeTone(file, LONG_SECONDS);
-  const { peers, songs } = await twoPeers(t, folder, (music) => link(file, join(music, 'song.wav')));
+  const { peers, songs } = await twoPeers(t, { folder, songs: 1 }, (music) => link(file, join(music, 'song.wav')));
   const page = await browser.peerPage(t, peers[0].url);
   const call = callIn(page);
   const heard = call<Heard>('listen', songs, { frequency: 441, level: 0.125, edges: LONG_SECONDS * 44_100 });

@@ -71,7 +71,7 @@ interface FoundSong extends TestSong {
 /** Two peers with the same songs, which know each other. @param fill writes the songs into a folder */
 export async function twoPeers(
   t: Test,
-  folder: string,
+  { folder, songs: count }: { readonly folder: string; readonly songs: number },
   fill: (music: string) => Promise<void>,
 ): Promise<{ readonly peers: readonly [KilledPeer, KilledPeer]; readonly songs: readonly TestSong[] }> {
   const open = async (name: string): Promise<KilledPeer> => {
@@ -83,7 +83,7 @@ export async function twoPeers(
   const peers = await Promise.all([open('kitchen'), open('studio')] as const);
   await Promise.all(peers.map((peer) => peer.hasFoundTheOther()));
   const isEverywhere = (songs: readonly FoundSong[]): boolean =>
-    songs.length > 0 && songs.every(({ machines }) => machines === 2);
+    songs.length === count && songs.every(({ machines }) => machines === 2);
   const { songs } = await peers[0].until<{ readonly songs: readonly FoundSong[] }>('/api/search?q=', ({ songs }) =>
     isEverywhere(songs),
   );

@@ -53,6 +53,7 @@ const Similar = page(() => import('./recommendations/similar.tsx'), 'Similar');
 const Settings = page(() => import('./settings/settings.tsx'), 'Settings');
 const MusicApp = page(() => import('./settings/music-app.tsx'), 'MusicApp');
 const Recovery = page(() => import('./recovery/recovery.tsx'), 'Recovery');
+const Import = page(() => import('./imports/import-page.tsx'), 'ImportPage');
 
 later(() => import('./devices/told.ts'));
 later(() => import('./notices/notices.ts'));
@@ -120,6 +121,7 @@ function Page() {
           <Route path="/settings" component={Settings} />
           <Route path="/music-app" component={MusicApp} />
           <Route path="/recovery" component={Recovery} />
+          <Route path="/import" component={Import} />
           <Route default component={NoPage} />
         </Router>
       </ErrorBoundary>

@@ -16,6 +16,7 @@ const SummarySchema = object({
   playlists: TallySchema,
   playlistSongs: { ...TallySchema, description: 'Missing songs are added too, and play once the library has them' },
   likes: { ...TallySchema, description: 'Missing songs are liked once the library has them' },
+  lateLikes: { ...count, description: 'Number of those likes of missing songs that are new' },
   ratings: TallySchema,
   hidden: TallySchema,
   plays: TallySchema,

@@ -45,6 +45,7 @@ export function openapiOf(version: string): object {
       ...(route.body === undefined
         ? {}
         : { requestBody: { required: true, content: { 'application/json': { schema: route.body } } } }),
+      ...(route.upload && { requestBody: { required: true, content: { 'application/octet-stream': {} } } }),
       responses: {
         ...success(route),
         ...(route.audio

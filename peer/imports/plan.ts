@@ -111,6 +111,7 @@ export class Plan {
     const listed = [...missing.values()].sort((a, b) => b.times - a.times).slice(0, MISSING_LISTED);
     return {
       ...this.#tallies,
+      lateLikes: this.lateLikes.length,
       playsBeforeClear: this.#playsBeforeClear,
       arePlaylistsPrivate: this.#arePlaylistsPrivate,
       missingSongs: missing.size,

@@ -5,7 +5,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Album, Artist } from '../../storage/library/album-artist-genre.ts';
 import { albumOrOthersWith } from '../../storage/library/other-songs.ts';
-import type { Times, TimesOfSongs } from '../user-data/play.ts';
+import { type Times, type TimesOfSongs, UNDATED_BEFORE } from '../user-data/play.ts';
 import { toAlbumJson, toArtistJson } from './album-json.ts';
 import { type SongJsonOptions, toSongJson } from './song-json.ts';
 
@@ -24,7 +24,9 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
   let first = Infinity;
   const latest: { readonly id: SongId; readonly at: WallClock }[] = [];
   for (const [id, times] of plays) {
-    first = Math.min(first, times[0] as WallClock);
+    const firstDated = times.find((at) => at >= UNDATED_BEFORE);
+    if (firstDated === undefined) continue;
+    first = Math.min(first, firstDated);
     latest.push({ id, at: times.at(-1) as WallClock });
   }
   latest.sort((a, b) => b.at - a.at || (a.id < b.id ? -1 : 1));
@@ -42,7 +44,7 @@ export function recentlyPlayed(plays: TimesOfSongs, options: ListOptions): Recen
     if (song) songs.set(recording, { song, playedAtMs: at });
   }
   return {
-    firstPlayedAtMs: plays.size === 0 ? null : first,
+    firstPlayedAtMs: latest.length === 0 ? null : first,
     songs: [...songs.values()],
     albums: Array.from(albums, toAlbumJson),
   };

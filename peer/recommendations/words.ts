@@ -5,6 +5,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { Profile } from '../user-data/profile.ts';
 import type { Reason } from './reasons.ts';
 import type { Viewer } from '../user-data/viewer.ts';
+import { UNDATED_BEFORE } from '../user-data/play.ts';
 
 export interface Known {
   readonly titleOf: (song: SongId) => string;
@@ -19,7 +20,7 @@ export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: 
     ...('song' in reason && { song: reason.song, title: titleOf(reason.song) }),
     ...('times' in reason && { times: reason.times }),
     ...('person' in reason && { person: nameOf(reason.person) }),
-    ...('lastAt' in reason && { lastAtMs: reason.lastAt }),
+    ...('lastAt' in reason && { lastAtMs: reason.lastAt < UNDATED_BEFORE ? 0 : reason.lastAt }),
     ...(kind === 'genre' && { genre: song.genre[0] ?? '', year: song.year }),
   };
 }

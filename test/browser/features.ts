@@ -1,6 +1,7 @@
 // Features of the web app that each bring their own peers. They run with the slow tests, and app.ts has the basics.
 import t from 'tap';
 import { testAudiobooks } from './app-parts/audiobooks.ts';
+import { testImporting } from './app-parts/importing.ts';
 import { testLikedAndHistory } from './app-parts/liked-and-history.ts';
 import { testPhones } from './app-parts/phones.ts';
 import { testPlayback } from './app-parts/playback.ts';
@@ -26,6 +27,7 @@ t.test('features of the web app', { skip }, async (t) => {
   await t.test('volume levelling and the lock screen', (t) => testPlayback(t, browser));
   await t.test('phones and new browsers', (t) => testPhones(t, browser));
   await t.test('playlist and song details', (t) => testPlaylistDetails(t, browser));
+  await t.test('importing from another app', (t) => testImporting(t, browser));
   await testAudiobooks(t, page);
   t.same(watch.errors, [], 'no page has an error in its console');
 });

@@ -17,6 +17,7 @@ import { newSheet } from './new-sheet.tsx';
 import './playlists.css';
 import './states.css';
 import { playlists as words } from './words.ts';
+import { words as imports } from '../imports/words.ts';
 
 /** People who own or changed a playlist, its owner first. */
 export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string[] => [...new Set([owner, ...editors])];
@@ -100,6 +101,9 @@ export function Playlists() {
         <h1>{common.playlistsPage}</h1>
         {!isGuest.value && (
           <span class="line push">
+            <a class="button wide" href="/import">
+              {imports.title}
+            </a>
             <a class="button" href="/playlists/smart">
               <Icon name="spark" />
               {words.smart}

@@ -27,6 +27,7 @@ import { command } from '../../lib/command.ts';
 import { AddComputer, AddPhone } from '../setup/add-devices.tsx';
 import { ThisComputer } from '../setup/this-computer.tsx';
 import { devices } from '../setup/words.ts';
+import { words as imports } from '../imports/words.ts';
 
 /** Tells how to get the rights of an owner. */
 const HowToManage = () => (
@@ -60,6 +61,13 @@ export function Settings() {
               {session.value?.owner ? <ThisComputer /> : <HowToManage />}
               <Folders />
               <Copies />
+              <Part id="import" title={imports.title} about={imports.about}>
+                <p>
+                  <a class="button" href="/import">
+                    {imports.open}
+                  </a>
+                </p>
+              </Part>
               <Part id="recovery" title={recovery.title} about={recovery.about}>
                 <p>
                   <a class="button" href="/recovery">

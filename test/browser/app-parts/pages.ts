@@ -146,7 +146,7 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
     ['/', `/albums/${album}`, '/albums', `/artists/${idOf(artists, SALT.artist)}`, '/artists', '/songs', '/search?q=k'],
     [`/like/${songs[0].id}`, `/radio/${songs[0].id}?name=Kettle`, '/charts', '/liked', '/history', '/history/top'],
     ['/genres', `/genres/${idOf(genres, 'Folk')}`, '/playlists', `/playlists/${playlist}`, '/playlists/smart'],
-    ['/playing', '/party', '/house', '/log', '/settings', '/nowhere'],
+    ['/playing', '/party', '/house', '/log', '/settings', '/import', '/nowhere'],
   ].flat();
   /** Pages that differ most on a phone. */
   const phonePages = ['/', `/albums/${album}`, '/songs', '/playing'];

@@ -193,6 +193,21 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('POST /api/autoplay', { body: { profile: 'Anna', isOn: false } });
   await api('GET /api/autoplay', { query: { profile: 'Anna' } });
   await api('GET /api/songs/ids');
+  const imported = { params: { id: (await api('POST /api/imports', { body: { profile } })).id } };
+  await fetch(`${peer.httpUrl}/api/imports/${imported.params.id}/files?name=Mix.m3u`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/octet-stream' },
+    body: '#EXTM3U\n#EXTINF:1,Band - Song 1\n1.wav\n',
+  });
+  await api('POST /api/imports/:id/folders', imported);
+  await api('POST /api/imports/:id/preview', imported);
+  await until(
+    'the preview is ready',
+    SOON_MS,
+    () => api('GET /api/imports/:id', imported),
+    ({ summary }) => summary !== null,
+  );
+  await api('POST /api/imports/:id/apply', imported);
   await api('POST /api/devices/:id', { params: { id: device }, body: { name: 'Kitchen', volume: 50 } });
   await api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs: 1.5 } });
   await api('GET /api/devices/:id', { params: { id: device } });

@@ -1,0 +1,71 @@
+// Someone brings a Spotify export to the import page.
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import type { Test } from 'tap';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { addAlbums, knowsSongs, SALT } from './house.ts';
+import { visit, Watch } from './visitor.ts';
+
+const ADDRESS = '203.0.113.77';
+
+const fileOf = (name: string, content: unknown) => ({
+  name,
+  mimeType: 'application/json',
+  buffer: Buffer.from(typeof content === 'string' ? content : JSON.stringify(content)),
+});
+const track = (trackName: string) => ({ track: { trackName, artistName: SALT.artist, albumName: SALT.name } });
+const playlists = {
+  playlists: [{ name: 'Seaside', items: ['Low Tide - 2011 Remaster', 'Cliff', 'Driftwood'].map(track) }],
+};
+const history = [
+  {
+    ts: '2024-03-01T18:05:00Z',
+    ms_played: 60_000,
+    ip_addr: ADDRESS,
+    master_metadata_track_name: 'Driftwood',
+    master_metadata_album_artist_name: SALT.artist,
+    master_metadata_album_album_name: SALT.name,
+  },
+];
+
+export async function testImporting(t: Test, browser: Browser): Promise<void> {
+  const where = await home(t);
+  await addAlbums(where, [SALT]);
+  const peer = await startPeerOf(t, where);
+  await knowsSongs(peer, 3);
+  const page = await new Watch().open(browser);
+  const files = [fileOf('Playlist1.json', playlists), fileOf('History.json', history)];
+  const choose = (some: typeof files): Promise<void> => page.locator('input[type=file]').setInputFiles(some);
+  const cells = (name: string): Promise<string[]> =>
+    page.getByRole('row', { name }).getByRole('cell').allTextContents();
+
+  await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
+  await page.getByRole('link', { name: 'Import' }).click();
+  await choose([...files, fileOf('Cut off.json', JSON.stringify(playlists).slice(0, -20))]);
+  await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
+  t.match(await page.getByRole('alert').textContent(), /Cut off\.json/);
+  t.same(await cells('Songs in playlists'), ['3', '0', '1']);
+  t.same(await cells('Plays'), ['1', '0', '0']);
+  t.equal(await page.locator('.side').getByRole('link', { name: 'Seaside' }).count(), 0);
+
+  await page.getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByRole('heading', { name: 'Imported for Anna' }).waitFor();
+  await page.getByText('1 song is not in your library').click();
+  await page.locator('.import-missing', { hasText: 'Cliff' }).waitFor();
+  await choose(files);
+  await page.getByRole('heading', { name: 'Nothing new to import' }).waitFor();
+  await page.locator('.side').getByRole('link', { name: 'Seaside' }).click();
+  await page.locator('.song-title', { hasText: 'Driftwood' }).waitFor();
+  t.same(await page.locator('main .song-title').allTextContents(), ['Low Tide', 'Cliff', 'Driftwood']);
+  await page.context().close();
+
+  await peer.stop();
+  const stored = (await readdir(where.data, { recursive: true })).map((name) =>
+    readFile(join(where.data, name)).catch(() => ''),
+  );
+  t.notOk(
+    (await Promise.all(stored)).some((bytes) => bytes.includes(ADDRESS)),
+    'the IP address is nowhere on the disk',
+  );
+}

@@ -1,0 +1,126 @@
+// What an import adds to the library, whatever format its records came from.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import type { ImportJson } from '../../../lib/api/imports.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import type { FormatRecord, ImportRecord } from '../../../peer/imports/records.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { wav } from '../../fixtures/audio.ts';
+import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+const MINUTE = 60_000;
+const MARCH = Date.UTC(2024, 2, 1);
+const song = (title: string) => ({ artist: 'Ida Wren', title });
+
+t.test('imports', async (t) => {
+  const where = await home(t);
+  for (const [i, title] of ['Pier', 'Dunes'].entries())
+    await writeFile(
+      join(where.music, `${i}.wav`),
+      wav({ frequency: 300 + 50 * i, tags: { ...song(title), album: 'Shore' } }),
+    );
+  const peer = await startPeerOf(t, where);
+  const { core } = peer;
+  const { value: all } = await until(
+    'both songs are scanned',
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length === 2,
+  );
+  const [pier, dunes] = ['Pier', 'Dunes'].map((title) => all.find((one) => one.title === title)!.id) as [
+    SongId,
+    SongId,
+  ];
+
+  async function* recordsOf(format: string, records: readonly ImportRecord[]): AsyncGenerator<FormatRecord> {
+    for (const record of records) yield { format, record };
+  }
+  async function run(name: string, files: Record<string, readonly ImportRecord[]>, isPreview = false) {
+    const created = core.imports.create(profileNamed(name));
+    for (const [format, records] of Object.entries(files)) await created.add(format, recordsOf(format, records));
+    created.start({ isPreview });
+    const isOver = ({ summary, error }: ImportJson): boolean => summary !== null || error !== null;
+    const { value } = await until('the import is over', SOON_MS, async () => created.toJson(), isOver);
+    t.equal(value.error, null);
+    return value.summary!;
+  }
+  const timesOf = (name: string, id: SongId) =>
+    core.people(({ plays }) => plays.timesOfRecording(profileNamed(name).profile, id));
+  const play = (minutes: number): ImportRecord => ({ type: 'play', song: song('Pier'), at: MARCH + minutes * MINUTE });
+
+  await t.test('a preview changes nothing, an import does what it said, and a second one adds nothing', async (t) => {
+    const { profile } = profileNamed('Anna');
+    const records: ImportRecord[] = [
+      { type: 'playlist', name: 'Seaside', songs: ['Pier', 'Cliff', 'Dunes', 'Pier'].map(song) },
+      { type: 'like', song: song('Dunes'), at: MARCH },
+      { type: 'like', song: song('Cliff') },
+      { type: 'likeAlbum', artist: 'Ida Wren', album: 'Shore' },
+      { type: 'likeArtist', artist: 'Ida Wren' },
+      { type: 'rating', song: song('Pier'), rating: 4 },
+      { type: 'hide', song: song('Dunes') },
+      play(0),
+    ];
+    const preview = await run('Anna', { export: records }, true);
+    t.has(preview, {
+      playlists: { added: 1 },
+      playlistSongs: { added: 4, missing: 1 },
+      likes: { added: 3, missing: 1 },
+      lateLikes: 1,
+      missing: [{ title: 'Cliff', times: 2 }],
+    });
+    t.same(await core.people(({ profiles }) => profiles.all()), []);
+    t.same(await run('Anna', { export: records }), preview);
+    await core.people(({ playlists, stars, ratings, hidden }) => {
+      t.match(playlists.items(playlists.all(profile)[0]!.id), [{ song: pier }, {}, { song: dunes }, { song: pier }]);
+      t.same([stars.at(profile, dunes), stars.count(profile), ratings.ratingOf(profile, pier)], [MARCH, 3, 4]);
+      t.same(hidden.songsOf(profile), [dunes]);
+    });
+    const again = await run('Anna', { export: records, 'the same file': records });
+    for (const kind of ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays'] as const)
+      t.equal(again[kind].added, 0, kind);
+    t.equal(again.lateLikes, 0);
+
+    await writeFile(join(where.music, 'later.wav'), wav({ frequency: 500, tags: song('Cliff') }));
+    await core.folders.rescan();
+    const liked = () => core.people(({ stars }) => stars.of(profile));
+    await until('the song that arrived later is liked', SOON_MS, liked, ({ length }) => length === 2);
+    t.has(await run('Anna', { export: records }), { playlistSongs: { added: 0 }, missingSongs: 0 });
+  });
+
+  await t.test('a play that several services list counts once, and a song on repeat keeps all its plays', async (t) => {
+    await run('Ben', { spotify: [0, 0, 1, 2, 60].map(play), lastfm: [0.5, 1.5, 2.5, 120].map(play) });
+    t.equal((await timesOf('Ben', pier)).length, 5);
+    t.has(await run('Ben', { listenbrainz: [0.1, 59, 180].map(play) }), { plays: { added: 1, known: 2 } });
+  });
+
+  await t.test("a play count doesn't flood the charts or the history, and grows with a later export", async (t) => {
+    const lastAt = Date.now() - MINUTE;
+    const count = (times: number, title = 'Pier', at: number | undefined = lastAt): ImportRecord => ({
+      type: 'playCount',
+      song: song(title),
+      count: times,
+      lastAt: at,
+    });
+    await run('Clara', { itunes: [count(31), count(3, 'Dunes', Date.now() + 1e11)] });
+    const get = async (path: string): Promise<any> => (await fetch(`${peer.httpUrl}/api/${path}`)).json();
+    t.equal((await timesOf('Clara', pier)).length, 31);
+    t.match((await get(`charts?from=${lastAt - MINUTE}`)).songs, [{ times: 1 }]);
+    t.notMatch(JSON.stringify(await get('history/recent?profile=Clara')), /Dunes/, 'a date in the future is no date');
+    t.has(await run('Clara', { itunes: [count(33)] }), { plays: { added: 2, known: 31 } });
+    t.equal(new Set(await timesOf('Clara', pier)).size, 33);
+  });
+
+  await t.test('plays from before a cleared history are left out, and reported', async (t) => {
+    await core.people(({ plays }) => plays.clear(profileNamed('Dora')));
+    t.has(await run('Dora', { spotify: [play(0)] }), { plays: { added: 0 }, playsBeforeClear: 1 });
+  });
+
+  await t.test('a file that fails halfway, or is too large, adds none of its records', async (t) => {
+    const created = core.imports.create(profileNamed('Eva'));
+    const records: ImportRecord[] = [play(0), { type: 'playCount', song: song('Pier'), count: 2_000_000 }];
+    await t.rejects(created.add('large', recordsOf('large', records)), { code: 'TOO_LARGE' });
+    t.has(created.start({ isPreview: true }), { files: [], total: 0 });
+  });
+});

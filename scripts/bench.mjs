@@ -13,6 +13,7 @@ const all = [
   'own-file',
   'meet',
   'restore',
+  'imports',
   'library/scan',
   'sound',
   'suggestions',

@@ -137,7 +137,7 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/imports/:id/folders': ['owner', DRY],
   'POST /api/imports/:id/preview': ['member', DRY],
   'POST /api/imports/:id/apply': ['member', DRY],
-  'GET /api/imports/:id': ['member', DRY],
+  'GET /api/imports/:id': ['member', ofSong],
   'GET /api/songs/ids': ['guest'],
   'GET /api/songs/:id': ['guest', ofSong],
   'GET /api/songs/:id/audio': ['guest', ofSong],

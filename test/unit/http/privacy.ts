@@ -238,6 +238,14 @@ t.test('another computer enforces the settings too, and is reported while it has
   await until('it is forgotten', SOON_MS, older, ({ length }) => length === 0);
 });
 
+t.test("nobody else can see or apply someone's import, or import for them", async (t) => {
+  const create = (caller: Caller) => caller.ask('POST /api/imports', { body: { profile: 'Anna' } });
+  const params = { id: (await create(as.Anna)).json.id };
+  t.equal((await create(as.Ben)).status, 403);
+  for (const route of ['GET /api/imports/:id', 'POST /api/imports/:id/apply'] as const)
+    t.same([(await as.Ben.ask(route, { params })).status, (await as.Anna.ask(route, { params })).status], [403, 200]);
+});
+
 t.test("a removed account's profile is marked, so that clients can warn before its name is reused", async (t) => {
   await as.Nora.ask('POST /api/users/remove', { body: { user: 'Ben' } });
   const profiles: { name: string; formerAccount?: boolean }[] = (await as.Nora.ask('GET /api/profiles')).json;

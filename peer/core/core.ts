@@ -13,7 +13,6 @@ import type { Clock, Millis } from '../../lib/time.ts';
 import { systemAlarms } from '../../lib/timers.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { Imports } from '../imports/imports.ts';
-import { folderRecords } from '../imports/music-folders.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
 import { toSongJson, toSongsJson } from '../library/song-json.ts';
 import { AutoBookmarks } from '../playback/auto-bookmarks.ts';
@@ -190,12 +189,16 @@ export class Core {
       session,
       match: (entries) => this.playlistFiles.match(entries),
     });
+    const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.imports = new Imports({
       data: music.caches.data,
       target: () => this.backups.target(),
       match: (songs) => this.playlistFiles.match(songs),
       wall: () => clock.wall(),
-      folderRecords: () => folderRecords(),
+      async *folderRecords() {
+        const { folderRecords } = await import('../imports/music-folders.ts');
+        yield* folderRecords({ playlistPaths, files: music.files });
+      },
     });
     this.storage = new StorageSettings({
       name: () => this.name,

@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { type IncomingMessage, request, type RequestOptions } from 'node:http';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { browseOnce } from '../discovery/browse-once.ts';
 import type { Candidate } from '../discovery/instance.ts';
@@ -20,7 +21,7 @@ import {
 import type { SearchJson } from '../lib/api/search.ts';
 import type { SongJson } from '../lib/api/songs.ts';
 import type { StatusJson } from '../lib/api/status.ts';
-import { type ErrorCode, PeerError } from '../lib/errors.ts';
+import { type ErrorCode, messageOf, PeerError } from '../lib/errors.ts';
 import { type Running, RUNNING_FILE } from '../peer/core/running.ts';
 import { printable } from './output/text.ts';
 import { program } from './program.ts';
@@ -40,6 +41,11 @@ export type Browse = () => Promise<readonly Pick<Candidate, 'host' | 'httpPort' 
 type RouteOfType<Type extends string> = {
   [Name in RouteName]: Api[Name] extends { readonly type: Type } ? Name : never;
 }[RouteName];
+
+/** The routes whose body is a file. */
+type UploadRoute = {
+  [Name in JsonRoute]: Api[Name] extends { readonly upload: true } ? Name : never;
+}[JsonRoute];
 
 interface Abortable {
   readonly signal?: AbortSignal;
@@ -171,13 +177,28 @@ export class Client {
     return this.#send(name, input);
   }
 
-  async #send(name: RouteName, { signal, ...input }: AnyInput & Abortable = {}): Promise<IncomingMessage> {
+  /** Calls a route whose body is a file, and closes the stream afterwards. */
+  async upload<Name extends UploadRoute>(name: Name, input: Input<Name>, file: Readable): Promise<Output<Name>> {
+    try {
+      return (await json(await this.#send(name, input, file))) as Output<Name>;
+    } finally {
+      file.destroy();
+    }
+  }
+
+  async #send(
+    name: RouteName,
+    { signal, ...input }: AnyInput & Abortable = {},
+    file?: Readable,
+  ): Promise<IncomingMessage> {
     const { method, path, body } = prepare(name, input);
-    const headers = { ...(body !== undefined && { 'content-type': 'application/json' }), ...this.#login };
+    const type = file ? 'application/octet-stream' : 'application/json';
+    const headers = { ...(body !== undefined && { 'content-type': type }), ...this.#login };
     let answer: IncomingMessage;
     try {
-      answer = await ask(this.url + path, { method, headers, signal }, body);
+      answer = await ask(this.url + path, { method, headers, signal }, file ?? body);
     } catch (cause) {
+      if (file?.errored) throw new PeerError('BAD_FILE', `cannot read the file (${messageOf(cause)})`, { cause });
       throw new PeerError('NO_PEER', `spotify-peer at ${this.url} is not responding`, { cause });
     }
     if (answer.statusCode === 200) return answer;
@@ -196,8 +217,14 @@ export class Client {
 }
 
 /** @returns the answer when its head is here */
-const ask = (url: string, options: RequestOptions, body?: string): Promise<IncomingMessage> =>
-  new Promise((resolve, reject) => request(url, options, resolve).once('error', reject).end(body));
+const ask = (url: string, options: RequestOptions, body?: Readable | string): Promise<IncomingMessage> =>
+  new Promise((resolve, reject) => {
+    const sent = request(url, options, resolve).on('error', reject);
+    if (typeof body !== 'object') return void sent.end(body);
+    // A request whose file was closed early would otherwise stay open.
+    body.once('close', () => body.readableEnded || sent.destroy(body.errored ?? undefined));
+    body.on('error', reject).pipe(sent);
+  });
 
 /** Ends where the stream does, whole or cut. */
 async function* eventTexts(body: IncomingMessage): AsyncGenerator<string> {

@@ -249,6 +249,16 @@ export const IMPORT_PLAYS_MAX = 1_000_000;
 /** Different songs in one import. A long streaming history has some 50,000. */
 export const IMPORT_SONGS_MAX = 300_000;
 export const IMPORT_PLAYLISTS_MAX = 5_000;
+/** Files in an unpacked export: one for each playlist, at most. A folder with more was named by mistake. */
+export const IMPORT_FOLDER_FILES_MAX = IMPORT_PLAYLISTS_MAX;
+/** One line of a records file: a playlist of some 60,000 songs. */
+export const IMPORT_RECORD_CHARACTERS_MAX = 16 * MiB;
+/** One response of a Subsonic server. A playlist or the starred songs come in one piece, at about 2 KB a song. */
+export const IMPORT_SERVER_RESPONSE_BYTES_MAX = 128 * MiB;
+/** A Raspberry Pi can take a minute to list a long playlist. */
+export const IMPORT_SERVER_RESPONSE_MS = 120_000;
+/** Songs or albums on a Subsonic server. It ends the import from a server whose pages never end. */
+export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
 
 // --- HTTP
 

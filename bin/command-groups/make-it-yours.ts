@@ -2,6 +2,12 @@
 import { Argument, type Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
+const IMPORT_HELP = `
+Reads exports from iTunes, Apple Music, Spotify, Exportify, Last.fm and ListenBrainz, and your data
+on Navidrome or another Subsonic server. The server's password is not stored. Naming a music folder
+imports the playlist files and rating tags in all of this computer's music folders.
+Importing the same data again adds nothing.`;
+
 export function declareMakeItYours(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Your library:');
@@ -95,4 +101,27 @@ export function declareMakeItYours(program: Command): void {
     .option('--json', 'Output as JSON')
     .addHelpText('after', examples('correct paper hats --title Party Hats --year 2019', 'correct party hats --undo'))
     .action(async (words, options) => (await import('../commands/correct.ts')).correct(words, all(options)));
+
+  program
+    .command('import')
+    .description('Import playlists, likes, ratings and listening history from other programs')
+    .argument('<source...>', 'Exported file, unpacked export, music folder, or address of a Subsonic server')
+    .option('--dry-run', 'Show what would be imported without changing anything')
+    .option('--user <name>', 'Your username on the Subsonic server (prompts for the password)')
+    .option('--password-stdin', "Read the server's password from stdin")
+    .option('--profile <name>', PROFILE)
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', IMPORT_HELP)
+    .addHelpText(
+      'after',
+      examples(
+        'import my_spotify_data.zip --dry-run',
+        'import Library.xml --profile Anna',
+        'import ~/Music',
+        'import http://nas.local:4533 --user anna',
+      ),
+    )
+    .action(async (sources, options) =>
+      (await import('../commands/import/import.ts')).importFrom(sources, all(options)),
+    );
 }

@@ -1,0 +1,95 @@
+// Imports playlists, likes, ratings and listening history from other programs' exports and servers.
+import { setTimeout } from 'node:timers/promises';
+import type { ImportJson } from '../../../lib/api/imports.ts';
+import { codeOf, PeerError } from '../../../lib/errors.ts';
+import { Client } from '../../client.ts';
+import { dataFolder } from '../../options/data-folder.ts';
+import { hintAtNewProfile, profileOf, type ProfileOptions } from '../../options/profile.ts';
+import { importText } from '../../output/import.ts';
+import { type Progress, progressLine } from '../../output/progress-line.ts';
+import { lookOf } from '../../output/table.ts';
+import { openExport } from './files.ts';
+import { type LoginOptions, type Source, sourcesOf } from './sources.ts';
+import { readServer } from './subsonic-records.ts';
+
+export interface ImportOptions extends ProfileOptions, LoginOptions {
+  readonly dryRun?: boolean;
+}
+
+interface Target {
+  readonly client: Client;
+  readonly params: { readonly id: string };
+  readonly progress: Progress;
+}
+
+const POLL_MS = 100;
+
+async function addFile(path: string, { client, params, progress }: Target): Promise<void> {
+  progress.show(`Reading ${path}`);
+  await client.upload('POST /api/imports/:id/files', { params, query: { name: path } }, await openExport(path));
+}
+
+/** @returns the files that were skipped because they are not exports */
+async function add(source: Source, target: Target): Promise<string[]> {
+  const { client, params, progress } = target;
+  const skipped: string[] = [];
+  switch (source.type) {
+    case 'file':
+      await addFile(source.path, target);
+      break;
+    case 'folder':
+      for (const path of source.files) {
+        await addFile(path, target).catch((error: unknown) => {
+          if (codeOf(error) !== 'UNSUPPORTED') throw error;
+          skipped.push(path);
+        });
+      }
+      if (skipped.length === source.files.length)
+        throw new PeerError('UNSUPPORTED', `${source.path} contains no exports and is not one of your music folders`);
+      break;
+    case 'musicFolders':
+      progress.show('Reading the playlists and ratings in your music folders');
+      await client.api('POST /api/imports/:id/folders', { params });
+      break;
+    case 'server': {
+      const query = { name: source.login.address.host };
+      await client.upload('POST /api/imports/:id/files', { params, query }, await readServer(source.login, progress));
+    }
+  }
+  return skipped;
+}
+
+async function finished(started: ImportJson, { client, params, progress }: Target): Promise<ImportJson> {
+  let status = started;
+  while (status.state === 'matching' || status.state === 'writing') {
+    const percent = Math.floor((100 * status.done) / Math.max(1, status.total));
+    progress.show(`${status.state === 'matching' ? 'Finding songs in your library' : 'Importing'}: ${percent}%`);
+    await setTimeout(POLL_MS);
+    status = await client.api('GET /api/imports/:id', { params });
+  }
+  if (status.state === 'failed') throw new PeerError('INTERNAL', `the import failed: ${status.error}`);
+  return status;
+}
+
+export async function importFrom(typed: readonly string[], options: ImportOptions): Promise<void> {
+  const profile = profileOf(options);
+  const client = await Client.local(dataFolder(options));
+  const sources = await sourcesOf(typed, { ...options, musicFolders: await client.api('GET /api/folders') });
+  await hintAtNewProfile(client, options);
+  const { id } = await client.api('POST /api/imports', { body: { profile } });
+  const target: Target = { client, params: { id }, progress: progressLine(process.stderr) };
+  const skipped: string[] = [];
+  let result: ImportJson;
+  try {
+    // Nothing is written until every source has been read, so one that is refused changes nothing.
+    for (const source of sources) skipped.push(...(await add(source, target)));
+    const route = options.dryRun ? 'POST /api/imports/:id/preview' : 'POST /api/imports/:id/apply';
+    result = await finished(await client.api(route, { params: { id } }), target);
+  } finally {
+    target.progress.clear();
+  }
+  const text = options.json
+    ? JSON.stringify({ ...result, skipped })
+    : importText(result, { skipped: skipped.length, look: lookOf(process.stdout) });
+  process.stdout.write(`${text}\n`);
+}

@@ -1,0 +1,106 @@
+// Reads our own format, which the `import` command writes for a Subsonic server: a header line, then one ImportRecord
+// per line as JSON. Anyone can upload such a file, so every record is validated and rebuilt from its known fields.
+import { createReadStream } from 'node:fs';
+import { type Checker, checker } from '../../../lib/check.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import {
+  DURATION_MS_MAX,
+  IMPORT_RECORD_CHARACTERS_MAX,
+  PATH_CHARACTERS_MAX,
+  PLAYLIST_COMMENT_CHARACTERS_MAX,
+} from '../../../lib/limits.ts';
+import { tidy } from '../../user-data/playlists/files/entries.ts';
+import type { ExportFile, FormatRecord, ImportedSong, ImportRecord } from '../records.ts';
+
+export const RECORDS_FILE_HEADER = '{"format":"spotify-peer import"}';
+const FORMAT = 'Subsonic server';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const check: Checker = checker('BAD_FILE');
+
+/** @param start the beginning of a file, as text */
+export const isRecordsFile = (start: string): boolean => start.startsWith(RECORDS_FILE_HEADER);
+
+const fieldsOf = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : check.fail('an object');
+const rawText = (value: unknown = ''): string => check.text(value, Infinity);
+const text = (value: unknown): string => tidy(rawText(value));
+const duration = (value: unknown = 0): number => Math.min(check.count(value), DURATION_MS_MAX);
+
+/** A song's `id` is never taken from a file, because it would bypass the matcher. */
+function songOf(value: unknown): ImportedSong {
+  const song = fieldsOf(value);
+  const path = rawText(song['path']).slice(0, PATH_CHARACTERS_MAX).replaceAll('\0', '').toWellFormed();
+  const [title, artist, album] = [song['title'], song['artist'], song['album']].map(text);
+  const [track, durationMs] = [check.count(song['track'] ?? 0), duration(song['durationMs'])];
+  return {
+    ...(path && { path }),
+    ...(title && { title }),
+    ...(artist && { artist }),
+    ...(album && { album }),
+    ...(track > 0 && { track }),
+    ...(durationMs > 0 && { durationMs }),
+  };
+}
+
+function recordOf(fields: Fields): ImportRecord {
+  const { type, song, at, lastAt, listenedMs } = fields;
+  switch (type) {
+    case 'playlist': {
+      const description = rawText(fields['description']).slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed();
+      const songs = check.list(fields['songs']).map(songOf);
+      return { type, name: text(fields['name']), ...(description && { description }), songs };
+    }
+    case 'like':
+    case 'hide':
+      return { type, song: songOf(song), ...(at !== undefined && { at: check.count(at, 1) }) };
+    case 'likeAlbum':
+      return { type, artist: text(fields['artist']), album: text(fields['album']) };
+    case 'likeArtist':
+      return { type, artist: text(fields['artist']) };
+    case 'rating': {
+      const rating = check.count(fields['rating'], 1);
+      return rating <= 5 ? { type, song: songOf(song), rating } : check.fail('a rating');
+    }
+    case 'play': {
+      const listened = listenedMs !== undefined && { listenedMs: duration(listenedMs) };
+      return { type, song: songOf(song), at: check.count(at, 1), ...listened };
+    }
+    case 'playCount': {
+      const last = lastAt !== undefined && { lastAt: check.count(lastAt, 1) };
+      return { type, song: songOf(song), count: check.count(fields['count'], 1), ...last };
+    }
+    default:
+      return check.fail('a type');
+  }
+}
+
+async function* linesOf({ path, name }: ExportFile): AsyncGenerator<string> {
+  let rest = '';
+  for await (const chunk of createReadStream(path, 'utf8')) {
+    const lines = (chunk as string).split('\n');
+    lines[0] = rest + lines[0];
+    if (lines[0].length > IMPORT_RECORD_CHARACTERS_MAX)
+      throw new PeerError('TOO_LARGE', `${name} has a playlist or other entry that is too large to import`);
+    rest = lines.pop() as string;
+    yield* lines;
+  }
+  yield rest;
+}
+
+/** Reads a file that `isRecordsFile` has recognised. @throws PeerError BAD_FILE, TOO_LARGE */
+export async function* readRecordsFile(file: ExportFile): AsyncGenerator<FormatRecord> {
+  let number = 0;
+  for await (const line of linesOf(file)) {
+    number += 1;
+    if (number === 1 || line.trim() === '') continue;
+    let record: ImportRecord;
+    try {
+      record = recordOf(fieldsOf(JSON.parse(line)));
+    } catch (cause) {
+      throw new PeerError('BAD_FILE', `${file.name} is damaged: line ${number} is not a valid record`, { cause });
+    }
+    yield { format: FORMAT, record };
+  }
+}

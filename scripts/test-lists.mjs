@@ -74,7 +74,17 @@ export const lists = {
     /** CPU-bound and without deadlines. They run at the lowest priority, next to tests that mostly wait. */
     cpuBound: ['coordination', 'durability', 'membership', 'mutants', 'sim', 'simulation', 'small-worlds'],
     /** Left out of `npm test` and run by `--slow`. */
-    slow: ['features', 'formats', 'mutants', 'released-speakers', 'roles', 'sim', 'small-worlds', 'unattended-speaker'],
+    slow: [
+      'features',
+      'formats',
+      'mutants',
+      'released-speakers',
+      'roles',
+      'sim',
+      'small-worlds',
+      'supysonic',
+      'unattended-speaker',
+    ],
     /** Randomized tests, which try many more cases under `--soak`. */
     randomized: ['coordination', 'durability', 'membership', 'people', 'simulation'],
   },

@@ -36,16 +36,21 @@ export const lists = {
      *  root test, so each gets its own process.
      *  The other files share a few processes, which load the program only once. */
     isolated: [
+      'audiobooks',
+      'auto-bookmarks',
+      'bookmarks',
       'change-events',
       'compression',
       'http',
       'http-access',
       'http-audio',
       'http-events',
+      'listening-history',
       'meant-peers',
       'output-file',
       'pages-served',
       'permissions',
+      'playlist-views',
       'privacy',
       'subsonic-access',
 

@@ -12,7 +12,7 @@ import { firstByte, wanted } from './range.ts';
 const APP_NAME_CHARACTERS_MAX = 256;
 
 /** Header with the file name: RFC 8187 for names beyond ASCII, and a plain fallback. */
-const disposition = (kind: 'inline' | 'attachment', name: string): string => {
+export const disposition = (kind: 'inline' | 'attachment', name: string): string => {
   const plain = name.replace(/[^\x20-\x7e]|["\\%]/g, '_');
   const encoded = encodeURIComponent(name.replace(/\p{Surrogate}/gu, '_')).replace(/['()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`);
   return `${kind}; filename="${plain}"; filename*=UTF-8''${encoded}`;
@@ -39,7 +39,7 @@ export function streamOf(request: FastifyRequest, app = request.headers['user-ag
 
 /** @param download whether a browser should save it rather than play it @param gone signal from `goneSignal` */
 export async function sendAudio(request: FastifyRequest, reply: FastifyReply, source: AudioSource, { download, gone }: { readonly download: boolean; readonly gone: AbortSignal }): Promise<FastifyReply> {
-  const { range, 'if-range': ifRange, 'if-none-match': ifNoneMatch } = request.headers;
+  const { range, 'if-range': ifRange, 'if-match': ifMatch, 'if-none-match': ifNoneMatch } = request.headers;
   const etag = `"${source.etag}"`;
   // The file behind a song id may change. So a browser has to check the etag before it reuses its copy.
   reply.headers({
@@ -49,8 +49,12 @@ export async function sendAudio(request: FastifyRequest, reply: FastifyReply, so
     etag,
   });
   // Range applies only to GET (RFC 9110, section 14.2). HEAD describes the whole file.
-  const want = wanted({ range: request.method === 'GET' ? range : undefined, ifRange: ifRange as string | undefined, ifNoneMatch }, { etag, bytes: source.bytes });
+  const want = wanted({ range: request.method === 'GET' ? range : undefined, ifRange: ifRange as string | undefined, ifMatch, ifNoneMatch }, { etag, bytes: source.bytes });
   if (want.kind === 'unchanged') return reply.code(304).send();
+  if (want.kind === 'changed') {
+    reply.removeHeader('content-disposition');
+    return reply.code(412).send({ error: { code: 'FILE_CHANGED', message: 'this is no longer the file that If-Match names; request it again from the start' } });
+  }
   if (want.kind === 'unsatisfiable') {
     reply.header('content-range', `bytes */${source.bytes}`);
     reply.removeHeader('etag').removeHeader('content-disposition');

@@ -6,11 +6,14 @@ export type Wanted =
   /** [start, end) */
   | { readonly kind: 'part'; readonly start: number; readonly end: number }
   | { readonly kind: 'unsatisfiable' }
-  | { readonly kind: 'unchanged' };
+  | { readonly kind: 'unchanged' }
+  /** The file is not the one that If-Match names. */
+  | { readonly kind: 'changed' };
 
 export interface Conditions {
   readonly range?: string | undefined;
   readonly ifRange?: string | undefined;
+  readonly ifMatch?: string | undefined;
   readonly ifNoneMatch?: string | undefined;
 }
 
@@ -27,7 +30,10 @@ export function firstByte(range: string | undefined): number {
 
 /** @param etag strong, with its quotes
  *  @param bytes length of the whole file */
-export function wanted({ range, ifRange, ifNoneMatch }: Conditions, { etag, bytes }: { readonly etag: string; readonly bytes: number }): Wanted {
+export function wanted({ range, ifRange, ifMatch, ifNoneMatch }: Conditions, { etag, bytes }: { readonly etag: string; readonly bytes: number }): Wanted {
+  if (ifMatch !== undefined && ifMatch.trim() !== '*' && !ifMatch.split(',').some((tag) => tag.trim() === etag)) {
+    return { kind: 'changed' };
+  }
   if (ifNoneMatch !== undefined && (ifNoneMatch.trim() === '*' || ifNoneMatch.split(',').some((tag) => weak(tag) === etag))) {
     return { kind: 'unchanged' };
   }

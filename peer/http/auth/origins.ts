@@ -19,7 +19,7 @@ const isShared = (path: string): boolean => path.startsWith('/api/') || path.sta
  *  answer for two hours at most, and checks each request all the same. */
 export const PREFLIGHT = {
   'access-control-allow-methods': 'GET, POST',
-  'access-control-allow-headers': 'authorization, content-type, range, if-range',
+  'access-control-allow-headers': 'authorization, content-type, range, if-range, if-match',
   'access-control-max-age': '7200',
 } as const;
 

@@ -106,6 +106,14 @@ t.test('audio arrives whole, in the part that was asked for, or not at all', asy
   }
   t.equal((await ask(path, { headers: { range: 'bytes=0-9', 'if-range': etag } })).status, 206);
   t.equal((await ask(path, { headers: { range: 'bytes=0-9', 'if-range': '"other"' } })).body.length, 200_000);
+  for (const [ifMatch, status] of [
+    [etag, 206],
+    [`"other", ${etag}`, 206],
+    ['*', 206],
+    ['"other"', 412],
+    [`W/${etag}`, 412],
+  ] as const)
+    t.equal((await ask(path, { headers: { range: 'bytes=0-9', 'if-match': ifMatch } })).status, status, ifMatch);
   const unchanged = await ask(path, { headers: { 'if-none-match': etag } });
   t.equal(unchanged.status, 304);
   t.equal(unchanged.body.length, 0);

@@ -69,7 +69,6 @@ export function transcoded({ format, kbps }: Target): Output {
 const CUT: Readonly<Record<string, readonly [muxer: string, contentType: string]>> = {
   mp3: ['mp3', 'audio/mpeg'],
   aac: ['adts', 'audio/aac'],
-  flac: ['flac', 'audio/flac'],
   vorbis: ['ogg', 'audio/ogg'],
   opus: ['ogg', 'audio/ogg'],
   wav: ['wav', 'audio/wav'],
@@ -77,6 +76,8 @@ const CUT: Readonly<Record<string, readonly [muxer: string, contentType: string]
 
 /** The sound as it is, for a player that begins in the middle. @returns undefined where it has to be transcoded */
 export function cut(codec: string): Output | undefined {
+  // Copying FLAC would keep the whole song's length and checksum in the header. Encoding it again loses nothing.
+  if (codec === 'flac') return { contentType: 'audio/flac', options: ['-c:a', 'flac', '-f', 'flac'] };
   const [muxer, contentType] = (Object.hasOwn(CUT, codec) && CUT[codec]) || [];
   return muxer === undefined || contentType === undefined
     ? undefined

@@ -13,7 +13,7 @@ import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
 import { Ffmpeg } from '../../../peer/streaming/transcoding/ffmpeg.ts';
-import { targetOf } from '../../../peer/streaming/transcoding/formats.ts';
+import { cut, targetOf } from '../../../peer/streaming/transcoding/formats.ts';
 import { Transcoder } from '../../../peer/streaming/transcoding/transcoder.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { wholeDiskBytes } from '../../../storage/cache/entry.ts';
@@ -194,6 +194,16 @@ t.test('music apps', { skip }, async (t) => {
         1,
         `from 3 s on ${JSON.stringify(parameters)}`,
       );
+  });
+
+  await t.test("a FLAC that starts in the middle doesn't claim the whole song's length and checksum", async (t) => {
+    const encode = ['-v', 'error', '-f', 'lavfi', '-i', 'sine=d=4', join(t.testdir(), 'whole.flac')];
+    execFileSync('ffmpeg', encode);
+    const options = cut('flac')?.options ?? [];
+    const part = execFileSync('ffmpeg', ['-v', 'error', '-ss', '3', '-i', encode.at(-1) ?? '', ...options, 'pipe:1']);
+    t.ok([0, 44_100].includes(part.readUInt32BE(22)), 'the number of samples is unknown or correct');
+    t.strictSame(part.subarray(26, 42), Buffer.alloc(16), 'there is no checksum');
+    isAbout(t, secondsOf(part), 1, 'the last second');
   });
 
   await t.test('an app learns what it will get, and gets it', async (t) => {

@@ -274,6 +274,8 @@ export const HTTP_PAGE_ALBUMS_MAX = 10_000;
 export const HTTP_BODY_BYTES_MAX = 16 * KiB;
 /** A music app sends a whole playlist at once: 45 bytes for each of 20,000 songs. */
 export const HTTP_APP_BODY_BYTES_MAX = 1 * MiB;
+/** A downloaded file's name without its extension. File systems allow 255 bytes, and a counter may be added. */
+export const FILE_STEM_BYTES_MAX = 200;
 /** Some music apps send a playlist in the address: 44 bytes for each of PLAYLIST_ITEMS_MAX songs. */
 export const HTTP_HEADER_BYTES_MAX = 512 * KiB;
 /** Of a picture on its way in: photos of phones have up to 12 MB. */

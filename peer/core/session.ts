@@ -15,6 +15,7 @@ import { CopiesApi } from '../copies/copies-api.ts';
 import { examine } from '../doctor/examine.ts';
 import { SelfCheck } from '../doctor/self-check.ts';
 import { LibraryApi } from '../library/browse.ts';
+import { ChangeTimes } from '../library/change-times.ts';
 import type { SongList } from '../library/song-list.ts';
 import { Suggestions } from '../recommendations/suggestions.ts';
 import { OtherNetworks } from '../replication/other-networks.ts';
@@ -56,6 +57,7 @@ export class Session {
   readonly people: People;
   readonly smartLists: SmartLists;
   readonly library: LibraryApi;
+  readonly changeTimes: ChangeTimes;
   readonly songList: SongList;
   readonly suggestions: Suggestions;
   readonly music: Music;
@@ -126,6 +128,7 @@ export class Session {
     this.smartLists = this.#views.smartLists;
     this.songList = this.#views.songList;
     this.library = new LibraryApi(this);
+    this.changeTimes = new ChangeTimes(store, () => clock.wall());
     const onError = trouble('cannot record replaced songs');
     this.#successions = new Successions({ clock, catalog: this.catalog, replica, onError });
 

@@ -254,7 +254,8 @@ class Plays {
   recentTracks(profile: Profile): readonly SongId[] {
     const played = Array.from(this.#heard().play.get(profile) ?? [], ([song, times]) => ({ song, ...countOf(times) }));
     played.sort((a, b) => b.lastAt - a.lastAt || b.times - a.times || (a.song < b.song ? -1 : 1));
-    return [...new Set(played.map(({ song }) => this.#writer.recordings.trackOf(song)))];
+    const dated = played.filter(({ lastAt }) => lastAt >= UNDATED_BEFORE);
+    return [...new Set(dated.map(({ song }) => this.#writer.recordings.trackOf(song)))];
   }
 
   /** When a person played each recording, whether or not their listening is private or used for recommendations. */

@@ -37,6 +37,10 @@ export const ratings = defineMarks({
       return rated.sort((a, b) => b.rating - a.rating);
     },
 
+    /** The albums that a person has rated, the latest first. */
+    albumsOf: (profile: Profile): readonly { readonly id: string; readonly rating: Rating }[] =>
+      marks.of(profile, 'album').map(({ id, number }) => ({ id, rating: number as Rating })),
+
     /** Number of all things that a person rated. */
     count: (profile: Profile): number => marks.of(profile).length,
 

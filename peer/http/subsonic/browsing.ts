@@ -48,6 +48,16 @@ async function artistIndex(call: Call): Promise<Content[]> {
   return byLetter(artists, await artistsShown(call, artists));
 }
 
+/** Leaves out the artists if the app already has them. */
+async function indexes(call: Call): Promise<Content> {
+  const index = await artistIndex(call);
+  const { changeTimes } = await call.peer.session();
+  // Each person has their own index, because it includes their likes and ratings.
+  const lastModified = await changeTimes.of(`artists/${call.who.profile}`, JSON.stringify(index));
+  const isKnown = Number(call.parameters.maybeText('ifModifiedSince')) >= lastModified;
+  return { ignoredArticles: IGNORED_ARTICLES, lastModified, index: isKnown ? undefined : index };
+}
+
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
   const { library } = await call.peer.session();
   const { album, tracks } = found(await library.album(id), 'album');
@@ -79,7 +89,7 @@ async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbum
 async function directory(call: Call, id: string): Promise<Content> {
   if (id === String(FOLDER.id)) {
     const artists = await artistsShown(call, await artistsOfAlbums(call));
-    const child = artists.map(({ name, albumCount: _, ...artist }) => ({
+    const child = artists.map(({ name, albumCount: _, roles: _roles, ...artist }) => ({
       ...artist,
       title: name,
       artist: name,
@@ -120,9 +130,7 @@ async function topSongs(call: Call): Promise<readonly SongJson[]> {
 
 export const browsing: Endpoints = {
   getArtists: async (call) => ({ artists: { ignoredArticles: IGNORED_ARTICLES, index: await artistIndex(call) } }),
-  getIndexes: async (call) => ({
-    indexes: { ignoredArticles: IGNORED_ARTICLES, lastModified: await lastAdded(call), index: await artistIndex(call) },
-  }),
+  getIndexes: async (call) => ({ indexes: await indexes(call) }),
   getArtist: async (call) => {
     const { artist, albums } = await artistWithAlbums(call, artistIdOf(call.parameters.text('id')));
     const [shown] = await artistsShown(call, [artist]);
@@ -147,16 +155,4 @@ export const browsing: Endpoints = {
     };
   },
   getTopSongs: async (call) => ({ topSongs: { song: await songsShown(call, await topSongs(call)) } }),
-
-  // Nobody in the house knows more of an album or artist than its tags say.
-  getAlbumInfo: () => ({ albumInfo: {} }),
-  getAlbumInfo2: () => ({ albumInfo: {} }),
-  getArtistInfo: () => ({ artistInfo: {} }),
-  getArtistInfo2: () => ({ artistInfo2: {} }),
 };
-
-async function lastAdded({ peer }: Call): Promise<number> {
-  const { library } = await peer.session();
-  const { albums } = await library.albums({ words: '', order: 'newest', seed: 0, limit: 1, offset: 0 });
-  return albums[0]?.addedAtMs ?? 0;
-}

@@ -3,6 +3,7 @@ import { absent } from './absent.ts';
 import { bookmarks } from './bookmarks.ts';
 import { browsing } from './browsing.ts';
 import type { Endpoints } from './endpoint.ts';
+import { info } from './info.ts';
 import { jukebox } from './jukebox.ts';
 import { lists } from './lists.ts';
 import { marks } from './marks.ts';
@@ -16,6 +17,7 @@ import { transcoding } from './transcoding.ts';
 export const ENDPOINTS: Endpoints = {
   ...system,
   ...browsing,
+  ...info,
   ...similar,
   ...lists,
   ...media,

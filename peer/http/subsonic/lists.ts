@@ -3,6 +3,7 @@ import type { AlbumsJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { genreIdOf } from '../../../storage/library/names.ts';
+import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
 import type { AlbumQuery, Page } from '../../library/browse.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
 import { songData } from '../routes/shared.ts';
@@ -31,6 +32,22 @@ const pageIn = ({ parameters }: Call, { size = 'size', offset = 'offset', usual 
   offset: parameters.maybeWhole(offset) ?? 0,
 });
 
+/** Album ids, the best first. An album without a rating of its own has that of its best song. */
+async function highestRated({ peer, who }: Call): Promise<string[]> {
+  const library = await (await peer.session()).catalog.library();
+  const rated = await songData(peer, ({ ratings }) => [
+    ...ratings.albumsOf(who.profile).map(({ id, rating }) => ({ album: albumOrOthers(library, id), rating })),
+    ...ratings
+      .of(who.profile)
+      .flatMap(({ song, rating }) =>
+        library.recordings.tracksOf(song).map((track) => ({ album: albumOrOthersWith(library, track), rating })),
+      ),
+  ]);
+  const ratings = new Map<string, number>();
+  for (const { album, rating } of rated) if (album && !ratings.has(album.id)) ratings.set(album.id, rating);
+  return [...ratings].sort(([, a], [, b]) => b - a).map(([id]) => id);
+}
+
 async function albumsIn(call: Call): Promise<AlbumsJson> {
   const { peer, parameters, who } = call;
   const type = parameters.text('type');
@@ -39,12 +56,9 @@ async function albumsIn(call: Call): Promise<AlbumsJson> {
     const starred = await peer.people(({ stars }) => stars.albumsOf(who.profile).map(({ id }) => id));
     return (await peer.session()).library.albumsByIds(starred, page);
   }
-  if (type === 'recent' || type === 'highest') {
-    const ids = await songData(peer, (people) =>
-      type === 'highest'
-        ? people.ratings.of(who.profile).flatMap(({ song }) => people.recordings().tracksOf(song))
-        : people.plays.recentTracks(who.profile),
-    );
+  if (type === 'highest') return (await peer.session()).library.albumsByIds(await highestRated(call), page);
+  if (type === 'recent') {
+    const ids = await songData(peer, ({ plays }) => plays.recentTracks(who.profile));
     return (await peer.session()).library.albumsOfSongs(ids, page);
   }
   const order = Object.hasOwn(ORDERS, type) ? ORDERS[type] : undefined;

@@ -8,12 +8,13 @@ import { SmallPictures } from '../../library/thumbnails.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './answer.ts';
+import { sendArchive } from './archive.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { playlistIdOf, songIdOf, thingOf } from './ids.ts';
 import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from './placeholder.ts';
-import { coverOfPlaylist } from './playlists.ts';
+import { contentsOfPlaylist, coverOfPlaylist } from './playlists.ts';
 
 const COVER_TIMEOUT_MS: Millis = 15_000;
 const A_DAY = 'max-age=86400';
@@ -40,6 +41,15 @@ export async function sendOriginal(
   const source = found(await peer.audio(song, { ...streamOfCall(call), original: true, exact, signal: gone }), 'song');
   await sendAudio(request, reply, source, { download, gone });
   return null;
+}
+
+async function download(call: Call): Promise<null> {
+  const id = call.parameters.text('id');
+  const kind = thingOf(id)?.kind;
+  if (kind === 'playlist') return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
+  if (kind !== 'album') return sendOriginal(call, songIdOf(id), { download: true, exact: false });
+  const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
+  return sendArchive(call, { name: [album.artist, album.name].filter(Boolean).join(' - '), songs: tracks, numbering: 'track' });
 }
 
 // --- covers
@@ -116,7 +126,7 @@ async function structuredLyrics(call: Call): Promise<Content[]> {
 }
 
 export const media: Endpoints = {
-  download: (call) => sendOriginal(call, songIdOf(call.parameters.text('id')), { download: true, exact: false }),
+  download,
   getCoverArt: sendCover,
   getLyrics: async (call) => ({ lyrics: await lyricsByNames(call) }),
   getLyricsBySongId: async (call) => ({ lyricsList: { structuredLyrics: await structuredLyrics(call) } }),

@@ -1,8 +1,7 @@
 // Calls for playlists. Apps count positions in the list as they were shown it, so songs that nobody has any more are
 // left out here and there alike.
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { contentId, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
-import type { WallClock } from '../../../lib/time.ts';
+import type { ItemId, PlaylistId, SongId } from '../../../lib/ids.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
@@ -33,14 +32,10 @@ async function entriesOf({ peer }: Call, { id, rules }: Playlist): Promise<reado
   return items.flatMap(({ id: item, song }) => (song === null ? [] : [{ item: item as ItemId, song }]));
 }
 
-/** Less than two minutes. */
-const DIGITS = 100_000;
-
-/** A time that differs after every change, because apps keep a list for as long as this does not. Nobody writes down
- *  when a song was taken out or moved, so the last digits are made of the list itself, alike on every machine. */
-function changeOf(name: string, latest: WallClock, songs: readonly SongId[]): WallClock {
-  const digits = contentId(name, ...songs).slice(-8);
-  return latest - (latest % DIGITS) + (Number.parseInt(digits, 16) % DIGITS);
+/** The name and songs of a playlist that the caller may see. */
+export async function contentsOfPlaylist(call: Call, id: PlaylistId): Promise<{ name: string; songs: SongJson[] }> {
+  const playlist = (await viewerOf(call)).playlist(id);
+  return { name: playlist.shownName, songs: (await entriesOf(call, playlist)).map(({ song }) => song) };
 }
 
 async function songIdsOf({ peer }: Pick<Call, 'peer'>, { id, rules }: Playlist): Promise<readonly SongId[]> {
@@ -72,6 +67,12 @@ async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<C
   const isPublic = viewer.visibilityOf(playlist) !== 'private';
   const items = await songData(peer, ({ playlists }) => playlists.items(id));
   const songs = rules === null ? items.map(({ track }) => track) : await songIdsOf(call, playlist);
+  const { changeTimes } = await peer.session();
+  const changedAt = await changeTimes.of(
+    `playlist/${id}`,
+    JSON.stringify([shownName, comment, isPublic, playlist.cover, songs]),
+    items.reduce((latest, { addedAt }) => Math.max(latest, addedAt), createdAt),
+  );
   return {
     id: playlistIdShown(id),
     name: shownName,
@@ -82,13 +83,7 @@ async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<C
     songCount: songs.length,
     duration: secondsShown(await (await peer.session()).library.lengthOf(songs)),
     created: dateShown(createdAt),
-    changed: dateShown(
-      changeOf(
-        `${shownName}${comment}${isPublic ? '' : ' private'}`,
-        Math.max(createdAt, ...items.map(({ addedAt }) => addedAt)),
-        songs,
-      ),
-    ),
+    changed: dateShown(changedAt),
     // Apps keep a picture by its id, so the playlist's own id would keep the cover that it began with.
     coverArt: coverShown(await coverOf(call, playlist, songs)),
   };

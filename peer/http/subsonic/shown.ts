@@ -1,11 +1,14 @@
 // Songs, albums, artists and playlists as music apps get them. What is unknown is left out: some apps fail on an empty
-// text, and take an empty date for a star. All numbers are whole, since one fraction costs some apps the whole answer.
+// text, and take an empty date for a star. Fields of integer type are rounded, since one fraction costs some apps the
+// whole answer.
 import { setImmediate } from 'node:timers/promises';
 import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
-import { NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { albumOrOthers, NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
+import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
 import type { Profile } from '../../user-data/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Content } from './answer.ts';
@@ -15,6 +18,7 @@ import { coverIdShown, songIdShown } from './ids.ts';
 import { NO_COVER } from './placeholder.ts';
 import { pathOf, UNKNOWN_ARTIST } from './song-path.ts';
 import { addSongTags } from './song-tags.ts';
+import { viewerOf } from './viewer.ts';
 
 /** Some apps drop a song that takes no time. */
 export const secondsShown = (ms: number): number => (ms > 0 ? Math.max(1, Math.round(ms / 1_000)) : 0);
@@ -27,6 +31,9 @@ const named = (name: string): Content => ({ name });
 interface Asker {
   readonly people: People;
   readonly profile: Profile;
+  /** The people whose listening this person may see. */
+  readonly visible: readonly Profile[];
+  readonly library: Library;
 }
 
 function starredShown({ people, profile }: Asker, id: string): string | undefined {
@@ -36,6 +43,32 @@ function starredShown({ people, profile }: Asker, id: string): string | undefine
 
 const ratingShown = ({ people, profile }: Asker, id: string): number | undefined =>
   people.ratings.ratingOf(profile, id);
+
+function averageRatingShown({ people, visible }: Asker, id: string): number | undefined {
+  let [sum, count] = [0, 0];
+  for (const profile of visible) {
+    const rating = people.ratings.ratingOf(profile, id);
+    if (rating === undefined) continue;
+    sum += rating;
+    count += 1;
+  }
+  return count === 0 ? undefined : Math.round((100 * sum) / count) / 100;
+}
+
+const playedShown = (count: Count | undefined): string | undefined =>
+  count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : dateShown(count.lastAt);
+
+/** The person's own plays of an album's songs. */
+function albumCountOf({ people, profile, library }: Asker, id: string): Count | undefined {
+  let [times, lastAt] = [0, 0];
+  for (const song of albumOrOthers(library, id)?.songs ?? []) {
+    const count = people.plays.countOf(profile, song.id);
+    if (count === undefined) continue;
+    times += count.times;
+    lastAt = Math.max(lastAt, count.lastAt);
+  }
+  return times === 0 ? undefined : { times, lastAt };
+}
 
 // The objects below are written without spread syntax, which would make long lists several times slower.
 
@@ -73,8 +106,9 @@ function songShown(asker: Asker, song: SongJson): Content {
     created: dateShown(song.addedAtMs ?? 0),
     starred: starredShown(asker, song.id),
     userRating: ratingShown(asker, song.id),
+    averageRating: averageRatingShown(asker, song.id),
     playCount: count?.times,
-    played: count && dateShown(count.lastAt),
+    played: playedShown(count),
     bookmarkPosition: asker.people.bookmarks.positionOf(asker.profile, song.id as SongId),
     artists,
     displayArtist: some(song.artist),
@@ -93,6 +127,7 @@ function songShown(asker: Asker, song: SongJson): Content {
 }
 
 function albumShown(asker: Asker, album: AlbumJson): Content {
+  const count = albumCountOf(asker, album.id);
   return {
     id: album.id,
     name: album.name,
@@ -109,6 +144,8 @@ function albumShown(asker: Asker, album: AlbumJson): Content {
     coverArt: coverShown(album.cover),
     starred: starredShown(asker, album.id),
     userRating: ratingShown(asker, album.id),
+    playCount: count?.times,
+    played: playedShown(count),
     sortName: album.sortName,
     musicBrainzId: album.musicBrainzId,
     moods: album.moods,
@@ -129,6 +166,12 @@ function datePartsOf(date: string | undefined): Content | undefined {
   return { year, month, day };
 }
 
+function rolesOf({ albums, otherSongs, songs }: ArtistJson): string[] {
+  const roles = albums > 0 || otherSongs ? ['albumartist'] : [];
+  if (songs > 0) roles.push('artist');
+  return roles;
+}
+
 function artistShown(asker: Asker, artist: ArtistJson): Content {
   return {
     id: artist.id,
@@ -139,6 +182,7 @@ function artistShown(asker: Asker, artist: ArtistJson): Content {
     userRating: ratingShown(asker, artist.id),
     sortName: artist.sortName,
     musicBrainzId: artist.musicBrainzId,
+    roles: rolesOf(artist),
   };
 }
 
@@ -167,12 +211,21 @@ const PER_TURN = 500;
 
 const showing =
   <T>(show: (asker: Asker, thing: T) => Content) =>
-  async ({ peer, who: { profile } }: Call, things: readonly T[]): Promise<Content[]> => {
+  async (call: Call, things: readonly T[]): Promise<Content[]> => {
+    if (things.length === 0) return [];
+    const { peer } = call;
+    const { profile } = call.who;
+    const library = await (await peer.session()).catalog.library();
+    const viewer = await viewerOf(call);
+    const everyone = await peer.people(({ profiles }) => profiles.all().map((person) => person.profile));
+    const visible = everyone.filter((person) => viewer.seesListeningOf(person));
     const shown: Content[] = [];
     for (let i = 0; i < things.length; i += PER_TURN) {
       if (i > 0) await setImmediate();
       const some = things.slice(i, i + PER_TURN);
-      shown.push(...(await peer.people((people) => some.map((thing) => show({ people, profile }, thing)))));
+      shown.push(
+        ...(await peer.people((people) => some.map((thing) => show({ people, profile, visible, library }, thing)))),
+      );
     }
     return shown;
   };

@@ -1,4 +1,6 @@
 // Calls about the server and who uses it.
+import { comparable } from '../../../lib/typed-names.ts';
+import { Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 
 /** Parts of the protocol that came later. An app uses one only if it is listed here. */
@@ -38,6 +40,15 @@ const shown = (username: string, { isGuest }: { readonly isGuest: boolean }): ob
 
 const userNamed = (username: string, { who }: Call): object => shown(username, { isGuest: who.app?.account.rank === 'guest' });
 
+/** Nobody is an administrator in a music app, so people can only look up themselves. */
+function getUser(call: Call): { readonly user: object } {
+  const { parameters, who } = call;
+  const username = parameters.maybeText('username') || who.name;
+  const isOwn = username === parameters.maybeText('u') || comparable(username) === comparable(who.name);
+  if (!isOwn) throw new Refusal('notAllowed', `you can only look up your own user, which is ${who.name}`);
+  return { user: userNamed(username, call) };
+}
+
 const scanStatus: Endpoints[string] = async ({ peer }) => {
   const { catalog } = await peer.status({ copies: false });
   return { scanStatus: { scanning: catalog.scanning, count: catalog.songs } };
@@ -53,7 +64,7 @@ export const system: Endpoints = {
     return { openSubsonicExtensions: Object.entries(extensions).map(([name, versions]) => ({ name, versions })) };
   },
   tokenInfo: ({ who }) => ({ tokenInfo: { username: who.name } }),
-  getUser: (call) => ({ user: userNamed(call.parameters.maybeText('username') || call.who.name, call) }),
+  getUser,
   getUsers: (call) => ({ users: { user: [userNamed(call.who.name, call)] } }),
   getScanStatus: scanStatus,
   // Machines notice changed files themselves.

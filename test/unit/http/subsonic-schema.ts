@@ -26,7 +26,7 @@ t.setTimeout(120_000);
 const DATE = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 const ID = /^[a-z][a-z0-9-]*$/;
 const IDS = new Set(['albumId', 'artistId', 'coverArt', 'current', 'id', 'parent']);
-const FRACTIONS = new Set(['albumGain', 'albumPeak', 'trackGain', 'trackPeak']);
+const FRACTIONS = new Set(['albumGain', 'albumPeak', 'averageRating', 'trackGain', 'trackPeak']);
 const OF_SONG =
   'id title isDir size suffix duration type contentType created album albumId artist artistId coverArt path'.split(' ');
 const OF_ALBUM = 'id name artist artistId songCount duration created coverArt'.split(' ');
@@ -117,6 +117,8 @@ const COMMON: Examples = {
 
 /** Other answers each time: songs by chance, and music that goes on meanwhile. */
 const BY_CHANCE: ReadonlySet<string> = new Set([
+  'getArtistInfo',
+  'getArtistInfo2',
   'getRandomSongs',
   'getSimilarSongs',
   'getSimilarSongs2',
@@ -152,7 +154,8 @@ async function walk(t: Test, app: MusicApp, examples: Examples): Promise<string[
       if (!type.startsWith('application/json')) {
         await response.arrayBuffer();
         works = true;
-        if (call.answer !== undefined || !/^(audio|image)\//.test(type)) t.fail(`${title}: ${type}`);
+        if (call.answer !== undefined || !/^(audio\/|image\/|application\/zip$)/.test(type))
+          t.fail(`${title}: ${type}`);
         continue;
       }
       const json = (await response.json()) as any;
@@ -198,7 +201,7 @@ const EMPTY = {
   getArtists: { artists: { ignoredArticles: /El/, index: [] } },
   getBookmarks: { bookmarks: { bookmark: [] } },
   getGenres: { genres: { genre: [] } },
-  getIndexes: { indexes: { ignoredArticles: /El/, index: [], lastModified: 0 } },
+  getIndexes: { indexes: { ignoredArticles: /El/, index: [], lastModified: Number } },
   getInternetRadioStations: { internetRadioStations: { internetRadioStation: [] } },
   getLyrics: { lyrics: { value: '' } },
   getNewestPodcasts: { newestPodcasts: { episode: [] } },

@@ -1,0 +1,78 @@
+// Sends an album or playlist as a ZIP archive of the original files. The archive is written while it is being sent, one
+// song at a time, and isn't compressed because audio hardly shrinks.
+import { extname } from 'node:path';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { makeZip } from 'client-zip';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { FILE_STEM_BYTES_MAX } from '../../../lib/limits.ts';
+import { disposition, goneSignal } from '../audio.ts';
+import { found } from './browsing.ts';
+import type { Call } from './endpoint.ts';
+
+export interface Archive {
+  readonly name: string;
+  readonly songs: readonly SongJson[];
+  /** What each file name starts with. A song without a track number always uses its position. */
+  readonly numbering: 'position' | 'track';
+}
+
+/** Replaces the characters that Windows, macOS or Linux refuse in a file name, and shortens it to fit. */
+function safeStem(text: string): string {
+  const safe = text.toWellFormed().replace(/[\p{Cc}"*/:<>?\\|]|^\./gu, '_');
+  const { read } = new TextEncoder().encodeInto(safe, new Uint8Array(FILE_STEM_BYTES_MAX));
+  return safe.slice(0, read);
+}
+
+/** File names without extensions. They start with a number, so none is a reserved name such as "CON". */
+function stemsOf({ songs, numbering }: Archive): string[] {
+  const digits = Math.max(2, String(songs.length).length);
+  const hasDiscs = songs.some(({ disc }) => disc > 1);
+  const used = new Map<string, number>();
+  return songs.map(({ disc, track, artist, title }, index) => {
+    const isByTrack = numbering === 'track' && track > 0;
+    const number = String(isByTrack ? track : index + 1).padStart(digits, '0');
+    const prefix = isByTrack && hasDiscs ? `${disc || 1}-${number}` : number;
+    const stem = safeStem([prefix, artist, title].filter(Boolean).join(' - '));
+    // Many file systems ignore case and Unicode normalisation.
+    const key = stem.normalize().toLowerCase();
+    const times = (used.get(key) ?? 0) + 1;
+    used.set(key, times);
+    return times === 1 ? stem : `${stem} (${times})`;
+  });
+}
+
+async function* filesOf({ peer }: Call, archive: Archive, gone: AbortSignal) {
+  const stems = stemsOf(archive);
+  for (const [index, { id }] of archive.songs.entries()) {
+    const source = found(await peer.audio(id as SongId, { original: true, exact: false, signal: gone }), 'song');
+    // client-zip abandons its input when it is cancelled, so the signal has to close the song. Read errors still
+    // reach client-zip through the iterator.
+    const input = Readable.from(source.read(0, source.bytes, gone), { objectMode: false, signal: gone });
+    input.on('error', () => undefined);
+    yield { name: `${stems[index]}${extname(source.fileName)}`, input };
+  }
+}
+
+/** @throws PeerError SONG_UNAVAILABLE rather than send an archive with songs missing */
+export async function sendArchive(call: Call, archive: Archive): Promise<null> {
+  const { request, reply } = call;
+  const offline = archive.songs.find(({ machines }) => machines === 0);
+  if (offline)
+    throw new PeerError('SONG_UNAVAILABLE', `cannot download the song ${offline.title}: ${NO_MACHINE_HAS_IT}`);
+  const gone = goneSignal(reply);
+  reply.headers({
+    'accept-ranges': 'none',
+    'content-disposition': disposition('attachment', `${safeStem(archive.name)}.zip`),
+    'content-type': 'application/zip',
+  });
+  reply.hijack();
+  const { raw } = reply;
+  raw.writeHead(200, reply.getHeaders() as Record<string, string>);
+  if (request.method === 'HEAD') raw.end();
+  // After an error the connection is closed early, which tells the app that the archive is incomplete.
+  else await pipeline(Readable.fromWeb(makeZip(filesOf(call, archive, gone))), raw).catch(() => undefined);
+  return null;
+}

@@ -1,0 +1,61 @@
+// Extra information about an artist or album. Other servers get it from the internet; ours comes from the library.
+// An unknown id gets an empty response, because some apps ask about everything that they list and stop at an error.
+import type { ArtistJson } from '../../../lib/api/library.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
+import { toArtistJson } from '../../library/album-json.ts';
+import type { Content } from './answer.ts';
+import type { Call, Endpoints } from './endpoint.ts';
+import { thingOf } from './ids.ts';
+import { artistsShown } from './shown.ts';
+
+/** The specification's default for `count`. */
+const SIMILAR_ARTISTS = 20;
+/** Several of the similar songs are usually by the same artist. */
+const SONGS_PER_ARTIST = 3;
+
+/** The protocol also accepts the id of one of the artist's songs or albums. */
+async function artistIdIn({ peer, parameters }: Call): Promise<string | undefined> {
+  const thing = thingOf(parameters.text('id'));
+  if (thing?.kind === 'song') return (await peer.song(thing.id as SongId))?.artists?.[0]?.id;
+  if (thing?.kind === 'album') return (await (await peer.session()).library.album(thing.id))?.album.artists[0]?.id;
+  return thing?.kind === 'artist' ? thing.id : undefined;
+}
+
+/** As in the web app, these are the artists of the songs that are most like one of this artist's songs. */
+async function similarArtists({ peer, who }: Call, id: string, count: number): Promise<ArtistJson[]> {
+  const { catalog, library, suggestions } = await peer.session();
+  const [seed] = (await library.songsOfArtist(id, { limit: 1, offset: 0 }))?.songs ?? [];
+  if (seed === undefined || count === 0) return [];
+  const query = { limit: Math.min(SUGGESTIONS_MAX, count * SONGS_PER_ARTIST), profile: who.profile };
+  const close = (await suggestions.similar(seed.id as SongId, query)).filter(({ reason }) => reason.kind !== 'rest');
+  const ids = new Set(close.flatMap(({ song }) => song.artists?.[0]?.id ?? []));
+  ids.delete(id);
+  const all = await catalog.library();
+  const artists = [...ids].flatMap((other) => all.artist(other) ?? []);
+  return artists.slice(0, count).map((artist) => toArtistJson(artist, all));
+}
+
+async function artistInfo(call: Call): Promise<Content> {
+  const count = call.parameters.maybeWhole('count') ?? SIMILAR_ARTISTS;
+  const id = await artistIdIn(call);
+  const page = id === undefined ? null : await (await call.peer.session()).library.artist(id);
+  if (page === null) return { similarArtist: [] };
+  const similar = await similarArtists(call, page.artist.id, count);
+  return { musicBrainzId: page.artist.musicBrainzId, similarArtist: await artistsShown(call, similar) };
+}
+
+/** The protocol also accepts the id of one of the album's songs. */
+async function albumInfo({ peer, parameters }: Call): Promise<Content> {
+  const thing = thingOf(parameters.text('id'));
+  const id = thing?.kind === 'song' ? (await peer.song(thing.id as SongId))?.albumId : thing?.id;
+  const page = id?.startsWith('al-') ? await (await peer.session()).library.album(id) : null;
+  return { albumInfo: { musicBrainzId: page?.album.musicBrainzId } };
+}
+
+export const info: Endpoints = {
+  getAlbumInfo: albumInfo,
+  getAlbumInfo2: albumInfo,
+  getArtistInfo: async (call) => ({ artistInfo: await artistInfo(call) }),
+  getArtistInfo2: async (call) => ({ artistInfo2: await artistInfo(call) }),
+};

@@ -1,0 +1,55 @@
+// The time at which a list last changed, which music apps compare to decide whether to load it again. Nothing records
+// when a song was removed or moved, so each computer notes when it first sees the list with new contents.
+import { hash } from 'node:crypto';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
+
+type Store = Pick<OperationStore, 'saveSummary' | 'summary'>;
+
+interface Version {
+  readonly digest: string;
+  readonly changedAt: WallClock;
+}
+
+/** The contents decide the milliseconds of a recorded time. Otherwise an app that moves to another computer could be
+ *  given the time that it already has, for a list that has lost a song since. */
+const SPREAD_MS: Millis = 1_000;
+
+export class ChangeTimes {
+  readonly #store: Store;
+  readonly #wall: () => WallClock;
+  readonly #versions = new Map<string, Version>();
+
+  constructor(store: Store, wall: () => WallClock) {
+    this.#store = store;
+    this.#wall = wall;
+  }
+
+  /** Returns a time that grows whenever the contents differ from those of the previous call, even across restarts.
+   *  @param recordedAt the latest change whose time is known, if any */
+  async of(list: string, contents: string, recordedAt?: WallClock): Promise<WallClock> {
+    const name = `changed/${list}`;
+    const saved = this.#versions.has(name) ? undefined : await this.#load(name);
+    const before = this.#versions.get(name) ?? saved;
+    const digest = hash('sha256', contents).slice(0, 32);
+    if (before?.digest === digest) {
+      this.#versions.set(name, before);
+      return before.changedAt;
+    }
+    const previous = before?.changedAt ?? 0;
+    const changedAt =
+      recordedAt !== undefined && recordedAt > previous
+        ? recordedAt + (Number.parseInt(digest.slice(0, 8), 16) % SPREAD_MS)
+        : Math.max(this.#wall(), previous + 1);
+    this.#versions.set(name, { digest, changedAt });
+    // A full disk must not stop apps from reading their lists.
+    await this.#store.saveSummary(name, Buffer.from(`${digest} ${changedAt}`)).catch(() => undefined);
+    return changedAt;
+  }
+
+  async #load(name: string): Promise<Version | undefined> {
+    const bytes = await this.#store.summary(name);
+    const [, digest, time] = /^(\w+) (\d+)$/.exec(Buffer.from(bytes ?? []).toString()) ?? [];
+    return digest === undefined ? undefined : { digest, changedAt: Number(time) };
+  }
+}

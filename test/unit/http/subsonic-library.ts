@@ -1,0 +1,166 @@
+// What music apps learn about albums, artists and playlists, and the archives that they download.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import t from 'tap';
+import type { SongId } from '../../../lib/ids.ts';
+import { ChangeTimes } from '../../../peer/library/change-times.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { MusicApp } from '../../fixtures/music-app.ts';
+import { privateHouse } from '../../fixtures/private-house.ts';
+import { flacFile } from '../../fixtures/tags/tagged-files.ts';
+import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+t.setTimeout(120_000);
+
+const MBID = '01234567-89ab-cdef-0123-456789abcdef';
+const DAY = {
+  ARTIST: 'Nora',
+  ALBUM: 'Day/Night',
+  GENRE: 'Folk',
+  MUSICBRAINZ_ALBUMID: MBID,
+  MUSICBRAINZ_ARTISTID: MBID,
+};
+const FILES = [
+  flacFile({ ...DAY, TITLE: '../Dawn: 1?', TRACKNUMBER: '1' }, 300),
+  flacFile({ ...DAY, TITLE: 'é'.repeat(120), TRACKNUMBER: '3' }, 400),
+  flacFile({ ARTIST: 'Kit', ALBUM: 'Sea', GENRE: 'Folk', TITLE: 'Tide' }, 500),
+].map((bytes) => Buffer.from(bytes));
+
+/** Reads an uncompressed archive by its central directory, and checks the checksums. */
+async function unzip(response: Response): Promise<[name: string, bytes: Buffer][]> {
+  const zip = Buffer.from(await response.arrayBuffer());
+  let at = zip.readUInt32LE(zip.length - 6);
+  return Array.from({ length: zip.readUInt16LE(zip.length - 12) }, () => {
+    const nameBytes = zip.readUInt16LE(at + 28);
+    const name = zip.toString('utf8', at + 46, at + 46 + nameBytes);
+    const start = zip.readUInt32LE(at + 42) + 30 + nameBytes;
+    const bytes = zip.subarray(start, start + zip.readUInt32LE(at + 24));
+    if (crc32(bytes) !== zip.readUInt32LE(at + 16)) throw new Error(`${name} is damaged`);
+    at += 46 + nameBytes;
+    return [name, bytes];
+  });
+}
+
+t.test('on an open network', async (t) => {
+  const folders = await home(t);
+  for (const [i, bytes] of FILES.entries()) await writeFile(join(folders.music, `${i}.flac`), bytes);
+  const peer = await startPeerOf(t, folders);
+  const app = await MusicApp.of(peer);
+  const songs = await app.songs(FILES.length);
+  const [dawn, long, tide] = [1, 3, undefined].map((number) => songs.find(({ track }) => track === number));
+  const albums = async (type: string): Promise<string[]> =>
+    (await app.ask('getAlbumList2', { type })).albumList2.album.map(({ name }: any) => name);
+
+  await t.test('an album or playlist downloads as an archive of the original files, with safe names', async (t) => {
+    const response = await app.send('download', { id: dawn.albumId });
+    t.match(response.headers.get('content-disposition'), 'attachment; filename="Nora - Day_Night.zip"');
+    t.strictSame(await unzip(response), [
+      ['01 - Nora - .._Dawn_ 1_.flac', FILES[0]],
+      [`03 - Nora - ${'é'.repeat(94)}.flac`, FILES[1]],
+    ]);
+    const { playlist } = await app.ask('createPlaylist', { name: 'Twice', songId: [tide.id, tide.id] });
+    t.strictSame(await unzip(await app.send('download', { id: playlist.id })), [
+      ['01 - Kit - Tide.flac', FILES[2]],
+      ['02 - Kit - Tide.flac', FILES[2]],
+    ]);
+    t.match(await app.ask('download', { id: `al-${'0'.repeat(32)}` }), { error: { code: 70 } });
+  });
+
+  await t.test('plays without a date are counted, but not shown as played', async (t) => {
+    const song = dawn.id.slice('so-'.length) as SongId;
+    await peer.core.people(({ plays }) => plays.played(profileNamed('Anna'), song, { at: 1, listenedMs: 0 }));
+    const { album } = await app.ask('getAlbum', { id: dawn.albumId });
+    for (const { playCount, played } of [album, album.song[0]]) t.strictSame([playCount, played], [1, undefined]);
+    t.strictSame(await albums('recent'), []);
+    await app.ask('scrobble', { id: long.id, time: Date.UTC(2020, 0) });
+    t.match((await app.ask('getAlbum', { id: dawn.albumId })).album, { playCount: 2, played: '2020-01-01T00:00' });
+  });
+
+  await t.test("an album's own rating ranks it, and otherwise that of its best song", async (t) => {
+    await app.ask('setRating', { id: tide.albumId, rating: 4 });
+    t.strictSame(await albums('highest'), ['Sea']);
+    await app.ask('setRating', { id: dawn.id, rating: 5 });
+    t.strictSame(await albums('highest'), ['Day/Night', 'Sea']);
+    await app.ask('setRating', { id: dawn.albumId, rating: 2 });
+    t.strictSame(await albums('highest'), ['Sea', 'Day/Night']);
+  });
+
+  await t.test('artist and album info has MusicBrainz IDs and similar artists', async (t) => {
+    for (const id of [dawn.artistId, dawn.albumId, dawn.id]) {
+      const { artistInfo2 } = await app.ask('getArtistInfo2', { id });
+      t.equal(artistInfo2.musicBrainzId, MBID);
+      t.strictSame(
+        artistInfo2.similarArtist.map(({ name, roles }: any) => [name, roles]),
+        [['Kit', ['albumartist', 'artist']]],
+      );
+    }
+    t.strictSame((await app.ask('getArtistInfo', { id: dawn.artistId, count: 0 })).artistInfo.similarArtist, []);
+    for (const id of [dawn.albumId, dawn.id])
+      t.strictSame((await app.ask('getAlbumInfo2', { id })).albumInfo, { musicBrainzId: MBID });
+  });
+
+  await t.test("a playlist's time of change grows with every edit, and only then", async (t) => {
+    let { playlist } = await app.ask('createPlaylist', { name: 'Growing', songId: dawn.id });
+    const { id } = playlist;
+    t.ok(playlist.changed >= playlist.created);
+    for (const edit of [{ songIdToAdd: tide.id }, { songIndexToRemove: 1 }, { name: 'Grown' }, { comment: 'Hi' }]) {
+      const before = playlist.changed;
+      await app.ask('updatePlaylist', { playlistId: id, ...edit });
+      ({ playlist } = await app.ask('getPlaylist', { id }));
+      t.ok(playlist.changed > before, JSON.stringify(edit));
+    }
+    t.equal((await app.ask('getPlaylist', { id })).playlist.changed, playlist.changed);
+  });
+
+  await t.test('the index of artists is only sent if it has changed', async (t) => {
+    const { lastModified } = (await app.ask('getIndexes')).indexes;
+    const since = async (ifModifiedSince: number) => (await app.ask('getIndexes', { ifModifiedSince })).indexes.index;
+    t.equal(await since(lastModified), undefined);
+    for (const time of [lastModified - 1, 0, -1]) t.equal((await since(time)).length, 2);
+    await app.ask('star', { artistId: tide.artistId });
+    t.equal((await since(lastModified)).length, 2);
+  });
+
+  await t.test('people can look up themselves, even on their first login, but nobody else', async (t) => {
+    const newcomer = await MusicApp.of(peer, ' New  Person');
+    for (const username of [undefined, ' New  Person', 'new person'])
+      t.match(await newcomer.ask('getUser', { username }), { user: { streamRole: true } });
+    t.match(await newcomer.ask('getUser', { username: 'Nobody' }), { error: { code: 50 } });
+  });
+});
+
+t.test('private listening stays out of what other people see', async (t) => {
+  const { apps, songs, secret } = await privateHouse(t);
+  const id = `so-${songs[0]}`;
+  await apps.Anna.ask('scrobble', { id });
+  for (const [app, rating] of [
+    [apps.Anna, 1],
+    [apps.Ben, 4],
+    [apps.Nora, 5],
+  ] as const)
+    await app.ask('setRating', { id, rating });
+  const seenBy = async (app: MusicApp): Promise<unknown[]> => {
+    const { song } = await app.ask('getSong', { id });
+    return [song.averageRating, (await app.ask('getAlbum', { id: song.albumId })).album.playCount];
+  };
+  t.strictSame(await seenBy(apps.Anna), [3.33, 1]);
+  t.strictSame(await seenBy(apps.Ben), [4.5, undefined]);
+  t.strictSame(await seenBy(apps.Gil), [undefined, undefined]);
+  t.match(await apps.Ben.ask('download', { id: `pl-${secret}` }), { error: { code: 70 } });
+  t.equal((await unzip(await apps.Anna.send('download', { id: `pl-${secret}` }))).length, 2);
+});
+
+t.test('times of change survive a restart, and grow even if the clock goes back', async (t) => {
+  const saved = new Map<string, Uint8Array>();
+  const store = {
+    summary: async (name: string) => saved.get(name),
+    saveSummary: async (name: string, bytes: Uint8Array) => void saved.set(name, bytes),
+  };
+  const before = new ChangeTimes(store, () => 9_000);
+  await before.of('list', 'ab', 1_000);
+  t.equal(await before.of('list', 'a', 1_000), 9_000);
+  const after = new ChangeTimes(store, () => 5_000);
+  t.equal(await after.of('list', 'a', 1_000), 9_000);
+  t.equal(await after.of('list', '', 1_000), 9_001);
+});

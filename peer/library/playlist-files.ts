@@ -7,7 +7,7 @@ import { PLAYLIST_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
-import { knownSongs } from '../user-data/playlists/files/known-songs.ts';
+import { knownSongs, type KnownSongsOptions } from '../user-data/playlists/files/known-songs.ts';
 import { matchEntries } from '../user-data/playlists/files/match.ts';
 
 export interface PlaylistFilesOptions {
@@ -17,7 +17,12 @@ export interface PlaylistFilesOptions {
   readonly catalog: () => Promise<Pick<Catalog, 'library' | 'search' | 'song'>>;
 }
 
-const PLAYLIST = /\.(?:m3u8?|pls|xspf|nsp)$/i;
+const PLAYLIST = /\.(?:m3u8?|pls|xspf|wpl|zpl|nsp)$/i;
+
+/** Finds the song for each entry; undefined if nobody has it. */
+export async function matchSongs(entries: readonly PlaylistEntry[], among: KnownSongsOptions, folder = ''): Promise<readonly (SongId | undefined)[]> {
+  return (await matchEntries(entries, { songs: await knownSongs(among), folder })).map(({ song }) => song);
+}
 
 export class PlaylistFiles {
   readonly #options: PlaylistFilesOptions;
@@ -52,8 +57,7 @@ export class PlaylistFiles {
   /** Finds the song for each entry; undefined if nobody has it.
    *  @param folder folder of the playlist file, if it is on this machine */
   async match(entries: readonly PlaylistEntry[], folder?: string): Promise<readonly (SongId | undefined)[]> {
-    const songs = await knownSongs({ files: this.#options.files, catalog: await this.#options.catalog() });
-    return (await matchEntries(entries, { songs, ...(folder !== undefined && { folder }) })).map(({ song }) => song);
+    return matchSongs(entries, { files: this.#options.files, catalog: await this.#options.catalog() }, folder);
   }
 
   /** Path of a song on this machine, in any encoding; undefined if the song is not here. A track of a cue sheet has

@@ -162,6 +162,26 @@ t.test('places are paths as people read them', async (t) => {
   }
 });
 
+t.test('WPL and ZPL list their songs as attributes', async (t) => {
+  const text = `<?zpl version="2.0"?><smil><head><title>Tea &amp; toast</title></head><body>
+    <seq><media src="..\\Lines\\02 Park &amp; Ride.mp3"/><media src="http://radio.example/live"/></seq>
+    <seq><MEDIA trackTitle="Ann's Tram" SRC='D:\\1.wma' trackArtist="Commuter" albumTitle="Lines" duration="9000"></MEDIA></seq>
+    </body></smil>`;
+  t.strictSame(read(text), {
+    name: 'Tea & toast',
+    entries: [
+      { path: '..\\Lines\\02 Park & Ride.mp3' },
+      { path: 'D:\\1.wma', title: "Ann's Tram", artist: 'Commuter', album: 'Lines', durationMs: 9_000 },
+    ],
+    streams: 1,
+  });
+});
+
+t.test('songs on a server keep their names, but not the address', async (t) => {
+  const text = '#EXTINF:9,Ruth - Icicle\nhttp://a.example/stream?id=1\nhttp://me:pw@a.example/x/Ruth/Thaw/02%20Puddle.mp3?p=pw';
+  t.strictSame(entriesOf(text), [{ title: 'Icicle', artist: 'Ruth', durationMs: 9_000 }, { path: '/Ruth/Thaw/02 Puddle.mp3' }]);
+});
+
 t.test('radio stations are counted and left out', async (t) => {
   const text = '#EXTINF:-1,Radio Sun\nhttp://radio.example/live\n#EXTINF:3,Boats\nBoats.mp3\nmms://radio.example/2\n';
   t.strictSame(read(text), {

@@ -212,6 +212,45 @@ t.test('another recording is another song; of equal ones the album decides, then
   );
 });
 
+t.test('the notes that stores add to titles and artists are understood, and other recordings stay apart', async (t) => {
+  const titles = ['Pier', 'Dunes (Radio Edit)', 'Dunes', 'Buoy (2011 Remaster)', 'Tide (Live)', 'Foam (Sam Quill Remix)'];
+  const { find } = await house(t, {
+    ...Object.fromEntries(titles.map((title) => [title, { title, artist: 'Nell Harrow', seconds: 200 }])),
+    duet: { title: 'Gulls', artist: 'Nell Harrow & Sam Quill' },
+    concert: { title: 'Cliff', artist: 'Nell Harrow', album: 'Live at the Harbour' },
+  });
+  const cases: readonly (readonly [title: string, found: string | undefined, artist?: string])[] = [
+    ['Pier - 2011 Remaster', 'Pier'],
+    ['Pier (with Sam Quill) - Remastered 2009', 'Pier'],
+    ['Pier - Radio Edit', 'Pier'],
+    ['Pier', 'Pier', 'Nell Harrow, Sam Quill'],
+    ['Pier', 'Pier', 'Nell Harrow;Sam Quill'],
+    ['Dunes - Radio Edit', 'Dunes (Radio Edit)'],
+    ['Dunes - Remastered', 'Dunes'],
+    ['Buoy', 'Buoy (2011 Remaster)'],
+    ['Tide - Live / 2011 Remaster', 'Tide (Live)'],
+    ['Foam - Sam Quill Remix', 'Foam (Sam Quill Remix)'],
+    ['Gulls', 'duet'],
+    ['Gulls', 'duet', 'Sam Quill, Nell Harrow'],
+    ['Cliff - Live', 'concert'],
+    ['Cliff', undefined],
+    ['Pier - Live', undefined],
+    ['Pier (feat. Sam Quill) - Live', undefined],
+    ['Pier - Acoustic', undefined],
+    ['Pier (With You)', undefined],
+    ['Pier', undefined, 'Sam Quill, Nell Harrow'],
+    ['Tide', undefined],
+    ['Foam', undefined],
+  ];
+  for (const [title, found, artist = 'Nell Harrow'] of cases)
+    t.strictSame(await find([{ title, artist }]), [found], `${artist}: ${title}`);
+  const pier = { artist: 'Nell Harrow', durationMs: 200_000 };
+  t.strictSame(
+    await find([{ ...pier, title: 'Pier - Live' }, { ...pier, title: 'Pier - Radio Edit', durationMs: 150_000 }, {}]),
+    [undefined, undefined, undefined],
+  );
+});
+
 t.test('a whole file: what nobody has stays with its text', async (t) => {
   const { find } = await house(t, {
     '/music/Nora Feld/Boats.mp3': { title: 'Boats', artist: 'Nora Feld' },

@@ -1,7 +1,9 @@
 // The list of songs in a playlist file. The reader of each format adds them one by one.
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
-import { pathIn } from './location.ts';
+import { pathIn, songPathInUrl } from './location.ts';
+import { PathGuesses } from './path-guesses.ts';
+import { meaningOf } from './readings.ts';
 import type { CalledSong } from '../playlist-records.ts';
 
 /** The result of a reader of one format. */
@@ -55,9 +57,11 @@ export class Entries {
   add({ locations, title = '', artist = '', album = '', track = 0, durationMs = 0 }: RawEntry): void {
     this.#read += 1;
     if (this.#read > PLAYLIST_FILE_ENTRIES_MAX) refuseMoreThan(PLAYLIST_FILE_ENTRIES_MAX, 'entries');
-    const path = locations.map(pathIn).find((found) => found !== undefined);
+    const path = [...locations.map(pathIn), ...locations.map(songPathInUrl)].find((found) => found !== undefined);
     const [tidyTitle, tidyArtist, tidyAlbum] = [title, artist, album].map(tidy);
-    if (path === undefined && locations.length > 0) {
+    // A song on a music server has a length or an album, which a radio station doesn't.
+    const isSong = tidyTitle && tidyArtist && (durationMs > 0 || tidyAlbum);
+    if (path === undefined && locations.length > 0 && !isSong) {
       this.streams += 1;
       return;
     }
@@ -78,13 +82,18 @@ export class Entries {
 export const nameOf = (file: string): string =>
   file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1).replace(/\.[^.]*$/, '');
 
-/** Names of a song that nobody has. Without a title, the file name serves as one. */
-export function calledBy({
-  path: file = '',
-  artist = '',
-  title = '',
-  album = '',
-  durationMs = 0,
-}: PlaylistEntry): CalledSong {
-  return { artist, title: title || nameOf(file) || file, album, durationMs };
+/** Names of a song that nobody has. The path is not stored, so what it says about the song is kept in the names. */
+export function calledBy(entry: PlaylistEntry): CalledSong {
+  const { path = '', durationMs = 0 } = entry;
+  const guesses = new PathGuesses();
+  guesses.add(path);
+  const { artist, title, guess } = meaningOf(entry, guesses);
+  // A single folder may be named after anything, but two folders are an artist and an album.
+  const isFolderName = guess?.album === '' && !nameOf(path).includes(artist);
+  return {
+    artist: entry.artist ?? (isFolderName ? '' : tidy(artist)),
+    title: tidy(title || nameOf(path) || path),
+    album: entry.album ?? (entry.artist === undefined ? tidy(guess?.album ?? '') : ''),
+    durationMs,
+  };
 }

@@ -3,8 +3,12 @@
 import type { SongId } from '../../../../lib/ids.ts';
 import type { FileDescription } from '../../../../lib/music/song.ts';
 import type { FileStore } from '../../../../storage/file-store.ts';
+import type { Artist, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import type { Catalog } from '../../../../storage/library/catalog.ts';
-import { artistIdOf, hashOf, plainName, splitDisc } from '../../../../storage/library/names.ts';
+import { artistIdOf, plainName, splitDisc } from '../../../../storage/library/names.ts';
+import { remembering } from '../smart/remembering.ts';
+import { artistsByName, keysOf } from './artist-names.ts';
+import { readTitle } from './store-title.ts';
 
 export interface KnownSong {
   readonly song: SongId;
@@ -18,7 +22,7 @@ export interface KnownSongs {
   /** Paths of all music files on this disk, some at a time. */
   paths(): AsyncIterable<readonly string[]>;
   at(path: string): Promise<KnownSong | undefined>;
-  /** Songs with exactly this artist and title, as `plainName` compares them. A call takes microseconds. */
+  /** Songs by any of these artists with this title, in any version. A call takes microseconds. */
   titled(tags: { readonly artist: string; readonly title: string }): readonly KnownSong[];
   /** Songs with all of these words. A call takes a millisecond. */
   search(words: string): Promise<readonly KnownSong[]>;
@@ -42,6 +46,21 @@ export interface KnownSongsOptions {
 
 export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise<KnownSongs> {
   const library = await catalog.library();
+  const byName = await artistsByName(library);
+  const artistsOf = remembering((credit: string) => {
+    // The id also finds an artist whose name was edited.
+    const exact = library.artist(artistIdOf(credit));
+    const others = [...keysOf(credit)].flatMap((key) => byName.get(key) ?? []);
+    return { exact, artists: [...new Set(exact ? [exact, ...others] : others)] };
+  });
+  const titlesOf = remembering((artist: Artist) => {
+    const titles = new Map<string, LibrarySong[]>();
+    for (const song of artist.songs) {
+      const { name } = readTitle(song.title);
+      if (!titles.get(name)?.push(song)) titles.set(name, [song]);
+    }
+    return titles;
+  });
   return {
     paths: () => files.paths(),
     async at(path) {
@@ -54,13 +73,18 @@ export async function knownSongs({ files, catalog }: KnownSongsOptions): Promise
       return { ...knownSong(description), ...(song && { song }) };
     },
     titled({ artist, title }) {
-      const songs: KnownSong[] = [];
-      const titleHash = hashOf(plainName(title));
-      for (const song of library.artist(artistIdOf(artist))?.songs ?? []) {
-        if (song.titleHash === titleHash)
-          songs.push({ song: song.id, title, artist, album: song.album?.text ?? '', durationMs: song.durationMs });
-      }
-      return songs;
+      const { exact, artists } = artistsOf(artist);
+      if (artists.length === 0) return [];
+      const { name } = readTitle(title);
+      return artists.flatMap((one) =>
+        (titlesOf(one).get(name) ?? []).map((song) => ({
+          song: song.id,
+          title: song.title,
+          artist: one === exact ? artist : song.credit.text,
+          album: song.album?.text ?? '',
+          durationMs: song.durationMs,
+        })),
+      );
     },
     async search(words) {
       const { songs } = await catalog.search(words, { limit: SEARCHED_SONGS, offset: 0 });

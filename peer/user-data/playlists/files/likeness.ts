@@ -1,17 +1,25 @@
 // Comparisons of known songs with an entry of a playlist file.
-import { plainName, splitDisc, withoutGuests } from '../../../../storage/library/names.ts';
+import { plainName, splitDisc, withoutEdition } from '../../../../storage/library/names.ts';
 import { isBy } from '../../../../storage/scanner/tags/path-words.ts';
+import { namesIn } from './artist-names.ts';
+import type { Credit } from './credit.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong } from './known-songs.ts';
+import { isLiveAlbum, readTitle } from './store-title.ts';
 
 /** Lengths that differ by no more are the same. Programs count the silence at both ends of a song differently. */
 const DIFFERENCE_SECONDS = 5;
 
-export const isSameTitle = (a: string, b: string): boolean =>
-  plainName(withoutGuests(a)) === plainName(withoutGuests(b));
+export const isSameTitle = (a: string, b: string): boolean => readTitle(a).name === readTitle(b).name;
 
 /** Whether two artists may be the same: "Nora Feld & Ivo Stern" fits "Nora Feld". An unknown artist fits everybody. */
 export const isSameArtist = (a: string, b: string): boolean => a === '' || b === '' || isBy(a, b) || isBy(b, a);
+
+const albumName = (album: string): string => plainName(withoutEdition(splitDisc(album).album));
+
+/** Whether the song is on the entry's album, in any edition. */
+const isOnAnyEdition = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
+  album !== '' && albumName(album) === albumName(song.album);
 
 const isOnAlbum = ({ album = '' }: PlaylistEntry, song: KnownSong): boolean =>
   album !== '' && plainName(splitDisc(album).album) === plainName(splitDisc(song.album).album);
@@ -23,15 +31,58 @@ const secondsBetween = ({ durationMs = 0 }: PlaylistEntry, song: KnownSong): num
 export const hasLengthOf = (entry: PlaylistEntry, song: KnownSong): boolean =>
   secondsBetween(entry, song) <= DIFFERENCE_SECONDS;
 
-/** Whether a song of the same name is also the same recording, and not a live version. */
-export const isRecording = (entry: PlaylistEntry, song: KnownSong): boolean =>
-  hasLengthOf(entry, song) || isOnAlbum(entry, song);
+/** Whether the entry has more in common with a song than names: its album, or a length that both have. */
+const isConfirmed = (entry: PlaylistEntry, song: KnownSong): boolean =>
+  isOnAnyEdition(entry, song) || (Boolean(entry.durationMs) && song.durationMs > 0 && hasLengthOf(entry, song));
+
+/** Whether one credit is the other with more artists. "A, B" fits "A" and "B & A", but neither "B" nor "A & C". */
+function isSameCredit(wanted: string, known: string): boolean {
+  if (wanted === '' || known === '' || plainName(wanted) === plainName(known)) return true;
+  const [ours, theirs] = [namesIn(wanted), namesIn(known)];
+  return (
+    ours.every((name) => theirs.includes(name)) ||
+    (theirs.includes(ours[0] ?? '') && theirs.every((name) => ours.includes(name)))
+  );
+}
+
+/** Whether a song with the wanted name is also the wanted recording. */
+function isRecording(entry: PlaylistEntry, wanted: Credit, song: KnownSong): boolean {
+  const [ours, theirs] = [readTitle(wanted.title), readTitle(song.title)];
+  if (!hasLengthOf(entry, song) && !(isOnAlbum(entry, song) && ours.edit === theirs.edit)) return false;
+  const isSure = isConfirmed(entry, song);
+  if (!isSure && !isSameCredit(wanted.artist, song.artist)) return false;
+  const weAreLive = ours.live !== '' || isLiveAlbum(entry.album ?? '');
+  const theyAreLive = theirs.live !== '' || isLiveAlbum(song.album);
+  // An album's name is only a hint, which the same length overrules.
+  if (ours.live === theirs.live) return isSure || weAreLive === theyAreLive;
+  // One says "Live" and the other names the concert, or they are two concerts.
+  return weAreLive && theyAreLive && (isSure || ours.live === 'live');
+}
+
+/** The song that an entry means, among songs with its name. Another edit counts only if the wanted one is missing. */
+export function recordingAmong(
+  entry: PlaylistEntry,
+  wanted: Credit,
+  songs: readonly KnownSong[],
+): KnownSong | undefined {
+  const fitting = songs.filter((song) => isRecording(entry, wanted, song));
+  if (fitting.length < 2) return fitting[0];
+  const { edit, live } = readTitle(wanted.title);
+  const sameVersion = fitting.filter(({ title }) => readTitle(title).edit === edit && readTitle(title).live === live);
+  const isExact = (song: KnownSong): number => Number(plainName(song.title) === plainName(wanted.title));
+  return nearest(
+    entry,
+    (sameVersion.length > 0 ? sameVersion : fitting).toSorted((a, b) => isExact(b) - isExact(a)),
+  );
+}
 
 /** The best of several songs. The right album counts first, then the closest length, then the order in `songs`. */
 export function nearest(entry: PlaylistEntry, songs: readonly KnownSong[]): KnownSong | undefined {
   const [first] = songs.toSorted(
     (a, b) =>
-      Number(isOnAlbum(entry, b)) - Number(isOnAlbum(entry, a)) || secondsBetween(entry, a) - secondsBetween(entry, b),
+      Number(isOnAlbum(entry, b)) - Number(isOnAlbum(entry, a)) ||
+      Number(isOnAnyEdition(entry, b)) - Number(isOnAnyEdition(entry, a)) ||
+      secondsBetween(entry, a) - secondsBetween(entry, b),
   );
   return first;
 }

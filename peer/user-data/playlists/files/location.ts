@@ -44,3 +44,12 @@ export function pathIn(location: string): string | undefined {
     .slice(0, PATH_CHARACTERS_MAX)
     .toWellFormed();
 }
+
+/** The end of a URL like ".../Artist/Album/01 Title.mp3". Radio streams end in ".mp3" too, but have no track number. */
+const SONG_IN_URL = /\/[^/]+\/[^/]+\/\d{1,2}[.-]? [^/]+\.(?:mp3|flac|m4a|ogg|opus|wav|wma)$/i;
+
+/** The artist, album and file name in the URL of a song on a web server. The rest may hold a password. */
+export function songPathInUrl(location: string): string | undefined {
+  const url = unquoted(location.slice(0, PATH_CHARACTERS_MAX));
+  return URL.canParse(url) ? SONG_IN_URL.exec(unescaped(new URL(url).pathname))?.[0] : undefined;
+}

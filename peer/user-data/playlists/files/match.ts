@@ -6,7 +6,7 @@ import type { SongId } from '../../../../lib/ids.ts';
 import { plainName, withoutGuests } from '../../../../storage/library/names.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { KnownSong, KnownSongs } from './known-songs.ts';
-import { hasLengthOf, isRecording, isSameArtist, isSameTitle, nearest } from './likeness.ts';
+import { hasLengthOf, isSameArtist, isSameTitle, nearest, recordingAmong } from './likeness.ts';
 import { PathEnds } from './path-ends.ts';
 import { PathGuesses } from './path-guesses.ts';
 import { type Meaning, meaningOf, readingsOf } from './readings.ts';
@@ -33,6 +33,10 @@ async function* inTurns<T>(items: Iterable<T>): AsyncGenerator<T> {
     if (++done % ITEMS_PER_TURN === 0) await setImmediate();
   }
 }
+
+/** Searches in one call for entries that have an artist. These only find the rare song whose files are tagged
+ *  differently, and an import with thousands of missing songs must not pay for a search each. */
+const EXTRA_SEARCHES_MAX = 100;
 
 const ABSOLUTE = /^(?:[\\/]|[a-z]:)/i;
 
@@ -65,9 +69,12 @@ export async function matchEntries(
   if (files.isWanted) for await (const some of songs.paths()) for (const path of some) files.add(path);
 
   const matches: Match[] = [];
+  let extraSearches = 0;
+  const byTags = async (meaning: Meaning): Promise<KnownSong | undefined> =>
+    byName(meaning, songs) ??
+    (meaning.artist === '' || extraSearches++ < EXTRA_SEARCHES_MAX ? bySearch(meaning, songs) : undefined);
   for await (const { entry, whole, here } of inTurns(wanted)) {
-    const found =
-      here ?? (await amongFiles(whole, { files, guesses, songs })) ?? (await byTags(meaningOf(whole, guesses), songs));
+    const found = here ?? (await amongFiles(whole, { files, guesses, songs })) ?? (await byTags(meaningOf(whole, guesses)));
     matches.push({ entry, song: found?.song });
   }
   return matches;
@@ -108,30 +115,24 @@ function certainArtist({ artist, path = '' }: PlaylistEntry, guesses: PathGuesse
   return artist ?? (guess.album === '' ? '' : guess.artist);
 }
 
-const byTags = async (meaning: Meaning, songs: KnownSongs): Promise<KnownSong | undefined> =>
-  byName(meaning, songs) ?? bySearch(meaning, songs);
-
 function byName(meaning: Meaning, songs: KnownSongs): KnownSong | undefined {
   for (const reading of readingsOf(meaning)) {
-    const found = nearest(
-      meaning.entry,
-      songs.titled(reading).filter((song) => isRecording(meaning.entry, song)),
-    );
+    const found = recordingAmong(meaning.entry, reading, songs.titled(reading));
     if (found) return found;
   }
   return undefined;
 }
 
-/** Searches for songs that `byName` misses. Tags write guests into titles in many ways, and some songs or entries have
- *  no artist. */
+/** Searches for songs that `byName` misses. Some songs or entries have no artist, and a song's files may have different
+ *  tags. */
 async function bySearch({ entry, artist, title }: Meaning, songs: KnownSongs): Promise<KnownSong | undefined> {
   if (title === '') return undefined;
   // A search that finds nothing never waits for the disk. Many of them in a row would block the event loop.
   await setImmediate();
   const found = await songs.search(`${withoutGuests(artist)} ${withoutGuests(title)}`);
   const alike = found.filter(
-    (song) => isSameTitle(title, song.title) && isSameArtist(artist, song.artist) && isRecording(entry, song),
+    (song) => isSameTitle(title, song.title) && isSameArtist(artist, song.artist) && recordingAmong(entry, { artist, title }, [song]),
   );
   // Without an artist the title has to be unique: songs of several artists would leave a choice.
-  return new Set(alike.map((song) => plainName(song.artist))).size === 1 ? nearest(entry, alike) : undefined;
+  return new Set(alike.map((song) => plainName(song.artist))).size === 1 ? recordingAmong(entry, { artist, title }, alike) : undefined;
 }

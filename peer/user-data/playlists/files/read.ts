@@ -1,4 +1,4 @@
-// Reads playlist files: M3U, M3U8, PLS and XSPF, as programs for Windows, Mac and Linux save them. The contents decide
+// Reads playlist files: M3U, M3U8, PLS, XSPF, WPL and ZPL, as programs for Windows, Mac and Linux save them. The contents decide
 // which format it is, since the name may be wrong.
 import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_BYTES_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../../../lib/limits.ts';
@@ -6,6 +6,7 @@ import { type Listing, type PlaylistEntry, tidy } from './entries.ts';
 import { textOf } from './file-text.ts';
 import { readM3u } from './m3u.ts';
 import { readPls } from './pls.ts';
+import { readWpl } from './wpl.ts';
 import { readXspf } from './xspf.ts';
 
 export interface PlaylistFile {
@@ -29,6 +30,7 @@ const isText = (text: string): boolean =>
   (text.slice(0, LOOKED_AT_CHARACTERS).match(/[\0-\x08\x0e-\x1f\ufffd]/g)?.length ?? 0) <= CONTROLS_MAX;
 
 function listingIn(text: string, ending: string): Listing | undefined {
+  if (/^\s*</.test(text) && /<smil[\s>]/i.test(text)) return readWpl(text);
   if (/^\s*</.test(text)) return /<(?:[\w.-]+:)?playlist[\s>]/i.test(text) ? readXspf(text) : undefined;
   const isPls = /^[ \t]*\[playlist\][ \t]*$/im.test(text) || (ending === 'pls' && /^[ \t]*File\d+[ \t]*=/im.test(text));
   if (isPls) return readPls(text);
@@ -47,7 +49,10 @@ export function readPlaylistFile(bytes: Uint8Array, fileName: string): PlaylistF
   const [, ownName = file, ending = ''] = /^(.+)\.([^.]*)$/.exec(file) ?? [];
   const listing = isText(text) ? listingIn(text, ending.toLowerCase()) : undefined;
   if (listing === undefined)
-    throw new PeerError('UNSUPPORTED', `${file} is not a playlist; supported formats are m3u, m3u8, pls and xspf`);
+    throw new PeerError(
+      'UNSUPPORTED',
+      `${file} is not a playlist; supported formats are m3u, m3u8, pls, xspf, wpl and zpl`,
+    );
   const name = tidy(listing.name) || ownName;
   return {
     name: tidy(name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX)),

@@ -1,7 +1,6 @@
 // Possible artists and titles of an entry, from its texts and its path. Several readings are needed, because programs
 // write "Artist - Title", "Title - Artist" or the file's name, and names themselves have hyphens.
 import type { Guess } from '../../../../storage/scanner/tags/guess-tags.ts';
-import { withoutGuests } from '../../../../storage/library/names.ts';
 import { type Credit, SEPARATOR } from './credit.ts';
 import type { PlaylistEntry } from './entries.ts';
 import type { PathGuesses } from './path-guesses.ts';
@@ -31,24 +30,17 @@ export function meaningOf(entry: PlaylistEntry, guesses: PathGuesses): Meaning {
 }
 
 /** Pairs of artist and title to look for, the likeliest first. */
-export function* readingsOf({ artist, title, guess }: Meaning): Generator<Credit> {
-  yield* spellingsOf({ artist, title });
+export function readingsOf({ artist, title, guess }: Meaning): readonly Credit[] {
+  const readings: Credit[] = [{ artist, title }];
   const parts = [artist, title]
     .join(' - ')
     .split(SEPARATOR)
     .slice(0, HYPHENS_MAX + 1);
   for (let i = 1; i < parts.length; i++) {
     const [first, last] = [parts.slice(0, i).join(' - '), parts.slice(i).join(' - ')];
-    yield* spellingsOf({ artist: first, title: last });
-    yield* spellingsOf({ artist: last, title: first });
+    if (first !== artist) readings.push({ artist: first, title: last });
+    readings.push({ artist: last, title: first });
   }
-  if (guess !== undefined) yield* spellingsOf(guess);
-}
-
-/** Spellings of an artist and a title. The library lists a song under each of its artists, and without guests. */
-function* spellingsOf({ artist, title }: Credit): Generator<Credit> {
-  if (artist === '' || title === '') return;
-  const artists = new Set([artist, withoutGuests(artist), artist.split(', ')[0] as string]);
-  for (const one of artists)
-    for (const name of new Set([title, withoutGuests(title)])) yield { artist: one, title: name };
+  if (guess !== undefined) readings.push(guess);
+  return readings.filter((reading) => reading.artist !== '' && reading.title !== '');
 }

@@ -3,7 +3,13 @@
 // grow, and cannot include other files.
 
 export type XmlPart =
-  | { readonly kind: 'open' | 'close'; /** In small letters, without its namespace. */ readonly name: string }
+  | {
+      readonly kind: 'open' | 'close';
+      /** In small letters, without its namespace. */
+      readonly name: string;
+      /** The whole tag, for `attributesIn`. */
+      readonly tag: string;
+    }
   | { readonly kind: 'text'; readonly text: string };
 
 const CDATA = '<![CDATA[';
@@ -28,6 +34,16 @@ function decoded(text: string): string {
   });
 }
 
+const ATTRIBUTE = /\s([\w:.-]{1,64})\s{0,8}=\s{0,8}(?:"([^"]*)"|'([^']*)')/g;
+
+/** The attributes of a tag, by their names in small letters. */
+export function attributesIn(tag: string): ReadonlyMap<string, string> {
+  const attributes = new Map<string, string>();
+  for (const [, name = '', double, single] of tag.matchAll(ATTRIBUTE))
+    attributes.set(name.toLowerCase(), decoded(double ?? single ?? ''));
+  return attributes;
+}
+
 export function* xmlParts(xml: string): Generator<XmlPart> {
   // A "<" before anything else is text: "I <3 You".
   const tag = /<(?=[/!?_\p{L}])/gu;
@@ -42,7 +58,8 @@ export function* xmlParts(xml: string): Generator<XmlPart> {
     if (begin === CDATA) yield { kind: 'text', text: xml.slice(start + begin.length, found < 0 ? at : found) };
     if (begin !== '') continue;
     const [, slash, name = ''] = NAME.exec(xml.slice(start, start + NAME_CHARACTERS_MAX)) ?? [];
-    yield { kind: slash === '/' ? 'close' : 'open', name: name.toLowerCase() };
-    if (xml[at - 2] === '/') yield { kind: 'close', name: name.toLowerCase() };
+    const element = { name: name.toLowerCase(), tag: xml.slice(start, at) };
+    yield { kind: slash === '/' ? 'close' : 'open', ...element };
+    if (xml[at - 2] === '/') yield { kind: 'close', ...element };
   }
 }

@@ -1,0 +1,69 @@
+// Reads the notes that stores and taggers add to a title, in brackets or after a dash. Some say nothing about the
+// recording ("2011 Remaster"), and some do ("Live"). Unknown notes stay part of the title, so a remix or a demo never
+// matches the original.
+import { plainName } from '../../../../storage/library/names.ts';
+
+/** All texts are in the form of `plainName`. */
+export interface StoreTitle {
+  /** The title without the notes below, guests and editions. */
+  readonly name: string;
+  /** A cut or mix of the same performance, such as "Radio Edit" or "Mono". Empty if there is none. */
+  readonly edit: string;
+  /** The note of a live recording, such as "Live at Leeds". Empty if there is none. */
+  readonly live: string;
+}
+
+/** Most titles have none of this, and need no further work. */
+const MAY_HAVE_NOTES = /[([]| [-–—] |\b(?:feat|ft|pt)/i;
+const NOTE = /[([]([^()[\]]*(?:\([^()]*\)[^()[\]]*)?)[)\]]/g;
+const DASH = / [-–—] /;
+const WITHIN_NOTE = / \/ |; | [-–—] /;
+
+const GUESTS = /^(?:feat|ft|featuring|duet with)\b|^with (?!(?:me|you|u|us|her|him|it|my|your|love|a|an)\b)/i;
+const TRAILING_GUESTS = /\s(?:feat|ft|featuring)\b\.?\s.*$/i;
+const FILM = /^from (?:["“]|.*\b(?:soundtrack|motion picture|film|series)\b)/i;
+const LIVE = /^(?:live(?:$| version$|,| (?:at|in|from|on|\d+)\b)|(?:ao vivo|en vivo|en directo)\b)/i;
+
+/** Tests whether a note has one of the `signs`, and otherwise only years and `fillers`. */
+function noteOf(signs: string, fillers: string): (note: string) => boolean {
+  const [sign, word] = [new RegExp(`\\b(?:${signs})\\b`, 'i'), `(?:${signs}|${fillers}|\\d{1,4}(?:st|nd|rd|th)?)`];
+  const others = new RegExp(`\\b${word}\\b|[\\s,.&"”'-]`, 'gi');
+  return (note) => sign.test(note) && note.replace(others, '') === '';
+}
+
+const EDITION_SIGNS =
+  're-?master(?:ed|izad[oa])?|explicit|bonus|deluxe|(?:album|lp) version|original (?:mix|version)|anniversary edition';
+const FILLERS = 'digital|digitally|version|edition|track|original|album|in|bit';
+const isEdition = noteOf(EDITION_SIGNS, FILLERS);
+const isEdit = noteOf('(?:radio|single|mono|stereo)(?: mix)?|edit|edited|clean', `${EDITION_SIGNS}|${FILLERS}`);
+
+const withParts = (title: string): string => title.replace(/\bpt\b\.?(?= ?[\divx]+\b)/gi, 'part');
+
+export function readTitle(title: string): StoreTitle {
+  if (!MAY_HAVE_NOTES.test(title)) return { name: plainName(title), edit: '', live: '' };
+  let [edit, live] = ['', ''];
+  const unknownIn = (note: string): string =>
+    note
+      .split(WITHIN_NOTE)
+      .map((part) => part.trim())
+      .filter((part) => {
+        if (GUESTS.test(part) || FILM.test(part) || isEdition(part)) return false;
+        if (LIVE.test(part)) live += plainName(part);
+        else if (isEdit(part)) edit += plainName(part);
+        else return true;
+        return false;
+      })
+      .join(' ');
+  // A bracket hides its dashes, and ends a list of guests before it.
+  const [first = '', ...notes] = title
+    .replace(NOTE, (whole, note: string, at: number) => (at === 0 ? whole : ` - ${unknownIn(note)} - `))
+    .split(DASH);
+  const parts = [first, ...notes.map(unknownIn)].map((part) => part.replace(TRAILING_GUESTS, ''));
+  return { name: plainName(withParts(parts.join(' '))), edit, live };
+}
+
+const LIVE_ALBUM =
+  /(?:^|[([]|[-:] )live(?:$|[)\]!:]| (?:at|in|from|on|\d+)\b)|\blive (?:at|in)\b| live!?$|\b(?:unplugged|in concert|ao vivo|en vivo)\b/i;
+
+/** Files of a concert often have plain titles, and only the album's name says what they are. */
+export const isLiveAlbum = (album: string): boolean => LIVE_ALBUM.test(album);

@@ -7,7 +7,7 @@ import { isId, type NetworkId } from '../ids.ts';
  *  a person and is never dropped by a program. */
 export const OWNED_KINDS = ['copy', 'election', 'forget', 'handover', 'here', 'holding', 'leaving', 'unite'] as const;
 /** The kinds of user data that this version knows. peer/user-data/kinds.ts implements them. */
-export const USER_KINDS = ['profile', 'privacy', 'gone', 'visibility', 'comment', 'cover', 'playlist', 'item', 'star', 'rating', 'hidden', 'correction', 'history', 'play', 'skip', 'bookmark', 'session', 'party-song', 'party-vote', 'party-link', 'party-guest', 'device', 'removed', 'account', 'password', 'app', 'app-day', 'logout'] as const;
+export const USER_KINDS = ['profile', 'privacy', 'gone', 'visibility', 'comment', 'cover', 'playlist', 'item', 'star', 'late-like', 'rating', 'hidden', 'correction', 'history', 'play', 'skip', 'bookmark', 'session', 'party-song', 'party-vote', 'party-link', 'party-guest', 'device', 'removed', 'account', 'password', 'app', 'app-day', 'logout'] as const;
 /** Records that accrue by themselves while people listen. They go along into whatever network their machine is in, so
  *  they keep no two networks apart. */
 export const LISTENING_KINDS = [
@@ -24,11 +24,11 @@ export const kindOf = (key: string): string => {
 
 export const isUserData = (key: string): boolean => !(OWNED_KINDS as readonly string[]).includes(kindOf(key));
 
-/** Kinds that no event tells of: marks of deletions, pieces of pictures, privacy settings, playlists' comments and covers, bookmarks, the party, and what apps and browsers do. */
+/** Kinds that no event tells of: marks of deletions, pieces of pictures, privacy settings, playlists' comments and covers, bookmarks, late likes, the party, and what apps and browsers do. */
 export const QUIET_KINDS = [
   ...['app-day', 'device', 'gone', 'history', 'logout', 'picture'],
   ...['party-guest', 'party-link', 'party-song', 'party-vote'],
-  ...['bookmark', 'comment', 'cover', 'privacy', 'visibility'],
+  ...['bookmark', 'comment', 'cover', 'late-like', 'privacy', 'visibility'],
 ];
 
 /** Did a person decide it, as a playlist or a star? A network that holds such data is never given up. */

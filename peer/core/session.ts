@@ -16,6 +16,8 @@ import { examine } from '../doctor/examine.ts';
 import { SelfCheck } from '../doctor/self-check.ts';
 import { LibraryApi } from '../library/browse.ts';
 import { ChangeTimes } from '../library/change-times.ts';
+import { LateLikeResolver } from '../library/late-like-resolver.ts';
+import { matchSongs } from '../library/playlist-files.ts';
 import type { SongList } from '../library/song-list.ts';
 import { Suggestions } from '../recommendations/suggestions.ts';
 import { OtherNetworks } from '../replication/other-networks.ts';
@@ -68,6 +70,7 @@ export class Session {
   readonly selfCheck: SelfCheck;
   readonly #options: SessionOptions;
   readonly #successions: Successions;
+  readonly #lateLikes: LateLikeResolver;
   readonly #names: ComputerNames;
   readonly #warnings: CopyWarnings;
   readonly #views: TableViews;
@@ -131,6 +134,15 @@ export class Session {
     this.changeTimes = new ChangeTimes(store, () => clock.wall());
     const onError = trouble('cannot record replaced songs');
     this.#successions = new Successions({ clock, catalog: this.catalog, replica, onError });
+    this.#lateLikes = new LateLikeResolver({
+      self,
+      clock,
+      people: this.people,
+      match: (songs) => matchSongs(songs, { files: options.music.files, catalog: this.catalog }),
+      isOnline: this.lives,
+      isBehind: () => this.behind > 0,
+      onError: trouble('cannot add imported likes'),
+    });
 
     this.household = new Household({
       ...options,
@@ -286,6 +298,7 @@ export class Session {
         recordDeletedPlaylists(after, this).catch(this.#trouble('cannot record a deleted playlist'));
         this.#views.refresh(after);
         this.#names.learn(after);
+        if (after.some(({ key, value }) => value !== null && key.startsWith('late-like/'))) this.#lateLikes.changed();
         recordDeletions(changes, { ...this.#options, self, catalog: this.catalog, replica: this.replica }).catch(
           this.#trouble('cannot record deleted songs'),
         );
@@ -304,6 +317,7 @@ export class Session {
     });
     this.catalog.onChange(() => {
       this.#successions.catalogChanged();
+      this.#lateLikes.changed();
       this.#warnings.changed();
       if (this.catalog.counts.ownSongs > 0 && !this.#stopped) this.#names.announce().catch(this.#trouble("cannot share this computer's name"));
       this.#options.onChange('catalog');
@@ -324,6 +338,7 @@ export class Session {
     }
     this.replica.feed({ kind: 'started' });
     this.#views.load();
+    this.#lateLikes.changed();
     this.music.start();
     this.suggestions.start();
   }
@@ -336,6 +351,7 @@ export class Session {
   async stop(): Promise<void> {
     this.#stopped = true;
     this.selfCheck.stop();
+    this.#lateLikes.stop();
     this.#warnings.stop();
     this.#sharedTrust.stop();
     this.household.addOrigins();

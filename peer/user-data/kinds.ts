@@ -5,6 +5,7 @@ import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
 import type { Kind, Register } from './kind.ts';
+import { lateLikes } from './late-likes.ts';
 import { party } from './party.ts';
 import { plays } from './play.ts';
 import { playlists } from './playlists/playlist.ts';
@@ -14,7 +15,7 @@ import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
 
-export const KINDS = { profiles, privacy, playlists, stars, ratings, hidden, corrections, plays, bookmarks, queues, party, devices, accounts };
+export const KINDS = { profiles, privacy, playlists, stars, lateLikes, ratings, hidden, corrections, plays, bookmarks, queues, party, devices, accounts };
 
 export type KindName = keyof typeof KINDS;
 /** Commands and queries of every kind. */

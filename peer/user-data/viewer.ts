@@ -17,7 +17,15 @@ export type Identity =
   | { readonly kind: 'guest'; readonly profile: Profile | undefined };
 
 /** The kinds of events that make up a person's listening. */
-const LISTENING_EVENTS: ReadonlySet<unknown> = new Set(['hidden', 'play', 'rating', 'session', 'skip', 'star']);
+const LISTENING_EVENTS: ReadonlySet<unknown> = new Set([
+  'hidden',
+  'late-like',
+  'play',
+  'rating',
+  'session',
+  'skip',
+  'star',
+]);
 
 /** Caches what it looks up, so create one for each request. */
 export class Viewer {

@@ -81,6 +81,11 @@ async function* marks(type: MarkRecord['type'], { people, store }: UserData): As
   for (const { record } of all.sort((a, b) => a.lamport - b.lamport)) yield record;
 }
 
+function* lateLikes({ people }: UserData): Generator<BackupRecord> {
+  for (const { profile, song, at } of people.lateLikes.waiting())
+    yield { type: 'lateLike', profile, tags: song, atMs: at };
+}
+
 async function* plays(type: 'play' | 'skip', { people, store }: UserData): AsyncGenerator<BackupRecord> {
   for await (const [key, winners] of byKey(store, type)) {
     const [parts, play] = [
@@ -148,6 +153,7 @@ export async function* exportUserData(data: UserData): AsyncGenerator<BackupReco
     profiles(data),
     playlists(data),
     ...(['like', 'rating', 'hidden'] as const).map((type) => marks(type, data)),
+    lateLikes(data),
     edits(data),
     plays('play', data),
     plays('skip', data),

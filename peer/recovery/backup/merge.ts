@@ -94,6 +94,8 @@ export class Merge {
       case 'rating':
       case 'hidden':
         return this.#mark(record);
+      case 'lateLike':
+        return people.lateLikes.changesFor(record.profile, [{ song: record.tags, at: record.atMs }]);
       case 'play':
       case 'skip': {
         const listening = { profile: record.profile, song: idOf(record.song) };

@@ -38,6 +38,14 @@ export interface MarkRecord extends Required<Thing> {
   readonly value: number;
 }
 
+/** A like of a song that the library doesn't have yet. */
+export interface LateLikeRecord {
+  readonly type: 'lateLike';
+  readonly profile: Profile;
+  readonly tags: CalledSong;
+  readonly atMs: WallClock;
+}
+
 export interface PlayRecord {
   readonly type: 'play' | 'skip';
   readonly profile: Profile;
@@ -100,6 +108,7 @@ export type BackupRecord =
   | SongRecord
   | ProfileRecord
   | MarkRecord
+  | LateLikeRecord
   | PlayRecord
   | BookmarkRecord
   | PlaylistRecord
@@ -193,6 +202,13 @@ export function parseRecord(value: unknown): BackupRecord | undefined {
   switch (type) {
     case 'song':
       return { type, id: id(line['id']), ...parseTags(line) };
+    case 'lateLike':
+      return {
+        type,
+        profile: checkProfile(line['profile']),
+        tags: parseTags(line['tags']),
+        atMs: check.count(line['atMs']),
+      };
     case 'profile':
       return {
         type,

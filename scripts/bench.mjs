@@ -19,6 +19,7 @@ const all = [
   'suggestions',
   'library/search',
   'library/merges',
+  'library/store-titles',
   'years-of-use',
   'replication/replication-writes',
   'replication/replication-join',

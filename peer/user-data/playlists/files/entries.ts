@@ -3,6 +3,7 @@ import { PeerError } from '../../../../lib/errors.ts';
 import { PLAYLIST_FILE_ENTRIES_MAX, PLAYLIST_ITEMS_MAX, TAG_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { pathIn, songPathInUrl } from './location.ts';
 import { PathGuesses } from './path-guesses.ts';
+import type { PlaylistEntry } from './playlist-entry.ts';
 import { meaningOf } from './readings.ts';
 import type { CalledSong } from '../playlist-records.ts';
 
@@ -13,17 +14,7 @@ export interface Listing {
   readonly entries: Entries;
 }
 
-/** One song, as the file describes it. Fields that the file does not have are missing. */
-export interface PlaylistEntry {
-  /** Path of the song, absolute or relative to the playlist's folder. The separators are those of the computer that
-   *  wrote the file. */
-  readonly path?: string;
-  readonly title?: string;
-  readonly artist?: string;
-  readonly album?: string;
-  readonly track?: number;
-  readonly durationMs?: number;
-}
+export type { PlaylistEntry };
 
 /** An entry with its texts exactly as in the file. */
 export interface RawEntry extends Omit<PlaylistEntry, 'path'> {

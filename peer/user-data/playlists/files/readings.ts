@@ -2,7 +2,7 @@
 // write "Artist - Title", "Title - Artist" or the file's name, and names themselves have hyphens.
 import type { Guess } from '../../../../storage/scanner/tags/guess-tags.ts';
 import { type Credit, SEPARATOR } from './credit.ts';
-import type { PlaylistEntry } from './entries.ts';
+import type { PlaylistEntry } from './playlist-entry.ts';
 import type { PathGuesses } from './path-guesses.ts';
 
 export interface Meaning extends Credit {

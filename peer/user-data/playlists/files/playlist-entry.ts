@@ -1,0 +1,13 @@
+// What a playlist file or an import says about a song.
+
+/** One song, as the file describes it. Fields that the file does not have are missing. */
+export interface PlaylistEntry {
+  /** Path of the song, absolute or relative to the playlist's folder. The separators are those of the computer that
+   *  wrote the file. */
+  readonly path?: string;
+  readonly title?: string;
+  readonly artist?: string;
+  readonly album?: string;
+  readonly track?: number;
+  readonly durationMs?: number;
+}

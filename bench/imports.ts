@@ -20,10 +20,19 @@ const escaped = (text: string): string => text.replaceAll('&', '&#38;').replaceA
 function writeLibraryXml(path: string): void {
   appendFileSync(path, '<?xml version="1.0" encoding="UTF-8"?>\n<plist version="1.0"><dict><key>Tracks</key><dict>\n');
   for (const [i, [title, artist, album]] of listed.entries()) {
-    const texts = { Name: title, Artist: artist, Album: album, Comments: 'x'.repeat(2_000), Location: `file:///Music/${i}.mp3` };
+    const texts = {
+      Name: title,
+      Artist: artist,
+      Album: album,
+      Comments: 'x'.repeat(2_000),
+      Location: `file:///Music/${i}.mp3`,
+    };
     const fields = Object.entries(texts).map(([key, text]) => `<key>${key}</key><string>${escaped(text)}</string>`);
     const count = `<key>Play Count</key><integer>${i % 10}</integer>`;
-    appendFileSync(path, `<key>${i}</key><dict><key>Track ID</key><integer>${i}</integer>${fields.join('')}${count}</dict>\n`);
+    appendFileSync(
+      path,
+      `<key>${i}</key><dict><key>Track ID</key><integer>${i}</integer>${fields.join('')}${count}</dict>\n`,
+    );
   }
   appendFileSync(path, '</dict><key>Playlists</key><array></array></dict></plist>\n');
 }
@@ -31,7 +40,9 @@ function writeLibraryXml(path: string): void {
 function writeHistory(path: string): void {
   for (let i = 0; i < 200_000; i++) {
     // Nine plays in ten are of songs that the library has.
-    const [title, artist, album] = (i % 10 === 0 ? listed : library)[(i * 7_919) % (i % 10 === 0 ? 42_000 : 21_000)] as Row;
+    const [title, artist, album] = (i % 10 === 0 ? listed : library)[
+      (i * 7_919) % (i % 10 === 0 ? 42_000 : 21_000)
+    ] as Row;
     const play = {
       ts: new Date(Date.UTC(2015, 0) + i * 1_200_000).toISOString(),
       ms_played: 200_000,
@@ -52,7 +63,10 @@ async function measure(name: string, write: (path: string) => void): Promise<voi
   const peer = await startProgram(['--data', data, '--network', network]);
   const ask = async (route: string, body?: Blob | string): Promise<ImportJson> => {
     const headers = { 'content-type': typeof body === 'string' ? 'application/json' : 'application/octet-stream' };
-    const response = await fetch(`${peer.http}/api/${route}`, body === undefined ? {} : { method: 'POST', headers, body });
+    const response = await fetch(
+      `${peer.http}/api/${route}`,
+      body === undefined ? {} : { method: 'POST', headers, body },
+    );
     if (!response.ok) throw new Error(await response.text());
     return response.json() as Promise<ImportJson>;
   };
@@ -77,7 +91,9 @@ async function measure(name: string, write: (path: string) => void): Promise<voi
     isRunning = false;
     await watching;
     const seconds = ((performance.now() - since) / 1_000).toFixed(0);
-    console.log(`${name}, ${(statSync(path).size / 1e6).toFixed(0)} MB: ${state.error ?? `${state.summary?.plays.added} plays`} in ${seconds} s`);
+    console.log(
+      `${name}, ${(statSync(path).size / 1e6).toFixed(0)} MB: ${state.error ?? `${state.summary?.plays.added} plays`} in ${seconds} s`,
+    );
     console.log(`  extra memory ${(peak - before).toFixed(0)} MiB; other requests wait, ms: ${summary(waits)}`);
   } finally {
     isRunning = false;

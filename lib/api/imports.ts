@@ -102,7 +102,7 @@ export const playlistFileRoutes = {
     response: FilesSchema,
   },
   'POST /api/playlists/import': {
-    summary: 'Create a playlist from an M3U, PLS or XSPF file, or a smart playlist from an NSP file',
+    summary: 'Create a playlist from an M3U, PLS, XSPF or WPL file, or a smart playlist from an NSP file',
     audience: 'member',
     body: input(
       {

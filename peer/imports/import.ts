@@ -129,6 +129,7 @@ export class Import {
       await setImmediate();
     }
     await merge?.flush();
+    if (merge) await target.people.lateLikes.add(this.who, plan.lateLikes);
     this.#set({
       state: merge ? 'done' : 'previewed',
       done: this.#status.total,

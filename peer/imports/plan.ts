@@ -61,6 +61,7 @@ export class Plan {
     hidden: tally(),
     plays: tally(),
   };
+  #newLateLikes = 0;
   #playsBeforeClear = 0;
 
   constructor(options: PlanOptions) {
@@ -111,7 +112,7 @@ export class Plan {
     const listed = [...missing.values()].sort((a, b) => b.times - a.times).slice(0, MISSING_LISTED);
     return {
       ...this.#tallies,
-      lateLikes: this.lateLikes.length,
+      lateLikes: this.#newLateLikes,
       playsBeforeClear: this.#playsBeforeClear,
       arePlaylistsPrivate: this.#arePlaylistsPrivate,
       missingSongs: missing.size,
@@ -175,7 +176,11 @@ export class Plan {
 
   #countMissing({ song, likedAt, hiddenAt, rating, playCount, plays }: Collected): void {
     const tallies = this.#tallies;
-    if (likedAt !== undefined) this.lateLikes.push({ song: calledBy(song), at: likedAt });
+    if (likedAt !== undefined) {
+      const like = { song: calledBy(song), at: likedAt };
+      this.lateLikes.push(like);
+      this.#newLateLikes += this.#options.people.lateLikes.changesFor(this.#options.who.profile, [like]).length;
+    }
     tallies.likes.missing += Number(likedAt !== undefined);
     tallies.hidden.missing += Number(hiddenAt !== undefined);
     tallies.ratings.missing += Number(rating !== undefined);

@@ -103,7 +103,9 @@ const routesEs = {
     BAD_FILE:
       'El archivo está dañado o incompleto, o no es una copia de seguridad compatible con esta versión. No se ha cambiado nada.',
   },
-  'POST /api/playlists/import': { UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF o NSP.' },
+  'POST /api/playlists/import': {
+    UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
+  },
 } satisfies Record<keyof typeof routesEn, Texts> & Partial<Record<RouteName, Texts>>;
 
 /** Codes that mean something more specific on one route. */

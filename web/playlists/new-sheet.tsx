@@ -16,7 +16,7 @@ import { playlists as words } from './words.ts';
 
 export const newSheet = (): VNode => <NewSheet />;
 
-const FORMATS = '.m3u,.m3u8,.pls,.xspf,.nsp';
+const FORMATS = '.m3u,.m3u8,.pls,.xspf,.wpl,.zpl,.nsp';
 
 const open = (id: string): void => {
   closeSheet();

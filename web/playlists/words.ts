@@ -103,7 +103,7 @@ const playlistsEn = {
   smartOne: 'Smart playlist',
   smartOneMore: 'Updates automatically based on rules you choose.',
   fromFile: 'Import from file',
-  fromFileMore: 'M3U, PLS, XSPF or Navidrome NSP',
+  fromFileMore: 'M3U, PLS, XSPF, WPL or Navidrome NSP',
   reading: 'Matching songs…',
   missing: (missing: number, songs: number): string =>
     missing === songs
@@ -217,7 +217,7 @@ export const playlists = inLanguage({
     smartOne: 'Lista inteligente',
     smartOneMore: 'Se actualiza automáticamente según las reglas que elijas.',
     fromFile: 'Importar desde un archivo',
-    fromFileMore: 'M3U, PLS, XSPF o NSP de Navidrome',
+    fromFileMore: 'M3U, PLS, XSPF, WPL o NSP de Navidrome',
     reading: 'Buscando las canciones…',
     missing: (missing, songs) =>
       missing === songs

@@ -259,6 +259,14 @@ export const IMPORT_SERVER_RESPONSE_BYTES_MAX = 128 * MiB;
 export const IMPORT_SERVER_RESPONSE_MS = 120_000;
 /** Songs or albums on a Subsonic server. It ends the import from a server whose pages never end. */
 export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
+/** One row, track or playlist of an export, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
+export const IMPORT_ITEM_CHARACTERS_MAX = 8 * MiB;
+/** Files in a ZIP archive: one for each playlist, or for each month of a history. */
+export const IMPORT_ZIP_FILES_MAX = 10_000;
+/** A ZIP archive once it is unpacked. IMPORT_PLAYS_MAX plays take about a kilobyte each. */
+export const IMPORT_UNPACKED_BYTES_MAX = 1_024 * MiB;
+/** Real exports unpack to some 10 to 30 times their size, and ZIP bombs to 1,000 times. */
+export const IMPORT_ZIP_RATIO_MAX = 200;
 
 // --- HTTP
 

@@ -1,9 +1,65 @@
 // Recognises an export by its contents, and reads it.
+import { createReadStream } from 'node:fs';
 import { PeerError } from '../../lib/errors.ts';
+import { exportify } from './readers/exportify.ts';
+import { itunesLibrary } from './readers/itunes-library.ts';
+import { itunesText } from './readers/itunes-text.ts';
+import { lastFmCsv, lastFmJson, lastFmPlainCsv, scrobblerLog } from './readers/last-fm.ts';
+import { listenBrainz, listenBrainzFeedback } from './readers/listenbrainz.ts';
+import { playlistFile } from './readers/playlist-file.ts';
+import { headOf, naming, type Reader, type Source, type Upload } from './readers/source.ts';
+import { spotifyExtendedHistory, spotifyHistory, spotifyLibrary, spotifyPlaylists } from './readers/spotify.ts';
+import { filesInZip, isZip } from './readers/zip.ts';
 import type { ExportFile, FormatRecord } from './records.ts';
 
+/** The first reader that recognises a file reads it. */
+const READERS: readonly Reader[] = [
+  itunesLibrary,
+  spotifyPlaylists,
+  spotifyLibrary,
+  spotifyHistory,
+  spotifyExtendedHistory,
+  listenBrainz,
+  listenBrainzFeedback,
+  lastFmJson,
+  scrobblerLog,
+  exportify,
+  itunesText,
+  lastFmCsv,
+  lastFmPlainCsv,
+  playlistFile,
+];
+
+/** Small enough that one chunk is parsed in a few milliseconds. */
+const CHUNK_BYTES = 32 * 1_024;
+
+/** @returns whether a reader recognised the file */
+async function* readSource(source: Source, upload: Upload, label: string): AsyncGenerator<FormatRecord, boolean> {
+  try {
+    const head = await headOf(source);
+    const reader = READERS.find((one) => one.recognises(head, source.name));
+    if (reader === undefined) return false;
+    for await (const record of reader.read(source, upload)) yield { format: reader.format, record };
+    return true;
+  } catch (error) {
+    throw naming(label, error);
+  }
+}
+
 /** @throws PeerError UNSUPPORTED, BAD_FILE, TOO_LARGE, with a message that names the file */
-// oxlint-disable-next-line require-yield
-export async function* readExport({ name }: ExportFile): AsyncGenerator<FormatRecord> {
-  throw new PeerError('UNSUPPORTED', `${name} is not an export that can be imported`);
+export async function* readExport({ path, name }: ExportFile): AsyncGenerator<FormatRecord> {
+  const upload: Upload = { loved: new Map(), isArchive: await isZip(path) };
+  let isRecognised = false;
+  if (upload.isArchive) {
+    for await (const source of filesInZip({ path, name }))
+      if (yield* readSource(source, upload, `${source.name} in ${name}`)) isRecognised = true;
+  } else {
+    const bytes = (): AsyncIterable<Buffer> => createReadStream(path, { highWaterMark: CHUNK_BYTES });
+    isRecognised = yield* readSource({ name, bytes }, upload, name);
+  }
+  if (!isRecognised)
+    throw new PeerError(
+      'UNSUPPORTED',
+      `${name} is not a playlist, or an export from iTunes, Apple Music, Spotify, Exportify, Last.fm or ListenBrainz`,
+    );
 }

@@ -1,0 +1,42 @@
+// Reads the CSV files of the two programs called Exportify. Each file is one playlist, named by the file.
+import { nameOf } from '../../user-data/playlists/files/entries.ts';
+import type { ImportedSong } from '../records.ts';
+import { songOf, textField, timeField } from './fields.ts';
+import { addSong } from './song-list.ts';
+import type { Reader } from './source.ts';
+import { columnOf, tableReader } from './table.ts';
+
+/** One of the programs translates its headings, but keeps the columns in this order. */
+const TRANSLATED = { uri: 0, title: 1, artist: 3, album: 5, track: 11, durationMs: 12, addedAt: 18 };
+/** Browsers add "(1)" to the name of a second download. */
+const LIKED = /^liked(?: songs)?(?: ?\(\d+\))?$/i;
+
+export const exportify: Reader = tableReader({
+  format: 'Exportify',
+  layoutOf(row, next) {
+    const columns = {
+      uri: columnOf(row, 'trackuri', 'spotifyid', 'trackid'),
+      title: columnOf(row, 'trackname'),
+      artist: columnOf(row, 'artistnames', 'artistname'),
+      album: columnOf(row, 'albumname'),
+      track: columnOf(row, 'tracknumber'),
+      durationMs: columnOf(row, 'trackdurationms', 'durationms'),
+      addedAt: columnOf(row, 'addedat'),
+    };
+    if (columns.uri >= 0 && columns.title >= 0 && columns.artist >= 0) return { columns };
+    const isTranslated = /URI/i.test(row[0] ?? '') && /URI/i.test(row[2] ?? '') && row.length > TRANSLATED.durationMs;
+    return isTranslated && (next[0] ?? 'spotify:').startsWith('spotify:') ? { columns: TRANSLATED } : undefined;
+  },
+  async *read(rows, fileName) {
+    const name = textField(nameOf(fileName).replaceAll('_', ' '));
+    const isLiked = LIKED.test(name);
+    const songs: ImportedSong[] = [];
+    for await (const row of rows) {
+      if (row.uri.startsWith('spotify:episode:')) continue;
+      const song = songOf({ ...row, artist: row.artist.replaceAll('\\,', ',').replace(/; ?/g, ', ') });
+      if (!isLiked) addSong(songs, song);
+      else if (song) yield { type: 'like', song, at: timeField(row.addedAt) };
+    }
+    if (!isLiked) yield { type: 'playlist', name, songs };
+  },
+});

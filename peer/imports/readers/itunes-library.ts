@@ -1,0 +1,56 @@
+// Reads the Library.xml of iTunes and Apple Music.
+import { PeerError } from '../../../lib/errors.ts';
+import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
+import { pathIn } from '../../user-data/playlists/files/location.ts';
+import type { ImportedSong, ImportRecord } from '../records.ts';
+import { countField, type Fields, fieldsOf, songOf, textField, timeField } from './fields.ts';
+import { plistEntries } from './plist.ts';
+import type { Reader } from './source.ts';
+
+const NOT_MUSIC = ['Podcast', 'Movie', 'TV Show', 'Has Video'];
+/** The program's own lists, and folders, which repeat the songs of the lists inside them. */
+const NOT_PLAYLIST = ['Master', 'Distinguished Kind', 'Folder'];
+const POINTS_PER_STAR = 20;
+
+function songIn(track: Fields): ImportedSong | undefined {
+  if (NOT_MUSIC.some((key) => track[key]) || track['Track Type'] === 'URL') return undefined;
+  return songOf({
+    path: typeof track.Location === 'string' ? pathIn(track.Location) : undefined,
+    title: track.Name,
+    artist: track.Artist ?? track['Album Artist'],
+    album: track.Album,
+    track: track['Track Number'],
+    durationMs: track['Total Time'],
+  });
+}
+
+function* recordsOf(track: Fields, song: ImportedSong): Generator<ImportRecord> {
+  if (track.Loved || track.Favorited) yield { type: 'like', song };
+  const rating = Math.min(5, Math.round(countField(track.Rating) / POINTS_PER_STAR));
+  if (rating > 0 && !track['Rating Computed']) yield { type: 'rating', song, rating };
+  const count = countField(track['Play Count']);
+  if (count > 0) yield { type: 'playCount', song, count, lastAt: timeField(track['Play Date UTC']) };
+}
+
+export const itunesLibrary: Reader = {
+  format: 'iTunes library',
+  recognises: (head) => /^\s*</.test(head) && /<plist[\s>]/.test(head) && /<key>\s*Tracks\s*<\/key>/.test(head),
+  async *read(source) {
+    const songs = new Map<number, ImportedSong>();
+    // Playlists wait until the end, since tools that sort the keys put them before the tracks.
+    const playlists: { name: string; description: string; ids: number[] }[] = [];
+    for await (const { section, item } of plistEntries(source)) {
+      const song = section === 'Tracks' ? songIn(item) : undefined;
+      if (song !== undefined) {
+        if (songs.set(countField(item['Track ID']), song).size > IMPORT_SONGS_MAX)
+          throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_SONGS_MAX.toLocaleString('en')} songs`);
+        yield* recordsOf(item, song);
+      } else if (section === 'Playlists' && !NOT_PLAYLIST.some((key) => item[key])) {
+        const ids = [item['Playlist Items'] ?? []].flat().map((one) => countField(fieldsOf(one)['Track ID']));
+        playlists.push({ name: textField(item.Name), description: textField(item.Description), ids });
+      }
+    }
+    for (const { ids, ...playlist } of playlists)
+      yield { type: 'playlist', ...playlist, songs: ids.flatMap((id) => songs.get(id) ?? []) };
+  },
+};

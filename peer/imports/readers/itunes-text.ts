@@ -1,0 +1,42 @@
+// Reads a playlist that iTunes or Apple Music exported as text.
+import { nameOf } from '../../user-data/playlists/files/entries.ts';
+import { pathIn } from '../../user-data/playlists/files/location.ts';
+import type { ImportedSong } from '../records.ts';
+import { countField, songOf, textField } from './fields.ts';
+import { addSong } from './song-list.ts';
+import type { Reader } from './source.ts';
+import { columnOf, tableReader } from './table.ts';
+
+/** The number of columns before and after iTunes added four for classical music, ahead of the length. */
+const WIDTHS = [27, 31];
+
+/** Older Macs write "Disk:Users:ann:Music:Song.mp3". */
+const pathOf = (location: string): string | undefined =>
+  pathIn(/[\\/]/.test(location) ? location : location.replaceAll(':', '/'));
+
+export const itunesText: Reader = tableReader({
+  format: 'iTunes playlist',
+  layoutOf(row, next) {
+    const columns = {
+      title: columnOf(row, 'name'),
+      artist: columnOf(row, 'artist'),
+      album: columnOf(row, 'album'),
+      seconds: columnOf(row, 'time'),
+      track: columnOf(row, 'tracknumber'),
+      location: columnOf(row, 'location'),
+    };
+    if (columns.title >= 0 && columns.artist >= 0 && columns.location >= 0) return { columns };
+    // Headings are in the computer's language, but their order is fixed.
+    const width = row.length;
+    const isTranslated =
+      WIDTHS.includes(width) && row.every((cell) => /^\D+$/.test(cell)) && countField(next[width - 20]) > 0;
+    if (!isTranslated) return undefined;
+    return { columns: { title: 0, artist: 1, album: 3, seconds: width - 20, track: width - 17, location: width - 1 } };
+  },
+  async *read(rows, fileName) {
+    const songs: ImportedSong[] = [];
+    for await (const row of rows)
+      addSong(songs, songOf({ ...row, durationMs: countField(row.seconds) * 1_000, path: pathOf(row.location) }));
+    yield { type: 'playlist', name: textField(nameOf(fileName)), songs };
+  },
+});

@@ -1,0 +1,94 @@
+// Reads Last.fm and Libre.fm histories as the usual export tools save them, and the logs of portable players.
+import { PeerError } from '../../../lib/errors.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { ImportRecord } from '../records.ts';
+import { countField, fieldsOf, parseTime, songOf, textField, timeField } from './fields.ts';
+import { isJsonWith, jsonItems } from './json.ts';
+import { headOf, type Reader } from './source.ts';
+import { columnOf, tableReader } from './table.ts';
+
+type Scrobble = Record<'album' | 'artist' | 'time' | 'title', string>;
+
+function* playOf(row: Scrobble & { readonly durationMs?: number }): Generator<ImportRecord & { type: 'play' }> {
+  const [song, at] = [songOf(row), parseTime(row.time)];
+  if (song === undefined) return;
+  // A spreadsheet may have written 01/02/2024, which is a different day in different countries.
+  if (Number.isNaN(at))
+    throw new PeerError(
+      'BAD_FILE',
+      `the time "${textField(row.time).slice(0, 40)}" is unclear; use the original export, or write times like 2025-06-13 00:55`,
+    );
+  if (at > 0) yield { type: 'play', song, at };
+}
+
+async function* playsOf(rows: AsyncIterable<Scrobble>): AsyncGenerator<ImportRecord> {
+  for await (const row of rows) yield* playOf(row);
+}
+
+export const lastFmCsv: Reader = tableReader({
+  format: 'Last.fm',
+  layoutOf(row) {
+    const unixTime = columnOf(row, 'uts');
+    const columns = {
+      artist: columnOf(row, 'artist'),
+      album: columnOf(row, 'album'),
+      title: columnOf(row, 'track'),
+      time: unixTime >= 0 ? unixTime : columnOf(row, 'time', 'utctime'),
+    };
+    return columns.artist >= 0 && columns.title >= 0 && columns.time >= 0 ? { columns } : undefined;
+  },
+  read: playsOf,
+});
+
+/** A date and a time in any notation, so that one which can't be read is reported as such. */
+const DATE_AND_TIME = /^\d{1,4}[ ./-]\w{1,9}[ ./-]\d{1,4},?[ T]\d\d?:\d\d/;
+
+export const lastFmPlainCsv: Reader = tableReader({
+  format: 'Last.fm',
+  layoutOf: (row) =>
+    DATE_AND_TIME.test(row[3] ?? '') && row.slice(4).every((cell) => cell === '')
+      ? { columns: { artist: 0, album: 1, title: 2, time: 3 }, isData: true }
+      : undefined,
+  read: playsOf,
+});
+
+/** The API gives a name as `#text`, or as `name` in its extended form. */
+const nameIn = (value: unknown): unknown => fieldsOf(value)['#text'] ?? fieldsOf(value).name ?? value;
+
+export const lastFmJson: Reader = {
+  format: 'Last.fm',
+  recognises: (head) => isJsonWith(head, 'track', 'artist', 'uts'),
+  async *read(source) {
+    const paths = ['$.*.track.*', '$.*.recenttracks.track.*', '$.track.*'];
+    for await (const { item } of jsonItems(source, paths)) {
+      const song = songOf({ title: item.name, artist: nameIn(item.artist), album: nameIn(item.album) });
+      const at = timeField(fieldsOf(item.date).uts);
+      if (song && at) yield { type: 'play', song, at };
+    }
+  },
+};
+
+/** A player without a time zone logs its local time as if it were UTC. This computer's zone is the best guess. */
+const fromLocalTime = (at: WallClock): WallClock => new Date(new Date(at).toISOString().slice(0, -1)).getTime();
+
+const scrobblerRows: Reader = tableReader({
+  format: 'Scrobbler log',
+  layoutOf: (row) =>
+    /^[LS]$/.test(row[5] ?? '') && countField(row[6]) > 0
+      ? { columns: { artist: 0, album: 1, title: 2, seconds: 4, rating: 5, time: 6 }, isData: true }
+      : undefined,
+  async *read(rows) {
+    for await (const row of rows)
+      if (row.rating === 'L' && row.artist !== '<Untagged>')
+        yield* playOf({ ...row, durationMs: countField(row.seconds) * 1_000 });
+  },
+});
+
+export const scrobblerLog: Reader = {
+  ...scrobblerRows,
+  async *read(source, upload) {
+    const isLocal = (await headOf(source)).includes('#TZ/UNKNOWN');
+    for await (const record of scrobblerRows.read(source, upload))
+      yield isLocal && record.type === 'play' ? { ...record, at: fromLocalTime(record.at) } : record;
+  },
+};

@@ -1,0 +1,77 @@
+// Reads the JSON files of Spotify's account export.
+import type { Millis } from '../../../lib/time.ts';
+import { unescaped } from '../../user-data/playlists/files/location.ts';
+import type { ImportedSong } from '../records.ts';
+import { countField, type Fields, fieldsOf, songOf, textField, timeField } from './fields.ts';
+import { isJsonWith, jsonItems } from './json.ts';
+import type { Reader } from './source.ts';
+
+/** Spotify lists every start of a song, but itself counts a play only from this length. */
+const PLAY_MIN_MS: Millis = 30_000;
+
+function songInPlaylist({ track, localTrack }: Fields): ImportedSong | undefined {
+  const { trackName, artistName, albumName } = fieldsOf(track ?? localTrack);
+  if (trackName) return songOf({ title: trackName, artist: artistName, album: albumName });
+  // A local file is described only by "spotify:local:artist:album:title:seconds".
+  const parts = String(fieldsOf(localTrack).uri ?? '').split(':');
+  const [artist, album, title, seconds] = parts.slice(2).map((part) => unescaped(part.replaceAll('+', ' ')));
+  return songOf({ title, artist, album, durationMs: countField(seconds) * 1_000 });
+}
+
+export const spotifyPlaylists: Reader = {
+  format: 'Spotify playlists',
+  recognises: (head) => isJsonWith(head, 'playlists', 'items') || /^\s*\{\s*"playlists"\s*:\s*\[\s*\]/.test(head),
+  async *read(source) {
+    for await (const { item } of jsonItems(source, ['$.playlists.*'])) {
+      if (!Array.isArray(item.items)) continue;
+      const songs = item.items.flatMap((one) => songInPlaylist(fieldsOf(one)) ?? []);
+      yield { type: 'playlist', name: textField(item.name), description: textField(item.description), songs };
+    }
+  },
+};
+
+export const spotifyLibrary: Reader = {
+  format: 'Spotify library',
+  recognises: (head) =>
+    isJsonWith(head, 'bannedTracks') ||
+    (/^\s*\{\s*"(?:tracks|albums)"\s*:\s*\[/.test(head) && isJsonWith(head, 'artist', 'album', 'uri')),
+  async *read(source) {
+    const paths = ['$.tracks.*', '$.bannedTracks.*', '$.albums.*', '$.artists.*'];
+    for await (const { section, item } of jsonItems(source, paths)) {
+      const [artist, album] = [textField(item.artist ?? item.name), textField(item.album)];
+      const song = songOf({ title: item.track, artist, album });
+      if (section === 'artists' && artist) yield { type: 'likeArtist', artist };
+      else if (section === 'albums' && artist && album) yield { type: 'likeAlbum', artist, album };
+      else if (song) yield { type: section === 'tracks' ? 'like' : 'hide', song };
+    }
+  },
+};
+
+export const spotifyHistory: Reader = {
+  format: 'Spotify history',
+  recognises: (head) => isJsonWith(head, 'endTime', 'trackName', 'msPlayed'),
+  async *read(source) {
+    for await (const { item } of jsonItems(source, ['$.*'])) {
+      const song = songOf({ title: item.trackName, artist: item.artistName });
+      const [end, listenedMs] = [timeField(item.endTime), countField(item.msPlayed)];
+      if (song && end && listenedMs >= PLAY_MIN_MS) yield { type: 'play', song, at: end - listenedMs, listenedMs };
+    }
+  },
+};
+
+export const spotifyExtendedHistory: Reader = {
+  format: 'Spotify extended history',
+  recognises: (head) => isJsonWith(head, 'ts', 'ms_played', 'master_metadata_track_name'),
+  async *read(source) {
+    for await (const { item } of jsonItems(source, ['$.*'])) {
+      const [end, listenedMs] = [timeField(item.ts), countField(item.ms_played)];
+      if (!end || listenedMs < PLAY_MIN_MS || item.incognito_mode === true) continue;
+      const song = songOf({
+        title: item.master_metadata_track_name,
+        artist: item.master_metadata_album_artist_name,
+        album: item.master_metadata_album_album_name,
+      });
+      if (song) yield { type: 'play', song, at: end - listenedMs, listenedMs };
+    }
+  },
+};

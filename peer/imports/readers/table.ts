@@ -1,0 +1,104 @@
+// Reads CSV and tab-separated files, also after a spreadsheet has saved them with another separator, a title or
+// empty rows.
+import { pipeline, Readable } from 'node:stream';
+import { CsvError, type Options, parse } from 'csv-parse';
+import { parse as parseAll } from 'csv-parse/sync';
+import { IMPORT_ITEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import type { ImportRecord } from '../records.ts';
+import { headOf, itemTooLarge, type Reader, type Source, textIn } from './source.ts';
+
+export type Row = readonly string[];
+
+export interface Layout<Field extends string> {
+  /** The index of each field's column; -1 if there is none. */
+  readonly columns: Readonly<Record<Field, number>>;
+  /** Set if the row that revealed the layout holds data rather than headings. */
+  readonly isData?: boolean;
+}
+
+export interface TableFormat<Field extends string> {
+  readonly format: string;
+  /** Is offered the first rows in turn, until it recognises one as the start of its table. */
+  layoutOf(row: Row, next: Row): Layout<Field> | undefined;
+  read(rows: AsyncIterable<Record<Field, string>>, fileName: string): AsyncIterable<ImportRecord>;
+}
+
+const DELIMITERS = [',', ';', '\t', '|'];
+/** Rows in which a table has to start. */
+const FIRST_ROWS = 20;
+
+const optionsFor = (delimiter: string): Options => ({
+  delimiter,
+  record_delimiter: ['\r\n', '\n', '\r'],
+  // iTunes and portable players quote nothing, so a title may open a quote that never closes.
+  quote: delimiter === '\t' ? false : '"',
+  relax_quotes: true,
+  relax_column_count: true,
+  skip_empty_lines: true,
+  max_record_size: IMPORT_ITEM_CHARACTERS_MAX,
+});
+
+/** Removes the quotes that the parser leaves: between tabs, and after a space. */
+const cellOf = (cell: string): string => /^\s*"((?:[^"]|"")*)"\s*$/.exec(cell)?.[1]?.replaceAll('""', '"') ?? cell;
+const cleaned = (row: Row): Row => row.map((cell) => cellOf(cell).trim());
+const isFilled = (row: Row): boolean => row.some((cell) => cell !== '');
+
+/** Finds a column by any of its headings, which are given in lower case without spaces or punctuation. */
+export const columnOf = (row: Row, ...headings: readonly string[]): number =>
+  row.findIndex((cell) => headings.includes(cell.toLowerCase().replace(/[^a-z]/g, '')));
+
+function findTable<Field extends string>(
+  head: string,
+  table: TableFormat<Field>,
+): (Layout<Field> & { readonly delimiter: string; readonly start: number }) | undefined {
+  for (const delimiter of DELIMITERS) {
+    const options = { ...optionsFor(delimiter), to: FIRST_ROWS, skip_records_with_error: true };
+    const rows = parseAll(head, options).map(cleaned).filter(isFilled);
+    for (const [start, row] of rows.entries()) {
+      const layout = table.layoutOf(row, rows[start + 1] ?? []);
+      if (layout !== undefined) return { ...layout, delimiter, start };
+    }
+  }
+  return undefined;
+}
+
+async function* rowsOf<Field extends string>(
+  source: Source,
+  table: TableFormat<Field>,
+): AsyncGenerator<Record<Field, string>> {
+  const found = findTable(await headOf(source), table);
+  if (found === undefined) throw new Error('it has no headings');
+  const columns = Object.entries<number>(found.columns);
+  let endsWithLine = false;
+  async function* texts(): AsyncGenerator<string> {
+    for await (const text of textIn(source)) {
+      if (text !== '') endsWithLine = /[\r\n]/.test(text.slice(-1));
+      yield text;
+    }
+  }
+  // A failure of the source also ends the loop below, so the callback has nothing to do.
+  const parser = pipeline(Readable.from(texts(), { highWaterMark: 1 }), parse(optionsFor(found.delimiter)), () => {});
+  let [index, isShort] = [-1, false];
+  let first: Row = [];
+  try {
+    for await (const raw of parser) {
+      const row = cleaned(raw as Row);
+      if (!isFilled(row) || ++index < found.start) continue;
+      if (index === found.start) first = row;
+      isShort = row.length < first.length;
+      // Headings recur where two files were joined.
+      if (!found.isData && columns.every(([, at]) => row[at] === first[at])) continue;
+      yield Object.fromEntries(columns.map(([field, at]) => [field, row[at] ?? ''])) as Record<Field, string>;
+    }
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    throw error.code === 'CSV_MAX_RECORD_SIZE' ? itemTooLarge() : new Error('a quote is never closed');
+  }
+  if (isShort && !endsWithLine) throw new Error('its last row is cut off');
+}
+
+export const tableReader = <Field extends string>(table: TableFormat<Field>): Reader => ({
+  format: table.format,
+  recognises: (head) => !/^\s*(?:<\?xml|#EXTM3U|[[{]\s*["{[])/.test(head) && findTable(head, table) !== undefined,
+  read: (source) => table.read(rowsOf(source, table), source.name),
+});

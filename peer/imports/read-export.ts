@@ -37,6 +37,7 @@ const CHUNK_BYTES = 32 * 1_024;
 async function* readSource(source: Source, upload: Upload, label: string): AsyncGenerator<FormatRecord, boolean> {
   try {
     const head = await headOf(source);
+    if (head.trim() === '' && !upload.isArchive) throw new PeerError('UNSUPPORTED', 'it is empty');
     const reader = READERS.find((one) => one.recognises(head, source.name));
     if (reader === undefined) return false;
     for await (const record of reader.read(source, upload)) yield { format: reader.format, record };

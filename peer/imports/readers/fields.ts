@@ -1,4 +1,5 @@
 // Turns the untrusted values of an export into the fields of records.
+import { PeerError } from '../../../lib/errors.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
 import type { ImportedSong } from '../records.ts';
@@ -32,8 +33,8 @@ const LAST_FM_TIME = /^\d\d? [a-z]{3} \d{4},? \d\d?:\d\d$/i;
 
 /** Reads Unix time, ISO 8601 or "13 Jun 2025 00:55". A time without a zone is in UTC.
  *  @returns 0 if the time is left empty, and NaN if it can't be read */
-export function parseTime(value: unknown): WallClock {
-  const text = String(value ?? '').trim();
+function parseTime(value: unknown): WallClock {
+  const text = tidy(String(value ?? ''));
   const [, day, time = '00:00', zone = 'Z'] = ISO_TIME.exec(text) ?? [];
   if (day !== undefined) return Date.parse(`${day}T${time}${zone}`);
   if (LAST_FM_TIME.test(text)) return Date.parse(`${text} UTC`);
@@ -45,6 +46,16 @@ export function parseTime(value: unknown): WallClock {
 export function timeField(value: unknown): WallClock | undefined {
   const time = parseTime(value);
   return time > 0 ? time : undefined;
+}
+
+/** A play is worthless without its time, so one that can't be read is reported. A spreadsheet may have written
+ *  01/02/2024, which is a different day in different countries.
+ *  @returns 0 if the time is left empty @throws PeerError BAD_FILE */
+export function playTimeField(value: unknown): WallClock {
+  const time = parseTime(value);
+  if (!Number.isNaN(time)) return time;
+  const advice = 'use the original export, or write times like 2025-06-13 00:55';
+  throw new PeerError('BAD_FILE', `the time "${textField(value).slice(0, 40)}" is unclear; ${advice}`);
 }
 
 type RawSong = Partial<Record<'album' | 'artist' | 'durationMs' | 'title' | 'track', unknown>> & {

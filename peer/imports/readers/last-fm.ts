@@ -1,8 +1,7 @@
 // Reads Last.fm and Libre.fm histories as the usual export tools save them, and the logs of portable players.
-import { PeerError } from '../../../lib/errors.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { ImportRecord } from '../records.ts';
-import { countField, fieldsOf, parseTime, songOf, textField, timeField } from './fields.ts';
+import { countField, fieldsOf, playTimeField, songOf } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import { headOf, type Reader } from './source.ts';
 import { columnOf, tableReader } from './table.ts';
@@ -10,14 +9,9 @@ import { columnOf, tableReader } from './table.ts';
 type Scrobble = Record<'album' | 'artist' | 'time' | 'title', string>;
 
 function* playOf(row: Scrobble & { readonly durationMs?: number }): Generator<ImportRecord & { type: 'play' }> {
-  const [song, at] = [songOf(row), parseTime(row.time)];
+  const song = songOf(row);
   if (song === undefined) return;
-  // A spreadsheet may have written 01/02/2024, which is a different day in different countries.
-  if (Number.isNaN(at))
-    throw new PeerError(
-      'BAD_FILE',
-      `the time "${textField(row.time).slice(0, 40)}" is unclear; use the original export, or write times like 2025-06-13 00:55`,
-    );
+  const at = playTimeField(row.time);
   if (at > 0) yield { type: 'play', song, at };
 }
 
@@ -62,7 +56,7 @@ export const lastFmJson: Reader = {
     const paths = ['$.*.track.*', '$.*.recenttracks.track.*', '$.track.*'];
     for await (const { item } of jsonItems(source, paths)) {
       const song = songOf({ title: item.name, artist: nameIn(item.artist), album: nameIn(item.album) });
-      const at = timeField(fieldsOf(item.date).uts);
+      const at = playTimeField(fieldsOf(item.date).uts);
       if (song && at) yield { type: 'play', song, at };
     }
   },

@@ -1,7 +1,7 @@
 // Reads ListenBrainz's listens and feedback. Feedback has only ids, so a like takes its names from a listen.
 import { PeerError } from '../../../lib/errors.ts';
 import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
-import { countField, fieldsOf, songOf, textField, timeField } from './fields.ts';
+import { countField, fieldsOf, playTimeField, songOf, textField, timeField } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import { headOf, type Reader, type Source } from './source.ts';
 
@@ -22,7 +22,7 @@ export const listenBrainz: Reader = {
         durationMs: info.duration_ms ?? countField(info.duration) * 1_000,
       });
       if (song === undefined) continue;
-      const at = timeField(item.listened_at);
+      const at = playTimeField(item.listened_at);
       if (at) yield { type: 'play', song, at };
       for (const holder of [item, track, info, mapping]) {
         for (const id of [holder.recording_mbid, holder.recording_msid]) {

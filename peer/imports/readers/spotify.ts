@@ -2,7 +2,7 @@
 import type { Millis } from '../../../lib/time.ts';
 import { unescaped } from '../../user-data/playlists/files/location.ts';
 import type { ImportedSong } from '../records.ts';
-import { countField, type Fields, fieldsOf, songOf, textField, timeField } from './fields.ts';
+import { countField, type Fields, fieldsOf, songOf, textField, playTimeField } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import type { Reader } from './source.ts';
 
@@ -53,7 +53,7 @@ export const spotifyHistory: Reader = {
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.*'])) {
       const song = songOf({ title: item.trackName, artist: item.artistName });
-      const [end, listenedMs] = [timeField(item.endTime), countField(item.msPlayed)];
+      const [end, listenedMs] = [playTimeField(item.endTime), countField(item.msPlayed)];
       if (song && end && listenedMs >= PLAY_MIN_MS) yield { type: 'play', song, at: end - listenedMs, listenedMs };
     }
   },
@@ -64,7 +64,7 @@ export const spotifyExtendedHistory: Reader = {
   recognises: (head) => isJsonWith(head, 'ts', 'ms_played', 'master_metadata_track_name'),
   async *read(source) {
     for await (const { item } of jsonItems(source, ['$.*'])) {
-      const [end, listenedMs] = [timeField(item.ts), countField(item.ms_played)];
+      const [end, listenedMs] = [playTimeField(item.ts), countField(item.ms_played)];
       if (!end || listenedMs < PLAY_MIN_MS || item.incognito_mode === true) continue;
       const song = songOf({
         title: item.master_metadata_track_name,

@@ -31,7 +31,7 @@ async function entriesOf(zip: ZipFile): Promise<Entry[]> {
     throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_ZIP_FILES_MAX.toLocaleString('en')} files`);
   const entries: Entry[] = [];
   for await (const entry of zip.eachEntry())
-    if (TEXT_FILE.test(entry.fileName) && !entry.fileName.startsWith('__MACOSX/')) entries.push(entry);
+    if (TEXT_FILE.test(entry.fileName) && entry.fileName.split('/')[0] !== '__MACOSX') entries.push(entry);
   if (entries.some((entry) => entry.isEncrypted()))
     throw new PeerError('UNSUPPORTED', 'it is protected by a password; unpack it and import the files');
   const bytes = entries.reduce((sum, entry) => sum + entry.uncompressedSize, 0);

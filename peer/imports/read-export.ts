@@ -7,6 +7,7 @@ import { itunesText } from './readers/itunes-text.ts';
 import { lastFmCsv, lastFmJson, lastFmPlainCsv, scrobblerLog } from './readers/last-fm.ts';
 import { listenBrainz, listenBrainzFeedback } from './readers/listenbrainz.ts';
 import { playlistFile } from './readers/playlist-file.ts';
+import { isRecordsFile, readRecordsFile } from './readers/records-file.ts';
 import { headOf, naming, type Reader, type Source, type Upload } from './readers/source.ts';
 import { spotifyExtendedHistory, spotifyHistory, spotifyLibrary, spotifyPlaylists } from './readers/spotify.ts';
 import { filesInZip, isZip } from './readers/zip.ts';
@@ -56,6 +57,8 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
       if (yield* readSource(source, upload, `${source.name} in ${name}`)) isRecognised = true;
   } else {
     const bytes = (): AsyncIterable<Buffer> => createReadStream(path, { highWaterMark: CHUNK_BYTES });
+    // The `import` command sends a Subsonic server's data as ready-made records.
+    if (isRecordsFile(await headOf({ name, bytes }))) return yield* readRecordsFile({ path, name });
     isRecognised = yield* readSource({ name, bytes }, upload, name);
   }
   if (!isRecognised)

@@ -6,7 +6,7 @@ import { plural, printable } from './text.ts';
 const MISSING_SHOWN = 20;
 const TALLIES = [
   ['playlists', 'Playlists'],
-  ['playlistSongs', 'Playlist songs'],
+  ['playlistSongs', 'Songs in playlists'],
   ['likes', 'Likes'],
   ['ratings', 'Ratings'],
   ['hidden', 'Hidden songs'],
@@ -19,7 +19,7 @@ function tallyLines(summary: ImportSummaryJson, isPreview: boolean, look: Look):
     return counts.some((count) => count > 0) ? [[label, ...counts.map((count) => count.toLocaleString('en'))]] : [];
   });
   if (rows.length === 0) return ['Found nothing to import.'];
-  const counts = [isPreview ? 'TO ADD' : 'ADDED', 'ALREADY ADDED', 'NOT IN LIBRARY'];
+  const counts = [isPreview ? 'TO ADD' : 'ADDED', 'ALREADY HERE', 'NOT IN LIBRARY'];
   const columns: Column[] = [
     { name: '', share: 0 },
     ...counts.map((name): Column => ({ name, share: 0, align: 'right' })),

@@ -42,7 +42,8 @@ export class Collection {
   readonly songs = new Map<string, Collected>();
   readonly playlists: CollectedPlaylist[] = [];
   readonly likedNames: LikedName[] = [];
-  #plays = 0;
+  /** Plays and playlist entries. */
+  #entries = 0;
 
   /** @param now stands in for the time of a like or a hiding that the file doesn't give
    *  @throws PeerError TOO_LARGE */
@@ -51,7 +52,7 @@ export class Collection {
       case 'playlist': {
         const { name, description = '', songs } = record;
         this.playlists.push({ name, description, songs: songs.map((song) => this.#mention(song)[0]) });
-        this.#plays += songs.length;
+        this.#entries += songs.length;
         break;
       }
       case 'likeAlbum':
@@ -74,7 +75,7 @@ export class Collection {
           count,
           lastAt: lastAt !== undefined && lastAt <= now ? lastAt : undefined,
         };
-        this.#plays += count;
+        this.#entries += count;
         break;
       }
       case 'play':
@@ -83,7 +84,7 @@ export class Collection {
           record.at,
           record.listenedMs ?? record.song.durationMs ?? 0,
         );
-        this.#plays += 1;
+        this.#entries += 1;
     }
     this.#check();
   }
@@ -91,7 +92,7 @@ export class Collection {
   /** Takes over the records of another file, all or none. @throws PeerError TOO_LARGE */
   merge(other: Collection): void {
     const fresh = [...other.songs.keys()].filter((key) => !this.songs.has(key)).length;
-    this.#check(fresh + other.likedNames.length, other.#plays, other.playlists.length);
+    this.#check(fresh + other.likedNames.length, other.#entries, other.playlists.length);
     for (const [key, { plays = [], mentions, ...facts }] of other.songs) {
       const known = Object.assign(this.songs.get(key) ?? { mentions: 0 }, facts);
       known.mentions += mentions;
@@ -100,7 +101,7 @@ export class Collection {
     }
     for (const playlist of other.playlists) this.playlists.push(playlist);
     for (const liked of other.likedNames) this.likedNames.push(liked);
-    this.#plays += other.#plays;
+    this.#entries += other.#entries;
   }
 
   #mention(song: ImportedSong): [string, Collected] {
@@ -111,9 +112,9 @@ export class Collection {
     return [key, collected];
   }
 
-  #check(songs = 0, plays = 0, playlists = 0): void {
+  #check(songs = 0, entries = 0, playlists = 0): void {
     checkCount(this.songs.size + this.likedNames.length + songs, IMPORT_SONGS_MAX, 'songs');
-    checkCount(this.#plays + plays, IMPORT_PLAYS_MAX, 'plays and playlist entries');
+    checkCount(this.#entries + entries, IMPORT_PLAYS_MAX, 'plays and playlist entries');
     checkCount(this.playlists.length + playlists, IMPORT_PLAYLISTS_MAX, 'playlists');
   }
 }

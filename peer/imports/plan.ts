@@ -5,7 +5,7 @@ import { contentId, type ItemId, type PlayId, type PlaylistId, type SongId } fro
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { artistIdOf, plainName } from '../../storage/library/names.ts';
+import { type AlbumId, artistIdOf, plainName, withoutEdition } from '../../storage/library/names.ts';
 import { mergePlaylist } from '../recovery/backup/merge-playlist.ts';
 import type { BackupRecord, ItemRecord, MarkRecord, PlaylistRecord } from '../recovery/backup/records.ts';
 import { calledBy, tidy } from '../user-data/playlists/files/entries.ts';
@@ -13,8 +13,9 @@ import { type CalledSong, calledItem } from '../user-data/playlists/playlist-rec
 import { type Position, positionsBetween } from '../user-data/playlists/position.ts';
 import type { NamedProfile } from '../user-data/profile.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { Collected, Collection, LikedName } from './collected.ts';
+import type { Collected, CollectedPlaylist, Collection, LikedName } from './collected.ts';
 import { type Play, playsNotIn, timesForCount, withPlays } from './new-plays.ts';
+import { type EntryIds, Namesakes } from './same-playlist.ts';
 
 export interface PlanOptions {
   readonly who: NamedProfile;
@@ -49,6 +50,38 @@ function* playsOf(times: readonly number[] = []): Generator<Play> {
     yield { at: Math.round(times[i] ?? 0), listenedMs: Math.round(times[i + 1] ?? 0) };
 }
 
+/** Groups playlists by name. A list that is too long for one playlist continues in another. */
+function byName(playlists: readonly CollectedPlaylist[]): Map<string, CollectedPlaylist[]> {
+  const groups = new Map<string, CollectedPlaylist[]>();
+  for (const playlist of playlists)
+    for (let part = 0; part === 0 || part * PLAYLIST_ITEMS_MAX < playlist.songs.length; part += 1) {
+      const suffix = part === 0 ? '' : ` (${part + 1})`;
+      const name =
+        (tidy(playlist.name.slice(0, PLAYLIST_NAME_CHARACTERS_MAX - suffix.length)) || 'Imported playlist') + suffix;
+      const group = groups.get(name) ?? [];
+      groups.set(name, group);
+      group.push({
+        ...playlist,
+        songs: playlist.songs.slice(part * PLAYLIST_ITEMS_MAX, (part + 1) * PLAYLIST_ITEMS_MAX),
+      });
+    }
+  return groups;
+}
+
+function appended(items: readonly ItemRecord[], more: readonly ItemRecord[]): ItemRecord[] {
+  const positions = positionsBetween(items.at(-1)?.position ?? null, null, more.length) ?? [];
+  return [...items, ...more.map((item, i) => ({ ...item, position: positions[i] as Position }))];
+}
+
+type Artist = ReturnType<Library['artist']>;
+
+/** Another edition will do if the library doesn't have the one that is named. */
+function albumNamed(artist: Artist, name: string): { readonly id: AlbumId } | undefined {
+  const albums = [...(artist?.songs ?? [])].flatMap(({ album }) => album ?? []);
+  const find = (key: (text: string) => string) => albums.find(({ text }) => key(text) === key(name));
+  return (find(plainName) ?? find((text) => plainName(withoutEdition(text))))?.of;
+}
+
 export class Plan {
   /** Liked songs that the library doesn't have yet. */
   readonly lateLikes: { readonly song: CalledSong; readonly at: WallClock }[] = [];
@@ -61,6 +94,7 @@ export class Plan {
     hidden: tally(),
     plays: tally(),
   };
+  readonly #missing = new Map<string, CalledSong & { times: number }>();
   #newLateLikes = 0;
   #playsBeforeClear = 0;
 
@@ -100,15 +134,7 @@ export class Plan {
 
   /** Complete once all steps were taken. */
   summary(): ImportSummaryJson {
-    const { collection, matches } = this.#options;
-    const missing = new Map<string, CalledSong & { times: number }>();
-    for (const [key, { song, mentions }] of collection.songs) {
-      if (matches.has(key)) continue;
-      const called = calledBy(song);
-      const name = plainName(`${called.artist} - ${called.title}`);
-      const known = missing.get(name);
-      missing.set(name, { ...called, album: known?.album || called.album, times: mentions + (known?.times ?? 0) });
-    }
+    const missing = this.#missing;
     const listed = [...missing.values()].sort((a, b) => b.times - a.times).slice(0, MISSING_LISTED);
     return {
       ...this.#tallies,
@@ -121,36 +147,61 @@ export class Plan {
   }
 
   *#playlists(): Generator<readonly BackupRecord[]> {
-    const { collection, people, library, who, now } = this.#options;
+    const { collection, people, library } = this.#options;
     const { playlists, playlistSongs } = this.#tallies;
-    const [sameName, sameContents] = [counter(), counter()];
-    for (const { name: given, description, songs } of collection.playlists) {
-      if (sameContents(contentId('playlist', JSON.stringify([given, songs]))) > 0) continue;
-      // A list that is too long for one playlist continues in another.
-      for (let first = 0; first === 0 || first < songs.length; first += PLAYLIST_ITEMS_MAX) {
-        const name = tidy(given.slice(0, PLAYLIST_NAME_CHARACTERS_MAX)) || 'Imported playlist';
-        const items = this.#items(songs.slice(first, first + PLAYLIST_ITEMS_MAX));
-        const record: PlaylistRecord = {
-          type: 'playlist',
-          // The same export gives the same ids, so importing it again adds nothing.
-          id: contentId<PlaylistId>('import', JSON.stringify([who.profile, name, sameName(name)])),
-          profile: who.profile,
-          name,
-          createdAtMs: now,
-          visibility: this.#arePlaylistsPrivate ? 'private' : 'collaborative',
-          comment: description.slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed(),
-          cover: '',
-          rules: null,
-          items,
-        };
+    for (const [name, lists] of byName(collection.playlists)) {
+      for (const record of yield* this.#playlistsNamed(name, lists)) {
         const merged = mergePlaylist(record, { people, library, idOf: (song) => song, unknown: new Map() });
         playlists[merged.isNew ? 'added' : 'known'] += 1;
         playlistSongs.added += merged.songs;
-        playlistSongs.known += items.length - merged.songs;
-        playlistSongs.missing += items.filter(({ tags }) => tags !== undefined).length;
+        playlistSongs.known += record.items.length - merged.songs;
+        playlistSongs.missing += record.items.filter(({ tags }) => tags !== undefined).length;
         yield [record];
       }
     }
+  }
+
+  /** Returns one record for each playlist, however many files list it. */
+  *#playlistsNamed(name: string, lists: readonly CollectedPlaylist[]): Generator<[], Iterable<PlaylistRecord>> {
+    const { people, library, who, now } = this.#options;
+    const idAt = (index: number): PlaylistId => contentId('import', JSON.stringify([who.profile, name, index]));
+    const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, library.recordings.idOf(song)];
+    const namesakes = new Namesakes();
+    let used = 0;
+    for (; ; used += 1) {
+      const id = people.playlists.currentId(idAt(used));
+      if (people.playlists.find(id)) namesakes.add(idAt(used), people.playlists.items(id).map(idsOf));
+      else if (id === idAt(used)) break;
+    }
+    const records = new Map<PlaylistId, PlaylistRecord>();
+    for (const { description, songs } of lists) {
+      const items = this.#items(songs);
+      const found = namesakes.find(items.map(idsOf));
+      const fresh = items.filter((item) => found === undefined || !namesakes.holds(found, idsOf(item)));
+      const earlier = found && records.get(found);
+      const fits = (earlier?.items.length ?? 0) + fresh.length <= PLAYLIST_ITEMS_MAX;
+      const id = found !== undefined && fits ? found : idAt(used++);
+      namesakes.add(id, (id === found ? fresh : items).map(idsOf));
+      records.set(
+        id,
+        earlier && fits
+          ? { ...earlier, items: appended(earlier.items, fresh) }
+          : {
+              type: 'playlist',
+              id,
+              profile: who.profile,
+              name,
+              createdAtMs: now,
+              visibility: this.#arePlaylistsPrivate ? 'private' : 'collaborative',
+              comment: description.slice(0, PLAYLIST_COMMENT_CHARACTERS_MAX).toWellFormed(),
+              cover: '',
+              rules: null,
+              items,
+            },
+      );
+      yield [];
+    }
+    return records.values();
   }
 
   #items(keys: readonly string[]): ItemRecord[] {
@@ -174,10 +225,14 @@ export class Plan {
     });
   }
 
-  #countMissing({ song, likedAt, hiddenAt, rating, playCount, plays }: Collected): void {
+  #countMissing({ song, mentions, likedAt, hiddenAt, rating, playCount, plays }: Collected): void {
+    const called = calledBy(song);
+    const name = plainName(`${called.artist} - ${called.title}`);
+    const known = this.#missing.get(name);
+    this.#missing.set(name, { ...called, album: known?.album || called.album, times: mentions + (known?.times ?? 0) });
     const tallies = this.#tallies;
     if (likedAt !== undefined) {
-      const like = { song: calledBy(song), at: likedAt };
+      const like = { song: called, at: likedAt };
       this.lateLikes.push(like);
       this.#newLateLikes += this.#options.people.lateLikes.changesFor(this.#options.who.profile, [like]).length;
     }
@@ -223,12 +278,7 @@ export class Plan {
   #likedName(liked: LikedName, seen: (key: string) => number): MarkRecord[] {
     const { people, library, who, now } = this.#options;
     const artist = library.artist(artistIdOf(liked.artist));
-    const isWanted = (name: string): boolean =>
-      liked.type === 'likeAlbum' && plainName(name) === plainName(liked.album);
-    const found =
-      liked.type === 'likeArtist'
-        ? artist
-        : [...(artist?.songs ?? [])].find(({ album }) => album && isWanted(album.text))?.album?.of;
+    const found = liked.type === 'likeArtist' ? artist : albumNamed(artist, liked.album);
     if (found === undefined) this.#tallies.likes.missing += 1;
     if (found === undefined || seen(found.id) > 0) return [];
     const [what, name] =

@@ -64,6 +64,6 @@ export async function* readExport({ path, name }: ExportFile): AsyncGenerator<Fo
   if (!isRecognised)
     throw new PeerError(
       'UNSUPPORTED',
-      `${name} is not a playlist, or an export from iTunes, Apple Music, Spotify, Exportify, Last.fm or ListenBrainz`,
+      `${name} is neither a playlist nor an export from iTunes, Apple Music, Spotify, Exportify, Last.fm or ListenBrainz`,
     );
 }

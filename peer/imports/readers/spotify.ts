@@ -25,6 +25,8 @@ export const spotifyPlaylists: Reader = {
     for await (const { item } of jsonItems(source, ['$.playlists.*'])) {
       if (!Array.isArray(item.items)) continue;
       const songs = item.items.flatMap((one) => songInPlaylist(fieldsOf(one)) ?? []);
+      const isOnlyPodcasts = songs.length === 0 && item.items.length > 0;
+      if (isOnlyPodcasts) continue;
       yield { type: 'playlist', name: textField(item.name), description: textField(item.description), songs };
     }
   },

@@ -37,7 +37,7 @@ t.test('import', async (t) => {
       await writeFile(other, '{"card":"1234"}');
       t.match(
         await run('import', good, '--dry-run'),
-        /Playlist songs +2 +0 +1\n[^]*1 song is not in your library:\n {2}Nora Feld - Nowhere\n[^]*Nothing was changed/,
+        /Songs in playlists +2 +0 +1\n[^]*1 song is not in your library:\n {2}Nora Feld - Nowhere\n[^]*Nothing was changed/,
       );
       t.match(await attempt('import', good, other), { code: 1, stderr: /Payments\.json/ });
       t.match(await attempt('import', good, bad), { code: 4, stderr: /doesn't exist/ });

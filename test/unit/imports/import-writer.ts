@@ -89,6 +89,55 @@ t.test('imports', async (t) => {
     t.has(await run('Anna', { export: records }), { playlistSongs: { added: 0 }, missingSongs: 0 });
   });
 
+  const list = (name: string, titles: string[]): ImportRecord[] => [
+    { type: 'playlist', name, songs: titles.map(song) },
+  ];
+  const sizesOf = (name: string) =>
+    core.people(({ playlists }) =>
+      playlists
+        .all(profileNamed(name).profile)
+        .map(({ id }) => playlists.items(id).length)
+        .sort((a, b) => a - b),
+    );
+
+  await t.test('playlists with the same name are told apart by their songs, together or one by one', async (t) => {
+    const files = {
+      first: list('Mix', ['Pier', 'Dunes', 'Gull']),
+      longer: list('Mix', ['Pier', 'Dunes', 'Gull', 'Kelp']),
+      other: list('Mix', ['Fog']),
+    };
+    await run('Finn', files);
+    for (const records of Object.values(files).reverse()) await run('Gina', { records });
+    for (const name of ['Finn', 'Gina']) {
+      t.same(await sizesOf(name), [1, 4]);
+      const nothing = { playlists: { added: 0 }, playlistSongs: { added: 0 } };
+      t.has(await run(name, files), nothing);
+      t.has(await run(name, { other: files.other }), nothing);
+    }
+  });
+
+  await t.test('a very long playlist is split, and only once', async (t) => {
+    const long = list(
+      'All',
+      Array.from({ length: 10_001 }, () => 'Pier'),
+    );
+    await run('Hugo', { long });
+    t.has(await run('Hugo', { long }, true), { playlistSongs: { added: 0 } });
+    t.same(await sizesOf('Hugo'), [1, 10_000]);
+  });
+
+  await t.test('a rating that is already here stays, and a liked album may be another edition', async (t) => {
+    await run('Iris', { first: [{ type: 'rating', song: song('Pier'), rating: 2 }] });
+    const summary = await run('Iris', {
+      second: [
+        { type: 'rating', song: song('Pier'), rating: 5 },
+        { type: 'likeAlbum', artist: 'Ida Wren', album: 'Shore (Deluxe Edition)' },
+      ],
+    });
+    t.has(summary, { ratings: { added: 0, known: 1 }, likes: { added: 1, missing: 0 } });
+    t.equal(await core.people(({ ratings }) => ratings.ratingOf(profileNamed('Iris').profile, pier)), 2);
+  });
+
   await t.test('a play that several services list counts once, and a song on repeat keeps all its plays', async (t) => {
     await run('Ben', { spotify: [0, 0, 1, 2, 60].map(play), lastfm: [0.5, 1.5, 2.5, 120].map(play) });
     t.equal((await timesOf('Ben', pier)).length, 5);

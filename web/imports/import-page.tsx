@@ -66,6 +66,7 @@ function Result({ state: { id, state, profile, files, summary } }: { readonly st
         ))}
       </ul>
       <Summary summary={summary} isDone={isDone} />
+      {!isDone && isNew && <p class="soft small">{words.noUndo}</p>}
       <div class="line wrap">
         {!isDone && isNew && (
           <Button class="main" onClick={() => void apply(id)}>
@@ -77,7 +78,7 @@ function Result({ state: { id, state, profile, files, summary } }: { readonly st
             {words.toPlaylists}
           </a>
         )}
-        {!isDone && <Button onClick={startOver}>{words.cancel}</Button>}
+        {!isDone && <Button onClick={startOver}>{isNew ? words.cancel : words.close}</Button>}
       </div>
     </section>
   );

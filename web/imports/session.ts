@@ -69,6 +69,7 @@ async function busyWith(work: () => Promise<void>): Promise<void> {
 
 /** Adds sources to the import, and then previews all that it has. A source that is refused doesn't stop the others. */
 function add(sources: readonly { readonly name: string; send(id: string): Promise<ImportJson> }[]): Promise<void> {
+  if (isBusy.peek()) problems.value = [...new Set([...problems.peek(), words.stillBusy])];
   return busyWith(async () => {
     const before = current.peek();
     const isOpen = before !== undefined && before.state !== 'done' && before.profile === profile.peek();

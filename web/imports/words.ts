@@ -22,6 +22,9 @@ const en = {
   done: (name: string): string => `Imported for ${name}`,
   apply: 'Import',
   cancel: 'Cancel',
+  close: 'Done',
+  noUndo: 'An import can’t be undone.',
+  stillBusy: 'Nothing was added, because the import is still busy. Try again when it has finished.',
   toPlaylists: 'Show playlists',
   toAdd: 'To add',
   added: 'Added',
@@ -41,7 +44,7 @@ const en = {
   missingSongs: (songs: number): string =>
     songs === 1 ? '1 song is not in your library' : `${number(songs)} songs are not in your library`,
   missingMore:
-    'They keep their places in playlists, and their likes take effect once you add the music. For their plays and ratings, import the files again then.',
+    'They keep their places in playlists, and their likes take effect once you add the music. Import again afterwards to get their plays and ratings.',
   andMore: (songs: string): string => `and ${songs} more`,
   tooLarge: (name: string, most: string): string => `${name} is larger than ${most}`,
   expired: 'This import has expired. Choose the files again.',
@@ -79,6 +82,9 @@ export const words = inLanguage({
     done: (name) => `Importado para ${name}`,
     apply: 'Importar',
     cancel: 'Cancelar',
+    close: 'Listo',
+    noUndo: 'Una importación no se puede deshacer.',
+    stillBusy: 'No se ha añadido nada porque la importación sigue en curso. Vuelve a intentarlo cuando termine.',
     toPlaylists: 'Ver listas',
     toAdd: 'Se añadirán',
     added: 'Añadidos',

@@ -49,6 +49,11 @@ export async function testImporting(t: Test, browser: Browser): Promise<void> {
   t.same(await cells('Plays'), ['1', '0', '0']);
   t.equal(await page.locator('.side').getByRole('link', { name: 'Seaside' }).count(), 0);
 
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await choose(files);
+  await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
+  t.same(await cells('Plays'), ['1', '0', '0'], 'cancelling added nothing');
+
   await page.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByRole('heading', { name: 'Imported for Anna' }).waitFor();
   await page.getByText('1 song is not in your library').click();

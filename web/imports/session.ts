@@ -1,16 +1,18 @@
 // Drives an import on the computer that served this page. It outlives the page's component, so people can browse
 // their music while it runs.
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import type { ImportJson } from '../../lib/api/imports.ts';
 import { prepare } from '../../lib/api/request.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import { apiHere, reasonOf, Refusal, refusalOf } from '../api/client.ts';
 import { NoAnswer } from '../api/machines.ts';
 import { profile } from '../api/session.ts';
+import { store, stored } from '../api/stored.ts';
 import { language, size } from '../i18n/language.ts';
 import { words } from './words.ts';
 
 const POLL_MS = 300;
+const STORAGE_KEY = 'open-import';
 
 export const current = signal<ImportJson | undefined>(undefined);
 /** The name of the file that is being read; undefined if none is. */
@@ -40,8 +42,10 @@ async function upload(id: string, file: File): Promise<ImportJson> {
   return response.json() as Promise<ImportJson>;
 }
 
-async function run(id: string, step: 'apply' | 'preview'): Promise<void> {
-  let state = await apiHere(`POST /api/imports/:id/${step}`, { params: { id } });
+/** Shows an import's progress until its current step is over. */
+async function follow(started: ImportJson): Promise<void> {
+  const { id } = started;
+  let state = started;
   while (state.state === 'matching' || state.state === 'writing') {
     current.value = state;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
@@ -50,6 +54,9 @@ async function run(id: string, step: 'apply' | 'preview'): Promise<void> {
   current.value = state;
   if (state.error !== null) problems.value = [...problems.peek(), words.failed(`${state.error}.`)];
 }
+
+const run = async (id: string, step: 'apply' | 'preview'): Promise<void> =>
+  follow(await apiHere(`POST /api/imports/:id/${step}`, { params: { id } }));
 
 async function busyWith(work: () => Promise<void>): Promise<void> {
   if (isBusy.peek()) return;
@@ -97,3 +104,12 @@ export const addMusicFolders = (): Promise<void> =>
   add([{ name: words.musicFolders, send: (id) => apiHere('POST /api/imports/:id/folders', { params: { id } }) }]);
 
 export const apply = (id: string): Promise<void> => busyWith(() => run(id, 'apply'));
+
+// An unfinished import is picked up after a reload, so that a large file needn't be uploaded again.
+const unfinished = stored(STORAGE_KEY, 'sessionStorage');
+if (unfinished)
+  void busyWith(async () => follow(await apiHere('GET /api/imports/:id', { params: { id: unfinished } })));
+effect(() => {
+  const state = current.value;
+  store(STORAGE_KEY, state === undefined || state.state === 'done' ? '' : state.id, 'sessionStorage');
+});

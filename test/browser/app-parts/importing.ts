@@ -52,7 +52,9 @@ export async function testImporting(t: Test, browser: Browser): Promise<void> {
   await page.getByRole('button', { name: 'Cancel' }).click();
   await choose(files);
   await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
-  t.same(await cells('Plays'), ['1', '0', '0'], 'cancelling added nothing');
+  await page.reload();
+  await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
+  t.same(await cells('Plays'), ['1', '0', '0'], 'cancelling added nothing, and a reload keeps the preview');
 
   await page.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByRole('heading', { name: 'Imported for Anna' }).waitFor();

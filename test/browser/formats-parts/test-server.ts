@@ -29,7 +29,7 @@ export async function startTestServer(t: Test, options: TestServerOptions): Prom
   ]);
   async function* throttle(parts: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (const part of parts) {
-      if (bytesPerSecond < Infinity) await sleep((part.length * 1_000) / bytesPerSecond);
+      if (bytesPerSecond > 0 && bytesPerSecond < Infinity) await sleep((part.length * 1_000) / bytesPerSecond);
       yield part;
     }
   }

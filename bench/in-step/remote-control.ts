@@ -1,4 +1,4 @@
-// What remote control costs between two real peers on the loopback interface, next to the previous release: the bytes
+// The cost of remote control between two real peers on the loopback interface, next to the previous release: the bytes
 // that a skip replicates, the time until a speaker obeys, and the effect of long queues on requests.
 //   node build/bench/in-step/remote-control.js [bytes] [latency] [long]
 //

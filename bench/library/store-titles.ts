@@ -44,7 +44,7 @@ const picked = Array.from({ length: 2 * half }, (_, i) => {
 });
 const rest = [...commercial, ...free];
 
-/** What the catalog calls the songs that were retagged without becoming another recording. */
+/** The catalog's names for songs that were retagged without becoming another recording. */
 const catalogNames = new Map<Song, string>();
 const cases = picked.map((song, i) => {
   const list = i < SAME ? SAME_RECORDING : i < SAME + OTHER ? OTHER_RECORDING : [{ name: 'not in the library' }];
@@ -75,7 +75,7 @@ catalog.load();
 await catalog.loaded;
 const matcher = new PlaylistFiles({ folders: () => [], files: new FileStore(database), catalog: async () => catalog });
 
-/** What each kind of export says about a song. Other recordings keep the length, which is the harder case. */
+/** A song's fields in each kind of export. Other recordings keep the length, which is the harder case. */
 const EXPORTS: Readonly<Record<string, (song: Song, i: number) => PlaylistEntry>> = {
   'with album and length': (song, i) => ({
     ...song,

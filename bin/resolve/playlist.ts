@@ -14,7 +14,7 @@ const ID_START = /^[0-9a-f]{4,32}$/i;
 const ITEM_ID = /^[0-9a-f]{16}$/;
 const NUMBER = /^\d{1,9}$/;
 
-/** What a command does with a playlist. `own` is for what only its owner should do, such as deleting it. */
+/** The access that a command needs. `own` is for what only its owner should do, such as deleting it. */
 export type Access = 'edit' | 'own' | 'read';
 
 /** Finds a playlist by the start of its id or by its name. The profile's own playlists come first; someone else's is

@@ -74,7 +74,7 @@ export class Loudspeaker {
   #isLooking = false;
   /** Songs that people chose. */
   #choices = 0;
-  /** Where mpv was last told to start or seek, and when. */
+  /** The position and time of mpv's last start or seek. */
   #aim: Place = { seconds: 0, atMs: 0 };
 
   constructor(options: LoudspeakerOptions) {

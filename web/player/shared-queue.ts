@@ -1,4 +1,4 @@
-// Keeps this page's player in step with a queue on the peers: sends what the listener does here, and passes on to the
+// Keeps this page's player in sync with a queue on the peers: sends what the listener does here, and passes on to the
 // player what others did.
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';

@@ -1,4 +1,4 @@
-// What a queue is playing from. The web app shows the name as a link, so the paths here are those of its pages.
+// The source of a queue. The web app shows the name as a link, so the paths here are those of its pages.
 import { QUEUE_SOURCE_HREF_CHARACTERS_MAX, QUEUE_SOURCE_NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
 
 export interface Source {

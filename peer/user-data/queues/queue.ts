@@ -52,7 +52,7 @@ export interface LibraryShuffle {
   readonly last: SongId | undefined;
 }
 
-/** What a queue is playing from. A radio or a library shuffle keeps adding songs. */
+/** The source of a queue. A radio or a library shuffle keeps adding songs. */
 export interface Source {
   readonly name: string;
   /** A page of the web app; empty if there is none. */

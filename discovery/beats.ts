@@ -2,7 +2,7 @@
 // does not reach. A pulse is the small part of a beat that coordination lives on; to membership it only says that its sender lives.
 import type { PeerId } from '../lib/ids.ts';
 import type { Millis } from '../lib/time.ts';
-import { BEAT_EVERY_MS, type Beat, type Effect, type Member, type Membership, NEVER, othersHere, QUICK_EVERY_MS, SILENCE_BEATS } from './members.ts';
+import { BEAT_EVERY_MS, type Beat, DISTANT_EVERY_MS, distantMembers, type Effect, type Member, type Membership, NEVER, othersHere, QUICK_EVERY_MS, SILENCE_BEATS } from './members.ts';
 
 /** All members together beat so often where there are more than 18: at a Wi-Fi's basic rate more would fill the air.
  *  With NAMED_PER_BEAT, each of 20 idle peers stays below 150 bytes a second. In smaller networks each sends 161.
@@ -37,11 +37,17 @@ export function beat(state: Membership, now: Millis, dueAt: Millis = now): Effec
     // so that two peers stop when multicast is back.
     if (asks || wantsUnicast(state, member, now)) effects.push({ kind: 'beatTo', peer: member.peer, address: member.address, ...said, asks });
   }
+  if (now >= state.distantBeatAt) {
+    state.distantBeatAt = now + DISTANT_EVERY_MS - periodMs;
+    effects.push(...distantMembers(state).map(distantBeat));
+  }
   state.beatAt = nextBeatAt(state, periodMs, Math.max(now, dueAt));
   state.pulseAt = nextPulseAt(state, now);
   effects.push(armBeat(state, now));
   return effects;
 }
+
+export const distantBeat = ({ peer, address }: Member): Extract<Effect, { kind: 'beatTo' }> => ({ kind: 'beatTo', peer, address, everyMs: DISTANT_EVERY_MS, hears: [], asks: false, distant: true });
 
 /** Says the little that is to be said more often than a beat is due. */
 function pulse(state: Membership, now: Millis): Effect[] {
@@ -138,7 +144,7 @@ const armBeat = (state: Membership, now: Millis): Effect => ({ kind: 'arm', time
 /** Members that we hear ourselves: others may vouch for one whose datagrams do not reach us, and it shall find that out. */
 function nextNamed(state: Membership, now: Millis): PeerId[] {
   const isHeard = ({ state, lastDirectAt, everyMs }: Member): boolean => state === 'alive' && now - lastDirectAt <= SILENCE_BEATS * everyMs;
-  const heardOf = [...state.members.values()].filter(isHeard).map(({ peer }) => peer);
+  const heardOf = othersHere(state).filter(isHeard).map(({ peer }) => peer);
   const count = Math.min(NAMED_PER_BEAT, heardOf.length);
   const named = Array.from({ length: count }, (_, i) => heardOf[(state.rotation + i) % heardOf.length] as PeerId);
   state.rotation = heardOf.length === 0 ? 0 : (state.rotation + count) % heardOf.length;
@@ -149,7 +155,7 @@ function nextNamed(state: Membership, now: Millis): PeerId[] {
  *  to suspect it; a probe lets it hear us, and find out about its own side. */
 export function doubtMulticast(state: Membership, member: Member, beat: Beat | undefined): Effect[] {
   // every beat of everybody passes here: members are counted only where the bound, a multiple of this, can have been reached
-  if (beat === undefined || member.beatsUnnamed === 0 || member.beatsUnnamed % UNNAMED_ROTATIONS !== 0) return [];
+  if (beat === undefined || member.distant || member.beatsUnnamed === 0 || member.beatsUnnamed % UNNAMED_ROTATIONS !== 0) return [];
   const rotation = Math.ceil((othersHere(state).length + 1) / NAMED_PER_BEAT);
   if (member.beatsUnnamed < UNNAMED_ROTATIONS * rotation) return [];
   member.beatsUnnamed = 0;

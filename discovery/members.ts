@@ -28,6 +28,8 @@ export interface Beat {
   readonly hears: readonly PeerId[];
   /** "I do not hear your multicast": the receiver shall send its beats here by unicast. */
   readonly asks: boolean;
+  /** The sender regards the receiver as distant. */
+  readonly distant?: boolean;
 }
 
 export interface Member {
@@ -37,6 +39,8 @@ export interface Member {
   /** Where it was last heard from, at its own port. */
   address: Address | undefined;
   everyMs: Millis;
+  /** Whether it is on another LAN. It then exchanges heartbeats rarely, and takes no part in our elections. */
+  distant: boolean;
   /** By us or by somebody who told us. */
   lastHeardAt: Millis;
   /** By us: what may be told to others. Hearsay told on and on, each time younger by the way it took, would never grow old. */
@@ -75,6 +79,8 @@ export interface Membership {
   beatAt: Millis;
   pulseAt: Millis;
   lastBeatAt: Millis;
+  /** When distant members are due their next beat. */
+  distantBeatAt: Millis;
   /** Beat or pulse. */
   lastSaidAt: Millis;
   /** When what coordination says changed last. */
@@ -108,6 +114,8 @@ export type Input =
       readonly via: Via;
       readonly address?: Address;
       readonly beat?: Beat;
+      /** With `via: 'stream'`: whether the connection leaves this LAN. */
+      readonly distant?: boolean;
       readonly now: Millis;
     }
   | { readonly kind: 'goodbye'; readonly peer: PeerId; readonly bootId: BootId; readonly now: Millis }
@@ -120,6 +128,8 @@ export type Input =
   | { readonly kind: 'pace'; readonly quick: boolean; readonly now: Millis }
   /** What a pulse says has changed: it is said at once. */
   | { readonly kind: 'speak'; readonly now: Millis }
+  /** What a beat says about the library has changed, so distant members get the next one too. */
+  | { readonly kind: 'news'; readonly now: Millis }
   /** Network interfaces came or went. */
   | { readonly kind: 'interfaces'; readonly now: Millis }
   /** Somebody else heard that member, at `heardAt` by our clock: now less the age that was told. Where it says
@@ -163,6 +173,8 @@ export type Effect =
   | { readonly kind: 'probeVia'; readonly peer: PeerId; readonly via: PeerId; readonly address: Address | undefined }
   /** Tell who asked that this member lives. */
   | { readonly kind: 'relayed'; readonly to: PeerId; readonly peer: PeerId; readonly bootId: BootId; readonly address: Address | undefined }
+  /** An online member has arrived on this LAN or left it. */
+  | { readonly kind: 'moved'; readonly peer: PeerId; readonly distant: boolean }
   | { readonly kind: 'changed'; readonly peer: PeerId; readonly from: MemberState | 'unknown'; readonly to: MemberState; readonly reason: Reason };
 
 export const NEVER = Number.NEGATIVE_INFINITY;
@@ -170,6 +182,8 @@ export const NEVER = Number.NEGATIVE_INFINITY;
 export const BEAT_EVERY_MS: Millis = 1_000;
 /** Of the coordinator and of holders of roles, whose silent death is to be noticed within two seconds. */
 export const QUICK_EVERY_MS: Millis = 300;
+/** Between LANs. Each distant member then costs about 0.2 MB an hour, and its silent death is noticed within a minute. */
+export const DISTANT_EVERY_MS: Millis = 10_000;
 /** 30% loss takes four beats in a row once in 120; a probe then refutes the suspicion. */
 export const SILENCE_BEATS = 4;
 
@@ -182,6 +196,7 @@ export const createMembership = ({ self, random }: { readonly self: PeerId; read
   beatAt: Number.POSITIVE_INFINITY,
   pulseAt: Number.POSITIVE_INFINITY,
   lastBeatAt: NEVER,
+  distantBeatAt: NEVER,
   lastSaidAt: NEVER,
   spokenAt: NEVER,
   regularAt: NEVER,
@@ -198,7 +213,11 @@ export const createMembership = ({ self, random }: { readonly self: PeerId; read
 
 export const isHere = (member: Member): boolean => member.state === 'alive' || member.state === 'suspect';
 
-export const hasOthers = (state: Membership): boolean => [...state.members.values()].some(isHere);
+export const hasOthers = (state: Membership): boolean => othersHere(state).length > 0;
 
+/** The online members on this LAN. */
 export const othersHere = (state: Membership, but?: Member): Member[] =>
-  [...state.members.values()].filter((member) => member !== but && isHere(member));
+  [...state.members.values()].filter((member) => member !== but && isHere(member) && !member.distant);
+
+export const distantMembers = (state: Membership): Member[] =>
+  [...state.members.values()].filter((member) => isHere(member) && member.distant);

@@ -13,9 +13,10 @@ import type { BootId } from '../lib/ids.ts';
 import { MEMBERS_MAX } from '../lib/limits.ts';
 import type { Millis } from '../lib/time.ts';
 import { raise, scoreAt } from './awareness.ts';
-import { announce, answer, doubtMulticast, hasStarted, nextSayingAt, pace, say, speak } from './beats.ts';
+import { announce, answer, distantBeat, doubtMulticast, hasStarted, nextSayingAt, pace, say, speak } from './beats.ts';
 import {
   BEAT_EVERY_MS,
+  DISTANT_EVERY_MS,
   type Effect,
   hasOthers,
   type Input,
@@ -49,6 +50,8 @@ const VERDICT_MS: Millis = 400;
 /** With few others to tell a dead member from a bad minute of our own, wait longer. */
 const VERDICT_FEW_MS: Millis = 900;
 const FEW_OTHERS = 3;
+/** A distant member is asked so many times more slowly: a mobile link can stall for seconds, and no role waits for the verdict. */
+const DISTANT_PATIENCE = 5;
 /** A machine that refuses connections is asked whether the process is still there, by datagrams: a firewall may have been switched on.
  *  Not for long, as a dead one holds roles. */
 const REFUSED_PROBES_AT_MS: readonly Millis[] = [0, 20, 40];
@@ -83,6 +86,7 @@ const questionsAt = (times: readonly Millis[], isRelayed: boolean): Question[] =
 /** A round of questions. */
 const QUESTIONS: readonly Question[] = [...questionsAt(PROBES_AT_MS, false), ...questionsAt(RELAYS_AT_MS, true)].sort((a, b) => a.ms - b.ms);
 const REFUSED_QUESTIONS = questionsAt(REFUSED_PROBES_AT_MS, false);
+const DISTANT_QUESTIONS = QUESTIONS.map((question) => ({ ...question, ms: 2 * DISTANT_PATIENCE * question.ms }));
 
 export function step(state: Membership, input: Input): Effect[] {
   switch (input.kind) {
@@ -94,6 +98,9 @@ export function step(state: Membership, input: Input): Effect[] {
       return speak(state, input.now);
     case 'interfaces':
       return hasStarted(state) ? announce(state, input.now) : [];
+    case 'news':
+      state.distantBeatAt = NEVER;
+      return [];
     case 'heard':
       return input.peer === state.self ? [] : heard(state, input);
     case 'vouched':
@@ -136,14 +143,17 @@ function heard(state: Membership, input: Extract<Input, { kind: 'heard' }>): Eff
   const restarted = member.bootId !== bootId;
   const isRefusal = asksForRefusal(member);
   if (restarted) restart(member, bootId);
+  const hasMoved = locate(member, input);
   note(state, member, input);
   const effects: Effect[] = [];
+  const greet = (): Effect[] => (member.distant ? [distantBeat(member)] : answer(state, now));
+  if (hasMoved && known !== undefined && isHere(member)) effects.push({ kind: 'moved', peer, distant: member.distant }, ...greet());
   if (restarted || from !== 'alive') {
     const reason = from === 'unknown' ? 'joined' : restarted ? 'restarted' : from === 'suspect' ? 'refuted' : 'returned';
     effects.push({ ...change(member, { to: 'alive', reason, now }), from });
     // of what its machine refused we are no judge
-    if (reason === 'refuted' && !isRefusal) raise(state.awareness, now);
-    else if (reason !== 'refuted') effects.push(...answer(state, now));
+    if (reason === 'refuted' && !isRefusal && !member.distant) raise(state.awareness, now);
+    else if (reason !== 'refuted') effects.push(...greet());
   }
   effects.push(...watchSilence(state, member, now), ...doubtMulticast(state, member, input.beat), ...answerAskers(state, member, now));
   return effects;
@@ -208,6 +218,7 @@ const newMember = ({ peer, bootId, now }: Extract<Input, { kind: 'heard' }>): Me
   bootId,
   state: 'alive',
   address: undefined,
+  distant: false,
   everyMs: BEAT_EVERY_MS,
   lastHeardAt: now,
   lastDirectAt: now,
@@ -228,10 +239,21 @@ const newMember = ({ peer, bootId, now }: Extract<Input, { kind: 'heard' }>): Me
 function restart(member: Member, bootId: BootId): void {
   member.formerBoots = [...member.formerBoots.filter((former) => former !== bootId), member.bootId].slice(-FORMER_BOOTS_MAX);
   member.bootId = bootId;
-  member.everyMs = BEAT_EVERY_MS;
+  member.everyMs = member.distant ? DISTANT_EVERY_MS : BEAT_EVERY_MS;
   member.lastMulticastAt = NEVER;
   member.lastAskedAt = NEVER;
   member.beatsUnnamed = 0;
+}
+
+/** A connection settles where a member is, because both of its ends agree. Without one, a distant beat is believed, which
+ *  keeps its sender out of our election from the start. @returns whether the member has moved */
+function locate(member: Member, { distant, beat }: Extract<Input, { kind: 'heard' }>): boolean {
+  const isDistant = distant ?? (member.distant || beat?.distant === true);
+  if (isDistant === member.distant) return false;
+  member.distant = isDistant;
+  member.everyMs = isDistant ? DISTANT_EVERY_MS : BEAT_EVERY_MS;
+  member.lastAskedAt = NEVER;
+  return true;
 }
 
 function note(state: Membership, member: Member, { via, address, beat, now }: Extract<Input, { kind: 'heard' }>): void {
@@ -242,7 +264,8 @@ function note(state: Membership, member: Member, { via, address, beat, now }: Ex
     member.lastMulticastAt = now;
     state.lastMulticastAt = now;
   }
-  if (beat === undefined) return;
+  // A member that has just moved may still be sending at its former pace.
+  if (beat === undefined || member.distant !== (beat.distant === true)) return;
   member.everyMs = Math.min(Math.max(beat.everyMs, PERIOD_MIN_MS), PERIOD_MAX_MS);
   if (beat.asks) member.lastAskedAt = now;
   member.beatsUnnamed = beat.hears.includes(state.self) ? 0 : member.beatsUnnamed + 1;
@@ -349,12 +372,13 @@ function beginRound(member: Member, now: Millis): void {
 function question(state: Membership, member: Member, now: Millis): Effect[] {
   const others = othersHere(state, member).filter(({ state }) => state === 'alive');
   const isRefusal = asksForRefusal(member);
-  const verdictMs = isRefusal ? REFUSED_VERDICT_MS : others.length < FEW_OTHERS ? VERDICT_FEW_MS : VERDICT_MS;
+  const nearbyMs = others.length < FEW_OTHERS ? VERDICT_FEW_MS : VERDICT_MS;
+  const verdictMs = isRefusal ? REFUSED_VERDICT_MS : member.distant ? DISTANT_PATIENCE * VERDICT_FEW_MS : nearbyMs;
   if (now >= member.roundAt + verdictMs) {
     const mayPostpone = now - member.since < POSTPONE_MAX_MS;
     const isUnwell = !isRefusal && now < member.since + verdictMs * (1 + scoreAt(state.awareness, now));
     // those who missed us have closed their streams, and our own network may take some seconds to be back
-    const hasJustWoken = now < state.jumpedAt + SILENCE_BEATS * member.everyMs;
+    const hasJustWoken = now < state.jumpedAt + SILENCE_BEATS * (member.distant ? BEAT_EVERY_MS : member.everyMs);
     if (!hasJustWoken && !(mayPostpone && (isUnwell || blamesItself(state, member, now)))) return [change(member, { to: 'dead', reason: isRefusal ? 'refused' : 'unanswered', now })];
     beginRound(member, now);
   }
@@ -373,14 +397,14 @@ function question(state: Membership, member: Member, now: Millis): Effect[] {
 
 /** Those for which there is nobody are left out. */
 function nextQuestion(member: Member, unasked: readonly Member[]): Question | undefined {
-  const questions = asksForRefusal(member) ? REFUSED_QUESTIONS : QUESTIONS;
+  const questions = asksForRefusal(member) ? REFUSED_QUESTIONS : member.distant ? DISTANT_QUESTIONS : QUESTIONS;
   while (questions[member.questions]?.isRelayed && !unasked.some(({ peer }) => !member.relays.includes(peer))) member.questions += 1;
   return questions[member.questions];
 }
 
 /** When most are suspect the fault is ours or everybody's, and asking about each through others would flood what is left. */
 function relaysFor({ members }: Membership, { relays }: Member, others: readonly Member[]): Member[] {
-  const suspects = [...members.values()].filter(({ state }) => state === 'suspect').length;
+  const suspects = [...members.values()].filter(({ state, distant }) => state === 'suspect' && !distant).length;
   return suspects > others.length ? [] : others.filter(({ peer }) => !relays.includes(peer));
 }
 

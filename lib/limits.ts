@@ -55,6 +55,8 @@ export const LANS_REMEMBERED_MAX = 256;
 export const STREAM_CREDIT_BYTES = 1 * MiB;
 /** A connection silent for so long is asked for a sign of life, and given as long again to answer. */
 export const KEEPALIVE_MS = 10_000;
+/** The same for a connection that leaves the LAN, where every packet may cost mobile data. */
+export const DISTANT_KEEPALIVE_MS = 30_000;
 
 // --- songs
 
@@ -412,6 +414,8 @@ export const MEMBERS_MAX = 1024;
 export const RELAYS_PENDING_MAX = 64;
 /** Addresses kept of one peer: a few interfaces, an advertised one, and what it had before. */
 export const ADDRESSES_PER_PEER_MAX = 8;
+/** Tunnel addresses that a peer announces: WireGuard, Tailscale and a work VPN. They leave room for its LAN addresses. */
+export const TUNNELS_MAX = 3;
 /** Peers whose addresses are kept, and handed out at once. */
 export const PEERS_REMEMBERED_MAX = 1024;
 /** Instances that one browser remembers; it is replaced beyond that, since it forgets none by itself. */

@@ -39,6 +39,8 @@ export interface ReplicaBeat {
 export interface Beat extends ReplicaBeat {
   readonly pulse: Pulse;
   readonly offer: Offer;
+  /** "You are on another LAN": the receiver keeps the sender out of its elections. */
+  readonly distant?: boolean;
 }
 
 /** What the coordinator weighs when it grants roles. */
@@ -111,6 +113,7 @@ const coordinationKindOf = new Map<unknown, CoordinationMessage['kind']>(COORDIN
 const FLAG_ASKS = 1;
 const FLAG_USER = 2;
 const FLAG_APPS = 4;
+const FLAG_DISTANT = 8;
 /** One byte of CBOR. */
 const SMALL_MAX = 23;
 
@@ -133,7 +136,7 @@ export function encodeMessage(message: Message): Buffer {
         message.head ? [idToBytes(message.head.epoch), message.head.seq] : null,
         Buffer.from(message.heard.join(''), 'hex'),
         message.network ? idToBytes(message.network) : null,
-        (message.asks ? FLAG_ASKS : 0) | (message.user ? FLAG_USER : 0) | (message.offer.apps ? FLAG_APPS : 0),
+        (message.asks ? FLAG_ASKS : 0) | (message.user ? FLAG_USER : 0) | (message.offer.apps ? FLAG_APPS : 0) | (message.distant ? FLAG_DISTANT : 0),
         rolesBits(message.offer.roles),
         Math.min(message.offer.load, SMALL_MAX),
         Math.min(message.offer.stability, SMALL_MAX),
@@ -238,6 +241,7 @@ function decodeBeat(tuple: readonly unknown[]): Beat {
     network: network === null ? null : check.id<NetworkId>(network),
     asks: (bits & FLAG_ASKS) !== 0,
     user: (bits & FLAG_USER) !== 0,
+    ...((bits & FLAG_DISTANT) !== 0 && { distant: true }),
     offer: {
       roles: rolesOfBits(check.count(roles)),
       load: Math.min(check.count(load), SMALL_MAX),

@@ -12,7 +12,7 @@ import type { Duties, DutyEffect } from './duties.ts';
 export interface DutyTrafficOptions {
   readonly duties: Duties;
   readonly neighbours: Pick<Neighbourhood, 'presence' | 'datagrams' | 'links' | 'names'>;
-  /** Separate networks hold separate elections, even when they share a key. */
+  /** Each LAN holds its own election, and so do separate networks that share a key. */
   readonly mayVote: (peer: PeerId) => boolean;
   readonly clock: Clock;
   readonly log: Log;
@@ -39,7 +39,7 @@ export class DutyTraffic {
     const { duties, neighbours: { presence, datagrams }, clock, log } = this.#options;
     switch (effect.kind) {
       case 'multicast':
-        return presence.toAll('members', effect.message);
+        return presence.toNearby('members', effect.message);
       case 'send':
         return presence.send(effect.to, effect.message);
       case 'pulseTo':
@@ -68,6 +68,8 @@ export class DutyTraffic {
 
   pulsed(peer: PeerId, bootId: BootId, pulse: Pulse, offer?: Offer): void {
     const { duties, neighbours: { presence } } = this.#options;
+    // A released version may follow another LAN's coordinator, and must not draw this LAN after it.
+    if (pulse.coordinator !== null && presence.isDistant(pulse.coordinator) && presence.lives(pulse.coordinator)) return;
     // of a process that is gone nothing counts any more
     if (this.#voters.has(peer) && presence.lives(peer, bootId)) duties.feed({ kind: 'pulse', from: peer, bootId, pulse, ...(offer && { offer }) });
   }
@@ -79,7 +81,7 @@ export class DutyTraffic {
     if (this.#options.mayVote(peer)) this.#add(peer);
   }
 
-  /** Call this after a beat, which says what network its sender is in. */
+  /** Call this when a member has moved, and after a beat, which says what network its sender is in. */
   reviewVoter(peer: PeerId): void {
     const { mayVote, neighbours } = this.#options;
     if (!mayVote(peer)) this.#remove(peer, 'left');

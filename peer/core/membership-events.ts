@@ -39,10 +39,15 @@ export class NeighbourTalk {
 
   /** Call this before the session listens on the network. */
   follow(): void {
-    const { session, bootId, onMembers } = this.#options;
+    const { session, bootId, dutyTraffic, onMembers } = this.#options;
     const { neighbours, replica, music } = session;
     neighbours.on('message', (heard) => this.#heard(heard));
     neighbours.on('member', (change) => this.#memberChanged(change));
+    neighbours.on('moved', (peer) => {
+      dutyTraffic.reviewVoter(peer);
+      music.linksChanged();
+      onMembers();
+    });
     neighbours.on('linked', (peer) => {
       replica.feed({ kind: 'linked', peer });
       onMembers();
@@ -51,7 +56,7 @@ export class NeighbourTalk {
     neighbours.on('clone', (other) => replica.feed({ kind: 'cloned', yields: bootId < other }));
   }
 
-  beat({ everyMs, hears, asks }: Said): Beat {
+  beat({ everyMs, hears, asks, distant = false }: Said): Beat {
     const { session, port } = this.#options;
     const { replica, duties } = session;
     return {
@@ -64,6 +69,7 @@ export class NeighbourTalk {
       heard: hears.map(heardName),
       network: replica.network,
       asks,
+      distant,
       user: replica.user,
       pulse: duties.pulse(),
       offer: duties.offer,

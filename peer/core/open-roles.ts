@@ -79,7 +79,7 @@ export function openDuties({ session, options, stores, trouble }: OpenDutiesOpti
     onService: (failure) => log('service', failure),
     trouble,
   });
-  const mayVote = (peer: PeerId): boolean => !session.mayBeApart(peer);
+  const mayVote = (peer: PeerId): boolean => !session.mayBeApart(peer) && !neighbours.presence.isDistant(peer);
   const dutyTraffic: DutyTraffic = new DutyTraffic({ duties, neighbours, mayVote, clock, log, trouble });
   return { duties, dutyTraffic };
 }

@@ -3,7 +3,9 @@
 import { isHere, createMembership, type Effect, type Input, type Member, type Membership, type Mode, modeOf, step, type Timer, wantsUnicast } from '../../discovery/membership.ts';
 import type { Address } from '../../discovery/address.ts';
 import type { AddressBook } from '../../discovery/address-book.ts';
+import { distantBeat } from '../../discovery/beats.ts';
 import type { PeerGroup } from '../../discovery/group.ts';
+import { distantMembers } from '../../discovery/members.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { type Beat, heardName, type Message } from '../../lib/protocol/messages.ts';
@@ -17,6 +19,7 @@ export interface Said {
   readonly everyMs: Millis;
   readonly hears: readonly PeerId[];
   readonly asks: boolean;
+  readonly distant?: boolean;
 }
 
 export type MemberChange = Extract<Effect, { readonly kind: 'changed' }>;
@@ -31,6 +34,8 @@ export interface PresenceOptions {
   readonly beat: (said: Said) => Beat;
   readonly pulse: () => Pulse;
   readonly onChange: (change: MemberChange) => void;
+  /** An online member has arrived on this LAN or left it. */
+  readonly onMove: (peer: PeerId) => void;
 }
 
 export class Presence {
@@ -39,6 +44,8 @@ export class Presence {
   /** Words of the latest beat, for a beat out of turn. */
   #said: Said | undefined;
   #probes = 0;
+  /** The state of the library that the latest beat announced. */
+  #root: Uint8Array = new Uint8Array();
 
   constructor(options: PresenceOptions) {
     this.#options = options;
@@ -56,7 +63,7 @@ export class Presence {
   /** A verified datagram of a peer. */
   heard(peer: PeerId, bootId: BootId, { via, address, beat }: { readonly via: 'multicast' | 'unicast'; readonly address: Address | undefined; readonly beat: Beat | undefined }): void {
     const { self } = this.#options;
-    const said = beat && { everyMs: beat.periodMs, hears: beat.heard.includes(heardName(self)) ? [self] : [], asks: beat.asks };
+    const said = beat && { everyMs: beat.periodMs, hears: beat.heard.includes(heardName(self)) ? [self] : [], asks: beat.asks, distant: beat.distant === true };
     this.feed({ kind: 'heard', peer, bootId, via, ...(address && { address }), ...(said && { beat: said }) });
   }
 
@@ -84,6 +91,11 @@ export class Presence {
     return member !== undefined && isHere(member) && (bootId === undefined || member.bootId === bootId);
   }
 
+  /** Whether a member is on another LAN, or was when it was last online. */
+  isDistant(peer: PeerId): boolean {
+    return this.#driver.state.members.get(peer)?.distant === true;
+  }
+
   /** Was it here, and is not any more? */
   hasGone(peer: PeerId): boolean {
     const member = this.#driver.state.members.get(peer);
@@ -101,20 +113,28 @@ export class Presence {
     if (address) this.#options.datagrams.unicast(message, address);
   }
 
-  toAll(group: PeerGroup, message: Message): void {
+  /** Sends to the members on this LAN. */
+  toNearby(group: PeerGroup, message: Message): void {
     const { datagrams, clock } = this.#options;
     datagrams.multicast(group, message);
     const { state } = this.#driver;
     const now = clock.now();
     for (const member of state.members.values()) {
       // members that multicast does not reach have asked for unicast
-      if (member.address && wantsUnicast(state, member, now)) datagrams.unicast(message, member.address);
+      if (member.address && !member.distant && wantsUnicast(state, member, now)) datagrams.unicast(message, member.address);
     }
+  }
+
+  toAll(group: PeerGroup, message: Message): void {
+    this.toNearby(group, message);
+    for (const { peer } of distantMembers(this.#driver.state)) this.send(peer, message);
   }
 
   /** Sends a beat out of turn, because its contents have changed. */
   beatNow(): void {
-    if (this.#said) this.toAll('members', this.#options.beat({ ...this.#said, asks: false }));
+    if (!this.#said) return;
+    this.toNearby('members', this.#options.beat({ ...this.#said, asks: false }));
+    for (const member of distantMembers(this.#driver.state)) this.#carryOut(distantBeat(member));
   }
 
   goodbye(): void {
@@ -123,12 +143,20 @@ export class Presence {
     for (const { address } of this.#driver.state.members.values()) if (address) this.#options.datagrams.unicast(goodbye, address);
   }
 
+  /** A distant member learns from a beat that it has missed a change, so it shouldn't have to wait for its slow one. */
+  #multicast(beat: Beat): void {
+    this.#options.datagrams.multicast('members', beat);
+    if (Buffer.compare(beat.root, this.#root) === 0) return;
+    this.#root = Uint8Array.from(beat.root);
+    this.feed({ kind: 'news' });
+  }
+
   #carryOut(effect: Exclude<Effect, { kind: 'arm' }>): void {
-    const { datagrams, beat, pulse, onChange } = this.#options;
+    const { datagrams, beat, pulse, onChange, onMove } = this.#options;
     switch (effect.kind) {
       case 'beat':
         this.#said = effect;
-        return datagrams.multicast('members', beat(effect));
+        return this.#multicast(beat(effect));
       case 'pulse':
         return datagrams.multicast('members', { kind: 'pulse', pulse: pulse() });
       case 'beatTo':
@@ -142,6 +170,8 @@ export class Presence {
         return this.send(effect.via, { kind: 'relay', peer: effect.peer });
       case 'relayed':
         return this.send(effect.to, { kind: 'relayed', peer: effect.peer, boot: effect.bootId });
+      case 'moved':
+        return onMove(effect.peer);
       case 'changed':
         return onChange(effect);
     }

@@ -7,12 +7,14 @@ import type { Address } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
 import { differenceOf, type Interface, type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
+import { tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
 import type { Keyring } from '../../lib/crypto/keyring.ts';
 import { networkHash as hashOf, openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import { type BootId, hex, type PeerId } from '../../lib/ids.ts';
+import { TUNNELS_MAX } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Beat } from '../../lib/protocol/messages.ts';
@@ -30,6 +32,7 @@ import { Paths } from './paths.ts';
 import { Perimeter } from './perimeter.ts';
 import { type MemberChange, Presence, type Said } from './presence.ts';
 import type { Connection, Handler } from './stream/connection.ts';
+import type { Self } from './stream/handshake.ts';
 import { PROTOCOL_VERSION } from './stream/hello.ts';
 import { Streams } from './stream/streams.ts';
 import type { TrustedLans } from './trusted-lans.ts';
@@ -74,6 +77,10 @@ export interface NeighbourhoodEvents {
   /** Membership has taken notice of it already. */
   message: [Heard];
   member: [MemberChange];
+  /** An online member has arrived on this LAN or left it. */
+  moved: [PeerId];
+  /** This computer has been connected to a LAN. */
+  arrived: [];
   /** There is a stream to it now, and it has said its name. */
   linked: [PeerId];
   /** Streams came or went: others can be asked than before. */
@@ -90,6 +97,8 @@ export interface Neighbour {
   readonly state: 'alive' | 'suspect' | 'dead' | 'left';
   readonly address: Address | undefined;
   readonly lastHeardMs: Millis;
+  /** Whether it is on another LAN, or was when it was last online. */
+  readonly distant: boolean;
 }
 
 /** Said three times, because nobody asks again. */
@@ -125,7 +134,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   constructor(options: NeighbourhoodOptions) {
     super();
     this.#options = options;
-    const { identity, bootId, keys, name, port, httpPort, group, unicast, beat, pulse, random, clock, trouble } = options;
+    const { identity, bootId, keys, port, group, unicast, beat, pulse, random, clock, trouble } = options;
     const self = identity.peer;
     const gate = new Perimeter({ ...options, isOpen: keys.current.network.open, connections: () => this.connections });
     const { interfaces } = gate;
@@ -134,7 +143,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.#beacon = new Beacon({ peer: self, port }, (candidate) => this.#foundAway(candidate));
     this.#streams = new Streams({
       gate,
-      self: { identity, bootId, describe: () => ({ name, port, httpPort, ...(httpPort > 0 && { hosts: webHosts() }) }) },
+      self: { identity, bootId, describe: () => this.#describe() },
       keys,
       handlers: this.#handlers,
       report: trouble('cannot handle a request from another computer'),
@@ -152,7 +161,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
         if (this.#hasRecalled) options.known.rememberPages(keys.current.hash, pages).catch(() => undefined);
       },
     });
-    this.presence = new Presence({ self, random, clock, datagrams: this.datagrams, book: this.#book, beat, pulse, onChange: (change) => this.#memberChanged(change) });
+    this.presence = new Presence({ self, random, clock, datagrams: this.datagrams, book: this.#book, beat, pulse, onChange: (change) => this.#memberChanged(change), onMove: (peer) => this.emit('moved', peer) });
     this.links = new Links({ self, streams: this.#streams, book: this.#book, clock, advertised: options.advertise, living: () => this.presence.living() });
     this.paths = new Paths({
       bulkTo: (peer) => this.links.forChunks(peer),
@@ -161,6 +170,14 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     });
     this.serve(this.links.handlers());
     this.#attach();
+  }
+
+  /** What this peer says about itself in a handshake. */
+  #describe(): ReturnType<Self['describe']> {
+    const { name, port, httpPort, keys } = this.#options;
+    // Anyone can derive the key of an open network, so it doesn't reach beyond the home unless its owner says where.
+    const tunnels = keys.current.network.open ? [] : tunnelAddresses().slice(0, TUNNELS_MAX);
+    return { name, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts() }) };
   }
 
   /** Others may ask this. */
@@ -261,12 +278,13 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
 
   get members(): readonly Neighbour[] {
     const now = this.#options.clock.now();
-    return this.presence.members.map(({ peer, state, address, lastHeardAt }) => ({
+    return this.presence.members.map(({ peer, state, address, lastHeardAt, distant }) => ({
       peer,
       name: this.#nameOf(peer),
       state,
       address: address ?? this.#book.addressesOf(peer)[0],
       lastHeardMs: now - lastHeardAt,
+      distant,
     }));
   }
 
@@ -339,7 +357,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     }
   }
 
-  #linked({ hello, remote }: Connection): void {
+  #linked({ hello, remote, distant }: Connection): void {
     const { peer, bootId } = hello;
     this.webPages.linked(hello, remote.host);
     this.#options.known.met(peer, hello.name);
@@ -348,7 +366,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     const reason = this.#unnamed.get(peer);
     if (reason) this.#tell(peer, 'alive', reason);
     const address = hello.port > 0 ? { host: remote.host, port: hello.port } : undefined;
-    this.presence.feed({ kind: 'heard', peer, bootId, via: 'stream', ...(address && { address }) });
+    this.presence.feed({ kind: 'heard', peer, bootId, via: 'stream', distant, ...(address && { address }) });
     this.emit('linked', peer);
   }
 

@@ -202,6 +202,8 @@ export class CoordinatingPeer implements SimPeer {
         return this.#unicast(effect.via, { kind: 'relay', peer: effect.peer });
       case 'relayed':
         return this.#unicast(effect.to, { kind: 'relayed', peer: effect.peer, boot: effect.bootId });
+      case 'moved':
+        return;
       case 'changed': {
         const { peer, to, reason } = effect;
         this.#env.log(() => `sees ${peer.slice(0, 8)} ${to} (${reason})`);

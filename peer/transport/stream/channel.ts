@@ -2,6 +2,7 @@
 // be sent, and closes once, with the reason.
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
+import { type Route, routeOf } from '../../../discovery/tunnels.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
 import { type ErrorCode, PeerError } from '../../../lib/errors.ts';
@@ -41,6 +42,7 @@ const NOT_WANTED = new PeerError('CANCELLED', 'the request is no longer needed')
 
 export class Channel {
   readonly remote: RemoteAddress;
+  #route: Route | undefined;
   /** Resolves, and never rejects, with the reason. */
   readonly closed: Promise<PeerError>;
   /** Resolves when both sides have shown that they hold the network's key; rejects with HANDSHAKE_FAILED and its like. */
@@ -92,6 +94,11 @@ export class Channel {
   /** A call that goes out. Its bytes are read to where they belong. */
   static connect(address: RemoteAddress, keys: NetworkKeys): Channel {
     return new Channel(address, (reader, filled) => clientSide(address, keys, { space: () => reader.space(), filled }), 'secureConnect');
+  }
+
+  /** Known once the channel is connected. It is kept, so that both ends judge by what the hellos said. */
+  get route(): Route {
+    return (this.#route ??= routeOf(this.endpoints));
   }
 
   /** Known once the channel is connected. Unlike `remote`, it never holds a host name. */

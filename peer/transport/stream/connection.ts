@@ -1,9 +1,10 @@
 // A connection between two peers that have shown each other who they are. Requests go both ways on every one, whoever
 // dialled it: a peer whose firewall refuses calls still serves over those that it makes.
+import { leavesLan } from '../../../discovery/tunnels.ts';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
-import { FRAME_BYTES_MAX, KEEPALIVE_MS } from '../../../lib/limits.ts';
+import { DISTANT_KEEPALIVE_MS, FRAME_BYTES_MAX, KEEPALIVE_MS } from '../../../lib/limits.ts';
 import { type Channel, decodeFailure, type Endpoints, type RemoteAddress } from './channel.ts';
 import { FRAME, type Frame } from './frame.ts';
 import type { Hello, Purpose } from './hello.ts';
@@ -37,6 +38,8 @@ export class Connection {
   readonly dialled: boolean;
   readonly remote: RemoteAddress;
   readonly endpoints: Endpoints;
+  /** Whether the connection leaves this LAN. Both ends come to the same result. */
+  readonly distant: boolean;
   /** Resolves with the reason, CLOSED if it was this side's wish, and never rejects. */
   readonly closed: Promise<PeerError>;
   readonly #channel: Channel;
@@ -54,6 +57,7 @@ export class Connection {
     this.dialled = dialled;
     this.remote = channel.remote;
     this.endpoints = channel.endpoints;
+    this.distant = leavesLan(channel.route, hello.route);
     this.#channel = channel;
     this.#requester = new Requester(channel);
     const respond = (method: string, params: unknown, signal: AbortSignal): Reply | Promise<Reply> => {
@@ -71,7 +75,7 @@ export class Connection {
       return error;
     });
     channel.listen((frame) => this.#receive(frame), FRAME_BYTES_MAX);
-    this.#keepalive = setInterval(() => this.#tick(), KEEPALIVE_MS).unref();
+    this.#keepalive = setInterval(() => this.#tick(), this.distant ? DISTANT_KEEPALIVE_MS : KEEPALIVE_MS).unref();
   }
 
   get alive(): boolean {

@@ -13,7 +13,7 @@ export interface Self {
   readonly identity: Identity;
   readonly bootId: BootId;
   /** Read at every handshake, because ports and names are known late. */
-  readonly describe: () => Pick<Hello, 'name' | 'port' | 'httpPort' | 'hosts'>;
+  readonly describe: () => Pick<Hello, 'name' | 'port' | 'httpPort' | 'hosts' | 'tunnels'>;
 }
 
 export interface HandshakeOptions {
@@ -36,7 +36,8 @@ export function shakeHands<Opened>(
 ): Promise<Opened> {
   const [own, other]: readonly Side[] = purpose ? ['client', 'server'] : ['server', 'client'];
   const greet = (said: Purpose): void => {
-    const hello: Hello = { ...self.describe(), version: PROTOCOL_VERSION, peer: self.identity.peer, bootId: self.bootId };
+    const { route } = channel;
+    const hello: Hello = { ...self.describe(), route, version: PROTOCOL_VERSION, peer: self.identity.peer, bootId: self.bootId };
     channel.send(FRAME.hello, 0, encodeHello({ hello, purpose: said }, self.identity, { side: own as Side, binding: channel.binding }));
   };
   return new Promise((resolve, reject) => {

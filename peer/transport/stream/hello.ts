@@ -2,6 +2,7 @@
 // only the two ends of this session know shows that the sender also holds its identity's key, here and now. Without the
 // side in the signed text, a proof could be sent back to its writer as the answer to it.
 import { isPrivate } from '../../../discovery/address.ts';
+import { type Route, ROUTES } from '../../../discovery/tunnels.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -24,6 +25,10 @@ export interface Hello {
   readonly httpPort: number;
   /** IP addresses of its machine, at which browsers may have its web page open. */
   readonly hosts?: readonly string[] | undefined;
+  /** Its addresses in tunnels, at which it can be reached from outside its LAN. */
+  readonly tunnels?: readonly string[] | undefined;
+  /** How the sender sees this connection. Released versions don't say. */
+  readonly route?: Route | undefined;
   readonly version: number;
 }
 
@@ -71,7 +76,11 @@ export function encodeHello({ hello, purpose }: HelloFrame, identity: Identity, 
     hello.httpPort,
     purpose,
     // for what later versions add: unknown keys are ignored
-    hello.hosts === undefined ? {} : { hosts: hello.hosts },
+    {
+      ...(hello.hosts && { hosts: hello.hosts }),
+      ...(hello.tunnels && { tunnels: hello.tunnels }),
+      ...(hello.route && { route: hello.route }),
+    },
   ]);
 }
 
@@ -89,6 +98,7 @@ export function decodeHello(body: Uint8Array, from: { readonly side: Side; reado
     throw new PeerError('BAD_PROOF', 'the other peer is not who it says it is');
   }
   if (purpose !== 'control' && purpose !== 'bulk') return check.fail('a purpose');
+  const { hosts, tunnels, route } = (more ?? {}) as Readonly<Record<string, unknown>>;
   return {
     hello: {
       version,
@@ -97,15 +107,16 @@ export function decodeHello(body: Uint8Array, from: { readonly side: Side; reado
       name: check.text(name, NAME_CHARACTERS_MAX),
       port: portOf(port),
       httpPort: portOf(httpPort),
-      hosts: hostsOf(more),
+      hosts: privateHosts(hosts),
+      tunnels: privateHosts(tunnels),
+      route: ROUTES.find((known) => known === route),
     },
     purpose,
   };
 }
 
 /** Only addresses that no website can have. A neighbour could otherwise name that of a website. */
-const hostsOf = (more: unknown): readonly string[] => {
-  const { hosts } = (more ?? {}) as { readonly hosts?: unknown };
+const privateHosts = (hosts: unknown): readonly string[] => {
   if (!Array.isArray(hosts)) return [];
   return hosts.slice(0, WEB_HOSTS_MAX).filter((host) => typeof host === 'string' && isPrivate(host));
 };

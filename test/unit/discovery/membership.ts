@@ -88,7 +88,7 @@ function show(effect: Effect): string {
     case 'beat':
       return `beat to all: every ${effect.everyMs}, hears ${nobody(effect.hears)}`;
     case 'beatTo':
-      return `beat to ${effect.peer} at ${effect.address?.host ?? '?'}: every ${effect.everyMs}, hears ${nobody(effect.hears)}${effect.asks ? ', asks' : ''}`;
+      return `beat to ${effect.peer} at ${effect.address?.host ?? '?'}: every ${effect.everyMs}, hears ${nobody(effect.hears)}${effect.asks ? ', asks' : ''}${effect.distant ? ', distant' : ''}`;
     case 'pulse':
       return 'pulse to all';
     case 'pulseTo':
@@ -99,6 +99,8 @@ function show(effect: Effect): string {
       return `tell ${effect.to} at ${effect.address?.host ?? '?'} that ${effect.peer} lives`;
     case 'probe':
       return `probe ${effect.peer} at ${effect.address?.host ?? '?'}, attempt ${effect.attempt}`;
+    case 'moved':
+      return `${effect.peer} is ${effect.distant ? 'distant' : 'nearby'}`;
     case 'changed':
       return `${effect.peer} is ${effect.to}: ${effect.reason} (was ${effect.from})`;
   }

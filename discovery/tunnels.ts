@@ -1,0 +1,69 @@
+// Finds this computer's tunnels (WireGuard, Tailscale and the like), and the route by which a connection reaches it.
+import { isIPv4 } from 'node:net';
+import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import { isLoopback } from './address.ts';
+import { kindOfInterface } from './interface-kind.ts';
+import type { ReadInterfaces } from './interfaces.ts';
+import { listSubnets } from './subnets.ts';
+
+/** How one end sees a connection: within its own LAN, through one of its tunnels, or through a router. */
+export const ROUTES = ['lan', 'tunnel', 'routed'] as const;
+export type Route = (typeof ROUTES)[number];
+
+export interface Tunnel {
+  readonly name: string;
+  /** This computer's IPv4 and IPv6 addresses in the tunnel. */
+  readonly addresses: readonly string[];
+}
+
+/** ZeroTier and OpenVPN's tap devices emulate Ethernet, multicast included, so they count as a LAN. */
+const VIRTUAL_ETHERNET = /^(zt|tap)/i;
+
+const hasMac = (entries: readonly NetworkInterfaceInfo[]): boolean => entries.some(({ mac }) => /[1-9a-f]/i.test(mac));
+
+export function listTunnels(read: ReadInterfaces = networkInterfaces): readonly Tunnel[] {
+  let table: [string, NetworkInterfaceInfo[] | undefined][];
+  try {
+    table = Object.entries(read());
+  } catch {
+    // Android 13 and later don't let programs list interfaces.
+    return [];
+  }
+  // wg-quick names a tunnel after its configuration file, so it may only be recognisable by having no MAC address.
+  // That says nothing on a system that hides all of them.
+  const showsMacs = table.some(([, entries = []]) => hasMac(entries));
+  return table.flatMap(([name, entries = []]) => {
+    const addresses = entries.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
+    const isVpn = kindOfInterface({ name }) === 'vpn' && !VIRTUAL_ETHERNET.test(name);
+    const isTunnel = addresses.length > 0 && (isVpn || (showsMacs && !hasMac(entries)));
+    return isTunnel ? [{ name, addresses: addresses.map(({ address }) => address) }] : [];
+  });
+}
+
+/** This computer's IPv4 addresses in tunnels, at which other peers can dial it from anywhere. */
+export const tunnelAddresses = (read?: ReadInterfaces): readonly string[] =>
+  listTunnels(read).flatMap(({ addresses }) => addresses.filter((address) => isIPv4(address)));
+
+/** Returns a test for addresses that are on this computer or in the subnet of one of its LANs. Two homes often use the
+ *  same subnet, so only a handshake proves who has such an address. */
+export function lanTest(read?: ReadInterfaces): (host: string) => boolean {
+  const tunnels = new Set(listTunnels(read).map(({ name }) => name));
+  const lans = listSubnets(read).filter((subnet) => !tunnels.has(subnet.interface));
+  return (host) => isLoopback(host) || lans.some((lan) => lan.contains(host));
+}
+
+/** @param endpoints the IP addresses of a connection's two ends */
+export function routeOf(endpoints: { readonly local: string; readonly remote: string }, read?: ReadInterfaces): Route {
+  const { local, remote } = endpoints;
+  if (local === remote) return 'lan';
+  if (listTunnels(read).some(({ addresses }) => addresses.includes(local))) return 'tunnel';
+  return lanTest(read)(remote) ? 'lan' : 'routed';
+}
+
+/** Whether a connection leaves the LAN. It takes both views: a container only sees a router where its neighbour sees the
+ *  LAN, and a VPN router makes a laptop abroad look local to the home. Released versions report no route and take part in
+ *  every election, so they always count as nearby. */
+export function leavesLan(own: Route, other: Route | undefined): boolean {
+  if (other === undefined) return false;
+  return own === 'tunnel' || other === 'tunnel' || (own !== 'lan' && other !== 'lan');
+}

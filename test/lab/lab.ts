@@ -141,12 +141,24 @@ export class Lab {
    * apply to the original one. @param to.address with the length of its prefix
    */
   async move(host: Host, to: { readonly lan: string; readonly address: string; readonly router?: string }): Promise<void> {
-    await this.#switch.exec('ip', ['link', 'add', 'name', to.lan, 'up', 'type', 'bridge', 'forward_delay', '0', 'mcast_snooping', '0']);
+    await this.#createLan(to.lan);
     await this.cable(host, 'down');
     await this.address(host, to.address);
     await host.run('ip', ['neighbour', 'flush', 'dev', 'eth0']);
     if (to.router !== undefined) await host.run('ip', ['route', 'replace', 'default', 'via', to.router]);
     await this.#switch.run('ip', ['link', 'set', `p${host.number}`, 'master', to.lan, 'up']);
+  }
+
+  /** Connects the host to a separate LAN as well, as a router is. @param to.address with the length of its prefix */
+  async addInterface(host: Host, to: { readonly name: string; readonly lan: string; readonly address: string }): Promise<void> {
+    const port = `p${host.number}-${to.name}`;
+    const wires = [
+      `link add name ${port} gso_max_segs 1 type veth peer name ${to.name} gso_max_segs 1 netns ${host.pid}`,
+      `link set ${port} master ${to.lan} up`,
+    ];
+    await this.#createLan(to.lan);
+    await this.#switch.run('ip', ['-batch', '-'], `${wires.join('\n')}\n`);
+    await host.run('ip', ['-batch', '-'], `address add ${to.address} brd + dev ${to.name}\nlink set ${to.name} up\n`);
   }
 
   /** Caps the host's cable each way. @param rate in the words of tc: '10mbit', or 'off' */
@@ -222,6 +234,11 @@ export class Lab {
     await this.#switch.run('ip', ['-batch', '-'], `${atSwitch.join('\n')}\n`);
     await this.#apply(NO_RULES);
     await Promise.all(this.hosts.map((host) => this.#configure(host)));
+  }
+
+  /** Does nothing if the LAN exists. */
+  async #createLan(name: string): Promise<void> {
+    await this.#switch.exec('ip', ['link', 'add', 'name', name, 'up', 'type', 'bridge', 'forward_delay', '0', 'mcast_snooping', '0']);
   }
 
   async #configure(host: Host): Promise<void> {

@@ -41,6 +41,8 @@ export type CoordinationInput =
   /** The service of a role has failed for good. */
   | { readonly kind: 'failed'; readonly role: Role; readonly now: Millis }
   | { readonly kind: 'slept'; readonly now: Millis }
+  /** The machine has been connected to a LAN. */
+  | { readonly kind: 'arrived'; readonly now: Millis }
   /** Roles pass to others, and nothing is claimed any more. */
   | { readonly kind: 'leaving'; readonly now: Millis }
   | { readonly kind: 'expired'; readonly timer: CoordinationTimer; readonly now: Millis };
@@ -233,6 +235,7 @@ export class Coordination {
       case 'persisted':
       case 'answered':
       case 'alive':
+      case 'arrived':
         return this.#elect(input, now);
       case 'pulse':
         return this.#pulse(input);
@@ -384,6 +387,8 @@ export class Coordination {
         const { coordinator, term, reason } = effect;
         const told: CoordinationEffect[] = [{ kind: 'changed' }, { kind: 'tell', news: { kind: 'coordinator', coordinator, term, reason } }];
         if (coordinator !== this.self) {
+          // The roles that a returning machine gave itself must not compete with those of the LAN.
+          if (this.#grants && reason === 'stepped-down') told.push(...this.#lease(this.#leases.dropAll('superseded', null, now), now));
           this.#grants = null;
           // a new coordinator adopts those whom it hears
           return this.#leases.held.size > 0 ? [...told, { kind: 'speak' }] : told;

@@ -3,7 +3,8 @@
 // as COORDINATOR, with a term that is on its disk before anybody hears of it.
 //
 // What differs from the paper: a living coordinator is never pre-empted, rank and id decide vacancies only; the greater (term, id)
-// decides between two coordinators. Every pulse says whom its sender follows and how long ago that one was heard, so whom anybody
+// decides between two coordinators, unless one of them was alone: that one steps down.
+// Every pulse says whom its sender follows and how long ago that one was heard, so whom anybody
 // hears, all hear. Only the highest few start, or two hundred would. A candidate that is not the highest there is, because it has not
 // heard of the highest, is told so by witnesses.
 //
@@ -51,6 +52,8 @@ const ALONE_TICK_MS: Millis = 1_000;
 export const ALONE_AFTER_MS: Millis = 10_000;
 /** A tick later than this says that the process or the machine slept. */
 export const JUMP_MS: Millis = 1_000;
+/** For this long after it was connected to a LAN, a coordinator without followers gives way to any that it finds there. */
+const ARRIVAL_MS: Millis = 60_000;
 /** Between two to one peer. */
 const REPLY_EVERY_MS: Millis = 200;
 
@@ -85,6 +88,8 @@ export type ElectionInput =
   | { readonly kind: 'ready'; readonly ready: boolean; readonly now: Millis }
   /** The process or the machine slept for more than JUMP_MS. */
   | { readonly kind: 'slept'; readonly now: Millis }
+  /** The machine has been connected to a LAN, which may have a coordinator already. */
+  | { readonly kind: 'arrived'; readonly now: Millis }
   /** From now on this peer claims nothing. */
   | { readonly kind: 'leaving'; readonly now: Millis }
   | { readonly kind: 'expired'; readonly timer: ElectionTimer; readonly now: Millis };
@@ -192,6 +197,7 @@ export class Election {
   /** Was anybody here since the start? */
   #hadOthers = false;
   #earAt: Millis = NEVER;
+  #arrivedAt: Millis = NEVER;
   #lone = false;
   /** When it asked whether anybody hears it; null while it hears somebody. */
   #askedAt: Millis | null = null;
@@ -276,6 +282,11 @@ export class Election {
         return [];
       case 'slept':
         return this.#slept(input.now);
+      case 'arrived':
+        this.#arrivedAt = input.now;
+        // Nobody follows a lone coordinator, however high its term has grown while it was away.
+        this.#lone ||= this.isCoordinator && (this.#rivals.size === 0 || input.now - this.#earAt > HEARSAY_MS);
+        return [];
       case 'leaving':
         this.#leaving = true;
         return [];
@@ -315,6 +326,7 @@ export class Election {
     const effects: ElectionEffect[] = [];
     if (this.#lone) {
       this.#lone = false;
+      if (this.#givesWayTo(pulse, now)) effects.push(...this.#stepDown(now));
       effects.push({ kind: 'speak' });
     }
     const { coordinator, term } = pulse;
@@ -330,6 +342,23 @@ export class Election {
     if (coordinator !== null && coordinator !== this.self) effects.push(...this.#claimed(coordinator, { term, heardAt: now - pulse.ageMs, from }, now));
     if (coordinator === null && this.isCoordinator) effects.push(...this.#reply(from, { kind: 'pulseTo', peer: from }, now));
     return effects;
+  }
+
+  /** Whether a lone coordinator yields to the one that a pulse names. Of two lone ones, the one that has moved does. */
+  #givesWayTo({ coordinator, term, ageMs, lone }: Pulse, now: Millis): boolean {
+    if (!this.isCoordinator || coordinator === null || coordinator === this.self) return false;
+    return this.isSane(term) && ageMs <= FRESH_MS && (!lone || this.#hasJustArrived(now));
+  }
+
+  #hasJustArrived(now: Millis): boolean {
+    return now - this.#arrivedAt < ARRIVAL_MS;
+  }
+
+  /** The other coordinator then claims a term above this one's, so fencing tokens keep growing. */
+  #stepDown(now: Millis): ElectionEffect[] {
+    this.#view = null;
+    this.#reason = 'stepped-down';
+    return [{ kind: 'follows', coordinator: null, term: 0, reason: 'stepped-down' }, ...this.#listen(now)];
   }
 
   /** Somebody coordinates, it says, or others say. */
@@ -562,7 +591,7 @@ export class Election {
     this.#until = Number.POSITIVE_INFINITY;
     this.#forgetVacancy();
     // who finds everybody silent may be the one who is deaf, and is heard by those who have a coordinator
-    this.#lone ||= deaf;
+    this.#lone ||= deaf || (this.#rivals.size === 0 && this.#hasJustArrived(now));
     this.#said = 0;
     this.#saidFrom = now;
     return [{ kind: 'follows', coordinator: this.self, term, reason }, ...this.#say(now)];

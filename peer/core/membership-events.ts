@@ -43,6 +43,7 @@ export class NeighbourTalk {
     const { neighbours, replica, music } = session;
     neighbours.on('message', (heard) => this.#heard(heard));
     neighbours.on('member', (change) => this.#memberChanged(change));
+    neighbours.on('arrived', () => session.duties.feed({ kind: 'arrived' }));
     neighbours.on('moved', (peer) => {
       dutyTraffic.reviewVoter(peer);
       music.linksChanged();

@@ -1,6 +1,7 @@
 // A room of peers that coordinate, in virtual time: the real machines of membership and coordination, wired as a peer wires them,
 // on a network whose datagrams take 1 ms and are lost only where somebody says so. Where the simulator draws its faults by chance,
 // here each is made by name: this is what transcripts and claims about single cases are played in.
+import { distantMembers } from '../../discovery/members.ts';
 import { createMembership, type Effect as MembershipEffect, type Input as MembershipInput, isHere, type Membership, step as stepMembership, type Timer as MembershipTimer } from '../../discovery/membership.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
@@ -13,6 +14,8 @@ import { Coordination, type CoordinationEffect, type CoordinationInput, type Coo
 type Untimed<T> = T extends { readonly now: number } ? Omit<T, 'now'> : never;
 
 export const LATENCY_MS: Millis = 1;
+/** Each way between two sites. */
+const TUNNEL_MS: Millis = 40;
 const DISK_MS: Millis = 5;
 const READY_MS: Millis = 60_000;
 const LOOK_EVERY_MS: Millis = 1_000;
@@ -21,7 +24,7 @@ const LEAVE_MS: Millis = 60;
 
 /** What a datagram says, apart from that its sender lives. */
 type Letter =
-  | { readonly kind: 'beat'; readonly everyMs: Millis; readonly hears: readonly PeerId[]; readonly asks: boolean; readonly pulse: Pulse; readonly offer: Offer }
+  | { readonly kind: 'beat'; readonly everyMs: Millis; readonly hears: readonly PeerId[]; readonly asks: boolean; readonly distant: boolean; readonly pulse: Pulse; readonly offer: Offer }
   | { readonly kind: 'pulse'; readonly pulse: Pulse }
   | { readonly kind: 'ping' }
   | { readonly kind: 'pong' }
@@ -43,6 +46,8 @@ interface Machine {
   readonly name: string;
   stored: Coordinatorship;
   diskFails: boolean;
+  /** The LAN that it is on. Multicast stays within it. */
+  site: string;
   roles: readonly Role[];
   load: number;
   /** Can music apps log in there? */
@@ -73,6 +78,10 @@ export class Room {
   /** The moments at which timers have expired, by machine. */
   readonly wakeUps = new Map<string, Set<Millis>>();
   readonly machines = new Map<string, Machine>();
+  /** Datagrams sent between sites so far. */
+  tunnelled = 0;
+  /** Decides whether the next datagram between sites is lost. */
+  isLostInTunnel: () => boolean = () => false;
   readonly #seed: number;
   readonly #readyMs: Millis;
   readonly #observe: (event: RoomEvent) => void;
@@ -81,6 +90,8 @@ export class Room {
   /** Kinds of messages that are lost, from whom to whom. */
   readonly #losses = new Set<string>();
   #parts: readonly (readonly string[])[] = [];
+  #hasSites = false;
+  #isTunnelUp = true;
 
   /** @param options.readyMs time from the start of a peer until it is ready to hold roles */
   constructor({ seed = 1, readyMs = READY_MS, observe = () => {} }: { readonly seed?: number; readonly readyMs?: Millis; readonly observe?: (event: RoomEvent) => void } = {}) {
@@ -94,7 +105,7 @@ export class Room {
   machine(name: string): Machine {
     let machine = this.machines.get(name);
     if (!machine) {
-      machine = { name, stored: { term: 0, coordinator: null }, diskFails: false, roles: ROLES, load: 0, apps: true, links: null, boots: 0, process: null, refuses: false };
+      machine = { name, stored: { term: 0, coordinator: null }, diskFails: false, site: 'home', roles: ROLES, load: 0, apps: true, links: null, boots: 0, process: null, refuses: false };
       this.machines.set(name, machine);
     }
     return machine;
@@ -179,6 +190,20 @@ export class Room {
     });
   }
 
+  /** Carries a machine to another LAN, running or not. */
+  move(name: string, site: string): void {
+    const machine = this.machine(name);
+    this.#hasSites = true;
+    machine.site = site;
+    if (!machine.process) return;
+    this.#coordinate(machine.process, { kind: 'arrived' });
+    this.#member(machine.process, { kind: 'interfaces' });
+  }
+
+  tunnel(state: 'up' | 'down'): void {
+    this.#isTunnelUp = state === 'up';
+  }
+
   /** Nothing passes from the one to the other. */
   cut(from: string, to: string): void {
     this.#cuts.add(`${from} ${to}`);
@@ -233,9 +258,28 @@ export class Room {
   }
 
   #passes(from: string, to: string): boolean {
-    if (this.#cuts.has(`${from} ${to}`)) return false;
+    if (this.#cuts.has(`${from} ${to}`) || (!this.#isTunnelUp && this.#areDistant(from, to))) return false;
     const part = this.#parts.find((names) => names.includes(from));
     return part === undefined || part.includes(to);
+  }
+
+  #areDistant(one: string, other: string): boolean {
+    return this.machine(one).site !== this.machine(other).site;
+  }
+
+  /** As peer/transport/links.ts, dials the machines that it has no connection to, or only one by a former route. */
+  #dial(process: Process): void {
+    const { name } = process.machine;
+    for (const other of this.running) {
+      const peer = other.machine.name;
+      if (other === process || other.asleepUntil > this.now || !this.#passes(name, peer) || !this.#passes(peer, name)) continue;
+      const distant = this.#areDistant(name, peer);
+      const member = process.membership.members.get(peer as PeerId);
+      if (member && isHere(member) && member.bootId === other.bootId && member.distant === distant) continue;
+      for (const [one, { machine, bootId }] of [[process, other], [other, process]] as const) {
+        this.#member(one, { kind: 'heard', peer: machine.name as PeerId, bootId, via: 'stream', distant });
+      }
+    }
   }
 
   #send(sender: Process, to: PeerId | null, letter: Letter): string[] {
@@ -243,9 +287,12 @@ export class Room {
     const lostTo: string[] = [];
     for (const machine of to === null ? this.machines.values() : [this.machine(to)]) {
       if (machine === sender.machine || !this.#passes(name, machine.name)) continue;
+      const isTunnelled = this.#areDistant(name, machine.name);
+      if (isTunnelled && (to === null || this.isLostInTunnel())) continue;
+      if (isTunnelled) this.tunnelled += 1;
       if (this.#losses.has(`${letter.kind} ${name} ${machine.name}`)) lostTo.push(machine.name);
       else {
-        this.#at(this.now + LATENCY_MS, () => {
+        this.#at(this.now + (isTunnelled ? TUNNEL_MS : LATENCY_MS), () => {
           const { process } = machine;
           if (process && process.asleepUntil <= this.now) this.#receive(process, sender, { letter, via: to === null ? 'multicast' : 'unicast' });
         });
@@ -258,10 +305,14 @@ export class Room {
     const peer = name as PeerId;
     const { self } = process.membership;
     if (letter.kind === 'goodbye') return this.#member(process, { kind: 'goodbye', peer, bootId });
-    const beat = letter.kind === 'beat' ? { everyMs: letter.everyMs, hears: letter.hears.includes(self) ? [self] : [], asks: letter.asks } : undefined;
+    const beat = letter.kind === 'beat' ? { everyMs: letter.everyMs, hears: letter.hears.includes(self) ? [self] : [], asks: letter.asks, distant: letter.distant } : undefined;
     this.#member(process, { kind: 'heard', peer, bootId, via, address: { host: name, port: 1 }, ...(beat && { beat }) });
     const member = process.membership.members.get(peer);
     if (member?.bootId !== bootId || !isHere(member)) return;
+    // As peer/coordination/duty-traffic.ts, which keeps distant members out of the election.
+    const isForMembership = letter.kind === 'ping' || letter.kind === 'relay' || letter.kind === 'relayed';
+    if (member.distant && !isForMembership) return;
+    if ('pulse' in letter && distantMembers(process.membership).some((one) => one.peer === letter.pulse.coordinator)) return;
     switch (letter.kind) {
       case 'beat':
         return this.#coordinate(process, { kind: 'pulse', from: peer, bootId, pulse: letter.pulse, offer: letter.offer });
@@ -319,8 +370,9 @@ export class Room {
     const { membership, startedAt } = process;
     const { name } = process.machine;
     this.#coordinate(process, { kind: 'able', offer: this.#offer(process), ready: this.now - startedAt >= this.#readyMs });
-    const linked = [...membership.members.values()].filter((member) => isHere(member) && this.machine(member.peer).process && this.#isLinked(name, member.peer));
+    const linked = [...membership.members.values()].filter((member) => isHere(member) && !member.distant && this.machine(member.peer).process && this.#isLinked(name, member.peer));
     this.#coordinate(process, { kind: 'linked', links: process.machine.links ?? linked.length });
+    if (this.#hasSites) this.#dial(process);
     this.#arm(process, 'look', LOOK_EVERY_MS);
   }
 
@@ -349,9 +401,9 @@ export class Room {
         return this.#arm(process, effect.timer.kind === 'beat' ? 'm:beat' : `m:watch:${effect.timer.peer}`, effect.ms);
       case 'beat':
       case 'beatTo': {
-        const { everyMs, hears, asks } = effect;
+        const { everyMs, hears, asks, distant = false } = effect;
         const pulse = this.#pulse(process, effect.kind === 'beat' ? null : effect.peer);
-        this.#send(process, effect.kind === 'beat' ? null : effect.peer, { kind: 'beat', everyMs, hears, asks, pulse, offer: this.#offer(process) });
+        this.#send(process, effect.kind === 'beat' ? null : effect.peer, { kind: 'beat', everyMs, hears, asks, distant, pulse, offer: this.#offer(process) });
         return;
       }
       case 'pulse':
@@ -369,6 +421,8 @@ export class Room {
       case 'relayed':
         this.#send(process, effect.to, { kind: 'relayed', peer: effect.peer });
         return;
+      case 'moved':
+        return this.#coordinate(process, effect.distant ? { kind: 'gone', peer: effect.peer, why: 'left' } : { kind: 'alive', peer: effect.peer });
       case 'changed':
         return this.#changed(process, effect);
     }
@@ -377,7 +431,7 @@ export class Room {
   #changed(process: Process, change: Extract<MembershipEffect, { kind: 'changed' }>): void {
     const { peer, to, reason } = change;
     this.#note(process, { kind: 'member', change });
-    if (to === 'suspect') return;
+    if (to === 'suspect' || process.membership.members.get(peer)?.distant) return;
     if (to === 'alive') {
       if (reason === 'restarted') this.#coordinate(process, { kind: 'gone', peer, why: 'died' });
       return this.#coordinate(process, { kind: 'alive', peer });

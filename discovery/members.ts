@@ -114,7 +114,7 @@ export type Input =
       readonly via: Via;
       readonly address?: Address;
       readonly beat?: Beat;
-      /** With `via: 'stream'`: whether the connection leaves this LAN. */
+      /** Whether the connection to the peer leaves this LAN, where that is known. */
       readonly distant?: boolean;
       readonly now: Millis;
     }

@@ -5,6 +5,8 @@ import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address } from '../../discovery/address.ts';
 import { AddressBook, type AddressSource, type AddressTuple } from '../../discovery/address-book.ts';
+import { ownAddresses } from '../../discovery/interfaces.ts';
+import { lanTest } from '../../discovery/tunnels.ts';
 import { LRUCache } from 'lru-cache';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
@@ -34,12 +36,20 @@ const RECONNECT_AFTER_MS: readonly Millis[] = [0, 100, 200, 400];
 /** Who has dialled us is called back; see stream/refusals.ts. Of many that come at once each later one waits longer. */
 const CALL_BACK_SPACING_MS: Millis = 5;
 const ADDRESSES_METHOD = 'addresses';
+/** A peer that calls from outside has this long to answer on its LAN connection, or it counts as having left the LAN. */
+const STILL_NEARBY_MS: Millis = 1_000;
 /** To peers that nobody here has met. */
 const DIALS_AT_ONCE = 8;
 /** With those that answer on the LAN right now. */
 const CANDIDATES_AT_ONCE = 64;
 
 const nameOf = (peer: PeerId, purpose: Purpose): string => `${purpose}/${peer}`;
+
+function lanFirst(addresses: readonly Address[]): readonly Address[] {
+  if (addresses.length === 1) return addresses;
+  const isOnLan = lanTest();
+  return addresses.toSorted((a, b) => Number(isOnLan(b.host)) - Number(isOnLan(a.host)));
+}
 
 interface Rest {
   until: Millis;
@@ -126,6 +136,29 @@ export class Links extends EventEmitter<LinksEvents> {
     else setTimeout(() => this.#attempt(peer), YIELD_MS).unref();
   }
 
+  /** This computer's addresses have changed, so what failed before may work now. */
+  retryNow(): void {
+    this.#rests.clear();
+    this.#maintainWithin(0);
+  }
+
+  /** Looks for a distant member on this LAN, in case it has come home. */
+  dialOnLan(peer: PeerId): void {
+    const { streams, book } = this.#options;
+    const current = streams.connectionTo(peer, 'control');
+    if (!current?.distant) return;
+    this.#guarded(`lan/${peer}`, async () => {
+      // Two homes often use the same subnet, and a VPN router may give a distant laptop an address in it.
+      const taken = new Set([...ownAddresses(), ...[...streams.connections].map(({ endpoints }) => endpoints.remote)]);
+      const isOnLan = lanTest();
+      const addresses = book.addressesOf(peer).filter(({ host }) => isOnLan(host) && !taken.has(host));
+      const connection = addresses.length > 0 ? await this.#dialAny(peer, addresses, 'control', current) : undefined;
+      if (connection?.distant === false) return connection;
+      connection?.close();
+      throw new PeerError('NO_PEER', 'that peer is not on this LAN');
+    });
+  }
+
   /** A connection for chunks: the bulk one, opened when it is first wanted; the control one carries them meanwhile. */
   forChunks(peer: PeerId): Connection | undefined {
     const bulk = this.#options.streams.connectionTo(peer, 'bulk');
@@ -140,6 +173,7 @@ export class Links extends EventEmitter<LinksEvents> {
     this.#tickDueAt = Number.POSITIVE_INFINITY;
     const unlinked = [...living()].filter((peer) => !streams.connectionTo(peer, 'control'));
     for (const peer of unlinked) this.#attempt(peer);
+    for (const { distant, hello } of streams.connections) if (distant) this.dialOnLan(hello.peer);
     for (const target of book.unmetTargets()) this.#attemptTarget(target);
     this.#dialHeardOf();
     const rests = [...this.#rests.values()].map(({ until }) => until - now).filter((ms) => ms > 0);
@@ -165,9 +199,12 @@ export class Links extends EventEmitter<LinksEvents> {
 
   #attempt(peer: PeerId, purpose: Purpose = 'control'): void {
     if (peer === this.#options.self || this.#options.streams.connectionTo(peer, purpose)) return;
-    const addresses = this.#options.book.addressesOf(peer);
+    // Music for a nearby member stays out of its tunnels, which may lead through the internet.
+    const control = this.#options.streams.connectionTo(peer, 'control');
+    const avoided = control?.distant === false ? control.hello.tunnels : undefined;
+    const addresses = this.#options.book.addressesOf(peer).filter(({ host }) => !avoided?.includes(host));
     if (addresses.length === 0) return;
-    this.#guarded(nameOf(peer, purpose), () => this.#dialAny(peer, addresses, purpose));
+    this.#guarded(nameOf(peer, purpose), () => this.#dialAny(peer, lanFirst(addresses), purpose));
   }
 
   #attemptTarget(target: Address): void {
@@ -204,22 +241,25 @@ export class Links extends EventEmitter<LinksEvents> {
       });
   }
 
-  /** @throws PeerError of the last address that failed */
-  #dialAny(peer: PeerId, addresses: readonly Address[], purpose: Purpose): Promise<Connection> {
+  /** @param replaced an existing connection that is no reason to stop dialling
+   *  @throws PeerError of the last address that failed */
+  #dialAny(peer: PeerId, addresses: readonly Address[], purpose: Purpose, replaced?: Connection): Promise<Connection> {
     return new Promise((resolve, reject) => {
       let open = addresses.length;
-      let done = false;
+      let first: Connection | undefined;
+      const done = (): boolean => first !== undefined;
       const attempt = async (address: Address, afterMs: Millis): Promise<void> => {
         try {
           if (afterMs > 0) await new Promise((later) => setTimeout(later, afterMs));
-          if (done || this.#stopped) return;
+          if (done() || this.#stopped) return;
           const meanwhile = this.#options.streams.connectionTo(peer, purpose);
           // what is under way stays: the other side may have given its own up for it
-          if (meanwhile !== undefined) return resolve(meanwhile);
+          if (meanwhile !== undefined && meanwhile !== replaced) return resolve(meanwhile);
           const connection = await this.#options.streams.dial(address, { expect: peer, purpose, timeoutMs: DIAL_TIMEOUT_MS });
           this.#options.book.succeeded(peer, address, this.#options.clock.now());
-          if (done) connection.close();
-          done = true;
+          // A late connection on the LAN replaces an earlier one through a tunnel.
+          if (first && (connection.distant || !first.distant)) connection.close();
+          first ??= connection;
           resolve(connection);
         } catch (error) {
           this.#options.book.failed(peer, address);
@@ -244,12 +284,29 @@ export class Links extends EventEmitter<LinksEvents> {
 
   readonly #opened = (connection: Connection): void => {
     if (connection.purpose !== 'control') return;
+    // A peer is either nearby or distant, so its connections of the other kind have to go.
+    const others = [...this.#options.streams.connections].filter(
+      ({ hello, distant }) => hello.peer === connection.hello.peer && distant !== connection.distant,
+    );
+    const replaceOthers = (): void => {
+      if (this.#stopped || !connection.alive) return;
+      for (const other of others) other.close();
+      this.#link(connection);
+    };
+    const onLan = connection.distant ? others.findLast(({ purpose }) => purpose === 'control') : undefined;
+    if (onLan === undefined) return replaceOthers();
+    // The LAN connection of a laptop that has just left still looks alive.
+    onLan.request(ADDRESSES_METHOD, [], { timeoutMs: STILL_NEARBY_MS }).then(() => connection.close(), replaceOthers);
+  };
+
+  #link(connection: Connection): void {
     const { hello, remote, dialled } = connection;
     this.#rests.delete(nameOf(hello.peer, 'control'));
     // a call of theirs calls off ours only where theirs goes first, or two that call each other could each give way
     if (dialled || hello.peer < this.#options.self) for (const { peer, over } of this.#reconnecting.values()) if (peer === hello.peer) over.abort();
     if (hello.port > 0) {
       const address = { host: remote.host, port: hello.port };
+      for (const host of hello.tunnels ?? []) this.#options.book.learn(hello.peer, { host, port: hello.port }, 'advertised');
       // of two that call in one moment the later one has to hear of the other
       this.#options.book.learn(hello.peer, address, 'advertised');
       if (dialled) this.#refusals.took(hello.bootId, address);
@@ -260,7 +317,7 @@ export class Links extends EventEmitter<LinksEvents> {
       (addresses) => this.#told(addresses, hello.peer),
       () => undefined, // an older peer, or one that left again
     );
-  };
+  }
 
   #callBack(boot: BootId, address: Address): void {
     const call = (): void => {

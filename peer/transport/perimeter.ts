@@ -3,6 +3,7 @@
 // only to computers that it already knows, and sends data only over connections, which prove who is at the other end.
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, type InterfaceWatcher, LOOPBACK } from '../../discovery/interfaces.ts';
+import { listTunnels } from '../../discovery/tunnels.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { DatagramGate } from './datagrams.ts';
 import type { Endpoints } from './stream/channel.ts';
@@ -36,7 +37,9 @@ export class Perimeter implements DatagramGate, StreamGate {
   /** Where to multicast and announce names. Loopback stands in, so that peers on this computer still find each other. */
   get interfaces(): readonly Interface[] {
     const all = this.#options.interfaces.interfaces;
-    const trusted = all.filter((one) => this.#trusts(one));
+    const tunnels = listTunnels();
+    // A tunnel that takes all traffic would carry multicast too, for nobody, over mobile data.
+    const trusted = all.filter((one) => this.#trusts(one) && !tunnels.some(({ name }) => name === one.name));
     return trusted.length === 0 && all.length > 0 ? [LOOPBACK] : trusted;
   }
 

@@ -22,6 +22,14 @@ export interface Said {
   readonly distant?: boolean;
 }
 
+interface Datagram {
+  readonly via: 'multicast' | 'unicast';
+  readonly address: Address | undefined;
+  readonly beat: Beat | undefined;
+  /** Where its sender is according to their connection, which overrules the beat. */
+  readonly distant: boolean | undefined;
+}
+
 export type MemberChange = Extract<Effect, { readonly kind: 'changed' }>;
 
 export interface PresenceOptions {
@@ -61,10 +69,10 @@ export class Presence {
   }
 
   /** A verified datagram of a peer. */
-  heard(peer: PeerId, bootId: BootId, { via, address, beat }: { readonly via: 'multicast' | 'unicast'; readonly address: Address | undefined; readonly beat: Beat | undefined }): void {
+  heard(peer: PeerId, bootId: BootId, { via, address, beat, distant }: Datagram): void {
     const { self } = this.#options;
     const said = beat && { everyMs: beat.periodMs, hears: beat.heard.includes(heardName(self)) ? [self] : [], asks: beat.asks, distant: beat.distant === true };
-    this.feed({ kind: 'heard', peer, bootId, via, ...(address && { address }), ...(said && { beat: said }) });
+    this.feed({ kind: 'heard', peer, bootId, via, ...(address && { address }), ...(said && { beat: said }), ...(distant !== undefined && { distant }) });
   }
 
   stop(): void {

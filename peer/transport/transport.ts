@@ -5,7 +5,8 @@ import { EventEmitter } from 'node:events';
 import { AddressBook } from '../../discovery/address-book.ts';
 import type { Address } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
-import { differenceOf, type Interface, type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
+import { kindOfInterface } from '../../discovery/interface-kind.ts';
+import { differenceOf, type Interface, type InterfaceChange, type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
 import { tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
@@ -103,6 +104,8 @@ export interface Neighbour {
 
 /** Said three times, because nobody asks again. */
 const GOODBYES_MS: readonly Millis[] = [0, 25, 60];
+/** Connections come in bursts, which share one write. */
+const REMEMBER_AFTER_MS: Millis = 1_000;
 
 export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   readonly presence: Presence;
@@ -128,6 +131,9 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   /** Former members that are known to be in another network now. */
   readonly #moved = new Set<PeerId>();
   #hasRecalled = false;
+  #remembering: NodeJS.Timeout | undefined;
+  /** This computer's tunnel addresses when the interfaces last changed. */
+  #tunnels = tunnelAddresses();
   /** Not one of the interfaces that `--interface` names is there yet. Others are, and are not used. */
   #isWaiting = false;
 
@@ -248,6 +254,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   rest(): void {
     this.#options.interfaces.off('change', this.#interfacesChanged);
     this.#options.lans.off('change', this.#lansChanged);
+    clearTimeout(this.#remembering);
     this.presence.stop();
     this.links.stop();
   }
@@ -272,6 +279,14 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     if (!this.#hasRecalled) return;
     const { known, keys } = this.#options;
     await known.remember(keys.current.hash, this.#book.remember());
+  }
+
+  /** A laptop needs these addresses abroad, even if its battery ran out on the way. A full disk only costs the update. */
+  #rememberSoon(): void {
+    this.#remembering ??= setTimeout(() => {
+      this.#remembering = undefined;
+      this.remember().catch(() => undefined);
+    }, REMEMBER_AFTER_MS).unref();
   }
 
   // --- what others see of it
@@ -340,7 +355,11 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       this.presence.feed({ kind: 'goodbye', peer, bootId });
       return;
     }
-    this.presence.heard(peer, bootId, { via, address, beat });
+    const connection = via === 'unicast' ? this.#streams.connectionTo(peer, 'control') : undefined;
+    // What was still in the tunnel when a laptop came home must not send us back there.
+    const isLate = connection?.distant === false && connection.hello.tunnels?.includes(from.host) === true;
+    this.presence.heard(peer, bootId, { via, address: isLate ? undefined : address, beat, distant: beat?.distant ? connection?.distant : undefined });
+    if (via === 'multicast' && this.presence.isDistant(peer)) this.links.dialOnLan(peer);
     switch (message.kind) {
       case 'ping':
         if (via === 'unicast') this.datagrams.unicast({ kind: 'pong', nonce: message.nonce }, from);
@@ -359,6 +378,8 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
 
   #linked({ hello, remote, distant }: Connection): void {
     const { peer, bootId } = hello;
+    // The election has to know of this computer's own arrival before it hears from its new neighbours.
+    if (!distant && this.presence.isDistant(peer)) this.#options.interfaces.poll();
     this.webPages.linked(hello, remote.host);
     this.#options.known.met(peer, hello.name);
     this.#otherVersions.met(peer);
@@ -367,6 +388,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     if (reason) this.#tell(peer, 'alive', reason);
     const address = hello.port > 0 ? { host: remote.host, port: hello.port } : undefined;
     this.presence.feed({ kind: 'heard', peer, bootId, via: 'stream', distant, ...(address && { address }) });
+    this.#rememberSoon();
     this.emit('linked', peer);
   }
 
@@ -403,9 +425,18 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.#options.log('moved', { peer, name: this.#nameOf(peer), open: networkHash === opened });
   }
 
-  readonly #interfacesChanged = (): void => {
+  readonly #interfacesChanged = ({ added }: InterfaceChange): void => {
+    const before = this.#tunnels;
+    this.#tunnels = tunnelAddresses();
+    const isLan = (one: Interface): boolean => !one.loopback && kindOfInterface(one) === 'lan' && !this.#tunnels.includes(one.address);
+    if (added.some(isLan)) this.emit('arrived');
+    // Only a hello tells others about a tunnel, and VPNs often start after this program.
+    if (this.#describe().tunnels?.some((address) => !before.includes(address))) {
+      for (const connection of this.connections) if (connection.purpose === 'control') connection.close();
+    }
     this.#options.lans.poll();
     this.#lansChanged();
+    if (added.length > 0) this.links.retryNow();
   };
 
   readonly #lansChanged = (): void => {

@@ -22,7 +22,9 @@ export class Refusals {
 
   /** Finds out whether it takes connections. */
   async learn(boot: BootId, address: Address): Promise<void> {
-    if (!this.#taken.has(boot) && (await this.#knock(address)) === 'open') this.took(boot, address);
+    // A laptop that has moved calls from a new address, and a stranger may have its old one.
+    if (this.#taken.get(boot)?.host !== address.host && (await this.#knock(address)) === 'open')
+      this.took(boot, address);
   }
 
   /** Did that process take connections, and is nobody listening there any more? */

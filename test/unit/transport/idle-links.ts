@@ -16,6 +16,7 @@ function start(t: Test) {
   const self = randomId<PeerId>();
   const seen = { now: 0, rounds: 0, dials: [] as number[], living: [] as PeerId[] };
   const streams = Object.assign(new EventEmitter(), {
+    connections: new Set(),
     connectionTo: () => undefined,
     dial: async () => {
       seen.dials.push(seen.now);

@@ -46,8 +46,29 @@ class Room {
   async call(peer: PeerId, host: string, { tells = [], dialled = false, bootId = randomId<BootId>(), port = NOBODYS_PORT }: { readonly tells?: readonly unknown[]; readonly dialled?: boolean; readonly bootId?: BootId; readonly port?: number } = {}): Promise<Connection> {
     const hello = { peer, bootId, port };
     const request = (): Promise<unknown> => Promise.resolve(tells);
-    const connection = { hello, purpose: 'control', dialled, remote: { host, port: 40_000 }, request } as unknown as Connection;
+    const connection = { hello, purpose: 'control', alive: true, dialled, remote: { host, port: 40_000 }, request } as unknown as Connection;
     this.#living = connection;
+    this.#streams.emit('opened', connection);
+    await new Promise(setImmediate);
+    return connection;
+  }
+
+  /** A peer calls over the LAN or through its tunnel. @param answers whether the connection still works */
+  async callBy(route: 'lan' | 'tunnel', peer: PeerId, answers = true): Promise<Connection> {
+    const host = route === 'lan' ? '127.0.0.2' : '127.0.0.3';
+    const connection = {
+      hello: { peer, bootId: peer, port: NOBODYS_PORT, tunnels: ['127.0.0.3'] },
+      purpose: 'control',
+      alive: true,
+      dialled: true,
+      distant: route === 'tunnel',
+      remote: { host, port: NOBODYS_PORT },
+      endpoints: { local: '127.0.0.1', remote: host },
+      request: () => (answers ? Promise.resolve([]) : Promise.reject(new PeerError('TIMED_OUT', 'no answer'))),
+      close: () => this.#streams.connections.delete(Object.assign(connection, { alive: false })),
+    } as unknown as Connection;
+    this.#living = connection;
+    this.#streams.connections.add(connection);
     this.#streams.emit('opened', connection);
     await new Promise(setImmediate);
     return connection;
@@ -227,4 +248,26 @@ t.test('two that lose all their connections again and again are connected after 
     const most = Math.max(...(await settled()));
     t.ok(most >= 1 && most <= 2, `round ${round}: ${most}`);
   }
+});
+
+t.test('a peer keeps connections of one kind: on the LAN while those work', { buffered: true }, async (t) => {
+  const outcome = async (first: 'lan' | 'tunnel', second: 'lan' | 'tunnel', firstWorks: boolean) => {
+    const room = new Room(t, LEAST);
+    const older = await room.callBy(first, GREATEST, firstWorks);
+    const linked: boolean[] = [];
+    room.links.on('linked', ({ distant }) => linked.push(distant));
+    const newer = await room.callBy(second, GREATEST);
+    return { alive: [older.alive, newer.alive], linked };
+  };
+  t.same(await outcome('tunnel', 'lan', true), { alive: [false, true], linked: [false] }, 'it has come home');
+  t.same(await outcome('lan', 'tunnel', false), { alive: [false, true], linked: [true] }, 'it has left');
+  t.same(await outcome('lan', 'tunnel', true), { alive: [true, false], linked: [] }, 'it runs its VPN at home');
+});
+
+t.test("a peer's tunnel address is remembered and shared, but carries no music at home", { buffered: true }, async (t) => {
+  const room = new Room(t, LEAST);
+  await room.callBy('lan', GREATEST);
+  const addresses = [[GREATEST, '127.0.0.2', NOBODYS_PORT], [GREATEST, '127.0.0.3', NOBODYS_PORT]];
+  t.same(room.book.remember().sort(), addresses);
+  t.same(((await room.tells('127.0.0.1')) as unknown[]).sort(), addresses);
 });

@@ -264,7 +264,7 @@ t.test('a peer keeps connections of one kind: on the LAN while those work', { bu
   t.same(await outcome('lan', 'tunnel', true), { alive: [true, false], linked: [] }, 'it runs its VPN at home');
 });
 
-t.test("a peer's tunnel address is remembered and shared, but carries no music at home", { buffered: true }, async (t) => {
+t.test("a peer's tunnel address is remembered and shared", { buffered: true }, async (t) => {
   const room = new Room(t, LEAST);
   await room.callBy('lan', GREATEST);
   const addresses = [[GREATEST, '127.0.0.2', NOBODYS_PORT], [GREATEST, '127.0.0.3', NOBODYS_PORT]];

@@ -44,6 +44,10 @@ export function listTunnels(read: ReadInterfaces = networkInterfaces): readonly 
 export const tunnelAddresses = (read?: ReadInterfaces): readonly string[] =>
   listTunnels(read).flatMap(({ addresses }) => addresses.filter((address) => isIPv4(address)));
 
+/** The names of the tunnels that have an IPv4 address. macOS has several without one for its own services. */
+export const tunnelNames = (read?: ReadInterfaces): readonly string[] =>
+  listTunnels(read).flatMap(({ name, addresses }) => (addresses.some((address) => isIPv4(address)) ? [name] : []));
+
 /** Returns a test for addresses that are on this computer or in the subnet of one of its LANs. Two homes often use the
  *  same subnet, so only a handshake proves who has such an address. */
 export function lanTest(read?: ReadInterfaces): (host: string) => boolean {

@@ -7,6 +7,7 @@ export type LogEvent =
   | 'indexing'
   | 'member'
   | 'moved'
+  | 'located'
   | 'alone'
   | 'network'
   | 'cloned'

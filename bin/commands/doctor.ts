@@ -2,8 +2,10 @@
 // peer running on this machine, and writes nothing.
 import { parseAddress } from '../../discovery/address.ts';
 import { LanWatcher } from '../../discovery/lan-watcher.ts';
+import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { LanJson } from '../../lib/api/network.ts';
-import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
+import { DEFAULT_NETWORK_NAME, openNetwork } from '../../lib/crypto/network-key.ts';
 import { type PeerId, randomId } from '../../lib/ids.ts';
 import { examine } from '../../peer/doctor/examine.ts';
 import { EXIT_CODES } from '../../peer/doctor/finding-ids.ts';
@@ -14,6 +16,7 @@ import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, settingsHere } from '../options/network.ts';
 import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
+import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
 import { plural } from '../output/text.ts';
 import { rememberedMachines } from './remembered-machines.ts';
@@ -31,6 +34,7 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   const self = settings?.identity.peer ?? randomId<PeerId>();
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
   say('Checking the network...');
+  const status = await (await Client.local(folder).catch(() => undefined))?.status();
   const { findings, mesh } = await examine({
     network,
     self,
@@ -38,7 +42,9 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
     interfaces: interfaces.filter(({ loopback }) => !loopback),
     untrusted:
       network.open && interfaces.some(({ loopback }) => !loopback) ? await lansIfAway(settings?.lans, names) : [],
-    known: await knownMachines(folder, network, self),
+    known: status ? knownMachines(status) : await rememberedMachines(folder, { network, self }),
+    distant: new Set(status?.members.flatMap(({ id, distant }) => (distant ? [id] : []))),
+    unreachable: status?.unreachable ?? [],
     ports: [settings?.port ?? PEER_PORT_DEFAULT],
     ...(long && {
       long: (leftMs) =>
@@ -47,23 +53,23 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   }).finally(() => say(''));
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
+  const hint = privateNetworkHint({ open: network.open, tunnels: tunnelNames() });
   if (json) {
-    process.stdout.write(`${JSON.stringify({ findings, mesh })}\n`);
+    process.stdout.write(`${JSON.stringify({ findings, mesh, hints: hint.length > 0 ? [hint.join(' ')] : [] })}\n`);
     return;
   }
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   const verdict = first ? findingLines(findings, look) : [look.colors.green(healthLine(mesh))];
   const lines = [`Network ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
+  if (hint.length > 0) lines.push('', ...hint);
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 
-/** Machines of this network from the peer that runs here, else from its data folder. */
-async function knownMachines(folder: string, network: Network, self: PeerId): Promise<readonly KnownMachine[]> {
-  const running = await Client.local(folder).catch(() => undefined);
-  if (!running) return rememberedMachines(folder, { network, self });
-  const { members } = await running.status();
-  return members.flatMap(({ id, name, address }) =>
+/** Machines of this network, according to the peer that runs here. */
+function knownMachines({ members, unreachable = [] }: StatusJson): readonly KnownMachine[] {
+  const tunnels = unreachable.map(({ id, name, tunnel }) => ({ id, name, address: tunnel }));
+  return [...members, ...tunnels].flatMap(({ id, name, address }) =>
     address ? [{ peer: id as PeerId, name, address: parseAddress(address, PEER_PORT_DEFAULT) }] : [],
   );
 }

@@ -103,6 +103,8 @@ export class Machines {
     machine.heardAt = at;
     if (message.kind === 'goodbye') machine.hasLeft = true;
     if (message.kind !== 'beat' && message.kind !== 'pulse') return [];
+    // A capture can include the slow heartbeats between LANs, which describe another LAN's roles or another pace.
+    if (message.kind === 'beat' && message.distant) return [];
     const last = before?.pulse;
     machine.hearPulse(message.pulse, at);
     if (message.kind === 'beat') {

@@ -2,6 +2,7 @@
 import type { Finding } from '../../peer/doctor/findings.ts';
 import type { MeshJson } from '../../peer/doctor/mesh.ts';
 import { shortId } from '../../lib/ids.ts';
+import { listed } from './coordination-words.ts';
 import { type Look, table } from './table.ts';
 import { printable, widthOf } from './text.ts';
 
@@ -33,7 +34,9 @@ export function meshTable(mesh: readonly MeshJson[], look: Look): string[] {
       ...(isWide ? [percent(there), percent(here)] : []),
     ],
   );
-  return [...table(columns, rows, look), ''];
+  const remote = mesh.filter(({ distant, answers }) => distant && answers).map(({ id, name }) => name || shortId(id));
+  const note = remote.length > 0 ? ['', ...wrapped(`In another location: ${listed(remote)}.`, look.width)] : [];
+  return [...table(columns, rows, look), ...note, ''];
 }
 
 const INDENT = 2;
@@ -42,9 +45,13 @@ const WIDTH_MAX = 100;
 /** The line where no cause was found. */
 export function healthLine(mesh: readonly MeshJson[]): string {
   const silent = mesh.filter(({ answers }) => !answers).map(({ id, name }) => printable(name || shortId(id)));
+  const hasRemote = mesh.some(({ distant }) => distant);
+  // Each pair of computers has its own tunnel, so this one's connections say nothing about the others'.
+  if (silent.length === 0 && hasRemote) return 'No problems found. This computer can reach every computer listed.';
   if (silent.length === 0) return 'No problems found. All computers can reach each other.';
   const they = silent.length === 1 ? `${silent[0]} is not responding` : `${silent.join(', ')} are not responding`;
-  return `No network problems found. ${they} (switched off, or not running spotify-peer).`;
+  const vpn = mesh.some(({ distant, answers }) => distant && !answers) ? 'disconnected from the VPN, ' : '';
+  return `No network problems found. ${they} (switched off, ${vpn}or not running spotify-peer).`;
 }
 
 /** Each cause with its evidence and what to do, the first to mend in front. */
@@ -61,7 +68,7 @@ export function findingLines(findings: readonly Finding[], { width, colors }: Lo
 }
 
 /** Lines of whole words. A command has a line of its own, however long it is. */
-const wrapped = (text: string, columns: number): string[] =>
+export const wrapped = (text: string, columns: number): string[] =>
   text
     .split('\n')
     .flatMap((line) => (line.startsWith(' ') ? [printable(line)] : wrappedLine(printable(line), columns)));

@@ -3,10 +3,13 @@ import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
 import type { OtherVersionJson, RoleJson, StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
+import { unreachableAdvice, unreachableEvidence } from '../../peer/doctor/unreachable-text.ts';
 import { program } from '../program.ts';
 import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
+import { wrapped } from './doctor.ts';
 import { exposureNotices } from './exposure.ts';
+import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
 import { COPIES_DISK_MISSING, massDeletionText } from './recovery.ts';
@@ -162,6 +165,18 @@ function trashLines({ trash }: StatusJson, colors: Colors): string[] {
   return [plural(songs, 'recently deleted song'), ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : [])];
 }
 
+function remoteLines(status: StatusJson, { width, nameOf }: Printed): string[] {
+  const names = remoteMembers(status).map(({ id }) => nameOf(id));
+  const where = ' (in another location)';
+  return names.length === 0 ? [] : [`${namesThatFit(names, width - LABEL_COLUMNS - where.length)}${where}`, ROLES_PER_LOCATION];
+}
+
+const unreachableLines = ({ unreachable = [] }: StatusJson, { width, colors }: Printed): string[] =>
+  unreachable.flatMap((member) => [
+    ...wrapped(unreachableEvidence(member), width - LABEL_COLUMNS).map((line) => colors.yellow(line)),
+    ...wrapped(unreachableAdvice(member), width - LABEL_COLUMNS),
+  ]);
+
 export function statusText(status: StatusJson, { width, colors }: { readonly width: number; readonly colors: Colors }): string {
   const { peer, network, members, catalog, cache, replication, gatewayName } = status;
   const label = (text: string): string => colors.dim(fit(text, LABEL_COLUMNS));
@@ -176,6 +191,9 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     shown('network', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
     ...exposureNotices(network).flatMap((notice) => notice.map((line, i) => shown('', i === 0 ? colors.yellow(line) : line))),
     ...(network.finding ? [shown('', colors.yellow(printable(network.finding.cause))), shown('', `for help, run: ${program} doctor`)] : []),
+    ...privateNetworkHint(network).map((line) => shown('', line)),
+    ...remoteLines(status, printed).map((line, i) => shown(i === 0 ? 'remote' : '', line)),
+    ...unreachableLines(status, printed).map((line, i) => shown(i === 0 ? "can't reach" : '', line)),
     shown('coordinator', coordinatorText(status, printed)),
     ...roleLines(status, printed).map((line, i) => shown(i === 0 ? 'roles' : '', line)),
     ...(gatewayName === null ? [] : [shown('web app', colors.cyan(webAddress(printable(gatewayName))))]),
@@ -206,8 +224,12 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     '',
   ];
   if (members.length === 0) return [...lines, 'No other computers found yet'].join('\n');
-  const states = { online: colors.green, unresponsive: colors.yellow, offline: colors.red, left: colors.dim };
-  const rows = members.map((member) => [member.name, STATE_LABELS[member.state], member.address, member.roles.join(', ') || '-', conditionOf(member), shortId(member.id)]);
+  const states = { online: colors.green, unresponsive: colors.yellow, offline: colors.red, left: colors.dim, unreachable: colors.yellow };
+  const unreachable = new Map(status.unreachable?.map((member) => [member.id, member]));
+  const rows = members.map((member) => [member.name, unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state], member.address, member.roles.join(', ') || '-', conditionOf(member), shortId(member.id)]);
+  for (const { id, name, tunnel } of unreachable.values()) {
+    if (!members.some((member) => member.id === id)) rows.push([name, 'unreachable', tunnel ?? '-', '-', '', shortId(id)]);
+  }
   const columns: Column[] = [
     { name: 'COMPUTER', share: 4, paint: colors.bold },
     { name: 'STATE', share: 0, paint: (text) => (states[text.trim() as keyof typeof states])(text) },
@@ -233,8 +255,8 @@ function soundLines({ sounds, catalog }: StatusJson): string[] {
   return [`${sounds.described.toLocaleString('en')} of ${plural(catalog.songs, 'song')} analysed${doing}${missing}`];
 }
 
-function conditionOf({ state, apart, inSync, leaving, lastHeardMs }: StatusJson['members'][number]): string {
+function conditionOf({ state, apart, inSync, leaving, lastHeardMs, distant }: StatusJson['members'][number]): string {
   if (state !== 'alive') return `seen ${formatAge(lastHeardMs)} ago`;
   if (apart != null) return `in network ${shortId(apart)}`;
-  return `${inSync ? 'in sync' : 'syncing'}${leaving ? ', leaving' : ''}`;
+  return `${distant ? 'remote, ' : ''}${inSync ? 'in sync' : 'syncing'}${leaving ? ', leaving' : ''}`;
 }

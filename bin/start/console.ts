@@ -14,7 +14,7 @@ import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
 import { inFolder, isClone, program, startLine, version } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
-import { type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
+import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
 import { musicOfOthers } from './music-of-others.ts';
 import { planLines } from './plan-lines.ts';
 import {
@@ -130,6 +130,9 @@ export async function peopleConsole(): Promise<Console> {
         }
         case 'moved':
           members.moved(facts as unknown as MovedFacts);
+          return;
+        case 'located':
+          members.located(facts as unknown as LocatedFacts);
           return;
         case 'alone':
           void ready.then((peer) => alone(peer, facts.finding as Finding | null));

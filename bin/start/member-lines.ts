@@ -21,6 +21,13 @@ export interface MovedFacts {
   readonly open: boolean;
 }
 
+/** A member is on this LAN or on another one. */
+export interface LocatedFacts {
+  readonly peer: string;
+  readonly name: string;
+  readonly distant: boolean;
+}
+
 /** Longest absence that nobody needs to know of. */
 const SHORT_MS = 2_000;
 
@@ -33,6 +40,8 @@ export class MemberLines {
   readonly #leaving = new Map<string, () => void>();
   /** Machines that were said to be here a moment ago. */
   readonly #greeted = new Set<string>();
+  /** Machines that were last said to be in another location. */
+  readonly #distant = new Set<string>();
 
   /** @param wait tests have their own time */
   constructor(say: (line: MemberLine) => void, wait = after) {
@@ -50,7 +59,18 @@ export class MemberLines {
       return;
     }
     this.#greeted.delete(peer);
+    this.#distant.delete(peer);
     this.#say({ sign: '-', text: `${who} is offline` });
+  }
+
+  located({ peer, name, distant }: LocatedFacts): void {
+    if (distant === this.#distant.has(peer)) return;
+    if (distant) this.#distant.add(peer);
+    else this.#distant.delete(peer);
+    this.#say({
+      sign: '+',
+      text: `${nameOf({ peer, name })} is ${distant ? 'in another location' : 'on this local network'}`,
+    });
   }
 
   moved({ peer, name, open }: MovedFacts): void {
@@ -72,6 +92,7 @@ export class MemberLines {
   #leave(peer: string, text: string): void {
     const undo = this.#after(SHORT_MS, () => {
       this.#leaving.delete(peer);
+      this.#distant.delete(peer);
       this.#say({ sign: '-', text });
     });
     this.#leaving.set(peer, undo);

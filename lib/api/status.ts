@@ -37,6 +37,7 @@ export type FindingId =
   | 'small-frames'
   | 'receive-buffer'
   | 'weak-connection'
+  | 'unreachable'
   | 'other-lan'
   | 'other-version'
   | 'other-network'
@@ -61,6 +62,11 @@ const MemberSchema = object(
   },
   {
     leaving: { ...flag, description: 'Whether the computer has announced that it is leaving' },
+    distant: {
+      ...flag,
+      description:
+        'Whether the computer is on another local network, or was when it was last online. Each local network has its own coordinator and roles, which are not reported to the others.',
+    },
     apart: {
       ...maybeId,
       description:
@@ -68,6 +74,19 @@ const MemberSchema = object(
     },
   },
 );
+
+const UnreachableSchema = object({
+  id,
+  name: text,
+  via: { ...id, description: 'A computer that is connected to both' },
+  viaName: text,
+  cause: {
+    ...oneOf(['local', 'open-network', 'no-tunnel-here', 'no-tunnel-there', 'older-version', 'tunnel-blocked']),
+    description: 'The likely cause, as explained in docs/reference/doctor.md',
+  },
+  tunnel: { ...nullable(text), description: 'Its VPN address; null if it has announced none' },
+});
+export type UnreachableJson = Infer<typeof UnreachableSchema>;
 
 const token = {
   ...nullable(text),
@@ -136,6 +155,7 @@ const StatusSchema = object(
         },
         apart: ApartSchema,
         ...exposureFields,
+        tunnels: array(text, { description: "Names of this computer's VPN interfaces, such as wg0" }),
         version: { ...count, description: 'Version of the protocol between computers' },
         otherVersions: array(OtherVersionSchema, {
           description:
@@ -221,6 +241,9 @@ const StatusSchema = object(
     ),
   },
   {
+    unreachable: array(UnreachableSchema, {
+      description: 'Computers that others are connected to while this one is not. They may be missing from `members`.',
+    }),
     sounds: object({
       described: {
         ...count,
@@ -317,7 +340,7 @@ export const statusRoutes = {
     response: StatusSchema,
   },
   'GET /api/roles': {
-    summary: 'List all roles with their holders, checking the health of each service',
+    summary: 'List all roles with their holders on this local network, checking the health of each service',
     audience: 'listener',
     response: RolesSchema,
   },

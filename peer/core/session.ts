@@ -1,5 +1,6 @@
 // One peer's part in one network, from joining to leaving. A session makes the parts, connects them, and starts and
 // stops them. What outlives a change of networks is in core.ts.
+import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
@@ -13,6 +14,7 @@ import type { Duties } from '../coordination/duties.ts';
 import type { DutyTraffic } from '../coordination/duty-traffic.ts';
 import { CopiesApi } from '../copies/copies-api.ts';
 import { examine } from '../doctor/examine.ts';
+import { type Link, Reachability } from '../doctor/reachability.ts';
 import { SelfCheck } from '../doctor/self-check.ts';
 import { LibraryApi } from '../library/browse.ts';
 import { ChangeTimes } from '../library/change-times.ts';
@@ -68,6 +70,7 @@ export class Session {
   readonly otherNetworks: OtherNetworks;
   readonly household: Household;
   readonly selfCheck: SelfCheck;
+  readonly reachability: Reachability;
   readonly #options: SessionOptions;
   readonly #successions: Successions;
   readonly #lateLikes: LateLikeResolver;
@@ -194,6 +197,24 @@ export class Session {
       onError: trouble('cannot diagnose the connection problem'),
     });
 
+    this.reachability = new Reachability({
+      self,
+      clock,
+      isOpen: network.open,
+      hasTunnel: () => tunnelNames().length > 0,
+      links: () => this.#links(),
+      members: () => neighbours.members,
+      isLinked: (peer) => neighbours.isLinked(peer),
+      ask: (peer, method, timeoutMs) => this.ask(peer, method, timeoutMs),
+    });
+    const logLocation = (peer: PeerId): void =>
+      log('located', { peer, name: options.nameOf(peer), distant: this.isDistant(peer) });
+    neighbours.on('moved', logLocation);
+    neighbours.on('linked', (peer) => {
+      this.reachability.linked(peer);
+      if (this.isDistant(peer)) logLocation(peer);
+    });
+
     this.#settled = new Settled({
       head: (origin, epoch) => headOf(replica.vector(origin), epoch),
       root: () => replica.root,
@@ -280,7 +301,7 @@ export class Session {
       onProgress: () => options.onChange('scan'),
       onError: trouble('cannot make recommendations'),
     });
-    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust]) neighbours.serve(part.handlers());
+    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust, this.reachability]) neighbours.serve(part.handlers());
     neighbours.serve(options.handlers);
   }
 
@@ -380,6 +401,21 @@ export class Session {
   /** Whether a member is in a separate network, or could be until its first beat says otherwise. */
   readonly mayBeApart = (peer: PeerId): boolean =>
     this.otherNetworks.mayBeApart(peer, { isKnown: this.household.has(peer) });
+
+  /** Whether a member is on another LAN. */
+  isDistant(peer: PeerId): boolean {
+    return this.neighbours.presence.isDistant(peer);
+  }
+
+  #links(): Link[] {
+    const controls = [...this.neighbours.connections].filter(({ purpose }) => purpose === 'control');
+    const hellos = new Map(controls.map(({ hello }) => [hello.peer, hello]));
+    return this.members().flatMap(({ peer, name, state, apart, distant, lastHeardMs }) => {
+      const hello = hellos.get(peer);
+      if (hello === undefined || state !== 'alive' || apart !== undefined) return [];
+      return [{ peer, name, distant, lastHeardMs, tunnel: hello.tunnels?.[0] ?? '', isOlder: hello.route === undefined }];
+    });
+  }
 
   /** Whether this machine was ever part of the network. */
   knows(peer: PeerId): boolean {

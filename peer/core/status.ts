@@ -1,4 +1,5 @@
 // The state of a peer at one moment, as `status` shows it.
+import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { ExposureJson } from '../../lib/api/network.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
@@ -44,8 +45,9 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       dropped: { ...neighbours.dropped },
       finding: session.selfCheck.finding ?? null,
       ...facts.exposure,
+      tunnels: tunnelNames(),
     },
-    members: session.members().map(({ peer, name, state, address, lastHeardMs, inSync, apart }) => ({
+    members: session.members().map(({ peer, name, state, address, lastHeardMs, inSync, apart, distant }) => ({
       id: peer,
       name,
       state,
@@ -54,8 +56,10 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       lastHeardMs: Math.round(lastHeardMs),
       inSync,
       leaving: catalog.leaves(peer),
+      distant,
       apart: apart ?? null,
     })),
+    unreachable: session.reachability.unreachable,
     ...coordinationShown(duties, neighbours.names.gatewayNameHeard ?? null),
     catalog: {
       ...catalog.counts,

@@ -2,6 +2,7 @@
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import type { LanJson } from '../../lib/api/network.ts';
+import type { UnreachableJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
@@ -32,6 +33,8 @@ export interface Evidence {
   readonly arrived: number | undefined;
   /** Machines of this network, without those on this computer. */
   readonly machines: readonly MachineSeen[];
+  /** Members that others are connected to while the peer here is not. */
+  readonly unreachable?: readonly UnreachableJson[];
   /** Peers here that are in another network. */
   readonly elsewhere: ReadonlySet<PeerId>;
   /** Devices that ARP found, and whether any took or refused a connection; undefined where nobody looked. */
@@ -57,6 +60,11 @@ export const CALLS_MIN = 6;
 
 export const lanOf = ({ interfaces }: Evidence): readonly Interface[] =>
   interfaces.filter((one) => kindOfInterface(one) === 'lan');
+
+/** Whether all the machines that respond are on other LANs, as for a laptop abroad. This LAN is then not needed. */
+export const isAbroad = ({ machines }: Evidence): boolean =>
+  machines.some(({ isDistant, answers }) => isDistant && answers) &&
+  machines.every(({ isDistant, answers, isHeard }) => isDistant || !(answers || isHeard));
 
 /** Up to three names, and how many more there are: "attic, kitchen and studio". */
 export function named(machines: readonly MachineSeen[]): string {

@@ -5,7 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Address, isPrivate } from '../../discovery/address.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { type Interface, numberOf, ownAddresses } from '../../discovery/interfaces.ts';
+import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { LanJson } from '../../lib/api/network.ts';
+import type { UnreachableJson } from '../../lib/api/status.ts';
 import { Keyring } from '../../lib/crypto/keyring.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { codeOf } from '../../lib/errors.ts';
@@ -17,6 +19,7 @@ import type { Evidence } from './evidence.ts';
 import { type Finding, findingsOf } from './findings.ts';
 import { firewallAdvice, nodePath } from './firewall.ts';
 import { forgottenAfter } from './forgetting.ts';
+import { locate } from './locate.ts';
 import { type MachineSeen, SIZES } from './machine-seen.ts';
 import { type MeshJson, meshRow } from './mesh.ts';
 import {
@@ -41,6 +44,10 @@ export interface ExamineOptions {
   /** The LANs that this computer is on, if the network is open and it trusts none of them. */
   readonly untrusted?: readonly LanJson[];
   readonly known: readonly KnownMachine[];
+  /** Members on other LANs, according to the peer here. */
+  readonly distant?: ReadonlySet<string>;
+  /** Members that others are connected to while the peer here is not. */
+  readonly unreachable?: readonly UnreachableJson[];
   /** Ports of the peer here, to look for datagrams that it lost. */
   readonly ports: readonly number[];
   /** Also looks for minutes whether the network forgets a group; called with the time that is left. */
@@ -72,7 +79,7 @@ const CONNECT_MS: Millis = 500;
 const now = (): Millis => performance.now();
 
 export async function examine(options: ExamineOptions): Promise<Examination> {
-  const { network, self, group, interfaces, untrusted = [], known, ports, long } = options;
+  const { network, self, group, interfaces, untrusted = [], known, distant, unreachable = [], ports, long } = options;
   const local = Promise.all([
     portsTaken(group),
     isInside(),
@@ -94,9 +101,10 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
     await callEverybody(wire);
     const arrived = arrivedBefore === undefined ? undefined : ((await multicastsArrived()) ?? 0) - arrivedBefore;
     const others = (): MachineSeen[] => [...wire.machines.values()].filter((machine) => !isHere(machine));
+    await Promise.all(others().map((machine) => locate(machine, distant?.has(machine.peer) ?? false)));
     // Somebody else's LAN is not ours to scan.
     const isAway = untrusted.length > 0;
-    if (!isAway && (others().length === 0 || others().some((machine) => !machine.answers)))
+    if (!isAway && (others().length === 0 || others().some(({ answers, isDistant }) => !answers && !isDistant)))
       await search(wire, interfaces);
     const isAlone = !others().some((machine) => machine.answers || machine.isHeard);
     const neighbours = isAlone && !isAway && interfaces.length > 0 ? await lookForNeighbours(others()) : undefined;
@@ -122,6 +130,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       sendErrors: wire.sendErrors,
       arrived,
       machines,
+      unreachable,
       elsewhere: wire.elsewhere,
       neighbours,
       forgottenAfterMs:
@@ -165,8 +174,9 @@ async function callEverybody(wire: Wire): Promise<void> {
 
 /** Asks every address of the home's network, since multicast may be what is broken. */
 async function search(wire: Wire, interfaces: readonly Interface[]): Promise<void> {
+  const tunnels = tunnelNames();
   const hosts = interfaces
-    .filter((one) => kindOfInterface(one) === 'lan' && isPrivate(one.address))
+    .filter((one) => kindOfInterface(one) === 'lan' && !tunnels.includes(one.name) && isPrivate(one.address))
     .flatMap(hostsAround);
   const end = await wire.search(hosts.map((host) => ({ host, port: PEER_PORT_DEFAULT })));
   await sleep(SEARCH_SETTLE_MS);
@@ -218,11 +228,13 @@ async function measure(wire: Wire, machines: readonly MachineSeen[]): Promise<vo
       wire.ask(machine);
       const size = SIZES[i % 5];
       if (size) wire.ask(machine, { size });
-      else if (at < ALOUD_MAX) wire.ask(machine, { answer: i % 5 === 3 ? 'members' : 'checks' });
+      else if (at < ALOUD_MAX && !machine.isDistant) wire.ask(machine, { answer: i % 5 === 3 ? 'members' : 'checks' });
     }
     await sleep(QUESTION_EVERY_MS);
   }
-  await sleep(SETTLE_MS);
+  // Answers that are still crossing a slow link must not count as lost.
+  const slowestMs = Math.max(0, ...reached.flatMap(({ isDistant, roundTripsMs }) => (isDistant ? roundTripsMs : [])));
+  await sleep(SETTLE_MS + slowestMs);
   await retryLargeProbes(wire, reached);
 }
 

@@ -3,6 +3,7 @@ import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
 import { type MachineSeen, percentLost } from './machine-seen.ts';
+import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
 import { command } from '../../lib/command.ts';
 
 const WEAK_PERCENT = 20;
@@ -14,6 +15,9 @@ const SILENT_DEVICES_MIN = 3;
 const hearsCalls = ({ callsHeard }: MachineSeen): boolean => (callsHeard ?? 0) > 0;
 
 const isSilent = (machine: MachineSeen): boolean => !machine.answers && !machine.isHeard;
+
+const areAllDistant = (machines: readonly MachineSeen[]): boolean =>
+  machines.length > 0 && machines.every(({ isDistant }) => isDistant);
 
 const joinLine = ({ address }: MachineSeen): string =>
   commandLine(`${command()} start --join ${address?.host ?? 'ADDRESS'}`);
@@ -41,7 +45,7 @@ export const movedMachine: Rule = ({ machines }) => {
 
 export const isolated: Rule = ({ machines, neighbours }) => {
   if (!neighbours || neighbours.isAnyReached || neighbours.addresses.length < SILENT_DEVICES_MIN) return undefined;
-  if (machines.some((machine) => !isSilent(machine))) return undefined;
+  if (machines.some((machine) => !isSilent(machine)) || areAllDistant(machines)) return undefined;
   return {
     cause: 'This network seems to isolate devices from each other.',
     evidence: `${neighbours.addresses.length} devices are on this network, but none of them can be reached.`,
@@ -117,8 +121,9 @@ export const smallFrames: Rule = ({ machines }) => {
   return {
     cause: `Large packets are being lost on the way to ${named(cut)}.`,
     evidence: 'Small packets get a reply, but 1,232-byte packets do not.',
-    advice:
-      "Set the network interface's MTU to 1500 on both computers and on anything between them, such as a VPN or powerline adapter.",
+    advice: areAllDistant(cut)
+      ? "Lower the VPN's MTU on both computers, for example to 1280, so that large packets are split instead of dropped."
+      : "Set the network interface's MTU to 1500 on both computers and on anything between them, such as a VPN or powerline adapter.",
   };
 };
 
@@ -131,13 +136,25 @@ export const weakConnection: Rule = ({ machines }) => {
   return {
     cause: `The connection to ${named(weak)} is weak.`,
     evidence: `${percentLost(first.questions)}% of packets are being lost.`,
-    advice: 'Move the computer closer to the access point, or use a cable.',
+    advice: areAllDistant(weak)
+      ? 'Check the internet connection at both locations.'
+      : 'Move the computer closer to the access point, or use a cable.',
   };
 };
 
+export const unreachableMember: Rule = ({ unreachable = [] }) =>
+  unreachable.length === 0
+    ? undefined
+    : {
+        cause: `This computer can't reach ${unreachable.map(unreachableName).join(', ')}.`,
+        evidence: unreachable.map(unreachableEvidence).join(' '),
+        advice: [...new Set(unreachable.map(unreachableAdvice))].join('\n'),
+      };
+
 export const otherLan: Rule = ({ interfaces, machines }) => {
   const far = machines.filter(
-    ({ isHeard, answers, addresses }) =>
+    ({ isHeard, answers, addresses, isDistant }) =>
+      !isDistant &&
       !isHeard &&
       !answers &&
       addresses.length > 0 &&
@@ -149,7 +166,8 @@ export const otherLan: Rule = ({ interfaces, machines }) => {
   return {
     cause: `This computer is on a different subnet from ${named(far)}.`,
     evidence: `Its address is ${own}, and ${first.label} is at ${first.address?.host}.`,
-    advice: 'Connect both to the same router. A second router behind the first creates a separate network.',
+    advice:
+      'Connect both to the same router. A second router behind the first creates a separate network. If you are away from home, connect your VPN instead.',
   };
 };
 
@@ -179,6 +197,13 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
 export const nobodyAnswers: Rule = (evidence) => {
   const { machines, neighbours, interfaces, calls } = evidence;
   if (machines.some((machine) => !isSilent(machine))) return undefined;
+  if (areAllDistant(machines)) {
+    return {
+      cause: 'No other computer is responding.',
+      evidence: `No replies from ${named(machines)}, in another location.`,
+      advice: 'Check that the VPN is connected at both ends, and that spotify-peer is running there.',
+    };
+  }
   const present = machines.filter(({ addresses }) =>
     addresses.some(({ host }) => neighbours?.addresses.includes(host)),
   );

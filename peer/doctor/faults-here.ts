@@ -2,7 +2,7 @@
 import { interfaceTowards } from '../../discovery/interfaces.ts';
 import { command } from '../../lib/command.ts';
 import { quotePowerShell } from '../../lib/powershell.ts';
-import { CALLS_MIN, commandLine, lanOf, type Rule } from './evidence.ts';
+import { CALLS_MIN, commandLine, isAbroad, lanOf, type Rule } from './evidence.ts';
 
 /** Datagrams dropped in the life of a peer that nobody notices. */
 const DROPPED_MIN = 100;
@@ -44,6 +44,8 @@ export const windowsFirewall: Rule = (evidence) => {
   const network = blocked.find(({ name }) => lan.some((own) => own.name === name));
   if (!network || !firewall || machines.some(({ isHeard }) => isHeard)) return undefined;
   const { name, isPublic, hasBlockRule } = network;
+  // A hotel's Wi-Fi should be a public network.
+  if (isPublic && isAbroad(evidence)) return undefined;
   const makePrivate = `Set-NetConnectionProfile -InterfaceAlias ${quotePowerShell(name)} -NetworkCategory Private`;
   const allow = commandLine(firewall.line);
   return {
@@ -76,16 +78,22 @@ export const hostFirewall: Rule = (evidence) => {
   };
 };
 
-export const wrongInterface: Rule = ({ wrongWays: [way] }) =>
-  way && {
+/** Away from home, a VPN may rightly take all traffic, or the home's subnet where the local one is the same. */
+export const wrongInterface: Rule = (evidence) => {
+  const [way] = evidence.wrongWays;
+  if (!way || isAbroad(evidence)) return undefined;
+  return {
     cause: `Traffic for your home network is going through ${way.by} instead of ${way.insteadOf}.`,
     evidence: `The system routes ${way.to} through ${way.by}.`,
     advice: `If ${way.by} is a VPN, allow local network access in its settings, or turn it off while you listen.`,
   };
+};
 
 /** The system returns an error for multicasts on every LAN interface, so no other machine is at fault. */
 export const sendBlocked: Rule = (evidence) => {
   const { sendErrors, echoes, platform } = evidence;
+  // A VPN's kill switch blocks the LAN on purpose.
+  if (isAbroad(evidence)) return undefined;
   const lan = lanOf(evidence);
   if (lan.length === 0 || lan.some(({ address }) => !sendErrors.has(address) || echoes.get(address))) return undefined;
   const failures = lan.map(({ name, address }) => `${name} (${sendErrors.get(address)})`);

@@ -17,6 +17,7 @@ export const EXIT_CODES = {
   'small-frames': 19,
   'receive-buffer': 20,
   'weak-connection': 21,
+  unreachable: 28,
   'other-lan': 22,
   'other-version': 23,
   'other-network': 24,

@@ -24,6 +24,7 @@ const RULES: { readonly [Id in FindingId]: Rule } = {
   'small-frames': between.smallFrames,
   'receive-buffer': here.receiveBuffer,
   'weak-connection': between.weakConnection,
+  unreachable: between.unreachableMember,
   'other-lan': between.otherLan,
   'other-version': between.otherVersion,
   'other-network': between.otherNetwork,

@@ -24,6 +24,10 @@ export class MachineSeen {
   name = '';
   /** Address that it answered from. */
   answersAt: Address | undefined;
+  /** Every address that it answered from: on the LAN, in a tunnel, or both. */
+  readonly answeredFrom = new Map<string, Address>();
+  /** Whether it is on another LAN, where multicast doesn't reach. */
+  isDistant = false;
   /** Address that its own datagrams or its DNS-SD record came from. */
   heardAt: Address | undefined;
   /** Addresses known from before, and from other machines. */
@@ -70,7 +74,7 @@ export class MachineSeen {
 
   /** None of its multicasts arrived, though it sent enough to tell. */
   get isUnheard(): boolean {
-    return !this.isHeard && (this.isOlder ? !this.isNamed : this.aloud.members.sent >= ALOUD_MIN);
+    return !this.isDistant && !this.isHeard && (this.isOlder ? !this.isNamed : this.aloud.members.sent >= ALOUD_MIN);
   }
 
   get answers(): boolean {

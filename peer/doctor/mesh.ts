@@ -18,6 +18,8 @@ export interface MeshJson {
   readonly bytesMax: number | null;
   /** Does it answer at all? */
   readonly answers: boolean;
+  /** Whether it is on another LAN. Multicast is then not measured. */
+  readonly distant: boolean;
 }
 
 const rounded = (ms: Millis | null): Millis | null => (ms === null ? null : Math.round(ms * 100) / 100);
@@ -30,9 +32,13 @@ export const meshRow = (machine: MachineSeen, calls: number): MeshJson => ({
   jitterMs: rounded(jitterOf(machine.roundTripsMs)),
   lossPercent: machine.isOlder ? null : percentLost(machine.questions),
   multicastLossPercent: {
-    there: machine.callsHeard === undefined ? null : percentLost({ sent: calls, arrived: machine.callsHeard }),
-    here: machine.isOlder ? null : percentLost(machine.aloud.members),
+    there:
+      machine.isDistant || machine.callsHeard === undefined
+        ? null
+        : percentLost({ sent: calls, arrived: machine.callsHeard }),
+    here: machine.isDistant || machine.isOlder ? null : percentLost(machine.aloud.members),
   },
   bytesMax: SIZES.findLast((size) => machine.sizes[size].arrived > 0) ?? null,
   answers: machine.answers,
+  distant: machine.isDistant,
 });

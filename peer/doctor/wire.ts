@@ -206,6 +206,7 @@ export class Wire {
     if (message?.kind === 'probed') this.#answered(machine, message, { host, port }, group);
     else if (message?.kind === 'challenge' && !group) {
       machine.answersAt ??= { host, port };
+      machine.answeredFrom.set(host, { host, port });
       machine.isOlder ||= machine.callsHeard === undefined;
     } else if (group === 'members') {
       machine.beats += 1;
@@ -234,6 +235,7 @@ export class Wire {
       return;
     }
     machine.answersAt = from;
+    machine.answeredFrom.set(from.host, from);
     if (question.machine !== machine) return;
     if (question.size) machine.sizes[question.size].arrived += 1;
     else {

@@ -18,11 +18,14 @@ import { Resting } from './resting.ts';
 const ACTIVITY_METHOD = 'activity';
 /** Age up to which an answer counts for the next page, too. */
 const FRESH_MS: Millis = 900;
+/** An open page asks every second, which would cost 2 MB an hour for each machine on another LAN. */
+const DISTANT_FRESH_MS: Millis = 10_000;
 /** A machine that is slower is left out this time. */
 const PATIENCE_MS: Millis = 700;
 
 /** The part of a session that is needed here. */
 export interface HouseSession extends Others {
+  isDistant(peer: PeerId): boolean;
   readonly catalog: { library(): Promise<Library> };
   readonly duties: { without(peer: PeerId): Succession };
   readonly people: Pick<People, 'profiles' | 'queues' | 'settled'>;
@@ -47,7 +50,10 @@ export class House {
   readonly time: HouseClock;
   readonly #options: HouseOptions;
   readonly #resting = new Resting();
-  #latest: { readonly at: Millis; readonly activities: Promise<ReadonlyMap<PeerId, Activity>> } | undefined;
+  #latest:
+    | { readonly at: Millis; readonly isExact: boolean; readonly activities: Promise<ReadonlyMap<PeerId, Activity>> }
+    | undefined;
+  readonly #distant = new Map<PeerId, { readonly at: Millis; readonly activity: Promise<Activity | undefined> }>();
 
   constructor(options: HouseOptions) {
     this.#options = options;
@@ -72,11 +78,16 @@ export class House {
     ]);
   }
 
-  /** What each machine does that answers. */
-  activities(): Promise<ReadonlyMap<PeerId, Activity>> {
+  /** What each machine does that answers.
+   *  @param options.isExact false: the answers of distant machines may be several seconds old */
+  activities({ isExact } = { isExact: true }): Promise<ReadonlyMap<PeerId, Activity>> {
     const now = this.#options.clock.now();
-    if (this.#latest === undefined || now - this.#latest.at > FRESH_MS) {
-      this.#latest = { at: now, activities: this.#ask(now) };
+    if (
+      this.#latest === undefined ||
+      now - this.#latest.at > FRESH_MS ||
+      (isExact && !this.#latest.isExact && this.#distant.size > 0)
+    ) {
+      this.#latest = { at: now, isExact, activities: this.#ask(now, isExact) };
     }
     return this.#latest.activities;
   }
@@ -117,11 +128,18 @@ export class House {
     });
   }
 
-  async #ask(now: Millis): Promise<ReadonlyMap<PeerId, Activity>> {
+  async #ask(now: Millis, isExact: boolean): Promise<ReadonlyMap<PeerId, Activity>> {
     const { self, session: open } = this.#options;
     const session = await open();
     const others = this.#resting.without(session.living(), now);
-    const told = await Promise.all(others.map(async (peer) => [peer, await this.#askOne(session, peer, now)] as const));
+    for (const [peer, { at }] of this.#distant) if (isExact || now - at > DISTANT_FRESH_MS) this.#distant.delete(peer);
+    const answerOf = (peer: PeerId): Promise<Activity | undefined> => {
+      if (!session.isDistant(peer)) return this.#askOne(session, peer, now);
+      const answer = this.#distant.get(peer) ?? { at: now, activity: this.#askOne(session, peer, now) };
+      this.#distant.set(peer, answer);
+      return answer.activity;
+    };
+    const told = await Promise.all(others.map(async (peer) => [peer, await answerOf(peer)] as const));
     const known = told.filter((one): one is [PeerId, Activity] => one[1] !== undefined);
     return withoutRepeats(new Map([[self(), await this.#own()], ...known]));
   }

@@ -20,6 +20,10 @@ export interface Room extends Computer {
   readonly only: number;
   /** When it was heard last; 0 if that is not known. */
   readonly heardAt: number;
+  /** Whether it is in another location, which has its own roles. */
+  readonly isRemote: boolean;
+  /** Whether other computers are connected to it while this page's computer is not. */
+  readonly isUnreachable: boolean;
 }
 
 /** Music on its way from one room to another. */
@@ -39,8 +43,14 @@ export const rooms = computed<readonly Room[]>(() => {
   const members = new Map(now.members.map((member) => [member.id, member]));
   const holderOf = (job: Job): string | null =>
     job === 'caretaker' ? (now.coordinator?.id ?? null) : now.roles[job];
-  return computers.value.map((computer) => ({
+  const unreachable = new Map(now.unreachable?.map((member) => [member.id, member]));
+  const unmet = [...unreachable.values()]
+    .filter(({ id }) => !computers.value.some((computer) => computer.id === id))
+    .map(({ id, name }) => ({ id, name, isOn: false, isHere: false }));
+  return [...computers.value, ...unmet].map((computer) => ({
     ...computer,
+    isRemote: members.get(computer.id)?.distant === true,
+    isUnreachable: unreachable.has(computer.id),
     jobs: JOBS.filter((job) => holderOf(job) === computer.id),
     listeners: activities.get(computer.id)?.listeners ?? [],
     songs: held.get(computer.id)?.songs,

@@ -32,7 +32,7 @@ export const nameOf = (id: string): string | undefined => computers.value.find((
 /** When the status came, for the ages in it. */
 export let statusAt = 0;
 
-const askStatus = oneAtATime(async () => {
+export const askStatus = oneAtATime(async () => {
   const now = await api('GET /api/status');
   statusAt = Date.now();
   status.value = now;

@@ -54,7 +54,7 @@ export function Cellar({ all }: { readonly all: readonly Room[] }) {
       <Keeps />
       <section>
         <h2>{words.work}</h2>
-        <p class="soft">{words.workMore}</p>
+        <p class="soft">{all.some(({ isOn, isRemote }) => isOn && isRemote) ? words.workHere : words.workMore}</p>
         <ul class="work">
           {held.map(([job, holder]) => (
             <li key={job}>

@@ -10,6 +10,7 @@ import { Facade } from './facade.tsx';
 import './house.css';
 import { without } from './rehearsal.ts';
 import { NetworkTrouble } from './trouble.tsx';
+import { Unreachable } from './unreachable.tsx';
 import { useOff, WhatIf } from './what-if.tsx';
 import { words } from './words.ts';
 import { size } from '../i18n/language.ts';
@@ -21,19 +22,25 @@ const peopleIn = (all: readonly Room[]): readonly string[] => [
 
 function Say({ all }: { readonly all: readonly Room[] }) {
   const on = all.filter(({ isOn }) => isOn).length;
+  const unreachable = all.filter(({ isOn, isUnreachable }) => !isOn && isUnreachable).length;
   const missing = status.value?.copies?.missing ?? 0;
   const shortfall = status.value?.copies?.shortfall;
   const people = peopleIn(all);
   return (
     <>
       <h1>
-        {words.on(on, all.length - on)}
+        {words.on({ on, off: all.length - on - unreachable, unreachable })}
         <br />
         {missing === 0 ? words.nothingLost : words.away(missing)}
       </h1>
-      {missing > 0 && <p class="house-away">{on < all.length ? words.awayMore : words.awayElsewhere}</p>}
+      {missing > 0 && (
+        <p class="house-away">
+          {unreachable > 0 ? words.awayUnreachable : on < all.length ? words.awayMore : words.awayElsewhere}
+        </p>
+      )}
       {shortfall && <p class="house-away">{copyWords.shortfall(shortfall.songs, size(shortfall.bytes))}</p>}
       <NetworkTrouble />
+      <Unreachable />
       {people.length > 0 && (
         <p class="house-people">
           {people.map((name) => (

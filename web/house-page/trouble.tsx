@@ -5,7 +5,9 @@ import { inLanguage } from '../i18n/language.ts';
 import { command } from '../../lib/command.ts';
 
 /** Causes that a machine finds by itself. */
-type Causes = Readonly<Record<Exclude<FindingId, 'no-network' | 'untrusted-lan' | 'nobody-answers'>, string>>;
+type Causes = Readonly<
+  Record<Exclude<FindingId, 'no-network' | 'untrusted-lan' | 'nobody-answers' | 'unreachable'>, string>
+>;
 
 const en = {
   causes: {

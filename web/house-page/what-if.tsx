@@ -4,7 +4,7 @@ import type { OffJson } from '../../lib/api/house.ts';
 import { activity } from '../api/activity.ts';
 import { api } from '../api/client.ts';
 import { changes } from '../api/live.ts';
-import type { Room } from '../api/rooms.ts';
+import { type Room, rooms } from '../api/rooms.ts';
 import { profile } from '../api/session.ts';
 import { computers, nameOf, status } from '../api/status.ts';
 import { Button } from '../components/controls.tsx';
@@ -41,11 +41,12 @@ function sentencesOf(off: OffJson, room: Room): readonly string[] {
   });
   const jobs = new Map<string | null, string[]>();
   for (const [job, to] of jobsAfter(off, room)) jobs.set(to, [...(jobs.get(to) ?? []), jobNames[job][0]]);
+  const hasRemote = rooms.value.some(({ isOn, isRemote }) => isOn && isRemote);
   const takers = [...jobs].map(([to, names]) => {
     const all = names.join(', ');
-    return to === null ? words.nobody(all) : words.takesOver(nameOf(to) ?? words.anotherOne, all);
+    return to === null ? (hasRemote ? words.nobodyHere : words.nobody)(all) : words.takesOver(nameOf(to) ?? words.anotherOne, all);
   });
-  const sentences = [...new Set([...people, ...takers])];
+  const sentences = [...new Set([...people, ...takers, ...(room.isRemote ? [words.remoteRoles] : [])])];
   return sentences.length > 0 || room.only > 0 ? sentences : [words.nobodyNotices];
 }
 
@@ -58,6 +59,18 @@ function outlook(): string {
 
 function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | undefined }) {
   const isLast = computers.value.every(({ id, isOn }) => !isOn || id === room.id);
+  // It may be playing music or holding roles for others, so switching it off can't be called safe from here.
+  if (room.isUnreachable) {
+    return (
+      <>
+        <p class="verdict no">
+          <Icon name="warn" />
+          {words.isUnreachable}
+        </p>
+        {!room.isOn && room.only > 0 && <p>{words.missingWithout(common.songs(room.only))}</p>}
+      </>
+    );
+  }
   const isSafe = room.only === 0 && !(room.isOn && isLast);
   const verdict = room.only > 0 ? (room.isOn ? words.wait(room.only) : words.isOff) : room.isOn ? words.safe : words.isOff;
   return (

@@ -20,11 +20,13 @@ export const JOB_ICONS = {
 } as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
 
 function stateOf(room: Room): string {
+  if (room.isUnreachable) return words.unreachable;
   if (!room.isOn) return room.heardAt > 0 ? words.offSince(timeOfDay(room.heardAt)) : words.off;
   if (room.isHere) return words.here;
   const member = status.value?.members.find(({ id }) => id === room.id);
   if (member?.state === 'suspect') return words.noAnswer;
-  return member?.leaving ? words.leaving : '';
+  if (member?.leaving) return words.leaving;
+  return room.isRemote ? words.remote : '';
 }
 
 /** How fast music comes or goes, whichever is more, and where. */

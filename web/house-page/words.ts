@@ -7,13 +7,25 @@ const rate = (bytesPerSecond: number): string => {
   return `${number(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))} ${unit}`;
 };
 
+interface Counts {
+  readonly on: number;
+  readonly off: number;
+  readonly unreachable: number;
+}
+
+/** ", 2 offline", or nothing for none. */
+const also = (count: number, state: string): string => (count === 0 ? '' : `, ${number(count)} ${state}`);
+
 const en = {
   rate,
-  on: (on: number, off: number): string =>
-    off === 0 ? `${common.computers(on)} online.` : `${number(on)} online, ${number(off)} offline.`,
+  on: ({ on, off, unreachable }: Counts): string =>
+    off + unreachable === 0
+      ? `${common.computers(on)} online.`
+      : `${number(on)} online${also(off, 'offline')}${also(unreachable, 'unreachable')}.`,
   nothingLost: 'All songs available.',
   away: (songs: number): string => `${common.songs(songs)} unavailable.`,
   awayMore: 'They’re only on computers that are offline. Turn those on to play them again.',
+  awayUnreachable: 'They’re only on computers that are offline or can’t be reached from here.',
   awayElsewhere: 'None of your computers has them at the moment.',
   listen: (people: number): string => (people === 1 ? 'is listening' : 'are listening'),
   explain:
@@ -26,6 +38,8 @@ const en = {
   here: 'You’re here',
   offSince: (time: string): string => `Offline since ${time}`,
   off: 'Offline',
+  remote: 'In another location',
+  unreachable: 'Unreachable',
   quiet: 'Idle',
   noAnswer: 'Not responding',
   leaving: 'Preparing to leave',
@@ -43,6 +57,7 @@ const en = {
   copying: 'Songs are being copied to other computers.',
   noCopies: 'No copies are being made. The other computers may be full or offline.',
   isOff: 'This computer is offline',
+  isUnreachable: 'This computer is online, but can’t be reached from here',
   noneMissing: 'All of its songs are still available.',
   missingWithout: (songs: string): string => `Unavailable without it: ${songs}.`,
   yourSong: (name: string): string => `Your song keeps playing from ${name}.`,
@@ -53,6 +68,8 @@ const en = {
   silent: (person: string): string => `${person}’s music stops.`,
   takesOver: (name: string, job: string): string => `${name} takes over: ${job}.`,
   nobody: (job: string): string => `No other computer can take over: ${job}.`,
+  nobodyHere: (job: string): string => `No other computer in this location can take over: ${job}.`,
+  remoteRoles: 'Its location has its own roles. To see who would take them over, open this page there.',
   lastOne: 'This is the only computer online, so all music would stop.',
   nobodyNotices: 'No one would notice.',
   showMe: 'Simulate',
@@ -64,16 +81,20 @@ const en = {
   counting: 'Counting songs…',
   work: 'Roles',
   workMore: 'If a computer goes offline, another one takes over its roles.',
+  workHere: 'Each location has its own roles. These are the ones here.',
   apart: (name: string): string => `${name} is on a separate network with the same name`,
 };
 
 const es: typeof en = {
   rate,
-  on: (on, off) =>
-    off === 0 ? `${common.computers(on)} en línea.` : `${number(on)} en línea, ${number(off)} sin conexión.`,
+  on: ({ on, off, unreachable }) =>
+    off + unreachable === 0
+      ? `${common.computers(on)} en línea.`
+      : `${number(on)} en línea${also(off, 'sin conexión')}${also(unreachable, unreachable === 1 ? 'inaccesible' : 'inaccesibles')}.`,
   nothingLost: 'Toda la música disponible.',
   away: (songs) => `${common.songs(songs)} no ${songs === 1 ? 'disponible' : 'disponibles'}.`,
   awayMore: 'Solo están en ordenadores sin conexión. Enciéndelos para volver a escucharlas.',
+  awayUnreachable: 'Solo están en ordenadores sin conexión o inaccesibles desde aquí.',
   awayElsewhere: 'Ahora mismo no están en ninguno de tus ordenadores.',
   listen: (people) => (people === 1 ? 'está escuchando' : 'están escuchando'),
   explain:
@@ -86,6 +107,8 @@ const es: typeof en = {
   here: 'Estás aquí',
   offSince: (time) => `Sin conexión (${time})`,
   off: 'Sin conexión',
+  remote: 'En otra ubicación',
+  unreachable: 'Inaccesible',
   quiet: 'Inactivo',
   noAnswer: 'No responde',
   leaving: 'Preparando su retirada',
@@ -103,6 +126,7 @@ const es: typeof en = {
   copying: 'Se están copiando canciones a otros ordenadores.',
   noCopies: 'No se están haciendo copias. Puede que los demás ordenadores estén llenos o sin conexión.',
   isOff: 'Este ordenador está sin conexión',
+  isUnreachable: 'Este ordenador está en línea, pero no es accesible desde aquí',
   noneMissing: 'Todas sus canciones siguen disponibles.',
   missingWithout: (songs) => `Sin él, deja de haber acceso a ${songs}.`,
   yourSong: (name) => `Tu canción sigue sonando desde ${name}.`,
@@ -113,6 +137,8 @@ const es: typeof en = {
   silent: (person) => `La música de ${person} se detiene.`,
   takesOver: (name, job) => `${name} asume: ${job}.`,
   nobody: (job) => `Ningún otro ordenador puede asumir: ${job}.`,
+  nobodyHere: (job) => `Ningún otro ordenador de esta ubicación puede asumir: ${job}.`,
+  remoteRoles: 'Su ubicación tiene sus propias funciones. Para ver quién las asumiría, abre esta página allí.',
   lastOne: 'Es el único ordenador en línea, así que se detendría toda la música.',
   nobodyNotices: 'Nadie lo notaría.',
   showMe: 'Simular',
@@ -124,6 +150,7 @@ const es: typeof en = {
   counting: 'Contando canciones…',
   work: 'Funciones',
   workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',
+  workHere: 'Cada ubicación tiene sus propias funciones. Estas son las de aquí.',
   apart: (name) => `${name} está en otra red con el mismo nombre`,
 };
 

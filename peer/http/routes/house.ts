@@ -20,7 +20,7 @@ async function songsPlayed(
 
 /** What each computer is doing, without the listeners that the caller may not see. */
 async function activitiesFor(caller: Caller): Promise<ReadonlyMap<PeerId, Activity>> {
-  const [activities, viewer] = await Promise.all([caller.core.house.activities(), viewerOf(caller)]);
+  const [activities, viewer] = await Promise.all([caller.core.house.activities({ isExact: false }), viewerOf(caller)]);
   // A device may be playing someone else's queue, and is listed under the name of its own user.
   const queues = viewer.isUnrestricted ? [] : await caller.core.remote.queues();
   const hidden = new Set<string>(

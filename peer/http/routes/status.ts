@@ -16,7 +16,10 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
     return reply.type(type).send(text);
   },
 
-  'GET /api/status': ({ core }) => core.status(),
+  'GET /api/status': async ({ core }) => {
+    await (await core.session()).reachability.refresh();
+    return core.status();
+  },
 
   'GET /api/roles': ({ core }) => core.roles(),
 

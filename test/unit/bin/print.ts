@@ -521,6 +521,12 @@ function memberLines(): { readonly lines: MemberLines; readonly said: () => stri
 
 const ATTIC: MemberFacts = { peer: 'cc'.repeat(16), name: 'attic', state: 'alive', reason: 'joined' };
 
+t.test('a change of location is reported once', async (t) => {
+  const { lines, said } = memberLines();
+  for (const distant of [false, true, true, false]) lines.located({ ...ATTIC, distant });
+  t.same(said(), ['+ attic is in another location', '+ attic is on this local network']);
+});
+
 t.test('a machine that starts anew while it joins is said to be here once', async (t) => {
   const { lines, said, pass } = memberLines();
   lines.member(ATTIC);

@@ -14,6 +14,7 @@ import type { Evidence } from '../../../peer/doctor/evidence.ts';
 import type { FindingId } from '../../../peer/doctor/finding-ids.ts';
 import { type Finding, findingsOf } from '../../../peer/doctor/findings.ts';
 import { findingLines, healthLine, meshTable } from '../../../bin/output/doctor.ts';
+import { locate } from '../../../peer/doctor/locate.ts';
 import { meshRow } from '../../../peer/doctor/mesh.ts';
 import { jitterOf, MachineSeen, median, percentLost } from '../../../peer/doctor/machine-seen.ts';
 import { SelfCheck } from '../../../peer/doctor/self-check.ts';
@@ -74,6 +75,9 @@ const silent = (host: string): MachineSeen => {
   return seen;
 };
 const blocked: Arriving = { calls: 0, multicasts: 0, newGroup: 0 };
+const distant = (seen: MachineSeen): MachineSeen => Object.assign(seen, { isDistant: true });
+const captured = [{ to: '192.168.1.20', by: 'wg0', insteadOf: 'wlan0' }];
+const unreachable = [{ id: 'ab', name: 'attic', via: 'cd', viaName: 'kitchen', cause: 'no-tunnel-there', tunnel: null }] as const;
 const moved = silent('192.168.1.9');
 const quiet = ['192.168.1.9', '192.168.1.30', '192.168.1.31'];
 const docker: Interface = { ...wifi, name: 'docker0', address: '172.17.0.1' };
@@ -101,6 +105,12 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
       machines: [machine(blocked)],
     },
   ],
+  ['a remote machine whose subnet is the same as ours', undefined, { machines: [distant(machine(blocked))] }],
+  ['a VPN that takes all traffic abroad', undefined, { machines: [distant(machine(blocked))], wrongWays: captured }],
+  ["a VPN's kill switch abroad", undefined, { ...refused, machines: [distant(machine(blocked))] }],
+  ['a VPN that takes the traffic for a neighbour', 'wrong-interface', { machines: [machine(), distant(machine(blocked))], wrongWays: captured }],
+  ['a silent home, seen from a hotel that isolates its guests', 'nobody-answers', { machines: [distant(silent('100.64.0.1'))], neighbours: { addresses: quiet, isAnyReached: false } }],
+  ['a member that only others reach', 'unreachable', { unreachable }],
   ['no interface', 'no-network', { interfaces: [], machines: [] }],
   ['own multicasts that arrive and reach no program', 'host-firewall', { echoes: new Map() }],
   ['no own multicasts, where the system does not count', 'host-firewall', { echoes: new Map(), arrived: undefined }],
@@ -215,6 +225,21 @@ t.test('machines that do not answer are named where nothing else is wrong', asyn
   t.match(healthLine(rows), /attic is not responding/);
   t.match(healthLine(rows.slice(0, 1)), /^No problems found/);
   t.match(healthLine([]), /^No problems found/);
+});
+
+t.test('a machine is remote only if it is neither heard nor found on the LAN', async (t) => {
+  const [lan, tunnel] = ['192.168.1.20', '100.64.0.2'];
+  const located = async (seen: MachineSeen, hosts: readonly string[], wasDistant = false): Promise<MachineSeen> => {
+    for (const host of hosts) seen.answeredFrom.set(host, (seen.answersAt = { host, port: 17_784 }));
+    await locate(seen, wasDistant, async ({ host }) => (host === tunnel ? 'tunnel' : 'lan'));
+    return seen;
+  };
+  const remote = await located(machine(blocked), [tunnel]);
+  t.match(meshRow(remote, CALLS), { distant: true, multicastLossPercent: { there: null, here: null } });
+  t.match(await located(machine(blocked), [lan, tunnel]), { isDistant: false, answersAt: { host: lan } });
+  t.equal((await located(machine(), [tunnel])).isDistant, false);
+  t.equal((await located(silent(tunnel), [])).isDistant, true);
+  t.equal((await located(machine(blocked), [lan], true)).isDistant, true, 'the running peer knows of a VPN router');
 });
 
 t.test('figures', async (t) => {

@@ -68,6 +68,7 @@ t.test('the others are asked once a second at most, and an old machine once a mi
     duties: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
     living: () => [ATTIC, OLD],
+    isDistant: () => false,
     ask: async (machine) => {
       asked.push(machine);
       if (machine === OLD) throw new PeerError('UNSUPPORTED', 'this peer has no activity');
@@ -92,6 +93,28 @@ t.test('the others are asked once a second at most, and an old machine once a mi
   now = 62_000;
   await house.activities();
   t.same(asked.slice(3), [ATTIC, OLD]);
+});
+
+t.test('an open page asks a distant machine every ten seconds, while commands get a fresh answer', async (t) => {
+  let now = 0;
+  const askedAt: number[] = [];
+  const session: HouseSession = {
+    catalog: { library: async () => emptyLibrary() },
+    duties: { without: () => ({ coordinator: null, roles: new Map() }) },
+    people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
+    living: () => [ATTIC],
+    isDistant: () => true,
+    ask: async () => {
+      askedAt.push(now);
+      return activityValue(ACTIVITY);
+    },
+  };
+  const clock = { now: () => now, wall: () => now };
+  const house = new House({ self: () => KITCHEN, session: async () => session, sent: new SentBytes(), clock, onDevices: () => undefined });
+  for (; now <= 15_000; now += 1_000) t.ok((await house.activities({ isExact: false })).has(ATTIC));
+  now = 15_100;
+  await house.activities();
+  t.same(askedAt, [0, 11_000, 15_100]);
 });
 
 t.test('the roles of a machine that goes off pass to the least busy ones that may hold them', async (t) => {

@@ -23,6 +23,7 @@ function houseWith(attic: () => Activity) {
     duties: { without: () => ({ coordinator: null, roles: new Map() }) },
     people: peopleInMemory({ knowsSong: () => true, onError: () => undefined }).people,
     living: () => [ATTIC],
+    isDistant: () => false,
     ask: async () => {
       questions += 1;
       return activityValue(attic());

@@ -1,0 +1,22 @@
+// Text about computers in other locations, shared by `status`, `roles` and `doctor`.
+import type { MemberJson, StatusJson } from '../../lib/api/status.ts';
+import { program } from '../program.ts';
+import { printable } from './text.ts';
+
+/** The members that are online on another LAN. */
+export const remoteMembers = ({ members }: Pick<StatusJson, 'members'>): readonly MemberJson[] =>
+  members.filter(({ distant, state, apart }) => distant && apart == null && (state === 'alive' || state === 'suspect'));
+
+export const ROLES_PER_LOCATION = 'each location has its own coordinator and roles';
+
+/** Advice for a computer that has a VPN while its network is open; otherwise nothing. */
+export const privateNetworkHint = (network: {
+  readonly open: boolean;
+  readonly tunnels?: readonly string[] | undefined;
+}): string[] =>
+  network.open && network.tunnels?.length
+    ? [
+        `Listening away from home over a VPN (${printable(network.tunnels.join(', '))}) needs a private network.`,
+        `To make yours private, run: ${program} network close`,
+      ]
+    : [];

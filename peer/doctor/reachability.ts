@@ -1,0 +1,170 @@
+// Finds the members that others are connected to while this computer is not. A few connected members are asked for their
+// connections, and only when somebody wants the status, so an idle computer sends nothing.
+import { DISTANT_EVERY_MS } from '../../discovery/members.ts';
+import type { UnreachableJson } from '../../lib/api/status.ts';
+import { checker } from '../../lib/check.ts';
+import { idToBytes, type PeerId } from '../../lib/ids.ts';
+import { MEMBERS_MAX, NAME_CHARACTERS_MAX } from '../../lib/limits.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+import type { Neighbour } from '../transport/transport.ts';
+
+const LINKS_METHOD = 'links';
+/** A computer that has just started is still connecting to the others, so younger connections prove nothing. */
+const SETTLED_MS: Millis = 5_000;
+/** The web app requests the status after every change, which must not keep a mobile link busy. */
+const FRESH_MS: Millis = 10_000;
+const TIMEOUT_MS: Millis = 2_000;
+/** How long a status waits for the answers. Later ones are used for the next status. */
+const WAIT_MS: Millis = 500;
+/** Members asked on this LAN, and as many elsewhere. The second covers for one that is silent or lacks a connection too. */
+const WITNESSES = 2;
+/** Others notice a power cut at different times. A member only counts as running if it was heard this much later. */
+const OUTLIVED_MS: Millis = DISTANT_EVERY_MS + 2_000;
+const ADDRESS_CHARACTERS_MAX = 45;
+
+const check = checker('BAD_MESSAGE');
+
+/** A connection to a member, as the computer that has it sees it. */
+export interface Link {
+  readonly peer: PeerId;
+  readonly name: string;
+  readonly distant: boolean;
+  readonly lastHeardMs: Millis;
+  /** The member's address in a tunnel; empty if it has announced none. */
+  readonly tunnel: string;
+  /** Whether it runs a released version, which never announces one. */
+  readonly isOlder: boolean;
+}
+
+export interface ReachabilityOptions {
+  readonly self: PeerId;
+  readonly clock: Clock;
+  readonly isOpen: boolean;
+  readonly hasTunnel: () => boolean;
+  /** This computer's connections to members of its network. */
+  readonly links: () => readonly Link[];
+  readonly members: () => readonly Pick<Neighbour, 'peer' | 'state' | 'lastHeardMs'>[];
+  readonly isLinked: (peer: PeerId) => boolean;
+  readonly ask: (peer: PeerId, method: string, timeoutMs: Millis) => Promise<unknown>;
+}
+
+const linkValue = ({ peer, name, distant, lastHeardMs, tunnel, isOlder }: Link): unknown => [
+  idToBytes(peer),
+  name,
+  distant,
+  Math.round(lastHeardMs),
+  tunnel,
+  isOlder,
+];
+
+function parseLink(value: unknown): Link {
+  const [peer, name, distant, lastHeardMs, tunnel, isOlder] = check.list(value, 6);
+  return {
+    peer: check.id<PeerId>(peer),
+    name: check.text(name, NAME_CHARACTERS_MAX),
+    distant: distant === true,
+    lastHeardMs: check.count(lastHeardMs),
+    tunnel: check.text(tunnel, ADDRESS_CHARACTERS_MAX),
+    isOlder: isOlder === true,
+  };
+}
+
+export class Reachability {
+  readonly #options: ReachabilityOptions;
+  readonly #linkedAt = new Map<PeerId, Millis>();
+  #found: readonly UnreachableJson[] = [];
+  #check: { readonly at: Millis; readonly done: Promise<void> } | undefined;
+
+  constructor(options: ReachabilityOptions) {
+    this.#options = options;
+  }
+
+  handlers(): ReadonlyMap<string, Handler> {
+    const answer: Handler = () => ({ kind: 'value', value: this.#settledLinks().map(linkValue) });
+    return new Map([[LINKS_METHOD, answer]]);
+  }
+
+  /** Call this when a connection to a member has opened. */
+  linked(peer: PeerId): void {
+    const now = this.#options.clock.now();
+    for (const [other, at] of this.#linkedAt) if (now - at >= SETTLED_MS) this.#linkedAt.delete(other);
+    this.#linkedAt.set(peer, now);
+  }
+
+  /** The result of the last check, without what has been disproved since. */
+  get unreachable(): readonly UnreachableJson[] {
+    const { isLinked } = this.#options;
+    return this.#found.filter(({ id, via }) => !isLinked(id as PeerId) && isLinked(via as PeerId));
+  }
+
+  /** Checks again unless that was done recently. A silent member delays this only briefly. */
+  async refresh(): Promise<void> {
+    const now = this.#options.clock.now();
+    if (this.#check === undefined || now - this.#check.at >= FRESH_MS) {
+      const links = this.#settledLinks();
+      const witnesses = [false, true].flatMap((far) =>
+        links.filter(({ distant, isOlder }) => distant === far && !isOlder).slice(0, WITNESSES),
+      );
+      if (witnesses.length === 0) {
+        this.#found = [];
+        return;
+      }
+      let timer: NodeJS.Timeout | undefined;
+      const waited = new Promise<void>((resolve) => (timer = setTimeout(resolve, WAIT_MS)));
+      const asked = this.#askAll(witnesses).finally(() => clearTimeout(timer));
+      this.#check = { at: now, done: Promise.race([asked, waited]) };
+    }
+    await this.#check.done;
+  }
+
+  #settledLinks(): readonly Link[] {
+    const now = this.#options.clock.now();
+    return this.#options.links().filter(({ peer }) => now - (this.#linkedAt.get(peer) ?? -Infinity) >= SETTLED_MS);
+  }
+
+  async #askAll(witnesses: readonly Link[]): Promise<void> {
+    const reports = await Promise.all(witnesses.map((witness) => this.#ask(witness)));
+    // Nearby witnesses come first and take precedence, because only they know who is on this LAN.
+    const found = new Map<string, UnreachableJson>();
+    for (const member of reports.flat()) if (!found.has(member.id)) found.set(member.id, member);
+    this.#found = [...found.values()];
+  }
+
+  async #ask(witness: Link): Promise<readonly UnreachableJson[]> {
+    let links: readonly Link[];
+    try {
+      const answer = await this.#options.ask(witness.peer, LINKS_METHOD, TIMEOUT_MS);
+      links = check.list(answer).slice(0, MEMBERS_MAX).map(parseLink);
+    } catch {
+      // A member that doesn't answer, or doesn't know the method, has no evidence to give.
+      return [];
+    }
+    return links
+      .filter((link) => this.#isMissing(link))
+      .map((link) => ({
+        id: link.peer,
+        name: link.name,
+        via: witness.peer,
+        viaName: witness.name,
+        cause: this.#causeOf(link, witness),
+        tunnel: link.tunnel || null,
+      }));
+  }
+
+  #isMissing({ peer, lastHeardMs }: Link): boolean {
+    const { self, isLinked, members } = this.#options;
+    if (peer === self || isLinked(peer)) return false;
+    const own = members().find((member) => member.peer === peer);
+    return own === undefined || own.state === 'alive' || own.lastHeardMs - lastHeardMs > OUTLIVED_MS;
+  }
+
+  #causeOf(link: Link, witness: Link): UnreachableJson['cause'] {
+    const { isOpen, hasTunnel } = this.#options;
+    if (!witness.distant && !link.distant) return 'local';
+    if (isOpen) return 'open-network';
+    if (!hasTunnel()) return 'no-tunnel-here';
+    if (link.isOlder) return 'older-version';
+    return link.tunnel === '' ? 'no-tunnel-there' : 'tunnel-blocked';
+  }
+}

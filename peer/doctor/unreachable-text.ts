@@ -1,0 +1,27 @@
+// Explains why a member is unreachable and what to do about it, for `status` and `doctor`.
+import type { UnreachableJson } from '../../lib/api/status.ts';
+import { command } from '../../lib/command.ts';
+import { shortId } from '../../lib/ids.ts';
+
+export const unreachableName = ({ id, name }: UnreachableJson): string => name || shortId(id);
+
+export const unreachableEvidence = (member: UnreachableJson): string =>
+  `${unreachableName(member)} is online and connected to ${member.viaName || shortId(member.via)}.`;
+
+export function unreachableAdvice(member: UnreachableJson): string {
+  const name = unreachableName(member);
+  switch (member.cause) {
+    case 'open-network':
+      return `${name} is in another location, which needs a private network. To make yours private, run: ${command()} network close`;
+    case 'no-tunnel-here':
+      return `This computer has no VPN address. Connect it to the same WireGuard or Tailscale network as ${name}.`;
+    case 'no-tunnel-there':
+      return `${name} has no VPN address. Connect it to your WireGuard or Tailscale network.`;
+    case 'older-version':
+      return `${name} runs an older version, which doesn't share its VPN address. Update spotify-peer on it.`;
+    case 'tunnel-blocked':
+      return `${name} doesn't respond at its VPN address, ${member.tunnel}. Check that each computer is a peer in the other's WireGuard configuration, or that your Tailscale access rules allow the connection.`;
+    default:
+      return `Check the firewall on both computers, and that neither is on a guest Wi-Fi. Running "${command()} doctor" on ${name} may show more.`;
+  }
+}

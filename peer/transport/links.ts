@@ -147,7 +147,7 @@ export class Links extends EventEmitter<LinksEvents> {
     const { streams, book } = this.#options;
     const current = streams.connectionTo(peer, 'control');
     if (!current?.distant) return;
-    this.#guarded(`lan/${peer}`, async () => {
+    this.#guarded(`${peer} on the LAN`, async () => {
       // Two homes often use the same subnet, and a VPN router may give a distant laptop an address in it.
       const taken = new Set([...ownAddresses(), ...[...streams.connections].map(({ endpoints }) => endpoints.remote)]);
       const isOnLan = lanTest();

@@ -27,6 +27,7 @@ import { Session } from './core/session.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server.ts';
+import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
 
 export class Peer {
@@ -36,6 +37,7 @@ export class Peer {
   readonly #machine: Machine;
   readonly #music: OwnMusic;
   readonly #cacheLocation: CacheLocation;
+  readonly #ownNames: OwnNames;
   readonly #belongings: Belongings;
   readonly #current: CurrentNetwork;
   readonly #interfaces: InterfaceWatcher;
@@ -106,6 +108,7 @@ export class Peer {
       onStopRequest: () => options.onStopRequest?.(),
     });
     this.#cacheLocation = cacheLocation;
+    this.#ownNames = new OwnNames({ advertised: options.advertise.map(({ host }) => host), clock });
     this.#options = options;
     this.#clock = clock;
     this.#machine = machine;
@@ -116,9 +119,10 @@ export class Peer {
   }
 
   async #start(): Promise<void> {
-    const { http, version, advertise } = this.#options;
+    const { http, version } = this.#options;
+    this.#ownNames.start();
     await this.core.lans.start();
-    this.#http = await openHttp({ core: this.core, address: http, version, names: advertise.map(({ host }) => host) });
+    this.#http = await openHttp({ core: this.core, address: http, version, names: () => this.#ownNames.all });
     this.#interfaces.start();
     await this.#current.start();
     this.core.house.time.start();
@@ -174,6 +178,7 @@ export class Peer {
       () => this.#music.stop(),
       () => session?.stop(),
       () => this.#interfaces.stop(),
+      () => this.#ownNames.stop(),
       () => this.core.lans.stop(),
       () => this.#music.close(),
       () => this.#machine.close(),
@@ -257,6 +262,7 @@ export class Peer {
       group,
       join: targets,
       advertise,
+      ownNames: this.#ownNames,
       interfaces: this.#interfaces,
       unicast,
       database,

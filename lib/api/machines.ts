@@ -6,7 +6,10 @@ import { pass } from './session.ts';
 
 const MachinesSchema = object({
   machines: array(
-    object({ id, name: text, url: { ...text, description: 'URL of its web app, such as http://10.0.0.7:7700' } }),
+    object(
+      { id, name: text, url: { ...text, description: 'URL of its web app, such as http://10.0.0.7:7700' } },
+      { tunnel: { ...flag, description: 'Whether the URL only works through a VPN such as WireGuard or Tailscale' } },
+    ),
   ),
   pass: nullable(pass),
 });

@@ -7,7 +7,7 @@ import { RANKS } from './users.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
 
-const RefusedSchema = oneOf(['untrusted-lan', 'internet']);
+const RefusedSchema = oneOf(['untrusted-lan', 'internet', 'tunnel']);
 export type Refused = Infer<typeof RefusedSchema>;
 
 const SessionSchema = object(

@@ -16,6 +16,7 @@ import type { Database } from '../../storage/database.ts';
 import type { CodePage } from '../../storage/scanner/tags/page-reader.ts';
 import type { Programs } from '../services/programs.ts';
 import type { Known } from '../transport/known-peers.ts';
+import type { OwnNames } from '../transport/own-names.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -69,6 +70,7 @@ export interface SessionOptions {
   readonly isPlaying: (people: People) => boolean;
   readonly known: Known;
   readonly lans: TrustedLans;
+  readonly ownNames: OwnNames;
   /** Whether this private network used to be the open network of the same name. */
   readonly wasOpen: () => boolean;
   /** The name of a machine, or an empty string if it is unknown. */

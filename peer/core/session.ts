@@ -27,6 +27,7 @@ import type { Replica } from '../replication/replica.ts';
 import { Settled } from '../replication/settled.ts';
 import { Traffic } from '../replication/traffic.ts';
 import type { MachineAddress } from '../transport/http-addresses.ts';
+import type { Browser } from '../transport/overlay.ts';
 import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import { Summaries } from '../user-data/summaries.ts';
@@ -451,10 +452,11 @@ export class Session {
     return this.neighbours.paths.sync(peer, (link) => link.request(method, null, { timeoutMs }));
   }
 
-  /** Other machines of this network that are here and show their web page to the house. */
-  webMachines(): MachineAddress[] {
-    return this.members().flatMap(({ peer, name, state, apart }) => {
-      const address = this.neighbours.webPages.addressOf(peer);
+  /** The other online computers whose web app this browser can reach, nearby ones first. */
+  webMachines(browser: Browser): MachineAddress[] {
+    const members = this.members().toSorted((a, b) => Number(a.distant) - Number(b.distant));
+    return members.flatMap(({ peer, name, state, apart, distant }) => {
+      const address = this.neighbours.webPages.addressOf({ peer, distant }, browser);
       return state === 'alive' && apart === undefined && address ? [{ id: peer, name, ...address }] : [];
     });
   }

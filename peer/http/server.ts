@@ -33,8 +33,8 @@ export interface HttpOptions {
   readonly address?: HttpAddress | undefined;
   /** Version of the program, for the API description. */
   readonly version: string;
-  /** Names by which others reach this machine (`--advertise`), allowed as Host. */
-  readonly names?: readonly string[];
+  /** Names by which others reach this machine (Tailscale's and `--advertise`), allowed as Host. */
+  readonly names?: () => readonly string[];
   readonly clock?: Clock;
 }
 
@@ -58,7 +58,7 @@ export async function openHttp({
   core,
   address,
   version,
-  names = [],
+  names = () => [],
   clock = systemClock,
 }: HttpOptions): Promise<HttpServer> {
   const persons = new PersonLogins(core);

@@ -1,16 +1,21 @@
 // Addresses at which other machines of this network serve the web page. Their pages may ask this machine too, and no
 // others may. A page lives on in browsers after its machine has gone, so each address counts for another day.
 import { LRUCache } from 'lru-cache';
-import { type Address, formatAddress, isLoopback } from '../../discovery/address.ts';
+import { type Address, formatAddress, isLoopback, isPublicHost } from '../../discovery/address.ts';
 import { hostName } from '../../discovery/instance.ts';
 import { ownAddresses } from '../../discovery/interfaces.ts';
+import type { Route } from '../../discovery/tunnels.ts';
 import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { GONE_PAGE_LIFE_MS, PEERS_REMEMBERED_MAX, WEB_HOSTS_MAX } from '../../lib/limits.ts';
 import type { Clock, Millis, WallClock } from '../../lib/time.ts';
-import type { Hello } from './stream/hello.ts';
+import { type Browser, type Choice, chooseHost, isTailscaleAddress } from './overlay.ts';
+import type { Addresses, Hello } from './stream/hello.ts';
 
-export interface MachineAddress extends Address {
+/** Updates the addresses in a peer's hello, because a tunnel may come up long after the handshake. */
+export const WEB_ADDRESSES_METHOD = 'web-addresses';
+
+export interface MachineAddress extends Address, Choice {
   readonly id: PeerId;
   readonly name: string;
 }
@@ -21,10 +26,17 @@ export const webHosts = (): readonly string[] =>
     .filter((host) => !isLoopback(host) && !/^fe80:/i.test(host))
     .slice(0, WEB_HOSTS_MAX);
 
-interface Place {
-  /** Address from which its stream comes. */
+/** The control connection to a peer. */
+export interface PageLink {
+  /** The address at its other end. */
   readonly host: string;
-  readonly hosts: readonly string[];
+  readonly route: Route;
+  readonly distant: boolean;
+  readonly dialled: boolean;
+}
+
+interface Place extends Addresses {
+  readonly link: PageLink;
   readonly port: number;
 }
 
@@ -36,6 +48,7 @@ const REMEMBER_MS: Millis = 3_600_000;
 
 export interface WebPagesOptions {
   readonly clock: Clock;
+  readonly isOpen: boolean;
   /** Writes them down for the next start. */
   readonly onRemember?: (tuples: readonly PageTuple[]) => void;
   /** Name of the network's gateway, which leads to one of its machines. */
@@ -44,6 +57,7 @@ export interface WebPagesOptions {
 
 export class WebPages {
   readonly #clock: Clock;
+  readonly #isOpen: boolean;
   readonly #gatewayName: () => string | undefined;
   readonly #places = new LRUCache<PeerId, Place>({ max: PEERS_REMEMBERED_MAX });
   /** Addresses as 'host:port', each for a day after its machine was last heard. */
@@ -53,9 +67,10 @@ export class WebPages {
   readonly #onRemember: (tuples: readonly PageTuple[]) => void;
   #rememberedAt: Millis = -Infinity;
 
-  constructor({ clock, gatewayName, onRemember = () => undefined }: WebPagesOptions) {
+  constructor({ clock, isOpen, gatewayName, onRemember = () => undefined }: WebPagesOptions) {
     this.#onRemember = onRemember;
     this.#clock = clock;
+    this.#isOpen = isOpen;
     this.#gatewayName = gatewayName;
     this.#addresses = new LRUCache({
       max: 4 * PEERS_REMEMBERED_MAX,
@@ -66,19 +81,26 @@ export class WebPages {
   }
 
   /** A peer has proved who it is, and says where its page is. */
-  linked({ peer, httpPort: port, hosts = [] }: Hello, host: string): void {
+  linked({ peer, httpPort: port, hosts, names, tunnels }: Hello, link: PageLink): void {
     if (port === 0) this.#places.delete(peer);
-    else this.#places.set(peer, { host, hosts: [...new Set([host, ...hosts, hostName(peer)])], port });
+    else this.#places.set(peer, { link, port, hosts, names, tunnels });
+    if (this.#heard.has(peer)) this.lives(peer);
+  }
+
+  /** A connected peer reports that its addresses have changed. */
+  update(peer: PeerId, addresses: Addresses): void {
+    const place = this.#places.get(peer);
+    if (place === undefined) return;
+    this.#places.set(peer, { ...place, ...addresses });
     if (this.#heard.has(peer)) this.lives(peer);
   }
 
   /** A member of this network was heard. */
   lives(peer: PeerId): void {
     this.#heard.set(peer, true);
-    const { hosts = [], port = 0 } = this.#places.get(peer) ?? {};
     const name = this.#gatewayName();
     const addresses = [
-      ...hosts.map((host) => ({ host, port })),
+      ...this.#originsOf(peer),
       ...(name === undefined ? [] : [{ host: name, port: HTTP_PORT_DEFAULT }]),
     ].map(formatAddress);
     const areKnown = addresses.every((address) => this.#addresses.has(address));
@@ -92,8 +114,7 @@ export class WebPages {
   /** A peer turned out to be in another network of the same name. */
   isForeign(peer: PeerId): void {
     this.#heard.delete(peer);
-    const { hosts = [], port = 0 } = this.#places.get(peer) ?? {};
-    for (const host of hosts) this.#addresses.delete(formatAddress({ host, port }));
+    for (const address of this.#originsOf(peer)) this.#addresses.delete(formatAddress(address));
   }
 
   /** Addresses for the next start. A page may have nobody but this machine left. */
@@ -113,13 +134,31 @@ export class WebPages {
     }
   }
 
-  /** Where browsers in the house find the page of a machine. */
-  addressOf(peer: PeerId): Address | undefined {
+  /** Where a browser finds a member's web app; undefined if no address is known to lead there from where it is. */
+  addressOf(
+    { peer, distant: isDistant }: { readonly peer: PeerId; readonly distant: boolean },
+    browser: Browser,
+  ): (Address & Choice) | undefined {
     const place = this.#places.get(peer);
-    return place && { host: place.host, port: place.port };
+    if (place === undefined) return undefined;
+    const { link, port, hosts = [], names = [], tunnels = [] } = place;
+    const isOwnHost = link.dialled || [...hosts, ...names].includes(link.host);
+    // Open networks and released versions don't say which addresses are in tunnels. A container advertises its host's.
+    const candidates = tunnels.length > 0 ? tunnels : [...names.filter(isTailscaleAddress), ...hosts];
+    const choice = chooseHost({ ...link, isOwnHost, isDistant, tunnels: candidates }, browser);
+    return choice && { ...choice, port };
   }
 
   has(address: Address): boolean {
     return this.#addresses.has(formatAddress(address));
+  }
+
+  #originsOf(peer: PeerId): readonly Address[] {
+    const place = this.#places.get(peer);
+    if (place === undefined) return [];
+    const { link, port, hosts = [], names = [] } = place;
+    // Anyone on the LAN can be a member of an open network, and could let a website in by claiming its name.
+    const believed = this.#isOpen ? names.filter((name) => !isPublicHost(name)) : names;
+    return [link.host, ...hosts, ...believed, hostName(peer)].map((host) => ({ host, port }));
   }
 }

@@ -3,19 +3,19 @@
 // spoken to.
 import { EventEmitter } from 'node:events';
 import { AddressBook } from '../../discovery/address-book.ts';
-import type { Address } from '../../discovery/address.ts';
+import { type Address, isPublicHost } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import { differenceOf, type Interface, type InterfaceChange, type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
-import { tunnelAddresses } from '../../discovery/tunnels.ts';
+import { routeOf, tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
 import type { Keyring } from '../../lib/crypto/keyring.ts';
 import { networkHash as hashOf, openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import { type BootId, hex, type PeerId } from '../../lib/ids.ts';
-import { TUNNELS_MAX } from '../../lib/limits.ts';
+import { TUNNELS_MAX, WEB_NAMES_MAX } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Beat } from '../../lib/protocol/messages.ts';
@@ -24,17 +24,18 @@ import { eachStep } from '../../lib/steps.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { Beacon, isBeacon } from './beacon.ts';
 import { Datagrams, type Received } from './datagrams.ts';
-import { webHosts, WebPages } from './http-addresses.ts';
+import { WEB_ADDRESSES_METHOD, webHosts, WebPages } from './http-addresses.ts';
 import type { Known, KnownMachine } from './known-peers.ts';
 import { Links } from './links.ts';
 import { Nearby } from './nearby.ts';
 import { otherVersionFacts, type OtherVersionFacts, OtherVersions, type Sight } from './other-versions.ts';
+import type { OwnNames } from './own-names.ts';
 import { Paths } from './paths.ts';
 import { Perimeter } from './perimeter.ts';
 import { type MemberChange, Presence, type Said } from './presence.ts';
 import type { Connection, Handler } from './stream/connection.ts';
 import type { Self } from './stream/handshake.ts';
-import { PROTOCOL_VERSION } from './stream/hello.ts';
+import { decodeAddresses, PROTOCOL_VERSION } from './stream/hello.ts';
 import { Streams } from './stream/streams.ts';
 import type { TrustedLans } from './trusted-lans.ts';
 
@@ -51,6 +52,7 @@ export interface NeighbourhoodOptions {
   readonly group: Address;
   readonly join: readonly Address[];
   readonly advertise: readonly Address[];
+  readonly ownNames: OwnNames;
   readonly interfaces: InterfaceWatcher;
   readonly unicast: Unicast;
   readonly known: Known;
@@ -131,6 +133,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   /** Former members that are known to be in another network now. */
   readonly #moved = new Set<PeerId>();
   #hasRecalled = false;
+  #haveNamesChanged = false;
   #remembering: NodeJS.Timeout | undefined;
   /** This computer's tunnel addresses when the interfaces last changed. */
   #tunnels = tunnelAddresses();
@@ -161,6 +164,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.names = new Names({ interfaces });
     this.webPages = new WebPages({
       clock,
+      isOpen: keys.current.network.open,
       gatewayName: () => this.names.gatewayNameHeard,
       // Without it, pages of machines that are off now would have to be opened anew.
       onRemember: (pages) => {
@@ -175,16 +179,33 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       isOnline: (peer) => this.presence.lives(peer),
     });
     this.serve(this.links.handlers());
+    this.#handlers.set(WEB_ADDRESSES_METHOD, (params, { peer }) => {
+      this.webPages.update(peer, decodeAddresses(params));
+      return { kind: 'value', value: null };
+    });
     this.#attach();
   }
 
   /** What this peer says about itself in a handshake. */
   #describe(): ReturnType<Self['describe']> {
-    const { name, port, httpPort, keys } = this.#options;
+    const { name, port, httpPort, keys, ownNames } = this.#options;
     // Anyone can derive the key of an open network, so it doesn't reach beyond the home unless its owner says where.
     const tunnels = keys.current.network.open ? [] : tunnelAddresses().slice(0, TUNNELS_MAX);
-    return { name, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts() }) };
+    // Members of an open network don't believe public names, so its neighbours needn't learn them.
+    const names = ownNames.all.filter((one) => !keys.current.network.open || !isPublicHost(one)).slice(0, WEB_NAMES_MAX);
+    return { name, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts(), names }) };
   }
+
+  #sendWebAddresses(connection: Connection): void {
+    const { hosts, names, tunnels } = this.#describe();
+    // Released versions refuse the request, and after any other failure the next handshake has the addresses.
+    if (hosts) connection.request(WEB_ADDRESSES_METHOD, { hosts, names, tunnels }).catch(() => undefined);
+  }
+
+  readonly #ownNamesChanged = (): void => {
+    this.#haveNamesChanged = true;
+    for (const connection of this.connections) if (connection.purpose === 'control') this.#sendWebAddresses(connection);
+  };
 
   /** Others may ask this. */
   serve(handlers: ReadonlyMap<string, Handler>): void {
@@ -213,6 +234,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.names.on('gatewayName', (named) => log('gateway-name', { ...named }));
     interfaces.on('change', this.#interfacesChanged);
     lans.on('change', this.#lansChanged);
+    this.#options.ownNames.on('change', this.#ownNamesChanged);
   }
 
   // --- its life
@@ -254,6 +276,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   rest(): void {
     this.#options.interfaces.off('change', this.#interfacesChanged);
     this.#options.lans.off('change', this.#lansChanged);
+    this.#options.ownNames.off('change', this.#ownNamesChanged);
     clearTimeout(this.#remembering);
     this.presence.stop();
     this.links.stop();
@@ -376,11 +399,14 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     }
   }
 
-  #linked({ hello, remote, distant }: Connection): void {
+  #linked(connection: Connection): void {
+    const { hello, remote, distant, dialled, endpoints } = connection;
     const { peer, bootId } = hello;
     // The election has to know of this computer's own arrival before it hears from its new neighbours.
     if (!distant && this.presence.isDistant(peer)) this.#options.interfaces.poll();
-    this.webPages.linked(hello, remote.host);
+    this.webPages.linked(hello, { host: remote.host, route: routeOf(endpoints), distant, dialled });
+    // The change may have come in the middle of this handshake.
+    if (this.#haveNamesChanged) this.#sendWebAddresses(connection);
     this.#options.known.met(peer, hello.name);
     this.#otherVersions.met(peer);
     this.nearby.remove(peer);

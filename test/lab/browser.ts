@@ -1,7 +1,7 @@
 // A person with a browser on a host of the lab, who hears every silence.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import type { Host } from './lab.ts';
 
 const FLAGS = [
@@ -74,9 +74,9 @@ const EAR = `{
 }`;
 
 /** Opens a page that listens to itself. */
-export async function openPage(browser: Browser): Promise<Page> {
+export async function openPage(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {
   // Moving pictures take most of the time of a machine without a graphics card.
-  const page = await browser.newPage({ reducedMotion: 'reduce' });
+  const page = await browser.newPage({ reducedMotion: 'reduce', ...options });
   await page.addInitScript(EAR);
   return page;
 }

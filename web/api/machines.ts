@@ -5,9 +5,12 @@ import { Questions } from './requests.ts';
 import { store, storedJson } from './stored.ts';
 
 export interface Machine {
+  readonly id?: string;
   readonly name: string;
   /** Address of its HTTP server, without a slash at the end. */
   readonly url: string;
+  /** Whether the address only works through a VPN. */
+  readonly tunnel?: boolean;
 }
 
 /** The page went on from another machine, because the one before was off. */
@@ -44,12 +47,16 @@ const questions = new Questions();
 /** Takes over what the house says of its machines, and keeps the one in use in front. */
 export function learnMachines(known: readonly Machine[]): void {
   const [current = here, ...before] = machines.peek();
-  const isNew = ({ url }: Machine): boolean => url !== current.url && known.every((machine) => machine.url !== url);
+  // After a move, a computer's former address may belong to a stranger, who must not be sent the login.
+  const hasMoved = ({ id, url }: Machine): boolean =>
+    id !== undefined && url !== here.url && known.some((machine) => machine.id === id);
+  const isKept = (old: Machine): boolean =>
+    old.url !== current.url && known.every(({ url }) => url !== old.url) && !hasMoved(old);
   const rest = known.filter(({ url }) => url !== current.url);
   machines.value = [
     known.find(({ url }) => url === current.url) ?? current,
     ...rest,
-    ...before.filter(isNew).slice(0, REMEMBERED),
+    ...before.filter(isKept).slice(0, REMEMBERED),
   ];
   for (const { url } of rest) silent.delete(url);
   store(STORED, JSON.stringify(machines.peek()), 'sessionStorage');

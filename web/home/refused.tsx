@@ -13,13 +13,14 @@ export function Refused(): VNode {
     const timer = setInterval(() => void openSession().catch(console.warn), RETRY_MS);
     return () => clearInterval(timer);
   }, []);
-  const isInternet = session.value?.refused === 'internet';
+  const reason = session.value?.refused;
+  const needsClosing = reason === 'internet' || reason === 'tunnel';
   return (
     <main class="refused">
       <h1>{words.unavailable}</h1>
-      <p class="soft">{isInternet ? words.internet : `${words.untrusted} ${words.ifHome}`}</p>
+      <p class="soft">{needsClosing ? words[reason] : `${words.untrusted} ${words.ifHome}`}</p>
       <p class="line">
-        <code>{`${command()} network ${isInternet ? 'close' : 'trust'}`}</code>
+        <code>{`${command()} network ${needsClosing ? 'close' : 'trust'}`}</code>
       </p>
     </main>
   );

@@ -18,6 +18,8 @@ const en = {
   unavailable: 'This library isn’t available here',
   untrusted: 'The computer that hosts it doesn’t trust this network. That also happens when you get a new router.',
   internet: 'It can only be used at home. To use it over the internet, its owner needs to make it private:',
+  tunnel:
+    'It can only be used at home, and you’re connecting over a VPN. To use it from anywhere, its owner needs to make it private:',
   localNetworks: 'Local networks',
   localNetworksMore: 'Your library is only open to devices on networks that you trust.',
   trusted: 'Trusted',
@@ -50,6 +52,8 @@ export const access = inLanguage({
     unavailable: 'Esta biblioteca no está disponible aquí',
     untrusted: 'El ordenador que la aloja no confía en esta red. También ocurre al cambiar de router.',
     internet: 'Solo se puede usar en casa. Para usarla por internet, su propietario tiene que hacerla privada:',
+    tunnel:
+      'Solo se puede usar en casa, y te estás conectando por una VPN. Para usarla desde cualquier lugar, su propietario tiene que hacerla privada:',
     localNetworks: 'Redes locales',
     localNetworksMore: 'Tu biblioteca solo está abierta a los dispositivos de las redes en las que confías.',
     trusted: 'De confianza',

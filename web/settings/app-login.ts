@@ -21,30 +21,38 @@ const isOnlyHere = (url: string): boolean => /^http:\/\/(127\.|localhost\b|\[::1
 /** Only a reverse proxy serves HTTPS. Its address is then the one to hand out. */
 const isBehindProxy = location.protocol === 'https:';
 
+/** Whether this page came through a proxy or a VPN. Its own address is then the only one known to work for its user. */
+export const isRemote = computed(
+  () => isBehindProxy || machines.value.some(({ url, tunnel }) => tunnel && url === location.origin),
+);
+
 /** The name of the house, which moves to another computer when one goes off. */
 const gateway = computed(() => (isBehindProxy ? undefined : (status.value?.gatewayName ?? undefined)));
 const addressOf = (host: string): string => `http://${host}:${PORT}`;
 
-/** The address of one computer, for phones that do not know names that end in .local. */
+/** The LAN address of one computer, for phones that do not know names that end in .local. */
 export const numbers = computed(
-  () => machines.value.map(({ url }) => url).find((url) => isNumbers(url) && !isOnlyHere(url)),
+  () => machines.value.find(({ url, tunnel }) => !tunnel && isNumbers(url) && !isOnlyHere(url))?.url,
 );
 
-export const server = computed(() =>
+const serverAtHome = computed(() =>
   gateway.value === undefined ? (numbers.value ?? location.origin) : addressOf(gateway.value),
 );
 
-/** Address that a phone can open; undefined if none is known. */
+export const server = computed(() => (isRemote.value ? location.origin : serverAtHome.value));
+
+/** Address that a phone without a VPN, such as a party guest's, can open; undefined if none is known. */
 export const originForPhones = computed(() => {
-  const origin = numbers.value ?? server.value;
+  const origin = numbers.value ?? serverAtHome.value;
   return isOnlyHere(origin) ? undefined : origin;
 });
 
 /** @returns undefined if no address is known that a phone could open */
 export function linkOf({ name, password }: AppLogin): string | undefined {
-  const origin = originForPhones.value;
+  const origin = isRemote.value ? location.origin : originForPhones.value;
   if (origin === undefined) return undefined;
-  return `${origin}${LINKED_PAGE}#${new URLSearchParams({ name, password, house: gateway.value ?? '' })}`;
+  const house = isRemote.value ? '' : (gateway.value ?? '');
+  return `${origin}${LINKED_PAGE}#${new URLSearchParams({ name, password, house })}`;
 }
 
 interface Kept {

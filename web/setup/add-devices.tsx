@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { numbers, server } from '../settings/app-login.ts';
+import { isRemote, numbers, server } from '../settings/app-login.ts';
 import { QrCode } from '../settings/qr-code.tsx';
 import './setup.css';
 import { devices as words } from './words.ts';
@@ -11,7 +11,7 @@ import { devices as words } from './words.ts';
 export function AddPhone(): VNode | null {
   const { value: addresses, error } = useAnswer('GET /api/addresses', {}, ['network']).value;
   if (addresses === undefined && error === undefined) return null;
-  const url = location.protocol === 'https:' ? location.origin : (addresses?.[0]?.url ?? numbers.value);
+  const url = isRemote.value ? location.origin : (addresses?.[0]?.url ?? numbers.value);
   if (url === undefined || status.value?.network.away) return <p class="soft">{words.noAddress}</p>;
   return (
     <div class="add-phone">

@@ -37,10 +37,14 @@ export function addressOf(request: FastifyRequest): string {
   return (isLoopback(address) ? forwardedAddresses(request).at(-1) : undefined) ?? address;
 }
 
+/** The address of this computer that the client connected to. */
+export const localAddressOf = (request: FastifyRequest): string =>
+  (request.socket.localAddress ?? '').replace(/^::ffff:/, '');
+
 /** Whether a request comes from a program on this machine. */
 export function isFromHere(request: FastifyRequest): boolean {
   const address = addressOf(request);
-  return isLoopback(address) || address === (request.socket.localAddress ?? '').replace(/^::ffff:/, '');
+  return isLoopback(address) || address === localAddressOf(request);
 }
 
 /** Address of an http page; undefined for an origin that no browser would send for one. */
@@ -53,18 +57,20 @@ function pageAddress(origin: string): Address | undefined {
 export interface OriginsOptions {
   /** Whether another machine of the network serves its page at exactly this address, or did within the last day. */
   readonly servesPageAt: (address: Address) => Promise<boolean>;
-  /** Names by which others reach this machine, beyond its own hostname. */
-  readonly names?: readonly string[];
+  /** Names by which others reach this machine, beyond its own hostname, in lower case. */
+  readonly names: () => readonly string[];
 }
 
 export class Origins {
   readonly #servesPageAt: OriginsOptions['servesPageAt'];
-  readonly #names: ReadonlySet<string>;
+  readonly #hostnames: readonly string[];
+  readonly #names: OriginsOptions['names'];
 
-  constructor({ servesPageAt, names = [] }: OriginsOptions) {
+  constructor({ servesPageAt, names }: OriginsOptions) {
     const own = hostname().toLowerCase();
     this.#servesPageAt = servesPageAt;
-    this.#names = new Set([own, own.split('.', 1)[0] as string, ...names.map((name) => name.toLowerCase())]);
+    this.#hostnames = [own, own.split('.', 1)[0] as string];
+    this.#names = names;
   }
 
   /** Whether the Host of a request is safe: no stranger on the internet can make it point to this machine.
@@ -83,7 +89,8 @@ export class Origins {
   knowsHost(request: FastifyRequest): boolean {
     const name = hostnameOf(request.headers.host ?? '');
     if (name === undefined) return false;
-    if (this.#names.has(name) || /^localhost$|\.local(host)?$/.test(name)) return true;
+    if (this.#hostnames.includes(name) || this.#names().includes(name)) return true;
+    if (/^localhost$|\.local(host)?$/.test(name)) return true;
     if (isIP(name.split('%', 1)[0] as string) === 0) return false;
     return isPrivate(name) || ownAddresses().includes(name) || !isPrivate(socketAddressOf(request));
   }
@@ -123,7 +130,8 @@ export class Origins {
     const isFromHere = isLoopback(client) || own.includes(client);
     // `localhost` is the machine of the browser.
     const hosts = !isLoopback(host) ? [host] : isFromHere ? ['127.0.0.1', ...own] : [client];
-    if (port === request.socket.localPort && hosts.some((one) => own.includes(one))) return true;
+    const isOwn = this.#names().includes(host) || hosts.some((one) => own.includes(one));
+    if (port === request.socket.localPort && isOwn) return true;
     for (const one of hosts) if (await this.#servesPageAt({ host: one, port })) return true;
     return false;
   }

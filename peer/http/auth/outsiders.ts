@@ -1,10 +1,13 @@
-// Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, or on the internet.
+// Keeps an open network from being open to clients outside the home: on a LAN that isn't trusted, in a VPN that isn't
+// trusted, or on the internet.
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { listTunnels } from '../../../discovery/tunnels.ts';
 import type { Refused } from '../../../lib/api/session.ts';
 import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { RunningAnswers } from './open-responses.ts';
+import { localAddressOf } from './origins.ts';
 import { forwardedAddresses } from './proxy.ts';
 
 const MESSAGES: Readonly<Record<Refused, () => string>> = {
@@ -12,6 +15,8 @@ const MESSAGES: Readonly<Record<Refused, () => string>> = {
     `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} network trust\` on it`,
   internet: () =>
     `an open network can't be used from the internet; make it private with \`${command()} network close\``,
+  tunnel: () =>
+    `this network is open, so it can only be used at home; to use it over a VPN, make it private with \`${command()} network close\``,
 };
 
 export class Outsiders {
@@ -34,7 +39,10 @@ export class Outsiders {
       ...forwardedAddresses(request).map((address) => lans.locate(address)),
     ];
     if (locations.includes('internet') && lans.publicHost === undefined) return 'internet';
-    return locations.includes('untrusted') ? 'untrusted-lan' : undefined;
+    if (!locations.includes('untrusted')) return undefined;
+    return listTunnels().some(({ addresses }) => addresses.includes(localAddressOf(request)))
+      ? 'tunnel'
+      : 'untrusted-lan';
   }
 
   /** Refuses an outsider. The response to anyone else is cut off if they become one while it is still running.

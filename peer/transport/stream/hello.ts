@@ -1,14 +1,14 @@
 // The first frame in each direction: who I am. TLS has shown that both hold the network's key; the signature over what
 // only the two ends of this session know shows that the sender also holds its identity's key, here and now. Without the
 // side in the signed text, a proof could be sent back to its writer as the answer to it.
-import { isPrivate } from '../../../discovery/address.ts';
+import { isHost, isLoopback, isPrivate } from '../../../discovery/address.ts';
 import { type Route, ROUTES } from '../../../discovery/tunnels.ts';
 import { checker } from '../../../lib/check.ts';
 import { decode, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type Identity, isSignature, peerOf, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../../lib/crypto/identity.ts';
 import { type BootId, idToBytes, type PeerId } from '../../../lib/ids.ts';
-import { HELLO_BYTES_MAX, NAME_CHARACTERS_MAX, WEB_HOSTS_MAX } from '../../../lib/limits.ts';
+import { HELLO_BYTES_MAX, NAME_CHARACTERS_MAX, WEB_HOSTS_MAX, WEB_NAMES_MAX } from '../../../lib/limits.ts';
 
 export type Side = 'client' | 'server';
 /** Bulk has its own connection, so that no beat of control waits behind a megabyte of music. */
@@ -25,6 +25,8 @@ export interface Hello {
   readonly httpPort: number;
   /** IP addresses of its machine, at which browsers may have its web page open. */
   readonly hosts?: readonly string[] | undefined;
+  /** Its Tailscale names, and the hosts given with `--advertise`. Browsers may have its web app open under these too. */
+  readonly names?: readonly string[] | undefined;
   /** Its addresses in tunnels, at which it can be reached from outside its LAN. */
   readonly tunnels?: readonly string[] | undefined;
   /** How the sender sees this connection. Released versions don't say. */
@@ -78,6 +80,7 @@ export function encodeHello({ hello, purpose }: HelloFrame, identity: Identity, 
     // for what later versions add: unknown keys are ignored
     {
       ...(hello.hosts && { hosts: hello.hosts }),
+      ...(hello.names && { names: hello.names }),
       ...(hello.tunnels && { tunnels: hello.tunnels }),
       ...(hello.route && { route: hello.route }),
     },
@@ -98,7 +101,7 @@ export function decodeHello(body: Uint8Array, from: { readonly side: Side; reado
     throw new PeerError('BAD_PROOF', 'the other peer is not who it says it is');
   }
   if (purpose !== 'control' && purpose !== 'bulk') return check.fail('a purpose');
-  const { hosts, tunnels, route } = (more ?? {}) as Readonly<Record<string, unknown>>;
+  const { route } = (more ?? {}) as Readonly<Record<string, unknown>>;
   return {
     hello: {
       version,
@@ -107,11 +110,23 @@ export function decodeHello(body: Uint8Array, from: { readonly side: Side; reado
       name: check.text(name, NAME_CHARACTERS_MAX),
       port: portOf(port),
       httpPort: portOf(httpPort),
-      hosts: privateHosts(hosts),
-      tunnels: privateHosts(tunnels),
+      ...decodeAddresses(more),
       route: ROUTES.find((known) => known === route),
     },
     purpose,
+  };
+}
+
+export type Addresses = Pick<Hello, 'hosts' | 'names' | 'tunnels'>;
+
+/** Reads the addresses in a hello or in a later update, and drops those that are invalid. */
+export function decodeAddresses(value: unknown): Addresses {
+  const { hosts, names, tunnels } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  const listed: readonly unknown[] = Array.isArray(names) ? names.slice(0, WEB_NAMES_MAX) : [];
+  return {
+    hosts: privateHosts(hosts),
+    names: listed.filter(isHost).filter((name) => !isLoopback(name)),
+    tunnels: privateHosts(tunnels),
   };
 }
 

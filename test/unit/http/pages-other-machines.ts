@@ -170,13 +170,13 @@ t.test('the page of a machine that has gone counts for a day', (t) => {
   let now = 1;
   let gateway: string | undefined = 'spotify-peer.local';
   const clock = { now: () => now, wall: () => now };
-  const pages = new WebPages({ clock, gatewayName: () => gateway });
+  const pages = new WebPages({ clock, isOpen: true, gatewayName: () => gateway });
   const { peer } = generateIdentity();
   const hello = { peer, bootId: randomId<BootId>(), name: 'kitchen', port: 17_784, httpPort: 7700, version: PROTOCOL_VERSION };
   const [cable, radio] = ['10.0.0.7', '10.0.0.8'].map((host) => ({ host, port: 7700 }));
   const name = { host: 'spotify-peer.local', port: 7700 };
   const known = (): boolean[] => [cable, radio, name].map((address) => pages.has(address as typeof name));
-  pages.linked({ ...hello, hosts: ['10.0.0.8'] }, '10.0.0.7');
+  pages.linked({ ...hello, hosts: ['10.0.0.8'] }, { host: '10.0.0.7', route: 'lan', distant: false, dialled: true });
   t.same(known(), [false, false, false], 'nobody knows yet whether it is in this network');
   pages.lives(peer);
   t.same(known(), [true, true, true]);
@@ -187,7 +187,7 @@ t.test('the page of a machine that has gone counts for a day', (t) => {
   gateway = undefined;
   now += GONE_PAGE_LIFE_MS - 1;
   t.same(known(), [true, true, true], 'counted from when it was heard last');
-  const restarted = new WebPages({ clock, gatewayName: () => gateway });
+  const restarted = new WebPages({ clock, isOpen: true, gatewayName: () => gateway });
   restarted.recall(pages.remember());
   t.ok(restarted.has(cable as typeof name), 'also by a machine that was started anew');
   now += 2;
@@ -205,7 +205,7 @@ const requestOf = (client: string, headers: object, localPort = 7700): FastifyRe
 const originsAt = (...pages: readonly string[]): Origins =>
   new Origins({
     servesPageAt: async ({ host, port }) => pages.includes(`${host}:${port}`),
-    names: ['198.51.100.20', 'music.example'],
+    names: () => ['198.51.100.20', 'music.example'],
   });
 
 t.test('a public address is a Host of this machine only if it has it, or the visitor is outside too', (t) => {
@@ -232,6 +232,8 @@ t.test('a page opened as localhost counts as one of the machine where the browse
   t.equal(await pageOf('http://spotify-peer.local', '10.0.0.6'), 'foreign');
   t.equal(await pageOf('http://10.0.0.7:7701', '10.0.0.6'), 'here');
   t.equal(await pageOf('http://localhost:7701', '127.0.0.1'), 'house', 'another name of this machine');
+  t.equal(await pageOf('http://music.example:7701', '10.0.0.6'), 'house', 'its advertised name');
+  t.equal(await pageOf('http://music.example:8080', '10.0.0.6'), 'foreign');
 });
 
 t.test('a member cannot make pages go on from a public address or name', async (t) => {

@@ -135,7 +135,7 @@ t.test('a change is sent to one machine only, since it may have been made before
     Reflect.deleteProperty(globalThis, 'location');
   });
   Object.assign(globalThis, { location: { hostname: 'a', origin: 'http://a' } });
-  const { ask, learnMachines } = await webModule('api/machines.ts');
+  const { ask, learnMachines, machines } = await webModule('api/machines.ts');
   learnMachines(['a', 'b'].map((name) => ({ name, url: `http://${name}` })));
   const asked: unknown[] = [];
   globalThis.fetch = async (url) => {
@@ -144,6 +144,11 @@ t.test('a change is sent to one machine only, since it may have been made before
   };
   await t.rejects(ask('/api/plays', { method: 'POST' }));
   t.same(asked, ['/api/plays']);
+
+  const urls = (): string[] => machines.value.map(({ url }: { url: string }) => url);
+  learnMachines([{ id: 'c', name: 'c', url: 'http://lan' }]);
+  learnMachines([{ id: 'c', name: 'c', url: 'http://tunnel' }]);
+  t.same(urls(), ['http://a', 'http://tunnel', 'http://b'], 'offline computers are remembered, former addresses are not');
 });
 
 t.test('a page has the time of the house, and a slow answer does not spoil it', async (t) => {

@@ -168,6 +168,7 @@ export class Session {
       trouble,
     });
     this.neighbours = neighbours;
+    neighbours.on('webAddresses', () => options.onChange('members'));
     neighbours.on('nearby', () => options.onChange('network'));
     this.#sharedTrust = new SharedTrust({
       lans: options.lans,

@@ -86,6 +86,8 @@ export interface NeighbourhoodEvents {
   arrived: [];
   /** There is a stream to it now, and it has said its name. */
   linked: [PeerId];
+  /** A member has reported new addresses of its web app. */
+  webAddresses: [];
   /** Streams came or went: others can be asked than before. */
   reach: [];
   /** Another process lives with this machine's identity. */
@@ -181,6 +183,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.serve(this.links.handlers());
     this.#handlers.set(WEB_ADDRESSES_METHOD, (params, { peer }) => {
       this.webPages.update(peer, decodeAddresses(params));
+      this.emit('webAddresses');
       return { kind: 'value', value: null };
     });
     this.#attach();

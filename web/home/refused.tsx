@@ -16,7 +16,7 @@ export function Refused(): VNode {
   const reason = session.value?.refused;
   const needsClosing = reason === 'internet' || reason === 'tunnel';
   return (
-    <main class="refused">
+    <main class="refused-page">
       <h1>{words.unavailable}</h1>
       <p class="soft">{needsClosing ? words[reason] : `${words.untrusted} ${words.ifHome}`}</p>
       <p class="line">

@@ -84,7 +84,7 @@ t.test(
         () => page.goto(urlOf(nameOf(study))),
         (answer) => answer?.ok() === true,
       );
-      t.match(await page.locator('.refused').innerText(), /over a VPN[^]*network close/);
+      t.match(await page.locator('.refused-page').innerText(), /over a VPN[^]*network close/);
       await page.screenshot({ path: '/tmp/w/pages-refused.png' }); // SHOT
       await page.close();
     });

@@ -65,8 +65,9 @@ export class AddressBook {
     entries.set(key, entry);
     entry.learned = this.#learned += 1;
     if (rank(source) < rank(entry.source)) entry.source = source;
-    // What is heard from there now is worth a new attempt, whatever failed before.
-    if (source === 'beat') entry.failures = 0;
+    // An address that was just heard from, or that its owner just announced, is worth a new attempt. Otherwise a tunnel
+    // address that failed while its owner was offline would never be shared again.
+    if (source === 'beat' || source === 'advertised') entry.failures = 0;
     if (entries.size > ADDRESSES_PER_PEER_MAX) this.#makeRoom(entries, entry);
   }
 

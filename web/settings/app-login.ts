@@ -21,10 +21,10 @@ const isOnlyHere = (url: string): boolean => /^http:\/\/(127\.|localhost\b|\[::1
 /** Only a reverse proxy serves HTTPS. Its address is then the one to hand out. */
 const isBehindProxy = location.protocol === 'https:';
 
+export const isOverTunnel = computed(() => machines.value.some(({ url, tunnel }) => tunnel && url === location.origin));
+
 /** Whether this page came through a proxy or a VPN. Its own address is then the only one known to work for its user. */
-export const isRemote = computed(
-  () => isBehindProxy || machines.value.some(({ url, tunnel }) => tunnel && url === location.origin),
-);
+export const isRemote = computed(() => isBehindProxy || isOverTunnel.value);
 
 /** The name of the house, which moves to another computer when one goes off. */
 const gateway = computed(() => (isBehindProxy ? undefined : (status.value?.gatewayName ?? undefined)));

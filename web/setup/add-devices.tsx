@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { isRemote, numbers, server } from '../settings/app-login.ts';
+import { isOverTunnel, isRemote, numbers, server } from '../settings/app-login.ts';
 import { QrCode } from '../settings/qr-code.tsx';
 import './setup.css';
 import { devices as words } from './words.ts';
@@ -18,7 +18,7 @@ export function AddPhone(): VNode | null {
       <QrCode text={url} label={words.qrCode} />
       <div>
         {!session.value?.open && !session.value?.user && <span>{words.needsAccount}</span>}
-        <span class="soft">{words.phoneMore}</span>
+        <span class="soft">{isOverTunnel.value ? words.phoneVpn : words.phoneMore}</span>
         <code>{url}</code>
         {status.value?.gatewayName && server.value !== url && (
           <>

@@ -58,6 +58,7 @@ const devicesEn = {
   title: 'Add a phone or computer',
   phone: 'Add your phone',
   phoneMore: 'Connect it to the same Wi-Fi, then scan this code or open:',
+  phoneVpn: 'Connect it to the same VPN, then scan this code or open:',
   orName:
     'Most phones can also use the address below. It’s the one to bookmark, because it works whichever computer is on:',
   needsAccount: 'Your network is private, so first create an account to log in with, under People in Settings.',
@@ -73,6 +74,7 @@ export const devices = inLanguage({
     title: 'Añadir un móvil o un ordenador',
     phone: 'Añade tu móvil',
     phoneMore: 'Conéctalo a la misma wifi y escanea este código o abre:',
+    phoneVpn: 'Conéctalo a la misma VPN y escanea este código o abre:',
     orName:
       'La mayoría de los móviles también admiten la siguiente dirección. Guárdala en favoritos, porque funciona con cualquier ordenador encendido:',
     needsAccount: 'Tu red es privada, así que primero crea una cuenta en Ajustes, en la sección Personas.',

@@ -1,13 +1,14 @@
 // A phone away from home plays music over real WireGuard, and each home computer is killed in mid-song. Both sites use
 // the same subnet. A hosts file stands in for Tailscale's MagicDNS.
-import '../world.ts'; // first: it runs this file again in a world of its own
-import { readdirSync, writeFileSync } from 'node:fs';
+import { installed } from '../world.ts'; // first: it runs this file again in a world of its own
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import t, { type Test } from 'tap';
 import { findChromium } from '../../browser/chromium.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { isLoud, openBrowser, openPage, takeHeard } from '../browser.ts';
+import { curl } from '../curl.ts';
 import { boundKernelBuffers } from '../ear.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder } from '../music.ts';
@@ -30,11 +31,12 @@ const urlOf = (host: string): string => `http://${host}:7700`;
 
 const chromium = await findChromium();
 const noBrowser = chromium === undefined && 'no Chromium on this machine (apt-get install chromium)';
+const noCurl = !installed('curl') && 'curl is not installed';
 
 t.setTimeout(TEST_MS);
 t.test(
   'a phone away from home',
-  { skip: Sites.missing() || programMissing() || noBrowser, timeout: TEST_MS },
+  { skip: Sites.missing() || programMissing() || noBrowser || noCurl, timeout: TEST_MS },
   async (t: Test) => {
     const plans = [2, 1].map((hosts) => ({ subnet: '192.168.1', hosts }));
     const sites = await Sites.create({ name: 'web-overlay', sites: plans });
@@ -85,7 +87,6 @@ t.test(
         (answer) => answer?.ok() === true,
       );
       t.match(await page.locator('.refused-page').innerText(), /over a VPN[^]*network close/);
-      await page.screenshot({ path: '/tmp/w/pages-refused.png' }); // SHOT
       await page.close();
     });
 
@@ -156,9 +157,17 @@ t.test(
       await until('it keeps playing', 2 * PATIENCE_MS, positionSeconds, (seconds) => seconds >= end);
       const { silentMs } = await takeHeard(page);
       t.ok(silentMs <= SILENT_MS, `${silentMs.toFixed(1)} ms of silence`);
-      await page.screenshot({ path: `/tmp/w/pages-${killed.name}.png` }); // SHOT
-      await page.close();
       await sites.lab.rate(phone, 'off');
+
+      await page.getByRole('button', { name: `Open it on ${left.name}` }).tap();
+      await page.waitForURL(({ origin }) => origin === fallback);
+      await page.goto(`${fallback}/settings`);
+      t.equal(
+        await page.locator('.add-phone code').first().innerText(),
+        fallback,
+        'the login and the QR code move too',
+      );
+      await page.close();
     };
 
     await t.test('a page opened under a ts.net name keeps playing', { timeout: TEST_MS }, (t) =>
@@ -169,5 +178,27 @@ t.test(
     await t.test('a page opened by address keeps playing', { timeout: TEST_MS }, (t) =>
       survives(t, urlOf(sites.tunnelAddress(attic)), [attic, study]),
     );
+    await start(attic);
+    await areReady();
+
+    await t.test('pages on a laptop abroad and on the home LAN get addresses that work there', async (t) => {
+      const env = { SPOTIFY_PEER_NETWORK_KEY: code };
+      const laptop = await startPeer(phone, { folders: [], args: ['--join', sites.tunnelAddress(study)], env });
+      const othersOf = async (from: Host, host: string, { data }: Peer): Promise<string[]> => {
+        const login = `authorization: Bearer ${readFileSync(join(data, 'token'), 'utf8').trim()}`;
+        const ask = async (): Promise<{ url: string }[]> =>
+          JSON.parse((await curl(from, `${urlOf(host)}/api/machines`, '--header', login)).body || '{}').machines ?? [];
+        const { value } = await until('all three are listed', PATIENCE_MS, ask, ({ length }) => length === 3);
+        return value.slice(1).map(({ url }) => new URL(url).hostname);
+      };
+      t.same(
+        (await othersOf(phone, 'localhost', laptop)).sort(),
+        home.map((host) => sites.tunnelAddress(host)),
+      );
+      t.same(await othersOf(attic, sites.lanAddress(study), peerOn(study)), [
+        sites.lanAddress(attic),
+        sites.tunnelAddress(phone),
+      ]);
+    });
   },
 );

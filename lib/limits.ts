@@ -432,3 +432,9 @@ export const LAN_NAME_CLAIMS_MAX = 16;
 export const LABEL_BYTES_MAX = 63;
 /** One item of a TXT record has one byte for its length. */
 export const TXT_BYTES_MAX = 255;
+
+/**
+ * The rate limit of the off-site backup, in bytes per second. The default of 2 Mbit/s leaves most of a slow uplink free
+ * and still copies 20 GB a day. Below 0.1 Mbit/s an album takes all day, and no home uplink exceeds 10 Gbit/s.
+ */
+export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 } as const;

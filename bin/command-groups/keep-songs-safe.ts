@@ -48,11 +48,14 @@ export function declareKeepSongsSafe(program: Command): void {
     .option('--cache <size>', 'Set the limit for copies, such as 50GB')
     .option('--full-copy', 'Keep a full copy of the library on this computer')
     .option('--no-full-copy', 'Stop keeping a full copy')
+    .option('--offsite', "Keep a copy of the other home's songs on this computer, as an off-site backup")
+    .option('--no-offsite', 'Stop keeping the off-site backup')
+    .option('--offsite-limit <rate>', 'Set the rate limit of the off-site backup, such as 5Mbit (default: 2Mbit)')
     .option('--folder <dir>', 'Move the copies to this folder, such as one on an external disk', filePath)
     .option('--no-folder', 'Move the copies back to the data folder')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('storage --cache 50GB', 'storage --full-copy --folder /mnt/usb'))
+    .addHelpText('after', examples('storage --cache 50GB', 'storage --full-copy --folder /mnt/usb', 'storage --offsite --offsite-limit 5Mbit'))
     .action(async (options) => (await import('../commands/storage.ts')).storage(all(options)));
 
   program

@@ -1,16 +1,20 @@
 // Shows and changes where this computer stores copies, and how much space they may take.
 import { resolve } from 'node:path';
-import type { StorageJson } from '../../lib/api/copies.ts';
+import type { OffsiteJson, StorageJson } from '../../lib/api/copies.ts';
 import { PeerError } from '../../lib/errors.ts';
+import { OFFSITE_RATE } from '../../lib/limits.ts';
 import { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { parseSize } from '../options/sizes.ts';
+import { parseRate, parseSize } from '../options/sizes.ts';
 import { formatBytes, plural, printable } from '../output/text.ts';
+import { program } from '../program.ts';
 
 export interface StorageOptions extends DataOptions {
   readonly cache?: string;
   readonly fullCopy?: boolean;
+  readonly offsite?: boolean;
+  readonly offsiteLimit?: string;
   readonly yes?: boolean;
   /** False for --no-folder. */
   readonly folder?: string | false;
@@ -32,6 +36,31 @@ function fullCopyText({
   return `${progress}, ${formatBytes(bytesElsewhere)} to go${bytesElsewhere > freeBytes ? ', which is more than the disk has free' : ''}`;
 }
 
+function offsiteText({ state, songs, copied, bytesLeft, bytesPerSecond, fits }: OffsiteJson): string {
+  const limit = `limit ${(bytesPerSecond * 8) / 1e6} Mbit/s`;
+  const progress = `${copied.toLocaleString('en')} of ${plural(songs, 'song')} from the other home`;
+  const left = `${progress}, ${formatBytes(bytesLeft)} to go`;
+  const remedy = `to make room, run: ${program} storage --cache SIZE`;
+  return {
+    off: 'off',
+    'disk-missing': 'paused until its disk is connected',
+    'no-other-home': `on, but no computer at another home is online (${limit})`,
+    complete: songs === 0 ? `on, but the other home has no songs of its own (${limit})` : `complete, ${progress} (${limit})`,
+    offline: `${left}; waiting for an offline computer`,
+    'no-space': `${left}; out of space (${remedy})`,
+    copying: `${left} (${limit})${fits ? '' : `; not all of it will fit (${remedy})`}`,
+  }[state];
+}
+
+function offsiteLines(offsite: OffsiteJson): string[] {
+  const { hasOtherHome, homeSongs, homeSongsOffsite } = offsite;
+  const ours = `${homeSongsOffsite.toLocaleString('en')} of ${plural(homeSongs, 'song')} from this home`;
+  return [
+    `off-site   ${offsiteText(offsite)}`,
+    ...(hasOtherHome && homeSongs > 0 ? [`           ${ours} also on an online computer elsewhere`] : []),
+  ];
+}
+
 function storageText(storage: StorageJson): string {
   const { folder, isFolderMissing, cacheBytes, usedBytes, freeBytes, fullCopy } = storage;
   const limit = fullCopy && !isFolderMissing ? '' : ` of ${formatBytes(cacheBytes)}`;
@@ -39,15 +68,17 @@ function storageText(storage: StorageJson): string {
     `folder     ${printable(folder)}${isFolderMissing ? ' (missing, so the data folder is used for now)' : ''}`,
     `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`,
     `full copy  ${fullCopyText(storage)}`,
+    ...(storage.offsite ? offsiteLines(storage.offsite) : []),
   ].join('\n');
 }
 
-export async function storage({ cache, fullCopy, folder, json, ...options }: StorageOptions): Promise<void> {
+export async function storage({ cache, fullCopy, offsite, offsiteLimit, folder, json, ...options }: StorageOptions): Promise<void> {
   if (folder === '')
     throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
   // A mistyped size is refused before anything is moved.
   if (cache !== undefined && parseSize(cache, 0) > 0 && /^[\d.\s]+$/.test(cache))
     throw new PeerError('BAD_USAGE', `add a unit to the size, as in ${cache.trim()}GB`);
+  const offsiteBytesPerSecond = offsiteLimit === undefined ? undefined : parseRate(offsiteLimit, OFFSITE_RATE);
   const client = await Client.local(dataFolder(options));
   let current = await client.api('GET /api/storage');
   const limitBytes = cache === undefined ? current.cacheBytes : parseSize(cache, current.freeBytes);
@@ -63,9 +94,9 @@ export async function storage({ cache, fullCopy, folder, json, ...options }: Sto
       body: { folder: folder === false ? null : resolve(folder) },
     });
   }
-  if (cache !== undefined || fullCopy !== undefined) {
+  if ([cache, fullCopy, offsite, offsiteLimit].some((option) => option !== undefined)) {
     const cacheBytes = cache === undefined ? undefined : parseSize(cache, current.freeBytes);
-    current = await client.api('POST /api/storage', { body: { cacheBytes, fullCopy } });
+    current = await client.api('POST /api/storage', { body: { cacheBytes, fullCopy, offsite, offsiteBytesPerSecond } });
   }
   process.stdout.write(`${json ? JSON.stringify(current) : storageText(current)}\n`);
 }

@@ -19,3 +19,12 @@ export function parseSize(text: string, whole: number): number {
   }
   return Math.floor(bytes);
 }
+
+/** Parses a rate such as '5Mbit' or '500 kbit/s'. @returns bytes per second @throws PeerError BAD_USAGE */
+export function parseRate(text: string, { min, max }: { readonly min: number; readonly max: number }): number {
+  const match = /^(\d+(?:\.\d+)?)\s*([kmg])(?:bit(?:\/s)?|bps)$/i.exec(text.trim());
+  const rate = Math.round((Number(match?.[1]) * (UNITS[match?.[2]?.toLowerCase() ?? ''] ?? Number.NaN)) / 8);
+  if (rate >= min && rate <= max) return rate;
+  const range = `from ${(min * 8) / 1e6}Mbit to ${(max * 8) / 1e6}Mbit`;
+  throw new PeerError('BAD_USAGE', `invalid rate '${text}'; use a value ${range}, such as 5Mbit`);
+}

@@ -1,5 +1,5 @@
 // Copies of songs, the space for them, pins, and machines that are leaving.
-import { COPIES_MAX, PINS_MAX, VANISHING_SONGS_MAX } from '../limits.ts';
+import { COPIES_MAX, OFFSITE_RATE, PINS_MAX, VANISHING_SONGS_MAX } from '../limits.ts';
 import { count, diskPath, id, peerId, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import {
@@ -51,7 +51,7 @@ export const SafetySchema = object(
     },
     toDo: {
       ...count,
-      description: 'Songs with fewer copies than the target, even though enough computers are online to store more',
+      description: 'Songs with fewer copies than the target, even though enough computers on this LAN are online to store more',
     },
     missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
@@ -151,6 +151,28 @@ const PinnedCollectionsSchema = array(
 );
 export type PinnedCollectionJson = Infer<typeof PinnedCollectionsSchema>[number];
 
+const offsiteRate = integer({
+  minimum: OFFSITE_RATE.min,
+  maximum: OFFSITE_RATE.max,
+  description: 'Rate limit of the off-site backup. It does not apply to playback or pins.',
+});
+
+const OffsiteSchema = object({
+  state: {
+    ...oneOf(['off', 'no-other-home', 'copying', 'complete', 'offline', 'no-space', 'disk-missing']),
+    description: 'Whether this computer keeps the songs of other LANs, and if so, how that is going',
+  },
+  bytesPerSecond: offsiteRate,
+  hasOtherHome: { ...flag, description: 'Whether any computer on another LAN is online' },
+  songs: { ...count, description: 'Songs whose original files are all on other LANs' },
+  copied: { ...count, description: 'How many of those have a complete copy on this computer' },
+  bytesLeft: count,
+  fits: { ...flag, description: 'Whether this computer has space for the rest' },
+  homeSongs: { ...count, description: 'Songs with an original file on this LAN' },
+  homeSongsOffsite: { ...count, description: 'How many of those are also on an online computer on another LAN' },
+});
+export type OffsiteJson = Infer<typeof OffsiteSchema>;
+
 const StorageSchema = object({
   folder: { ...text, description: 'The folder in which this computer stores copies' },
   isFolderChosen: { ...flag, description: 'False for the default, which is inside the data folder' },
@@ -166,7 +188,7 @@ const StorageSchema = object({
   },
   songsElsewhere: count,
   bytesElsewhere: count,
-});
+}, { offsite: OffsiteSchema });
 export type StorageJson = Infer<typeof StorageSchema>;
 
 const LeavingSchema = object({
@@ -254,7 +276,7 @@ export const copyRoutes = {
   'POST /api/storage': {
     summary: 'Change how much space copies may take on this computer',
     audience: 'owner',
-    body: input({}, { cacheBytes: integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }), fullCopy: flag }),
+    body: input({}, { cacheBytes: integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }), fullCopy: flag, offsite: { ...flag, description: 'Whether this computer keeps a copy of the songs of other LANs' }, offsiteBytesPerSecond: offsiteRate }),
     response: StorageSchema,
   },
   'POST /api/storage/folder': {

@@ -1,5 +1,6 @@
 // What this machine fetches in the background, and in which order: songs that a person pinned, then what only a machine has
-// that leaves, then own copies that became incomplete, then what else the holder of the role `music` asks for. A pure machine: one song
+// that leaves, then own copies that became incomplete, then what else the holder of the role `music` asks for, and last the
+// off-site backup. A pure machine: one song
 // at a time, none while music is read for somebody, again after a while where it failed, and not for ever, unless a person pinned it. As much rest follows each as it took, so that the network
 // and the disk have half of the time for others.
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';
@@ -7,7 +8,7 @@ import { COPIES_QUEUED_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** In the order in which they are fetched. */
-export const WHYS = ['pin', 'leaving', 'heal', 'copy'] as const;
+export const WHYS = ['pin', 'leaving', 'heal', 'copy', 'offsite'] as const;
 export type Why = (typeof WHYS)[number];
 
 export interface Job {
@@ -129,9 +130,14 @@ export class Copier {
   step(input: CopierInput): CopierEffect[] {
     const { now } = input;
     switch (input.kind) {
-      case 'wanted':
+      case 'wanted': {
+        const isSlow = this.#fetching?.job.why === 'offsite' && !this.#calledOff;
         this.#add(input.job, now);
-        return this.#next(now);
+        if (!isSlow || input.job.why === 'offsite' || !this.has(input.job.payload)) return this.#next(now);
+        // With its rate limit, a song of the off-site backup could keep the others waiting for many minutes.
+        this.#calledOff = true;
+        return [{ kind: 'callOff' }];
+      }
       case 'unwanted':
         this.#queue.delete(input.payload);
         if (this.#fetching?.job.payload !== input.payload) return [];

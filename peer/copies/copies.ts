@@ -1,7 +1,9 @@
 // All about copies in one network: what this machine holds for others and what it keeps them by, and, where it holds the role
 // `music`, what it has others fetch. Puts the parts together: what happens to cache, catalog, members and role goes to whom it
 // concerns, and what holders and people ask for is answered from them.
+import type { OffsiteJson } from '../../lib/api/copies.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { FencingToken } from '../../lib/protocol/roles.ts';
@@ -12,10 +14,11 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { PinStore } from '../../storage/pin-store.ts';
-import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
+import { ANYWHERE, NEARBY, RateLimit, type Reach } from '../sharing/reach.ts';
 import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
@@ -25,6 +28,7 @@ import { Copying } from './copying.ts';
 import { type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
 import { Keeping } from './keeping.ts';
+import { isForeign } from './lans.ts';
 import { Machines } from './machines.ts';
 import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
@@ -33,6 +37,7 @@ import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
 import type { Worth } from './judge.ts';
 import { type FullCopy, Offline, type OfflineOptions } from './offline.ts';
+import { offsiteProgress } from './offsite.ts';
 import { Space } from './space.ts';
 import type { Trash } from './trash.ts';
 
@@ -53,6 +58,8 @@ export interface CopiesOptions {
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
   readonly isHere: (peer: PeerId) => boolean;
+  readonly isDistant: (peer: PeerId) => boolean;
+  readonly offsiteRate: OfflineOptions['offsiteRate'];
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
   readonly trash: Pick<Trash, 'worthOf'>;
@@ -96,6 +103,7 @@ export class Copies {
   readonly #mending: Mending;
   readonly #director: Director;
   readonly #survey: Survey;
+  readonly #offsiteLimit: RateLimit;
   readonly #endings: (() => void)[] = [];
   /** Others that came and did not go. */
   readonly #here = new Set<PeerId>();
@@ -111,11 +119,13 @@ export class Copies {
     this.machines = new Machines({
       self,
       lives: (peer) => options.isHere(peer),
+      isDistant: options.isDistant,
       leaves: (peer) => catalog.leaves(peer),
       onOver: () => this.#changed(),
       graceMs: options.graceMs,
     });
     const { machines } = this;
+    this.#offsiteLimit = new RateLimit(clock, () => options.offsiteRate() ?? OFFSITE_RATE.default);
     this.keeping = new Keeping({
       self,
       clock,
@@ -134,6 +144,7 @@ export class Copies {
       companions,
       sources,
       isHere: options.isHere,
+      reachOf: this.#reachOf,
       trouble: trouble('cannot fetch covers and lyrics of copied songs'),
     });
     this.#copying = new Copying({
@@ -149,10 +160,12 @@ export class Copies {
       note: (song) => this.keeping.note(song),
       isFavourite: (song) => favourites().has(song),
       copiesOwn: () => options.fullCopy() === 'all',
+      reachOf: this.#reachOf,
+      pausedMs: () => this.#offsiteLimit.pausedMs,
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
     });
     this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping });
-    this.#mending = new Mending({ cache, catalog, copying: this.#copying, keeping: this.keeping, pins: this.pins, trouble: this.#missingTrouble });
+    this.#mending = new Mending({ cache, catalog, copying: this.#copying, keeping: this.keeping, pins: this.pins, isOutOfReach: this.#isOutOfReach, trouble: this.#missingTrouble });
     this.#director = new Director({
       self,
       clock,
@@ -247,11 +260,33 @@ export class Copies {
     if (this.pins.has(payload) || this.offline.keeps(song)) return 'last';
     const worth = this.keeping.judge(payload);
     if (worth === 'wanted') return favourites().has(song) ? 'wanted' : 'ordinary';
-    if (worth !== 'free' || fullCopy() === 'off') return worth;
+    const keepsOffsite = this.#options.offsiteRate() !== undefined;
+    if (worth !== 'free' || (fullCopy() === 'off' && !keepsOffsite)) return worth;
     // A full copy on a disk that is too small would otherwise keep evicting one song to fetch another.
     const entry = catalog.current?.entry(song);
-    const isKept = entry?.exists && entry.holders.copiers.includes(self) && (fullCopy() === 'all' || !entry.is('own'));
+    if (!entry?.exists || !entry.holders.copiers.includes(self)) return 'free';
+    const isKept = fullCopy() === 'off' ? isForeign(entry.holders, this.machines) : fullCopy() === 'all' || !entry.is('own');
     return isKept ? 'ordinary' : 'free';
+  };
+
+  /** A download only leaves this LAN if a person has asked for it: with a pin, the off-site backup, a full copy, or `leave`. */
+  readonly #reachOf = (song: Song, payload: PayloadId): Reach => {
+    const { machines } = this;
+    if (this.pins.has(payload) || this.offline.keeps(song.id)) return ANYWHERE;
+    const holders = [...machinesOf(song)];
+    if (holders.some(machines.lives) && !holders.some(machines.counts)) return ANYWHERE;
+    const isFull = this.#options.fullCopy() !== 'off';
+    const isOffsite = this.#options.offsiteRate() !== undefined && isForeign(song, machines);
+    if (isOffsite) return this.#offsiteLimit.reach(isFull ? holders : song.owners);
+    return isFull ? ANYWHERE : NEARBY;
+  };
+
+  readonly #isOutOfReach = (song: Song, payload: PayloadId): boolean => {
+    const { self, isDistant } = this.#options;
+    const others = [...machinesOf(song)].filter((peer) => peer !== self);
+    const online = others.filter(this.machines.lives);
+    const isDistantOnly = others.some(isDistant) && online.every(isDistant) && !song.owners.includes(self);
+    return isDistantOnly && this.#reachOf(song, payload) === NEARBY;
   };
 
   // --- what happens
@@ -269,9 +304,10 @@ export class Copies {
     if (areFavouritesChanged) this.#director.changed();
   }
 
-  /** The cache has a new limit. The computer that plans the copies would otherwise take minutes to notice. */
+  /** The storage settings have changed. The computer that plans the copies would otherwise take minutes to notice. */
   resized(): void {
-    const { living, ask } = this.#options;
+    const { living, ask, offsiteRate } = this.#options;
+    for (const { payload, why } of this.#copying.jobs) if (why === 'offsite' && offsiteRate() === undefined) this.#copying.unwant(payload);
     this.#roomChanged();
     for (const peer of living()) ask(peer, MORE_ROOM_METHOD, []).catch(() => undefined);
   }
@@ -303,6 +339,13 @@ export class Copies {
   /** Connections came or went. */
   linksChanged(): void {
     this.#missingCompanions.linksChanged();
+  }
+
+  /** An online member has arrived on this LAN or left it. */
+  moved(peer: PeerId): void {
+    if (!this.#options.isHere(peer)) return;
+    this.#here.delete(peer);
+    this.came(peer);
   }
 
   went(peer: PeerId): void {
@@ -393,6 +436,7 @@ export class Copies {
       // what it says to have in a folder that is missing it cannot give
       log: said && missing === false ? logHash(self) : undefined,
       missing,
+      isAlone: this.#staying.every((peer) => peer === self),
     };
   }
 
@@ -443,6 +487,20 @@ export class Copies {
     return this.#survey.now;
   }
 
+  /** Call this when the catalog is complete. */
+  get offsite(): Omit<OffsiteJson, 'bytesPerSecond'> {
+    const { self, catalog, cache, living, isDistant, offsiteRate } = this.#options;
+    return offsiteProgress({
+      self,
+      lan: this.machines,
+      holderCounts: catalog.holderCounts ?? [],
+      isOn: offsiteRate() !== undefined,
+      hasOtherHome: [...living()].some(isDistant),
+      isQueued: this.#copying.jobs.some(({ why }) => why === 'offsite'),
+      roomBytes: cache.roomFor('trash'),
+    });
+  }
+
   countedNow(): Promise<Counted> {
     return this.#survey.fresh();
   }
@@ -478,9 +536,10 @@ export class Copies {
     return { leaving: this.#options.ownRegisters.leaving, ...(await lookAtDeparture({ ...this.#options, machines, survey: this.#survey })) };
   }
 
+  /** The computers of this LAN that can take copies. */
   get #staying(): readonly PeerId[] {
     const { self, living, ownRegisters } = this.#options;
-    const others = [...living()].filter((peer) => !this.machines.leaves(peer));
+    const others = [...living()].filter((peer) => !this.machines.leaves(peer) && !this.machines.isDistant(peer));
     return ownRegisters.leaving ? others : [self, ...others];
   }
 }

@@ -11,6 +11,7 @@ import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
 import { Driver } from '../../lib/driver.ts';
+import type { Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
 import { Copier, type CopierEffect, type CopierInput, type Job } from './copier.ts';
 
@@ -35,6 +36,10 @@ export interface CopyingOptions {
   readonly isFavourite: (song: SongId) => boolean;
   /** Whether this machine's own songs are copied too, because the cache is on another disk. */
   readonly copiesOwn: () => boolean;
+  /** The computers from which a song may be downloaded. */
+  readonly reachOf: (song: Song, payload: PayloadId) => Reach;
+  /** The total time spent waiting for the rate limit, which earns no rest. */
+  readonly pausedMs: () => Millis;
   readonly onGaveUp: (job: Job, why: string) => void;
 }
 
@@ -145,18 +150,19 @@ export class Copying {
     const { payload } = job;
     this.#stop = new AbortController();
     const { signal } = this.#stop;
-    const startedAt = clock.now();
+    const busyTime = (): Millis => clock.now() - this.#options.pausedMs();
+    const startedAt = busyTime();
     try {
       await this.#bring(job, signal);
       this.#lately.set(payload, clock.now());
       this.#reasons.delete(payload);
-      this.#driver.feed({ kind: 'fetched', payload, tookMs: clock.now() - startedAt });
+      this.#driver.feed({ kind: 'fetched', payload, tookMs: busyTime() - startedAt });
     } catch (error) {
       if (signal.aborted) return this.#driver.feed({ kind: 'stopped', payload });
       this.#why = messageOf(error);
       for (const known of this.#reasons.keys()) if (!this.#driver.state.has(known)) this.#reasons.delete(known);
       this.#reasons.set(payload, this.#why);
-      this.#driver.feed({ kind: 'failed', payload, final: FINAL.has(codeOf(error)), blameless: codeOf(error) === 'DISK_FULL', tookMs: clock.now() - startedAt });
+      this.#driver.feed({ kind: 'failed', payload, final: FINAL.has(codeOf(error)), blameless: codeOf(error) === 'DISK_FULL', tookMs: busyTime() - startedAt });
     }
   }
 
@@ -168,12 +174,14 @@ export class Copying {
     // its own file has come meanwhile
     const isOwn = song.owners.includes(self);
     if (isOwn && !this.#options.copiesOwn()) return;
-    const file = chooseFile(song, job, sources);
+    const reach = this.#options.reachOf(song, payload);
+    const reaches = (peer: PeerId): boolean => sources.reaches(peer, reach);
+    const file = chooseFile(song, job, reaches);
     if (!file) throw new PeerError('NOT_FOUND', 'no file of this song contains this audio any more');
     const { description } = file;
     // whoever waits for one in vain blocks all behind it
     const holders = [...song.files.filter((one) => one.description.payload === payload).flatMap(({ providers }) => providers), ...(song.copies.get(payload) ?? []).map(({ peer }) => peer)];
-    if (!holders.some((peer) => sources.reaches(peer))) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
+    if (!holders.some(reaches)) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
     if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
     const evict = job.why === 'pin' ? 'wanted' : isFavourite(song.id) ? 'ordinary' : 'trash';
     if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor(evict)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
@@ -182,14 +190,14 @@ export class Copying {
     // whole, it is not to go before it has what surrounds it
     const letGo = cache.hold(payload);
     try {
-      const fill = { payload, payloadBytes: description.payloadBytes, isCopy: true, evict, signal } as const;
+      const fill = { payload, payloadBytes: description.payloadBytes, isCopy: true, evict, reach, signal } as const;
       const whole = cache.complete(payload) || (await (isOwn ? payloads.cacheOwn(fill) : payloads.fill(fill)));
       if (!whole && !cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
       if (!whole) throw new PeerError('SONG_UNAVAILABLE', 'no computer could send the whole song, or the cache is full');
       if (cache.filesOf(payload).includes(description.file)) return;
       // Before the edges, with which the copy counts: its machine may be switched off then.
-      await companions.bring(description, signal);
-      const [prefix, suffix] = [await edges.read(description, 'prefix', signal), await edges.read(description, 'suffix', signal)];
+      await companions.bring(description, signal, reach);
+      const [prefix, suffix] = [await edges.read(description, 'prefix', signal, reach), await edges.read(description, 'suffix', signal, reach)];
       if (await cache.keepEdges(payload, description.file, { prefix, suffix })) return;
       if (cache.has(payload)) throw new PeerError('DISK_FULL', 'not enough space in the cache for its tags');
       throw new PeerError('SONG_UNAVAILABLE', 'the song was removed during the download');
@@ -201,7 +209,7 @@ export class Copying {
 }
 
 /** The one asked for; else one whose holder can be asked. */
-function chooseFile({ files }: Song, { payload, file }: Job, sources: Pick<Sources, 'reaches'>): SongFile | undefined {
+function chooseFile({ files }: Song, { payload, file }: Job, reaches: (peer: PeerId) => boolean): SongFile | undefined {
   const some = files.filter(({ description }) => description.payload === payload);
-  return some.find(({ description }) => description.file === file) ?? some.find(({ providers }) => providers.some((peer) => sources.reaches(peer))) ?? some[0];
+  return some.find(({ description }) => description.file === file) ?? some.find(({ providers }) => providers.some(reaches)) ?? some[0];
 }

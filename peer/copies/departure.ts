@@ -37,7 +37,7 @@ export interface Leaving {
 export interface DepartureOptions {
   readonly self: PeerId;
   readonly catalog: Pick<Catalog, 'settled'>;
-  readonly machines: Pick<Machines, 'stays'>;
+  readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
   readonly survey: Pick<Survey, 'only' | 'count'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
@@ -70,7 +70,9 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
     keptWithout(self, { ...holders, stays: machines.stays, confirms });
   const only = await survey.only(self, (holders) => keptOf(holders) !== 'no');
   const unconfirmed = await survey.count((holders) => machinesOf(holders).has(self) && keptOf(holders) === 'unconfirmed');
-  const answers = [...rooms.values()];
+  // Other LANs only take songs from a computer that is alone on its own.
+  const isAlone = others.every(machines.isDistant);
+  const answers = [...rooms].filter(([peer]) => isAlone || !machines.isDistant(peer)).map(([, room]) => room);
   return {
     only,
     unconfirmed,

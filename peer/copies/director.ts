@@ -3,6 +3,7 @@
 // service decide who fetches what (placement.ts, in its thread), and asks for it. It keeps nothing that the next holder would
 // need: copies that are there are registers, and copies under way are known where they are made. The requests carry the fencing
 // token, and a machine refuses a smaller one than it has seen, so a holder that has slept asks for nothing.
+// Each LAN has its own holder, which plans copies within that LAN (lans.ts).
 import { LRUCache } from 'lru-cache';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX } from '../../lib/limits.ts';
@@ -15,6 +16,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { HeldFile } from '../../storage/library/table/holder-table.ts';
 import { Driver } from '../../lib/driver.ts';
+import { isOurs, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import { COPY_METHOD, copyParams, type CopyRequest, decodeRefused, decodeRoom, encodeRoom, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { compareLacking, type Lacking, pageOf } from './placement.ts';
@@ -29,7 +31,7 @@ export interface DirectorOptions {
   readonly self: PeerId;
   readonly clock: Clock;
   readonly catalog: Pick<Catalog, 'settled' | 'encodings'>;
-  readonly machines: Pick<Machines, 'counts' | 'leaves' | 'lives'>;
+  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
   /** Machines for each song. */
@@ -66,6 +68,8 @@ export class Director {
   readonly #refused: LRUCache<string, true>;
   /** Through the registers. */
   #walking: Promise<unknown> = Promise.resolve();
+  /** Distant computers that are leaving, and have nobody on their own LAN to take their songs. */
+  #stranded: ReadonlySet<PeerId> = new Set();
   #stopped = false;
 
   constructor(options: DirectorOptions) {
@@ -118,6 +122,8 @@ export class Director {
     const idle = { left: 'nothing', walkedMs: 0 } as const;
     if (!this.#options.token() || this.#options.living()[Symbol.iterator]().next().done) return idle;
     const { targets, silent } = await this.#rooms();
+    const isAlone = [...this.#options.living()].every(this.#options.machines.isDistant);
+    if (isAlone && this.#stranded.size === 0 && !silent) return idle;
     if (targets.length === 0) return silent ? { left: 'later', walkedMs: 0 } : idle;
     await catalog.settled();
     const startedAt = clock.now();
@@ -135,20 +141,36 @@ export class Director {
   /** Who can be asked to fetch; one of a version without copies is none. `silent`: somebody did not answer, and may the next time. */
   async #rooms(): Promise<{ readonly targets: readonly Asked[]; readonly silent: boolean }> {
     const { self, machines, living, ask, room } = this.#options;
-    const others = [...living()].filter((peer) => !machines.leaves(peer)).slice(0, PLACED_TARGETS_MAX - 1);
+    const others = [...living()].filter((peer) => !machines.leaves(peer) && !machines.isDistant(peer)).slice(0, PLACED_TARGETS_MAX - 1);
+    const leavers = [...living()].filter((peer) => machines.leaves(peer) && machines.isDistant(peer));
     let silent = false;
-    const asked = others.map(async (peer): Promise<Asked | undefined> => {
+    const roomOf = async (peer: PeerId): Promise<Asked | undefined> => {
       try {
         return { peer, ...decodeRoom(await ask(peer, ROOM_METHOD, [])) };
       } catch (error) {
         silent ||= codeOf(error) !== 'UNSUPPORTED';
         return undefined;
       }
-    });
+    };
+    const [asked, leaving] = [others.map(roomOf), leavers.map(roomOf)];
     // read back as the others' are, so that this machine is no special case
     const own = machines.leaves(self) ? [] : [{ peer: self, ...decodeRoom(encodeRoom(room())) }];
     const targets = [...own, ...(await Promise.all(asked)).filter((target) => target !== undefined)];
+    this.#stranded = new Set((await Promise.all(leaving)).flatMap((room) => (room?.isAlone ? room.peer : [])));
     return { targets, silent };
+  }
+
+  /** The copies of a song that count, how many there should be, and which computers it may be copied from. */
+  #needOf(holders: Holders): { readonly count: number; readonly goal: number; readonly isSource: (peer: PeerId) => boolean } {
+    const { machines, wanted } = this.#options;
+    const nearby = nearbyHolders(holders, machines);
+    const isNearby = (peer: PeerId): boolean => machines.lives(peer) && !machines.isDistant(peer);
+    if (isOurs(holders, machines) && nearby.some(isNearby)) {
+      return { count: nearby.filter(machines.counts).length, goal: Math.max(1, wanted()), isSource: isNearby };
+    }
+    // Any other song is only copied if it would otherwise be lost, and only once.
+    const count = [...machinesOf(holders)].filter(machines.counts).length;
+    return { count, goal: 1, isSource: (peer) => isNearby(peer) || this.#stranded.has(peer) };
   }
 
   /** Songs that some target could fetch and that are on too few machines, the most urgent first. `blocked`: others lack copies too, and
@@ -162,11 +184,10 @@ export class Director {
     let candidates: Candidate[] = [];
     let blocked = false;
     const cut = (): Candidate[] => candidates.sort(compareLacking).slice(0, PLACED_SONGS_MAX);
-    const { machines, wanted } = this.#options;
     const mayLack = (holders: Holders): boolean => {
       const peers = [...machinesOf(holders)];
-      const isShort = peers.filter((peer) => machines.counts(peer)).length < Math.max(1, wanted());
-      return isShort && peers.some((peer) => machines.lives(peer)) && targets.some(({ peer }) => !peers.includes(peer));
+      const { count, goal, isSource } = this.#needOf(holders);
+      return count < goal && peers.some(isSource) && targets.some(({ peer }) => !peers.includes(peer));
     };
     for await (const songs of catalog.encodings(mayLack)) {
       if (this.#stopped) break;
@@ -189,13 +210,11 @@ export class Director {
       readonly targets: readonly Asked[];
     },
   ): Candidate | 'blocked' | undefined {
-    const { machines, wanted } = this.#options;
     const holders = machinesOf(song);
-    const counted = [...holders].filter((peer) => machines.counts(peer));
-    const reach = Math.max(1, wanted());
-    if (counted.length >= reach) return undefined;
+    const { count: counted, goal: reach, isSource } = this.#needOf(song);
+    if (counted >= reach) return undefined;
     // a copy keeps the tags that are shown, should its owner never return
-    const file = [song.shown, ...song.files].find(({ providers }) => providers.some((peer) => machines.lives(peer)));
+    const file = [song.shown, ...song.files].find(({ providers }) => providers.some(isSource));
     if (!file) return undefined;
     const { description } = file;
     const except = new Set<number>();
@@ -203,7 +222,7 @@ export class Director {
       const place = places.get(peer);
       if (place !== undefined) except.add(place);
     }
-    let count = counted.length;
+    let count = counted;
     for (const { description: { payload } } of song.files) {
       for (const place of fetching.get(payload) ?? []) {
         if (!except.has(place)) count += 1;
@@ -212,14 +231,16 @@ export class Director {
     }
     if (count >= reach) return undefined;
     if (except.size >= targets.length) return undefined;
-    const leaving = counted.length === 0;
+    const leaving = counted === 0;
     const bytes = sizeOf(description);
     for (const [place, target] of targets.entries()) {
       const takes = roomIn(target, plays.has(song.id)) >= bytes && (leaving || target.slots > 0);
       if (!takes || this.#refused.has(`${target.peer}${song.id}`)) except.add(place);
     }
     if (except.size >= targets.length) return 'blocked';
-    return { song: song.id, file: description.file, bytes, plays: plays.get(song.id) ?? 0, machines: count, leaving, except: [...except] };
+    // The placement fills up to the network's target, which may be higher than this song's.
+    const machines = count + Math.max(1, this.#options.wanted()) - reach;
+    return { song: song.id, file: description.file, bytes, plays: plays.get(song.id) ?? 0, machines, leaving, except: [...except] };
   }
 
   /** @returns whether any was taken, or may be the next time */

@@ -6,6 +6,7 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Judge } from '../../storage/cache/songs.ts';
 import type { Holders } from '../../storage/library/song-view.ts';
+import { isForeign } from './lans.ts';
 
 /** A class of EVICTION_ORDER, or `last` for a song that is never evicted. */
 export type Worth = ReturnType<Judge>;
@@ -16,20 +17,25 @@ export interface Judged extends Holders {
   readonly complete: boolean;
   /** Is this machine here, and has not said that it leaves? */
   readonly stays: (peer: PeerId) => boolean;
+  readonly isDistant?: (peer: PeerId) => boolean;
   /** Machines for each song. */
   readonly wanted: number;
 }
 
-export function worthOf({ self, complete, owners, copiers, stays, wanted }: Judged): Worth {
+export function worthOf({ self, complete, owners, copiers, stays, isDistant = () => false, wanted }: Judged): Worth {
   // it plays from the file
   if (owners.includes(self)) return 'free';
   // those who have not heard of it yet may be dropping theirs, and rely on this one
   if (!stays(self)) return complete ? 'last' : 'wanted';
-  const others = (peers: readonly PeerId[]): PeerId[] => peers.filter((peer) => peer !== self && stays(peer));
+  // A LAN doesn't rely on other LANs for its own songs. Leaving holders out of the ranking can only keep more copies.
+  const foreign = isForeign({ owners, copiers }, { isDistant });
+  const others = (peers: readonly PeerId[]): PeerId[] => peers.filter((peer) => peer !== self && stays(peer) && (foreign || !isDistant(peer)));
+  // While the owner of a foreign song is online, the copies on other LANs rank first, because its own LAN keeps them anyway.
+  const isAhead = (peer: PeerId): boolean => peer < self || (isDistant(peer) && others(owners).length > 0);
   const copies = others(copiers);
   const ranked = copiers.includes(self);
   // who does not count itself comes behind all who do
-  const ahead = others(owners).length + (ranked ? copies.filter((peer) => peer < self).length : copies.length);
+  const ahead = others(owners).length + (ranked ? copies.filter(isAhead).length : copies.length);
   if (!ranked) return ahead > 0 ? 'free' : complete ? 'last' : 'wanted';
   if (ahead === 0) return 'last';
   return ahead < wanted ? 'wanted' : 'free';

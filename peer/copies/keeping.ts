@@ -29,7 +29,7 @@ export interface KeepingOptions {
   readonly self: PeerId;
   readonly cache: Pick<ChunkCache, 'complete' | 'has' | 'payloads' | 'songs'>;
   readonly catalog: Pick<Catalog, 'complete' | 'encoding' | 'audiosOf'>;
-  readonly machines: Pick<Machines, 'stays'>;
+  readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
   /** Machines for each song. */
   readonly wanted: () => number;
   readonly clock: Pick<Clock, 'now'>;
@@ -93,7 +93,7 @@ export class Keeping {
     const complete = cache.complete(payload);
     if (!this.#loaded || this.#stale.has(payload)) return complete ? 'last' : 'free';
     const kept = this.#kept.get(payload);
-    if (kept) return (kept.worth ??= worthOf({ self, complete, owners: kept.owners, copiers: kept.copiers, stays: machines.stays, wanted: wanted() }));
+    if (kept) return (kept.worth ??= worthOf({ self, complete, owners: kept.owners, copiers: kept.copiers, stays: machines.stays, isDistant: machines.isDistant, wanted: wanted() }));
     const deleted = this.#options.deletedWorth(payload);
     if (deleted) return complete ? deleted : 'free';
     // what nobody knows as part of a song, nobody can play

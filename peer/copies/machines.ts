@@ -11,6 +11,8 @@ export interface MachinesOptions {
   readonly self: PeerId;
   /** Is this other machine here, and in this network? */
   readonly lives: (peer: PeerId) => boolean;
+  /** Is it on another LAN, or was it when it was last online? */
+  readonly isDistant: (peer: PeerId) => boolean;
   /** Has it said that it leaves? */
   readonly leaves: (peer: PeerId) => boolean;
   /** One that went counts no longer. */
@@ -40,6 +42,8 @@ export class Machines {
   }
 
   lives = (peer: PeerId): boolean => peer === this.#options.self || this.#options.lives(peer);
+
+  isDistant = (peer: PeerId): boolean => this.#options.isDistant(peer);
 
   leaves = (peer: PeerId): boolean => this.#options.leaves(peer);
 

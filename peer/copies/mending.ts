@@ -14,6 +14,8 @@ export interface MendingOptions {
   readonly copying: Pick<Copying, 'want'>;
   readonly keeping: Pick<Keeping, 'find'>;
   readonly pins: Pick<Pins, 'has' | 'seek' | 'seekPayload'>;
+  /** Whether only other LANs have the song, and nobody has asked to keep it here. */
+  readonly isOutOfReach: (song: Song, payload: PayloadId) => boolean;
   readonly trouble: (error: unknown) => void;
 }
 
@@ -60,6 +62,7 @@ export class Mending {
     if (!cache.has(payload)) return;
     const id = await keeping.find(payload);
     const song = id && (await catalog.encoding(id));
+    if (song && this.#options.isOutOfReach(song, payload)) return;
     if (song && isGiven(song) && !this.#stopped) copying.want({ payload, song: song.id, why: 'heal', bytes: 0 });
   }
 

@@ -1,10 +1,11 @@
 // What the holder of the role `music` and the machines say to each other about copies. Nothing of it is kept by the holder: what is
 // under way each machine knows itself, and the next holder asks as this one did.
 //
-//     room   []                                           [room bytes, uptime ms, [payload, …], busy, slots, scanning, log, missing, space]: what is being
+//     room   []                                           [room bytes, uptime ms, [payload, …], busy, slots, scanning, log, missing, space, alone]: what is being
 //                                                             fetched, or waits for it; busy: music is read there for so long that nothing is
 //                                                             taken; log: null, but where the asker leaves, that is known there, and no music folder is missing
 //                                                             space: [spare, for favourites, limit, free on disk], in bytes
+//                                                             alone: no other computer on its LAN stays
 //     more-room   []                                      null: the sender's cache has grown
 //     copy   [term, coordinator, number, [[song, file], …]]   [[place, …], [place, …]]: of those in the list that are not known
 //                                                             yet or have no place in the queue, and of those that are not taken
@@ -40,6 +41,8 @@ export interface Room {
   readonly log: Uint8Array | undefined;
   /** Released versions don't report this. */
   readonly space?: CacheSpace | undefined;
+  /** No other computer on its LAN stays, so if it leaves, other LANs have to take its songs. */
+  readonly isAlone?: boolean;
 }
 
 export interface CacheSpace {
@@ -61,7 +64,7 @@ export interface CopyRequest {
 const checkAnswer = checker('BAD_FRAME');
 const checkParams = checker('BAD_MESSAGE');
 
-export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space }: Room): unknown => [
+export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, isAlone }: Room): unknown => [
   Math.floor(roomBytes),
   Math.floor(uptimeMs),
   payloads.slice(0, JOBS_TOLD_MAX).map(idToBytes),
@@ -71,11 +74,12 @@ export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scannin
   log ?? null,
   missing ?? null,
   space ? SPACE_FIELDS.map((field) => Math.floor(Math.min(space[field], Number.MAX_SAFE_INTEGER))) : null,
+  isAlone === true,
 ];
 
 /** What versions of before do not say is as they mean it. @throws PeerError BAD_FRAME */
 export function decodeRoom(answer: unknown): Room {
-  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space] = checkAnswer.list(answer, 3);
+  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone] = checkAnswer.list(answer, 3);
   const told = checkAnswer.list(payloads).slice(0, JOBS_TOLD_MAX);
   return {
     roomBytes: checkAnswer.count(roomBytes),
@@ -87,6 +91,7 @@ export function decodeRoom(answer: unknown): Room {
     log: log == null ? undefined : checkAnswer.bytes(log, { exactly: VECTOR_HASH_BYTES }),
     missing: typeof missing === 'boolean' ? missing : undefined,
     ...(space != null && { space: decodeSpace(space) }),
+    ...(alone === true && { isAlone: true }),
   };
 }
 

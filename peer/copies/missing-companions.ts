@@ -7,6 +7,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
+import type { Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 
@@ -28,6 +29,7 @@ export interface MissingCompanionsOptions {
   readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
   readonly isHere: (peer: PeerId) => boolean;
+  readonly reachOf: (song: Song, payload: PayloadId) => Reach;
   readonly trouble: (error: unknown) => void;
 }
 
@@ -46,9 +48,10 @@ export class MissingCompanions {
   look(song: Song, payload: PayloadId): void {
     for (const { description: file, owners } of song.files) {
       if (file.payload !== payload || !this.#lacks(file)) continue;
-      this.#missing.set(file.file, { song, file, owners, due: true });
+      const missing = { song, file, owners, due: true };
+      this.#missing.set(file.file, missing);
       // A start looks at thousands of songs, and most of them may wait for a machine that is away.
-      if (this.#canAsk(owners)) this.#begin();
+      if (this.#canAsk(missing)) this.#begin();
     }
   }
 
@@ -68,9 +71,9 @@ export class MissingCompanions {
     await this.#work;
   }
 
-  #canAsk(owners: readonly PeerId[]): boolean {
-    const { isHere, sources } = this.#options;
-    return owners.some((peer) => isHere(peer) && sources.reaches(peer));
+  #canAsk({ song, file, owners }: Missing): boolean {
+    const { isHere, sources, reachOf } = this.#options;
+    return owners.some((peer) => isHere(peer) && sources.reaches(peer, reachOf(song, file.payload)));
   }
 
   /** Whether the audio of this file is copied, but not everything else that belongs to it. */
@@ -82,7 +85,7 @@ export class MissingCompanions {
 
   #begin(): void {
     if (this.#work !== undefined || this.#stop.signal.aborted) return;
-    const next = this.#missing.find(({ due, owners }) => due && this.#canAsk(owners));
+    const next = this.#missing.find((missing) => missing.due && this.#canAsk(missing));
     if (next === undefined) return;
     next.due = false;
     // The fetch begins a moment later: what it sets off may call this again, and has to find it under way.
@@ -99,20 +102,20 @@ export class MissingCompanions {
     const { sources } = this.#options;
     if (this.#lacks(file)) {
       const letGo = sources.want(song);
-      await this.#bring(file).finally(letGo);
+      await this.#bring(file, this.#options.reachOf(song, file.payload)).finally(letGo);
     }
     // The album may have got another picture meanwhile.
     const latest = this.#missing.peek(file.file);
     if (latest !== undefined && !this.#lacks(latest.file)) this.#missing.delete(file.file);
   }
 
-  async #bring(file: FileDescription): Promise<void> {
+  async #bring(file: FileDescription, reach: Reach): Promise<void> {
     const { cache, companions, edges } = this.#options;
     const { signal } = this.#stop;
-    await companions.bring(file, signal);
+    await companions.bring(file, signal, reach);
     const hasRoom = cache.roomFor('free') >= SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes);
     if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;
-    const read = Promise.all([edges.read(file, 'prefix', signal), edges.read(file, 'suffix', signal)]);
+    const read = Promise.all([edges.read(file, 'prefix', signal, reach), edges.read(file, 'suffix', signal, reach)]);
     const [prefix, suffix] = await read.catch(() => []);
     if (prefix && suffix) await cache.keepEdges(file.payload, file.file, { prefix, suffix });
   }

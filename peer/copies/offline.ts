@@ -1,4 +1,5 @@
 // Keeps pinned albums and playlists on this computer as they change, and the whole library if it keeps a full copy.
+// If it keeps the off-site backup, it also downloads the songs of other LANs.
 // Downloads are queued a few at a time, and the queue is topped up as they finish.
 import type { Collection, PinnedCollectionJson } from '../../lib/api/copies.ts';
 import { formatBytes } from '../../lib/bytes-text.ts';
@@ -17,7 +18,8 @@ import type { PinStore } from '../../storage/pin-store.ts';
 import type { Contents } from './collections.ts';
 import type { Job } from './copier.ts';
 import type { Copying } from './copying.ts';
-import type { Machines } from './machines.ts';
+import type { Lan } from './lans.ts';
+import { isDueOffsite } from './offsite.ts';
 
 /** Leaves most of the queue for the copies that protect other songs. */
 const QUEUED_MAX = 64;
@@ -37,10 +39,12 @@ export interface OfflineOptions {
   readonly store: Pick<PinStore, 'collections' | 'setCollection'>;
   readonly cache: Pick<ChunkCache, 'bytesMax' | 'has' | 'roomFor'>;
   readonly catalog: Pick<Catalog, 'complete' | 'library'>;
-  readonly machines: Pick<Machines, 'lives'>;
+  readonly machines: Lan;
   readonly copying: Pick<Copying, 'comes' | 'has' | 'jobs' | 'takes' | 'unwant' | 'want'>;
   readonly contentsOf: (collection: Collection) => Promise<Contents | undefined>;
   readonly fullCopy: () => FullCopy;
+  /** The rate limit of the off-site backup in bytes per second; undefined unless this computer keeps it. */
+  readonly offsiteRate: () => number | undefined;
   /** Whether this song is also pinned on its own. */
   readonly isPinned: (payload: PayloadId) => boolean;
   readonly onError: (error: unknown) => void;
@@ -125,8 +129,9 @@ export class Offline {
   }
 
   get #isIdle(): boolean {
-    const { store, fullCopy } = this.#options;
-    return this.#isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && fullCopy() === 'off');
+    const { store, fullCopy, offsiteRate } = this.#options;
+    const keepsMore = fullCopy() !== 'off' || offsiteRate() !== undefined;
+    return this.#isStopped || (this.#resolved.length === 0 && store.collections.length === 0 && !keepsMore);
   }
 
   async #checkCount(): Promise<void> {
@@ -209,20 +214,24 @@ export class Offline {
 
     const isLacking = (holders: Holders): boolean =>
       !machinesOf(holders).has(self) && [...machinesOf(holders)].some(machines.lives);
+    const isOffsite = (holders: Holders): boolean =>
+      this.#options.offsiteRate() !== undefined && isDueOffsite(holders, self, machines);
     const isUncopied = (holders: Holders): boolean =>
-      isLacking(holders) || (fullCopy() === 'all' && holders.owners.includes(self) && !holders.copiers.includes(self));
+      (isLacking(holders) && !isOffsite(holders)) || (fullCopy() === 'all' && holders.owners.includes(self) && !holders.copiers.includes(self));
     const pinned = [...this.#kept]
       .flatMap((audio) => library.entry(audio) ?? [])
       .filter((song) => isLacking(song.holders));
     const isWaiting = this.#enqueue('pin', filesOf(pinned, library));
     const isCopying = fullCopy() !== 'off' && this.#enqueue('copy', library.encodings(isUncopied));
+    const isBackingUp =
+      this.#options.offsiteRate() !== undefined && this.#enqueue('offsite', library.encodings(isOffsite));
     clearTimeout(this.#retry);
-    if (isWaiting || isCopying) this.#retry = setTimeout(() => this.changed(), RETRY_MS).unref();
+    if (isWaiting || isCopying || isBackingUp) this.#retry = setTimeout(() => this.changed(), RETRY_MS).unref();
     this.#delayMs = Math.max(DELAY_MS, (performance.now() - startedAt) / BUSY_SHARE);
   }
 
   /** Queues the first songs that fit. @returns whether there were any songs */
-  #enqueue(why: 'pin' | 'copy', songs: Iterable<Song<HeldFile>>): boolean {
+  #enqueue(why: 'pin' | 'copy' | 'offsite', songs: Iterable<Song<HeldFile>>): boolean {
     const { cache, copying, machines } = this.#options;
     const queued = copying.jobs.filter((job) => job.why === why && copying.comes(job.payload));
     const unreserved = (job: Job): number => (cache.has(job.payload) ? 0 : job.bytes);
@@ -231,13 +240,14 @@ export class Offline {
       cache.roomFor(why === 'pin' ? 'wanted' : 'trash'),
     );
     let [slots, skips, isAny] = [QUEUED_MAX - queued.length, SKIPPED_MAX, false];
-    for (const { id, shown, files } of songs) {
+    for (const { id, shown, files, owners } of songs) {
       isAny = true;
       if (slots <= 0 || skips <= 0) break;
-      const { description } = [shown, ...files].find(({ providers }) => providers.some(machines.lives)) ?? shown;
+      const isSource = (peer: PeerId): boolean => machines.lives(peer) && (why !== 'offsite' || owners.includes(peer));
+      const { description } = [shown, ...files].find(({ providers }) => providers.some(isSource)) ?? shown;
       const job = { payload: description.payload, song: id, file: description.file, why, bytes: sizeOf(description) };
       if (queued.some(({ payload }) => payload === job.payload)) continue;
-      if (unreserved(job) > roomBytes || (why === 'copy' && !copying.takes(job.payload, why))) {
+      if (unreserved(job) > roomBytes || (why !== 'pin' && !copying.takes(job.payload, 'copy'))) {
         skips -= 1;
         continue;
       }

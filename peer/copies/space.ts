@@ -3,7 +3,7 @@ import type { ShortfallJson } from '../../lib/api/copies.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { machinesOf } from '../../storage/library/song-view.ts';
+import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 import type { Room } from './messages.ts';
 import { type LackingGroup, shortfallOf } from './shortfall.ts';
@@ -16,8 +16,8 @@ const OVERHEAD = { share: 0.05, songBytes: 16_384 };
 export interface SpaceOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly catalog: Pick<Catalog, 'holderCounts'>;
-  readonly machines: Pick<Machines, 'counts' | 'lives'>;
-  /** The online computers that aren't leaving, including this one. */
+  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
+  /** The online computers of this LAN that aren't leaving, including this one. */
   readonly staying: () => readonly PeerId[];
   /** Resolves to undefined if the computer doesn't answer. */
   readonly roomOf: (peer: PeerId) => Promise<Room | undefined>;
@@ -91,9 +91,9 @@ export class Space {
     const { catalog, machines, staying, wanted } = this.#options;
     const targets = staying();
     return [...(catalog.holderCounts ?? [])].flatMap(([all, songs, bytes]) => {
-      const holders = machinesOf(all);
+      const holders = new Set(nearbyHolders(all, machines));
       const copies = wanted() - [...holders].filter(machines.counts).length;
-      const canBeCopied = [...holders].some(machines.lives) && targets.some((peer) => !holders.has(peer));
+      const canBeCopied = isCopiedHere(all, machines) && targets.some((peer) => !holders.has(peer));
       return copies > 0 && canBeCopied ? { holders, songs, bytes, copies } : [];
     });
   }

@@ -7,6 +7,7 @@ import { sizeOf } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 
 /** Whoever only looks in waits this long for the catalog to catch up. */
@@ -15,7 +16,7 @@ const WAIT_MS: Millis = 200;
 export interface Counted {
   /** By the number of machines here that hold them whole. */
   readonly songs: ReadonlyMap<number, number>;
-  /** Songs that are on fewer machines than is wanted and could be. */
+  /** Songs that are on fewer machines of this LAN than is wanted and could be. */
   readonly toDo: number;
   /** Songs that no machine holds whole that is here. */
   readonly missing: number;
@@ -40,10 +41,10 @@ export interface Vanishing {
 
 export interface SurveyOptions {
   readonly catalog: Pick<Catalog, 'encodings' | 'holderCounts' | 'settled' | 'complete'>;
-  readonly machines: Pick<Machines, 'lives' | 'stays'>;
+  readonly machines: Pick<Machines, 'isDistant' | 'leaves' | 'lives' | 'stays'>;
   /** Machines for each song. */
   readonly wanted: () => number;
-  /** Machines that stay, this one included. */
+  /** Machines of this LAN that stay, this one included. */
   readonly staying: () => number;
 }
 
@@ -84,7 +85,7 @@ export class Survey {
       }
       if (living === 0) missing += count;
       else songs.set(living, (songs.get(living) ?? 0) + count);
-      if (living > 0 && peers.filter((peer) => machines.stays(peer)).length < reach) toDo += count;
+      if (isCopiedHere(holders, machines) && nearbyHolders(holders, machines).filter(machines.stays).length < reach) toDo += count;
     }
     return { songs, toDo, missing, machines: held };
   }

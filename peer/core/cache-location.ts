@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, statfs } from 'node:fs/promises';
 import { messageOf } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
+import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import { cachesFolder } from '../../storage/cache/network-cache.ts';
 import { bytesOfCaches, copyCaches, removeCaches } from '../../storage/cache/other-caches.ts';
@@ -64,6 +65,12 @@ export class CacheLocation {
   get fullCopy(): FullCopy {
     if (!this.#options.settings.copies.full || this.isMissing) return 'off';
     return this.isChosen ? 'all' : 'others';
+  }
+
+  /** The rate limit of the off-site backup in bytes per second; undefined if that is off, or its disk is missing. */
+  get offsiteRate(): number | undefined {
+    const { offsite, offsiteBytesPerSecond = OFFSITE_RATE.default } = this.#options.settings.copies;
+    return offsite && !this.isMissing ? offsiteBytesPerSecond : undefined;
   }
 
   /** Makes the next session use this folder. */

@@ -27,7 +27,7 @@ export interface OwnMusicOptions {
   /** Data folder of this machine. */
   readonly data: string;
   readonly database: Database;
-  readonly cacheLocation: Pick<CacheLocation, 'bytesMax' | 'folder' | 'fullCopy'>;
+  readonly cacheLocation: Pick<CacheLocation, 'bytesMax' | 'folder' | 'fullCopy' | 'offsiteRate'>;
   /** Code page of old tags, where their folder does not show it. */
   readonly tagEncoding: CodePage | undefined;
   /** Whether online-only files are read, which downloads them. */
@@ -153,6 +153,8 @@ export class OwnMusic implements MachineMusic {
   }
 
   readonly fullCopy = (): FullCopy => this.#options.cacheLocation.fullCopy;
+
+  readonly offsiteRate = (): number | undefined => this.#options.cacheLocation.offsiteRate;
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();

@@ -47,6 +47,7 @@ export class NeighbourTalk {
     neighbours.on('moved', (peer) => {
       dutyTraffic.reviewVoter(peer);
       music.linksChanged();
+      music.copies.moved(peer);
       onMembers();
     });
     neighbours.on('linked', (peer) => {

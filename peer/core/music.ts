@@ -10,7 +10,7 @@ import type { NetworkCache, NetworkCacheOptions } from '../../storage/cache/netw
 import { CompanionFiles } from '../../storage/companion-files.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Song } from '../../storage/library/song-view.ts';
+import { machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Duties } from '../coordination/duties.ts';
@@ -24,6 +24,7 @@ import { EdgeReader } from '../sharing/edge-reader.ts';
 import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import { FileReader } from '../sharing/file-reader.ts';
 import { PayloadReader } from '../sharing/payload-reader.ts';
+import { NEARBY } from '../sharing/reach.ts';
 import { COMPANION_METHOD } from '../sharing/requests.ts';
 import type { SentBytes } from '../sharing/sent-bytes.ts';
 import { chunkHandlers } from '../sharing/server.ts';
@@ -58,6 +59,8 @@ export interface MachineMusic {
   readonly local: LocalFiles;
   readonly caches: NetworkCacheOptions;
   readonly fullCopy: () => FullCopy;
+  /** In bytes per second; undefined unless this computer keeps the off-site backup. */
+  readonly offsiteRate: () => number | undefined;
   readonly guard: PlaybackGuard;
   readonly stats: ExchangeStats;
   /** What goes to others now. */
@@ -88,6 +91,7 @@ export interface MusicOptions {
   readonly duties: Pick<Duties, 'call' | 'holds' | 'holder' | 'admit'>;
   /** Others of this network that are here. */
   readonly network: Pick<OtherNetworks, 'living' | 'lives'>;
+  readonly isDistant: (peer: PeerId) => boolean;
   /** Called when the trash was emptied, or the cache of any machine was resized. */
   readonly onCacheChange: () => void;
   readonly trouble: (what: string) => (error: unknown) => void;
@@ -143,6 +147,9 @@ export class Music {
         if (ids.every((id) => id === song.id)) return [song];
         return (await catalog.songs(ids)).filter((encoding) => encoding !== undefined);
       },
+      isDistant: (song) =>
+        !song.files.some(({ description }) => chunks.complete(description.payload)) &&
+        ![...machinesOf(song)].some((peer) => this.#sources.reaches(peer, NEARBY)),
       isPlayable: async (song) => this.#chosen.canPlay(song) && this.#cueTracks.canDecode(song.shown.description),
       probe: (song, signal) => probeSong(song, signal, this.#meansFor(song)),
     });
@@ -193,6 +200,8 @@ export class Music {
         return contentsOf(collection, { ...options, library: await catalog.library() });
       },
       fullCopy: machine.fullCopy,
+      offsiteRate: machine.offsiteRate,
+      isDistant: options.isDistant,
       onRoomChange: options.onCacheChange,
       ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
       writeForUser: (changes) => replica.writeForUser(changes),

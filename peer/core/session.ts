@@ -267,6 +267,7 @@ export class Session {
       paths: neighbours.paths,
       duties,
       network: this.otherNetworks,
+      isDistant: (peer) => neighbours.presence.isDistant(peer),
       trouble,
     });
     this.copies = new CopiesApi({

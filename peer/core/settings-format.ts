@@ -2,6 +2,7 @@
 import { isAbsolute } from 'node:path';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
+import { OFFSITE_RATE } from '../../lib/limits.ts';
 import { parseNetworkName } from '../../lib/crypto/network-key.ts';
 import type { StoredLan } from '../transport/trusted-lans.ts';
 import type { NetworkMove } from './networks/pending-migrations.ts';
@@ -36,6 +37,9 @@ export interface CopySettings {
   readonly folder?: string | undefined;
   /** Whether this computer keeps a copy of every song. */
   readonly full?: boolean | undefined;
+  /** Whether this computer keeps a copy of the songs of other LANs, and how fast it may download them. */
+  readonly offsite?: boolean | undefined;
+  readonly offsiteBytesPerSecond?: number | undefined;
 }
 
 export interface Stored {
@@ -86,6 +90,12 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['copies', isObject, 'an object'],
   ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
   ['copies.full', isBoolean, 'true or false'],
+  ['copies.offsite', isBoolean, 'true or false'],
+  [
+    'copies.offsiteBytesPerSecond',
+    (value) => isCount(value) && Number(value) >= OFFSITE_RATE.min && Number(value) <= OFFSITE_RATE.max,
+    `a whole number from ${OFFSITE_RATE.min} to ${OFFSITE_RATE.max}`,
+  ],
   ['start', isObject, 'an object'],
   ['start.folders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],
   ['start.addedFolders', listOf(isPath), 'a list of full paths such as ["~/Music"]'],

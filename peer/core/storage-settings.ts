@@ -5,6 +5,7 @@ import type { StorageJson } from '../../lib/api/copies.ts';
 import { formatBytes } from '../../lib/bytes-text.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
 import { expandHome } from '../../lib/home-path.ts';
+import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Millis } from '../../lib/time.ts';
 import { bytesOfCaches, copyCaches } from '../../storage/cache/other-caches.ts';
@@ -84,6 +85,11 @@ export class StorageSettings {
       freeBytes: disk ? disk.bavail * disk.bsize : 0,
       fullCopy: settings.copies.full === true,
       ...totals,
+      offsite: {
+        ...music.copies.offsite,
+        ...(settings.copies.offsite && location.isMissing && { state: 'disk-missing' }),
+        bytesPerSecond: settings.copies.offsiteBytesPerSecond ?? OFFSITE_RATE.default,
+      },
     };
   }
 
@@ -91,9 +97,13 @@ export class StorageSettings {
   setLimits({
     cacheBytes,
     fullCopy,
+    offsite,
+    offsiteBytesPerSecond,
   }: {
     readonly cacheBytes?: number;
     readonly fullCopy?: boolean;
+    readonly offsite?: boolean;
+    readonly offsiteBytesPerSecond?: number;
   }): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
     return this.#change(async () => {
@@ -102,6 +112,8 @@ export class StorageSettings {
         await checkFits('a full copy', usedBytes + bytesElsewhere, location.folder);
       }
       if (fullCopy !== undefined) await settings.saveCopies({ full: fullCopy });
+      if (offsiteBytesPerSecond !== undefined) await settings.saveCopies({ offsiteBytesPerSecond });
+      if (offsite !== undefined) await settings.saveCopies({ offsite });
       if (cacheBytes !== undefined) {
         await settings.changeStart({ cacheBytes });
         location.cacheBytes = cacheBytes;

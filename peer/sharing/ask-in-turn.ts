@@ -5,7 +5,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Alarms } from '../../lib/timers.ts';
 import type { ChunkLink } from '../transport/paths.ts';
-import { SILENT_MS } from './provider.ts';
+import { DISTANT_PATIENCE, NEARBY_SILENT_MS, SILENT_MS } from './provider.ts';
 import { isFinal } from './requests.ts';
 
 /** A provider may return, or another one announce its copy. */
@@ -33,6 +33,7 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
     const stop = AbortSignal.any([signal, over.signal]);
     const restsUntil = new Map<PeerId, Millis>();
     let running = 0;
+    let runningNearby = 0;
     let heardAt = alarms.now();
     /** When somebody could be asked, and when a part of an answer came. */
     let askedAt = heardAt;
@@ -50,6 +51,7 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
       // Calls off what is left of a request when one part of it has failed.
       const failed = new AbortController();
       running += 1;
+      if (!link.distant) runningNearby += 1;
       heardAt = askedAt = alarms.now();
       restsUntil.set(link.peer, Number.POSITIVE_INFINITY);
       try {
@@ -60,6 +62,7 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
         if (!isFinal(codeOf(error))) restsUntil.set(link.peer, alarms.now() + RETRY_MS);
       } finally {
         running -= 1;
+        if (!link.distant) runningNearby -= 1;
         failed.abort();
       }
       if (!stop.aborted) look();
@@ -71,8 +74,11 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
         return end(() => reject(new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT, { cause })));
       }
       // Each further one waits longer: a slow line of our own is not made faster by asking more of them.
-      const isTime = running === 0 || now - heardAt >= SILENT_MS * 3 ** (running - 1);
-      const next = isTime ? links().find(({ peer }) => (restsUntil.get(peer) ?? 0) <= now) : undefined;
+      const silentMs = SILENT_MS * (running > runningNearby ? DISTANT_PATIENCE : 1);
+      const isTime = running === 0 || now - heardAt >= silentMs * 3 ** (running - 1);
+      const ready = isTime ? links().filter(({ peer }) => (restsUntil.get(peer) ?? 0) <= now) : [];
+      const mayLeaveLan = runningNearby === 0 || now - heardAt >= NEARBY_SILENT_MS;
+      const next = ready.find(({ distant }) => !distant) ?? (mayLeaveLan ? ready[0] : undefined);
       callOff = alarms.after(LOOK_MS, look);
       if (next !== undefined) void begin(next);
     };

@@ -13,6 +13,7 @@ import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn } from './ask-in-turn.ts';
+import { ANYWHERE, type Reach } from './reach.ts';
 import { COMPANION_METHOD, companionParams, parseCompanionParams, type Providers } from './requests.ts';
 import type { ByteHandler } from './server.ts';
 
@@ -49,9 +50,9 @@ export class CompanionReader {
    * @returns the whole verified companion
    * @throws PeerError SONG_UNAVAILABLE, CANCELLED
    */
-  async read(id: string, description: FileDescription, signal: AbortSignal): Promise<Uint8Array> {
+  async read(id: string, description: FileDescription, signal: AbortSignal, reach: Reach = ANYWHERE): Promise<Uint8Array> {
     const { file } = description;
-    const bytes = (await this.#readHere(id, file)) ?? (await this.#fetch(id, file, signal));
+    const bytes = (await this.#readHere(id, file)) ?? (await this.#fetch(id, file, signal, reach));
     this.#lately.set(id, bytes);
     // Its machine may not return. A song of this machine's cache keeps its cover.
     await this.#options.store.keep(description, id, bytes);
@@ -59,8 +60,8 @@ export class CompanionReader {
   }
 
   /** Keeps what belongs to a song that was copied. What nobody gives now is kept when somebody looks at it. */
-  async bring(file: FileDescription, signal: AbortSignal): Promise<void> {
-    for (const id of companionsOf(file.details)) await this.read(id, file, signal).catch(() => undefined);
+  async bring(file: FileDescription, signal: AbortSignal, reach?: Reach): Promise<void> {
+    for (const id of companionsOf(file.details)) await this.read(id, file, signal, reach).catch(() => undefined);
   }
 
   /** Does anything that belongs to a copied file lie elsewhere alone? */
@@ -72,10 +73,11 @@ export class CompanionReader {
     return this.#lately.get(id) ?? (await this.#options.files.read(id, file)) ?? this.#options.store.read(id);
   }
 
-  #fetch(id: string, file: FileId, signal: AbortSignal): Promise<Uint8Array> {
+  async #fetch(id: string, file: FileId, signal: AbortSignal, reach: Reach): Promise<Uint8Array> {
+    if (reach.pause) await reach.pause(signal);
     const { providers, onLiar, alarms = systemAlarms } = this.#options;
     return askInTurn({
-      links: () => providers.holdersOf(file),
+      links: () => reach.links(providers.holdersOf(file)),
       alarms,
       patienceMs: PATIENCE_MS,
       signal,

@@ -10,6 +10,7 @@ import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
 import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { askInTurn } from './ask-in-turn.ts';
+import { ANYWHERE, type Reach } from './reach.ts';
 import { EDGE_METHOD, edgeParams, type Providers } from './requests.ts';
 
 export interface EdgeReaderOptions {
@@ -33,13 +34,13 @@ export class EdgeReader {
   }
 
   /** @returns the whole verified edge @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
-  async read(file: FileDescription, edge: Edge, signal: AbortSignal = new AbortController().signal): Promise<Uint8Array> {
+  async read(file: FileDescription, edge: Edge, signal: AbortSignal = new AbortController().signal, reach: Reach = ANYWHERE): Promise<Uint8Array> {
     const { bytes } = partOf(file, edge);
     if (bytes === 0) return new Uint8Array();
     // Otherwise what is not that file's would be kept for it.
     if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
     if (bytes > PREFIX_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
-    const found = this.#kept.get(keyOf(file, edge)) ?? (await this.#readHere(file, edge)) ?? (await this.#fetch(file, edge, signal));
+    const found = this.#kept.get(keyOf(file, edge)) ?? (await this.#readHere(file, edge)) ?? (await this.#fetch(file, edge, signal, reach));
     this.#kept.set(keyOf(file, edge), found);
     return found;
   }
@@ -64,10 +65,11 @@ export class EdgeReader {
     return copied !== null && isEdge(file, edge, copied) ? copied : undefined;
   }
 
-  #fetch(file: FileDescription, edge: Edge, signal: AbortSignal): Promise<Uint8Array> {
+  async #fetch(file: FileDescription, edge: Edge, signal: AbortSignal, reach: Reach): Promise<Uint8Array> {
+    if (reach.pause) await reach.pause(signal);
     const { providers, onLiar, alarms = systemAlarms } = this.#options;
     return askInTurn({
-      links: () => providers.holdersOf(file.file),
+      links: () => reach.links(providers.holdersOf(file.file)),
       alarms,
       signal,
       ask: async (link, stop, heard) => {

@@ -12,6 +12,7 @@ import type { LocalFiles } from '../../storage/local-files.ts';
 import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
+import type { Reach } from './reach.ts';
 import type { Providers } from './requests.ts';
 import { type FetchEnvironment, SongFetch } from './song-fetch.ts';
 import { LINGER_MS } from './sources.ts';
@@ -36,6 +37,7 @@ export interface PayloadFill {
   readonly isCopy?: boolean;
   /** Songs that may go from the cache to make room. */
   readonly evict?: Evictable;
+  readonly reach?: Reach;
   readonly signal?: AbortSignal;
 }
 
@@ -50,6 +52,8 @@ export interface PayloadReaderOptions {
 
 /** Chunks in memory in front of a reader whose song goes to the cache: enough to change to another machine. */
 const NEAR_CHUNKS = 6;
+/** Chunks between two pauses of a download with a rate limit. */
+const PACED_CHUNKS = 4;
 /** Songs that go on without a reader, the last ones. */
 const LINGERING_MAX = 8;
 /** A machine's rate is shown for so long after it gave something. */
@@ -125,14 +129,23 @@ export class PayloadReader {
   }
 
   /** Brings what is missing of a song into the cache. @returns whether all of it is on this machine now @throws PeerError TOO_LARGE */
-  async fill({ payload, payloadBytes, isCopy = false, evict = isCopy ? 'trash' : 'wanted', signal }: PayloadFill): Promise<boolean> {
+  async fill({ payload, payloadBytes, isCopy = false, evict = isCopy ? 'trash' : 'wanted', reach, signal }: PayloadFill): Promise<boolean> {
     const letGo = this.#cache.hold(payload);
     try {
       const own = await this.#local.manifestOf(payload).catch(() => null);
       if (own !== null || this.#cache.complete(payload)) return true;
-      const fetch = await this.#join(payload, payloadBytes);
+      const fetch = await this.#join(payload, payloadBytes, reach);
+      const fill = (from: number, chunks?: number): Promise<boolean> =>
+        unlessAborted(fetch.fill(from, { isCopy, evict, chunks }), signal).catch(() => false);
       try {
-        await unlessAborted(fetch.fill(0, { isCopy, evict }), signal).catch(() => false);
+        if (!reach?.pause) await fill(0);
+        for (let index = 0; reach?.pause && index < chunkCount(payloadBytes); index++) {
+          if (this.#cache.hasChunk(payload, index)) continue;
+          await reach.pause(signal);
+          if (signal?.aborted) break;
+          await fill(index, PACED_CHUNKS);
+          if (!this.#cache.hasChunk(payload, index)) break;
+        }
       } finally {
         this.#leave(payload, fetch, { lingers: false });
       }
@@ -188,11 +201,11 @@ export class PayloadReader {
     return chunk;
   }
 
-  async #join(payload: PayloadId, payloadBytes: number): Promise<SongFetch> {
+  async #join(payload: PayloadId, payloadBytes: number, reach?: Reach): Promise<SongFetch> {
     const manifest = (await this.#cache.manifestOf(payload)) ?? (await this.#local.manifestOf(payload).catch(() => null));
     let shared = this.#fetches.get(payload);
     if (shared === undefined || shared.fetch.hasFailed) {
-      shared = { fetch: new SongFetch({ payload, payloadBytes, manifest }, this.#environment), users: 0, stay: undefined };
+      shared = { fetch: new SongFetch({ payload, payloadBytes, manifest, reach }, this.#environment), users: 0, stay: undefined };
       this.#fetches.set(payload, shared);
     }
     shared.stay?.();

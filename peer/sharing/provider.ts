@@ -18,6 +18,12 @@ const DOUBT_MS_MAX: Millis = 16_000;
 export const SILENT_MS: Millis = 75;
 /** A chunk that waits behind others comes within so many times the time of a silence. */
 const STUCK_FACTOR = 10;
+/** Other LANs are only asked after this long a silence at home, so that a hiccup of the Wi-Fi costs no mobile data. */
+export const NEARBY_SILENT_MS: Millis = 1_000;
+/** How long other LANs then stand in before the silent computer gets another chance. */
+const STAND_IN_MS: Millis = 10_000;
+/** A distant computer may be silent this many times longer: its first chunk takes several round trips. */
+export const DISTANT_PATIENCE = 8;
 const DISTRUST_MS: Millis = 600_000;
 
 export class Provider {
@@ -32,6 +38,7 @@ export class Provider {
   #doubtedUntil: Millis = 0;
   #doubtMs = DOUBT_MS;
   #distrustedUntil: Millis = 0;
+  #silentUntil: Millis = 0;
 
   /** Undefined before the first measurement. */
   get bytesPerSecond(): number | undefined {
@@ -45,7 +52,17 @@ export class Provider {
 
   /** When it would have delivered one more chunk. A machine that fell silent comes after all others. */
   rankAt(now: Millis): number {
-    return ((this.#underWay + 1) * CHUNK_BYTES) / this.#rate + (now < this.#doubtedUntil ? 1e6 : 0);
+    return ((this.#underWay + 1) * CHUNK_BYTES) / this.#rate + (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
+  }
+
+  /** Whether this nearby computer has been silent for so long that distant ones stand in for it. */
+  isSilent(now: Millis): boolean {
+    return now < this.#silentUntil;
+  }
+
+  /** A listener's request to this nearby computer is still unanswered. */
+  stillWaiting(askedAt: Millis, now: Millis): void {
+    if (now - Math.max(askedAt, this.heardAt) >= NEARBY_SILENT_MS) this.#silentUntil = now + STAND_IN_MS;
   }
 
   isDistrusted(now: Millis): boolean {
@@ -73,6 +90,7 @@ export class Provider {
     if (bytes === 0) return;
     this.heardAt = now;
     this.#doubtedUntil = 0;
+    this.#silentUntil = 0;
     this.#doubtMs = DOUBT_MS;
     this.#sampleBytes += bytes;
     const ms = now - this.#sampleSince;

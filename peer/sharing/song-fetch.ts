@@ -11,7 +11,8 @@ import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { askInTurn, LOOK_MS, PROVIDERS_WAIT_MS, STALL_MS } from './ask-in-turn.ts';
-import type { Provider } from './provider.ts';
+import { DISTANT_PATIENCE, type Provider } from './provider.ts';
+import { ANYWHERE, type Reach } from './reach.ts';
 import {
   CHUNK_METHOD,
   chunkParams,
@@ -48,6 +49,8 @@ export interface FetchedSong {
   readonly payloadBytes: number;
   /** Verified, where it is known already. */
   readonly manifest: Uint8Array | null;
+  /** Applies until somebody listens. */
+  readonly reach?: Reach | undefined;
 }
 
 interface FillOptions {
@@ -59,6 +62,7 @@ interface FillOptions {
 
 interface Request {
   readonly peer: PeerId;
+  readonly distant: boolean;
   readonly provider: Provider;
   readonly askedAt: Millis;
   readonly stop: AbortController;
@@ -115,12 +119,14 @@ export class SongFetch {
   #failure: PeerError | undefined;
   /** Somebody listens; otherwise it is a copy, and everything goes before it. */
   #isHeard = false;
+  #reach: Reach;
 
   /** @throws PeerError TOO_LARGE */
   constructor(song: FetchedSong, environment: FetchEnvironment) {
     this.#chunks = chunkCount(song.payloadBytes);
     if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
     this.#song = song;
+    this.#reach = song.reach ?? ANYWHERE;
     this.#environment = environment;
     this.#progressAt = environment.alarms.now();
     this.#stopWatching = environment.providers.watch(song.payload, () => this.meet());
@@ -201,6 +207,9 @@ export class SongFetch {
     if (this.#isHeard) return;
     this.#isHeard = true;
     for (const { requests } of this.#wanted.values()) for (const { stop } of requests) stop.abort();
+    if (this.#reach === ANYWHERE) return;
+    this.#reach = ANYWHERE;
+    this.meet();
   }
 
   get #now(): Millis {
@@ -209,7 +218,7 @@ export class SongFetch {
 
   /** Looks who can be asked now. */
   meet(): void {
-    this.#links = this.#environment.providers.holdersOf(this.#song.payload);
+    this.#links = this.#reach.links(this.#environment.providers.holdersOf(this.#song.payload));
     this.#aloneSince = this.#links.length > 0 ? undefined : (this.#aloneSince ?? this.#now);
     this.#pump();
   }
@@ -336,8 +345,10 @@ export class SongFetch {
     const now = this.#now;
     let best: ChunkLink | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
-    for (const link of this.#trusted) {
-      if ((refusals.get(link.peer) ?? 0) > now || [...requests].some(({ peer }) => peer === link.peer)) continue;
+    const willing = this.#trusted.filter(({ peer }) => (refusals.get(peer) ?? 0) <= now);
+    const staysNearby = willing.some(({ peer, distant }) => !distant && !this.#environment.providerOf(peer).isSilent(now));
+    for (const link of willing) {
+      if ((link.distant && staysNearby) || [...requests].some(({ peer }) => peer === link.peer)) continue;
       const rank = this.#environment.providerOf(link.peer).rankAt(now);
       if (rank >= bestRank) continue;
       best = link;
@@ -352,7 +363,7 @@ export class SongFetch {
     const { index } = wanted;
     const { peer } = link;
     const provider = this.#environment.providerOf(peer);
-    const request: Request = { peer, provider, askedAt: this.#now, stop: new AbortController() };
+    const request: Request = { peer, distant: link.distant === true, provider, askedAt: this.#now, stop: new AbortController() };
     const urgency: Urgency = wanted.readers > 0 ? 'soon' : this.#isHeard ? 'later' : 'background';
     wanted.requests.add(request);
     provider.asked(request.askedAt);
@@ -415,7 +426,11 @@ export class SongFetch {
     if (wanted.bytes !== undefined) return;
     const last = [...wanted.requests].at(-1);
     const patience = 3 ** (wanted.requests.size - 1) * (wanted.readers > 0 ? 1 : FILL_PATIENCE);
-    if (last?.provider.isLate(last.askedAt, now, patience)) {
+    for (const { distant, provider, askedAt } of wanted.requests) {
+      // A copy may wait behind other people's music, which is no sign of a fault.
+      if (!distant && this.#isHeard) provider.stillWaiting(askedAt, now);
+    }
+    if (last?.provider.isLate(last.askedAt, now, patience * (last.distant ? DISTANT_PATIENCE : 1))) {
       last.provider.doubt(now);
       const other = this.#bestFor(wanted, { mustHaveRoom: false });
       if (other !== undefined) {

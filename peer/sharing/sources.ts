@@ -4,6 +4,7 @@ import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import type { ChunkLink } from '../transport/paths.ts';
+import { ANYWHERE, type Reach } from './reach.ts';
 import type { Providers } from './requests.ts';
 
 /** Machines that have all of a payload or a file, for each of a song. */
@@ -60,8 +61,10 @@ export class Sources implements Providers {
   }
 
   /** This peer itself, or one that can be asked. */
-  reaches(peer: PeerId): boolean {
-    return peer === this.#options.self || this.#options.linkTo(peer) !== undefined;
+  reaches(peer: PeerId, reach: Reach = ANYWHERE): boolean {
+    if (peer === this.#options.self) return true;
+    const link = this.#options.linkTo(peer);
+    return link !== undefined && reach.links([link]).length > 0;
   }
 
   /** Connections came or went. */

@@ -23,6 +23,8 @@ export interface StreamRequest {
 }
 
 export interface ChosenEncodingsOptions {
+  /** Whether it would have to come from another LAN. A worse format on this LAN is preferred to it. */
+  readonly isDistant?: (song: Song) => boolean;
   /** In order of preference. */
   readonly encodingsOf: (song: Song) => Promise<readonly Song[]>;
   /** Whether it is on this computer or a connected one, and can be decoded here. */
@@ -75,7 +77,9 @@ export class ChosenEncodings {
     for (const encoding of await this.#options.encodingsOf(song))
       if (await this.#options.isPlayable(encoding)) playable.push(encoding);
     const hasFailed = (encoding: Song): number => Number(this.#failed.has(audioOf(encoding)));
-    return playable.sort((a, b) => hasFailed(a) - hasFailed(b));
+    if (playable.length < 2) return playable;
+    const isDistant = (encoding: Song): number => Number(this.#options.isDistant?.(encoding) === true);
+    return playable.sort((a, b) => hasFailed(a) - hasFailed(b) || isDistant(a) - isDistant(b));
   }
 
   /** @throws PeerError FILE_CHANGED if the stream began with an encoding that has since been deleted */

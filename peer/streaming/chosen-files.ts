@@ -11,6 +11,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Song } from '../../storage/library/song-view.ts';
 import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import type { FileReader } from '../sharing/file-reader.ts';
+import { NEARBY, type Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
 
 export interface Wish {
@@ -57,7 +58,9 @@ export class ChosenFiles {
     // whoever begins to take the original is promised the file whose tags are shown
     if (before && (from > 0 || (!original && this.#canPlay(song, before)))) return before;
     const files = original ? [song.shown, ...song.files] : song.files;
-    const { description } = files.find(({ providers }) => providers.some((peer) => this.#options.sources.reaches(peer))) ?? song.files[0];
+    const within = (reach?: Reach): Song['shown'] | undefined =>
+      files.find(({ providers }) => providers.some((peer) => this.#options.sources.reaches(peer, reach)));
+    const { description } = (original ? undefined : within(NEARBY)) ?? within() ?? song.files[0];
     this.#chosen.set(key, description);
     return description;
   }

@@ -12,6 +12,8 @@ export type SyncLink = Pick<Connection, 'request' | 'requestStream' | 'notify'>;
 /** A connection to one provider. */
 export interface ChunkLink {
   readonly peer: PeerId;
+  /** Whether the connection leaves this LAN. */
+  readonly distant?: boolean;
   requestBytes(method: string, params: unknown, options?: { readonly signal?: AbortSignal; readonly timeoutMs?: number }): Promise<Uint8Array>;
 }
 
@@ -48,7 +50,7 @@ export class Paths {
   /** For music; undefined while the peer is not connected. */
   chunkLink(peer: PeerId): ChunkLink | undefined {
     const connection = this.#options.bulkTo(peer);
-    return connection && { peer, requestBytes: (method, params, options) => unlessSilent(connection, connection.requestBytes(method, params, options)) };
+    return connection && { peer, distant: connection.distant, requestBytes: (method, params, options) => unlessSilent(connection, connection.requestBytes(method, params, options)) };
   }
 
   /** Carries out `work` with the peer, and again on another connection if one ends meanwhile, so the work must be safe to

@@ -10,6 +10,7 @@ import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { size } from '../i18n/language.ts';
 import { askFirst } from './ask-sheet.tsx';
 import { useAttempt } from './attempt.tsx';
+import { Offsite } from './offsite.tsx';
 import { copies as words } from './words/copies.ts';
 
 const GIGABYTE = 1e9;
@@ -92,7 +93,7 @@ function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, fre
 }
 
 export function Storage(): VNode | null {
-  const storage = useAnswer('GET /api/storage', {}, ['cache', 'catalog', 'network']).value.value;
+  const storage = useAnswer('GET /api/storage', {}, ['cache', 'catalog', 'members', 'network']).value.value;
   const { attempt, fault } = useAttempt();
   if (storage === undefined) return null;
   const setFullCopy = (fullCopy: boolean): void => void attempt(() => save(storage, { fullCopy }));
@@ -113,6 +114,7 @@ export function Storage(): VNode | null {
         <p class="soft small">{fullCopyText(storage)}</p>
         {fault}
       </div>
+      {storage.offsite && <Offsite offsite={storage.offsite} />}
       <div class="setting">
         <span class="setting-text">
           <b>{words.location}</b>

@@ -147,6 +147,8 @@ async function machine(
     trash: { worthOf: () => undefined },
     contentsOf: async () => undefined,
     fullCopy: () => 'off',
+    offsiteRate: () => undefined,
+    isDistant: () => false,
     onRoomChange: () => undefined,
     favourites: () => new Map(),
     ask: async (peer) => {

@@ -39,6 +39,7 @@ interface World {
   readonly songs: Map<SongId, Song>;
   readonly director: Director;
   readonly leaving: Set<PeerId>;
+  readonly distant: Set<PeerId>;
   readonly plays: Map<SongId, number>;
   /** Gone for less than the grace. */
   readonly away: Set<PeerId>;
@@ -83,6 +84,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     },
     machines: {
       counts: (peer) => !it.leaving.has(peer) && (machines.has(peer) || it.away.has(peer)),
+      isDistant: (peer) => it.distant.has(peer),
       leaves: (peer) => it.leaving.has(peer),
       lives: (peer) => machines.has(peer),
     },
@@ -108,6 +110,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     songs,
     director,
     leaving: new Set(),
+    distant: new Set(),
     plays: new Map(),
     away: new Set(),
     token: { term: 3, coordinator: ANN, number: 7 },
@@ -288,4 +291,34 @@ t.test('what machines say to each other about copies is what the other reads, an
     'what versions of before do not say is as they mean it',
   );
   for (const wrong of [[1, 1, [], false, -1], [1, 1, [], false, 1, true, new Uint8Array(15)]]) t.throws(() => decodeRoom(wrong), { code: 'BAD_FRAME' });
+});
+
+t.test('copies stay within a LAN, and a copy on a laptop that is away is replaced', { buffered: true }, async (t) => {
+  const it = world(t);
+  it.distant.add(BEN).add(CAT);
+  const [ours, travelled] = [it.song(ANN), it.song(ANN)];
+  const played = it.song(BEN);
+  it.song(BEN);
+  const copiedBy = (song: Song, peer: PeerId): void => {
+    const [file] = song.files;
+    const files: Song['files'] = [{ ...file, providers: [...file.providers, peer] }];
+    it.songs.set(song.id, { ...song, copiers: [peer], files, shown: files[0] });
+  };
+  copiedBy(travelled, CAT);
+  copiedBy(played, ANN);
+  it.wanted = 3;
+  await look(it);
+  t.same(it.given(SELF).toSorted(), [ours.id, travelled.id].toSorted());
+  t.same([ANN, BEN, CAT].flatMap(it.given), [], "the other home's songs are left alone, even one that was played here");
+});
+
+t.test('a distant computer that leaves is relieved once, and only if it is alone on its LAN', { buffered: true }, async (t) => {
+  const it = world(t);
+  it.distant.add(BEN).add(CAT);
+  it.leaving.add(BEN).add(CAT);
+  (it.machines.get(BEN) as Machine).room = roomOf({ isAlone: true });
+  const stranded = it.song(BEN);
+  it.song(CAT);
+  await look(it);
+  t.same(allGiven(it), [stranded.id]);
 });

@@ -17,7 +17,7 @@ t.test('a machine that is gone counts for a moment, and not when it leaves; to b
   const here = new Set([ANN, BEN]);
   const leaving = new Set<PeerId>();
   let over = 0;
-  const machines = new Machines({ self: SELF, lives: (peer) => here.has(peer), leaves: (peer) => leaving.has(peer), onOver: () => (over += 1) });
+  const machines = new Machines({ self: SELF, lives: (peer) => here.has(peer), isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1) });
   const shown = (peer: PeerId): string => (['lives', 'stays', 'counts'] as const).filter((how) => machines[how](peer)).join();
   t.same([SELF, ANN].map(shown), ['lives,stays,counts', 'lives,stays,counts']);
   here.delete(ANN);
@@ -48,7 +48,7 @@ t.test('who is known and was not heard yet counts for a moment after the start, 
   t.teardown(() => mock.timers.reset());
   const leaving = new Set([BEN]);
   let over = 0;
-  const machines = new Machines({ self: SELF, lives: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1), graceMs: 1_000 });
+  const machines = new Machines({ self: SELF, lives: () => false, isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1), graceMs: 1_000 });
   machines.start();
   t.same([ANN, BEN].map(machines.counts), [true, false]);
   t.notOk(machines.stays(ANN), 'it is not trusted to be there');
@@ -75,7 +75,7 @@ function surveyOf(songs: readonly Song[], loaded: Promise<void> = Promise.resolv
         for (let i = 0; i < all.length; i += 100) yield all.slice(i, i + 100);
       },
     },
-    machines: { lives: () => true, stays: () => true },
+    machines: { isDistant: () => false, leaves: () => false, lives: () => true, stays: () => true },
     wanted: () => 2,
     staying: () => 3,
   });

@@ -4,6 +4,7 @@ import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from 
 import { HEALS_QUEUED_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
 import { MissingCompanions } from '../../../peer/copies/missing-companions.ts';
+import { ANYWHERE } from '../../../peer/sharing/reach.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';
 
@@ -35,6 +36,7 @@ function world(t: Test) {
       kept.add(file);
     },
     missing: new MissingCompanions({
+      reachOf: () => ANYWHERE,
       cache: { filesOf: (payload) => copied.get(payload) ?? [], keepEdges: async () => true, roomFor: () => 0 },
       edges: { read: async () => new Uint8Array() },
       companions: {

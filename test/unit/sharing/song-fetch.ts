@@ -21,6 +21,8 @@ import { EdgeReader } from '../../../peer/sharing/edge-reader.ts';
 import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
 import { FileReader, playbackRange } from '../../../peer/sharing/file-reader.ts';
 import { PayloadReader } from '../../../peer/sharing/payload-reader.ts';
+import { NEARBY_SILENT_MS } from '../../../peer/sharing/provider.ts';
+import { NEARBY, RateLimit } from '../../../peer/sharing/reach.ts';
 import {
   chunkParams,
   edgeParams,
@@ -1090,3 +1092,65 @@ t.test('a player is spared the cover of an MP3, and given what a decoder needs o
   for (const name of ['flac', 'm4a', 'ogg', 'wav']) t.strictSame(playbackRange(describe(song, prefix, suffix, name)), { start: 0, end: 1057 });
   t.equal(chunkLength(1000, 0), 1000);
 });
+
+const distant = <Link extends ChunkLink>(near: Link): Link => ({ ...near, distant: true });
+
+t.test('a distant computer is not asked while a nearby one answers, however slowly', async (t) => {
+  const song = makeSong(3 * CHUNK_BYTES);
+  const alarms = new ManualAlarms();
+  const { listener, holder } = await pair(t, song, { alarms });
+  const { promise: gate, resolve: open } = deferred();
+  const [far, near] = [distant(link(1, holder)), link(2, holder, (_, __, honest) => gate.then(honest))];
+  listener.crowd.links = [far, near];
+  const read = collect(listener.payloads.open(rangeOf(song)));
+  await until('the nearby computer is asked', 10_000, () => near.asked.length, (count) => count > 1);
+  for (let ms = 20; ms < NEARBY_SILENT_MS; ms += 20) await alarms.pass(20);
+  open();
+  t.ok((await read).equals(song.bytes));
+  t.same(far.asked, []);
+});
+
+for (const [fault, reply] of [['goes silent', never], ['fails', lost]] as const) {
+  t.test(`a distant computer takes over when the nearby one ${fault}`, async (t) => {
+    const song = makeSong(20 * CHUNK_BYTES);
+    const { listener, holder } = await pair(t, song);
+    listener.crowd.links = [link(1, holder, reply), distant(link(2, holder))];
+    t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes));
+  });
+}
+
+t.test('a copy within the LAN never uses a distant computer, but a listener who joins it does', async (t) => {
+  const song = makeSong(3 * CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song);
+  const [near, far] = [link(1, holder, lost), distant(link(2, holder))];
+  listener.crowd.links = [near, far];
+  const copied = listener.payloads.fill({ ...rangeOf(song), isCopy: true, reach: NEARBY });
+  await until('the copy has failed twice', 10_000, () => near.asked.length, (count) => count > 1);
+  t.same(far.asked, []);
+  t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes));
+  t.ok(await copied);
+});
+
+t.test('a rate limit holds a copy back, but not a listener', async (t) => {
+  const song = makeSong(12 * CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song);
+  const [owner, laptop] = [distant(link(1, holder)), distant(link(2, holder))];
+  listener.crowd.links = [laptop, owner];
+  const limit = new RateLimit({ now: () => 0 }, () => CHUNK_BYTES);
+  const stop = new AbortController();
+  const reach = limit.reach([owner.peer]);
+  const copied = listener.payloads.fill({ ...rangeOf(song), isCopy: true, reach, signal: stop.signal });
+  await until('the first chunks have arrived', 10_000, () => listener.cache.hasChunk(song.payload, 3), Boolean);
+  t.ok(limit.waitMs >= 4_000, 'four chunks use up four seconds');
+  t.equal(owner.asked.filter(([method]) => method === 'chunk').length, 4);
+  t.same(laptop.asked, [], 'only the named distant computers are asked');
+  t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes), 'although the clock stands still');
+  stop.abort();
+  await copied;
+});
+
+function deferred(): { readonly promise: Promise<void>; readonly resolve: () => void } {
+  let resolve = (): void => {};
+  const promise = new Promise<void>((settle) => (resolve = settle));
+  return { promise, resolve };
+}

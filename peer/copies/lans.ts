@@ -1,0 +1,22 @@
+// Each LAN protects its own songs with copies on its own computers. These rules say which songs those are.
+import type { PeerId } from '../../lib/ids.ts';
+import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import type { Machines } from './machines.ts';
+
+export type Lan = Pick<Machines, 'isDistant' | 'leaves' | 'lives'>;
+
+/** Whether all original files of a song are on other LANs. A cached copy here doesn't change that. */
+export const isForeign = ({ owners }: Holders, { isDistant }: Pick<Lan, 'isDistant'>): boolean =>
+  owners.length > 0 && owners.every(isDistant);
+
+/** Whether this LAN keeps spare copies of a song. Once its owners have left, any LAN that has it looks after it. */
+export const isOurs = (holders: Holders, lan: Pick<Lan, 'isDistant' | 'leaves'>): boolean =>
+  !isForeign(holders, lan) || holders.owners.every(lan.leaves);
+
+/** The computers on this LAN that have a song, online or not. */
+export const nearbyHolders = (holders: Holders, { isDistant }: Pick<Lan, 'isDistant'>): PeerId[] =>
+  [...machinesOf(holders)].filter((peer) => !isDistant(peer));
+
+/** Whether this LAN makes copies of a song, and has an online computer to copy it from. */
+export const isCopiedHere = (holders: Holders, lan: Lan): boolean =>
+  isOurs(holders, lan) && nearbyHolders(holders, lan).some(lan.lives);

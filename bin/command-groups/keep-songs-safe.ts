@@ -55,7 +55,14 @@ export function declareKeepSongsSafe(program: Command): void {
     .option('--no-folder', 'Move the copies back to the data folder')
     .option('--yes', 'Do not ask for confirmation')
     .option('--json', 'Output as JSON')
-    .addHelpText('after', examples('storage --cache 50GB', 'storage --full-copy --folder /mnt/usb', 'storage --offsite --offsite-limit 5Mbit'))
+    .addHelpText(
+      'after',
+      examples(
+        'storage --cache 50GB',
+        'storage --full-copy --folder /mnt/usb',
+        'storage --offsite --offsite-limit 5Mbit',
+      ),
+    )
     .action(async (options) => (await import('../commands/storage.ts')).storage(all(options)));
 
   program

@@ -45,7 +45,8 @@ function offsiteText({ state, songs, copied, bytesLeft, bytesPerSecond, fits }: 
     off: 'off',
     'disk-missing': 'paused until its disk is connected',
     'no-other-home': `on, but no computer at another home is online (${limit})`,
-    complete: songs === 0 ? `on, but the other home has no songs of its own (${limit})` : `complete, ${progress} (${limit})`,
+    complete:
+      songs === 0 ? `on, but the other home has no songs of its own (${limit})` : `complete, ${progress} (${limit})`,
     offline: `${left}; waiting for an offline computer`,
     'no-space': `${left}; out of space (${remedy})`,
     copying: `${left} (${limit})${fits ? '' : `; not all of it will fit (${remedy})`}`,
@@ -72,7 +73,15 @@ function storageText(storage: StorageJson): string {
   ].join('\n');
 }
 
-export async function storage({ cache, fullCopy, offsite, offsiteLimit, folder, json, ...options }: StorageOptions): Promise<void> {
+export async function storage({
+  cache,
+  fullCopy,
+  offsite,
+  offsiteLimit,
+  folder,
+  json,
+  ...options
+}: StorageOptions): Promise<void> {
   if (folder === '')
     throw new PeerError('BAD_USAGE', 'the folder name is empty; check that any variable you used is set');
   // A mistyped size is refused before anything is moved.

@@ -51,7 +51,8 @@ export const SafetySchema = object(
     },
     toDo: {
       ...count,
-      description: 'Songs with fewer copies than the target, even though enough computers on this LAN are online to store more',
+      description:
+        'Songs with fewer copies than the target, even though enough computers on this LAN are online to store more',
     },
     missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
@@ -173,22 +174,25 @@ const OffsiteSchema = object({
 });
 export type OffsiteJson = Infer<typeof OffsiteSchema>;
 
-const StorageSchema = object({
-  folder: { ...text, description: 'The folder in which this computer stores copies' },
-  isFolderChosen: { ...flag, description: 'False for the default, which is inside the data folder' },
-  isFolderMissing: { ...flag, description: 'Whether its disk is disconnected, so that the default is used for now' },
-  cacheBytes: { ...count, description: 'The cache limit. It does not apply to a full copy.' },
-  usedBytes: count,
-  trashBytes: { ...count, description: 'Space used by recently deleted songs, which a lower limit removes' },
-  freeBytes: { ...count, description: 'Free space on the disk' },
-  fullCopy: { ...flag, description: 'Whether this computer keeps a copy of every song' },
-  songsHere: {
-    ...count,
-    description: "Songs with a complete copy here. This computer's own files count too, unless a folder was chosen.",
+const StorageSchema = object(
+  {
+    folder: { ...text, description: 'The folder in which this computer stores copies' },
+    isFolderChosen: { ...flag, description: 'False for the default, which is inside the data folder' },
+    isFolderMissing: { ...flag, description: 'Whether its disk is disconnected, so that the default is used for now' },
+    cacheBytes: { ...count, description: 'The cache limit. It does not apply to a full copy.' },
+    usedBytes: count,
+    trashBytes: { ...count, description: 'Space used by recently deleted songs, which a lower limit removes' },
+    freeBytes: { ...count, description: 'Free space on the disk' },
+    fullCopy: { ...flag, description: 'Whether this computer keeps a copy of every song' },
+    songsHere: {
+      ...count,
+      description: "Songs with a complete copy here. This computer's own files count too, unless a folder was chosen.",
+    },
+    songsElsewhere: count,
+    bytesElsewhere: count,
   },
-  songsElsewhere: count,
-  bytesElsewhere: count,
-}, { offsite: OffsiteSchema });
+  { offsite: OffsiteSchema },
+);
 export type StorageJson = Infer<typeof StorageSchema>;
 
 const LeavingSchema = object({
@@ -276,7 +280,15 @@ export const copyRoutes = {
   'POST /api/storage': {
     summary: 'Change how much space copies may take on this computer',
     audience: 'owner',
-    body: input({}, { cacheBytes: integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }), fullCopy: flag, offsite: { ...flag, description: 'Whether this computer keeps a copy of the songs of other LANs' }, offsiteBytesPerSecond: offsiteRate }),
+    body: input(
+      {},
+      {
+        cacheBytes: integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }),
+        fullCopy: flag,
+        offsite: { ...flag, description: 'Whether this computer keeps a copy of the songs of other LANs' },
+        offsiteBytesPerSecond: offsiteRate,
+      },
+    ),
     response: StorageSchema,
   },
   'POST /api/storage/folder': {

@@ -217,7 +217,8 @@ export class Offline {
     const isOffsite = (holders: Holders): boolean =>
       this.#options.offsiteRate() !== undefined && isDueOffsite(holders, self, machines);
     const isUncopied = (holders: Holders): boolean =>
-      (isLacking(holders) && !isOffsite(holders)) || (fullCopy() === 'all' && holders.owners.includes(self) && !holders.copiers.includes(self));
+      (isLacking(holders) && !isOffsite(holders)) ||
+      (fullCopy() === 'all' && holders.owners.includes(self) && !holders.copiers.includes(self));
     const pinned = [...this.#kept]
       .flatMap((audio) => library.entry(audio) ?? [])
       .filter((song) => isLacking(song.holders));

@@ -50,7 +50,12 @@ export class CompanionReader {
    * @returns the whole verified companion
    * @throws PeerError SONG_UNAVAILABLE, CANCELLED
    */
-  async read(id: string, description: FileDescription, signal: AbortSignal, reach: Reach = ANYWHERE): Promise<Uint8Array> {
+  async read(
+    id: string,
+    description: FileDescription,
+    signal: AbortSignal,
+    reach: Reach = ANYWHERE,
+  ): Promise<Uint8Array> {
     const { file } = description;
     const bytes = (await this.#readHere(id, file)) ?? (await this.#fetch(id, file, signal, reach));
     this.#lately.set(id, bytes);

@@ -38,7 +38,8 @@ export class RateLimit {
   /** Nearby computers at full speed, and these distant ones within the limit. */
   reach(peers: readonly PeerId[]): Reach {
     return {
-      links: (all) => all.flatMap((link) => (!link.distant ? link : peers.includes(link.peer) ? this.#metered(link) : [])),
+      links: (all) =>
+        all.flatMap((link) => (!link.distant ? link : peers.includes(link.peer) ? this.#metered(link) : [])),
       pause: (signal) => this.#pause(signal),
     };
   }

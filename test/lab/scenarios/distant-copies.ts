@@ -29,7 +29,8 @@ t.test('copies between two homes', options, async (t) => {
   const sites = await Sites.create({ name: 'distant-copies', sites: plans });
   t.teardown(() => sites.close());
   const [first] = sites.hosts as [Host];
-  const startCountry = (host: Host): Promise<Peer> => startPrivatePeer(host, { args: ['--join', sites.tunnelAddress(first)] });
+  const startCountry = (host: Host): Promise<Peer> =>
+    startPrivatePeer(host, { args: ['--join', sites.tunnelAddress(first)] });
   const [town, country] = sites.sites as [Site, Site];
   const [owner, spare] = (await Promise.all(town.hosts.map((host) => startPrivatePeer(host)))) as [Peer, Peer];
   await meet([owner, spare], PATIENCE_MS);
@@ -50,7 +51,12 @@ t.test('copies between two homes', options, async (t) => {
   const copiesOn = async (peer: Peer): Promise<number> =>
     (await search(keeper)).filter(({ providers }) => providers.includes(peer.id)).length;
   const hasCopies = (peer: Peer, songs: number): Promise<unknown> =>
-    until(`${peer.name} has ${songs} songs`, PATIENCE_MS, () => copiesOn(peer), (count) => count === songs);
+    until(
+      `${peer.name} has ${songs} songs`,
+      PATIENCE_MS,
+      () => copiesOn(peer),
+      (count) => count === songs,
+    );
 
   const unasked = await songsCrossing(async () => {
     for (let number = 0; number < SONGS; number++) {
@@ -63,10 +69,15 @@ t.test('copies between two homes', options, async (t) => {
     await sleep(SOON_MS);
   });
   t.equal(unasked, 0, 'new songs are copied at home only, even if the target asks for more computers');
-  for (const peer of [owner, keeper]) t.has((await status(peer)).copies, { toDo: 0, shortfall: null }, `${peer.name} expects no more`);
+  for (const peer of [owner, keeper])
+    t.has((await status(peer)).copies, { toDo: 0, shortfall: null }, `${peer.name} expects no more`);
 
   const [played, pinned] = (await search(keeper)).map(({ id }) => id) as [string, string];
-  t.equal(await songsCrossing(() => fetchOriginal(other, played).then(() => hasCopies(other, 1))), 1, 'a played song crosses');
+  t.equal(
+    await songsCrossing(() => fetchOriginal(other, played).then(() => hasCopies(other, 1))),
+    1,
+    'a played song crosses',
+  );
   const pin = async (): Promise<void> => {
     await (await apiOf(other)).post('/api/pins', { song: pinned, pinned: true });
     await hasCopies(other, 2);

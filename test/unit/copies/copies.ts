@@ -575,6 +575,7 @@ t.test('of what is missing pins are sought first, then what lacks its edges alon
   const sought: string[] = [];
   const name = (payload: PayloadId): string => ['part', 'bare', 'pinned', 'whole'][[part, bare, pinned, whole].indexOf(payload)] as string;
   const mending = new Mending({
+    isOutOfReach: () => false,
     cache: { complete: (payload) => payload === bare || payload === whole, filesOf: (payload) => (payload === bare ? [] : [randomId<FileId>()]), has: () => true, payloads: () => [part, bare, pinned, whole] },
     catalog: { encoding: async (id) => ({ id }) as never },
     copying: { want: ({ payload }) => sought.push(name(payload)) },

@@ -9,7 +9,13 @@ import { isCopiedHere, type Lan } from '../../../peer/copies/lans.ts';
 import { type OffsiteFacts, offsiteProgress } from '../../../peer/copies/offsite.ts';
 import type { Holders } from '../../../storage/library/song-view.ts';
 
-const [LAPTOP, SELF, NEAR, FAR, FARTHER] = [...'12345'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId, PeerId, PeerId];
+const [LAPTOP, SELF, NEAR, FAR, FARTHER] = [...'12345'].map((digit) => digit.repeat(32)) as [
+  PeerId,
+  PeerId,
+  PeerId,
+  PeerId,
+  PeerId,
+];
 const lan: Lan = { isDistant: (peer) => peer !== SELF && peer !== NEAR, leaves: () => false, lives: () => true };
 const held = (owner: PeerId, ...copiers: PeerId[]): Holders => ({ owners: [owner], copiers });
 
@@ -25,21 +31,37 @@ t.test("a home's spare copy is not given up for a distant one", async (t) => {
     worthOf({ ...holders, self: SELF, complete: true, stays, isDistant: lan.isDistant, wanted: 2 });
   t.equal(worth(held(NEAR, LAPTOP, SELF)), 'wanted');
   t.equal(worth(held(FAR, SELF, FARTHER)), 'free', 'a played song that its own home protects takes no space');
-  t.equal(worth(held(FAR, SELF, FARTHER), (peer) => peer !== FAR), 'last', 'without the owner, one copy always stays');
+  t.equal(
+    worth(held(FAR, SELF, FARTHER), (peer) => peer !== FAR),
+    'last',
+    'without the owner, one copy always stays',
+  );
 });
 
 t.test('the backup reports its progress and what holds it up', async (t) => {
   const facts: OffsiteFacts = {
     self: SELF,
     lan,
-    holderCounts: [[held(FAR, SELF), 3, 300], [held(FAR), 2, 200], [held(NEAR, FAR), 4, 400], [held(SELF), 1, 100]],
+    holderCounts: [
+      [held(FAR, SELF), 3, 300],
+      [held(FAR), 2, 200],
+      [held(NEAR, FAR), 4, 400],
+      [held(SELF), 1, 100],
+    ],
     isOn: true,
     hasOtherHome: true,
     isQueued: false,
     roomBytes: 1_000,
   };
   const stateWith = (changed: Partial<OffsiteFacts>): string => offsiteProgress({ ...facts, ...changed }).state;
-  t.has(offsiteProgress(facts), { state: 'copying', songs: 5, copied: 3, bytesLeft: 200, homeSongs: 5, homeSongsOffsite: 4 });
+  t.has(offsiteProgress(facts), {
+    state: 'copying',
+    songs: 5,
+    copied: 3,
+    bytesLeft: 200,
+    homeSongs: 5,
+    homeSongsOffsite: 4,
+  });
   t.equal(stateWith({ isOn: false }), 'off');
   t.equal(stateWith({ hasOtherHome: false }), 'no-other-home');
   t.equal(stateWith({ roomBytes: 50 }), 'no-space');
@@ -59,6 +81,10 @@ t.test('a pin interrupts the backup, which resumes afterwards', async (t) => {
 });
 
 t.test('a rate needs a unit of bits, and has to be within the limits', async (t) => {
-  t.same(['2Mbit', '500 kbit/s', '1gbps'].map((text) => parseRate(text, OFFSITE_RATE)), [250_000, 62_500, 125e6]);
-  for (const text of ['', '5', '5MB', '0Mbit', '-1Mbit', '11Gbit']) t.throws(() => parseRate(text, OFFSITE_RATE), { code: 'BAD_USAGE' });
+  t.same(
+    ['2Mbit', '500 kbit/s', '1gbps'].map((text) => parseRate(text, OFFSITE_RATE)),
+    [250_000, 62_500, 125e6],
+  );
+  for (const text of ['', '5', '5MB', '0Mbit', '-1Mbit', '11Gbit'])
+    t.throws(() => parseRate(text, OFFSITE_RATE), { code: 'BAD_USAGE' });
 });

@@ -35,7 +35,8 @@ const copiesEn = {
   fullCopyNoSpace: 'The disk doesn’t have enough free space for the rest.',
   fullCopyDone: 'The full copy is complete.',
   offsite: 'Keep a copy at the other home',
-  offsiteMore: 'Copies normally stay within one home. For an off-site backup, turn this on at the computer that should store it.',
+  offsiteMore:
+    'Copies normally stay within one home. For an off-site backup, turn this on at the computer that should store it.',
   offsiteSwitch: 'Keep the other home’s songs on this computer',
   offsiteLimit: 'Speed limit (Mbit/s)',
   offsiteLimitMore: 'The limit doesn’t apply to playback or pins.',
@@ -103,7 +104,8 @@ export const copies = inLanguage({
     fullCopyNoSpace: 'El disco no tiene espacio libre suficiente para el resto.',
     fullCopyDone: 'La copia está completa.',
     offsite: 'Guardar una copia en la otra casa',
-    offsiteMore: 'Normalmente, las copias no salen de cada casa. Para tener una copia de seguridad externa, activa esta opción en el ordenador que deba guardarla.',
+    offsiteMore:
+      'Normalmente, las copias no salen de cada casa. Para tener una copia de seguridad externa, activa esta opción en el ordenador que deba guardarla.',
     offsiteSwitch: 'Guardar las canciones de la otra casa en este ordenador',
     offsiteLimit: 'Límite de velocidad (Mbit/s)',
     offsiteLimitMore: 'El límite no afecta a la reproducción ni a la música guardada sin conexión.',

@@ -14,7 +14,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { PinStore } from '../../storage/pin-store.ts';
-import { type Holders, machinesOf, type Song } from '../../storage/library/song-view.ts';
+import { type Holders, machinesOf, type Song, type SongFile } from '../../storage/library/song-view.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
@@ -282,11 +282,15 @@ export class Copies {
   };
 
   readonly #isOutOfReach = (song: Song, payload: PayloadId): boolean => {
-    const { self, isDistant } = this.#options;
+    const { self, isDistant, cache, edges } = this.#options;
     const others = [...machinesOf(song)].filter((peer) => peer !== self);
     const online = others.filter(this.machines.lives);
     const isDistantOnly = others.some(isDistant) && online.every(isDistant) && !song.owners.includes(self);
-    return isDistantOnly && this.#reachOf(song, payload) === NEARBY;
+    if (!isDistantOnly || this.#reachOf(song, payload) !== NEARBY) return false;
+    // A song that was just played may have its tags in memory, and then becomes a copy without any download.
+    const hasTags = ({ description }: SongFile): boolean =>
+      description.payload === payload && edges.holds(description, 'prefix') && edges.holds(description, 'suffix');
+    return !(cache.complete(payload) && song.files.some(hasTags));
   };
 
   // --- what happens

@@ -63,14 +63,10 @@ export function Offsite({ offsite }: { readonly offsite: OffsiteJson }): VNode {
   const set = (isOn: boolean): void => void attempt(() => apiHere('POST /api/storage', { body: { offsite: isOn } }));
   return (
     <>
-      <div class="setting">
-        <span class="setting-text">
-          <b>{words.offsite}</b>
-          <span class="small soft">{words.offsiteMore}</span>
-          {hasOtherHome && homeSongs > 0 && (
-            <span class="small soft">{words.offsiteOurs(homeSongsOffsite, homeSongs)}</span>
-          )}
-        </span>
+      <div>
+        <b>{words.offsite}</b>
+        <p class="soft small">{words.offsiteMore}</p>
+        {hasOtherHome && homeSongs > 0 && <p class="soft small">{words.offsiteOurs(homeSongsOffsite, homeSongs)}</p>}
       </div>
       <div>
         <label class="line">

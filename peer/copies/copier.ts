@@ -1,6 +1,6 @@
 // What this machine fetches in the background, and in which order: songs that a person pinned, then what only a machine has
-// that leaves, then own copies that became incomplete, then what else the holder of the role `music` asks for, and last the
-// off-site backup. A pure machine: one song
+// that leaves, then own copies that became incomplete, then what else the holder of the role `music` asks for,
+// and last the off-site backup. A pure machine: one song
 // at a time, none while music is read for somebody, again after a while where it failed, and not for ever, unless a person pinned it. As much rest follows each as it took, so that the network
 // and the disk have half of the time for others.
 import type { FileId, PayloadId, SongId } from '../../lib/ids.ts';

@@ -165,7 +165,15 @@ export class Copies {
       onGaveUp: ({ payload, song, why }, reason) => log('copy-failed', { song: song ?? payload, why, reason }),
     });
     this.pins = new Pins({ self, store: options.pinStore, cache, catalog, sources, copying: this.#copying, keeping: this.keeping });
-    this.#mending = new Mending({ cache, catalog, copying: this.#copying, keeping: this.keeping, pins: this.pins, isOutOfReach: this.#isOutOfReach, trouble: this.#missingTrouble });
+    this.#mending = new Mending({
+      cache,
+      catalog,
+      copying: this.#copying,
+      keeping: this.keeping,
+      pins: this.pins,
+      isOutOfReach: this.#isOutOfReach,
+      trouble: this.#missingTrouble,
+    });
     this.#director = new Director({
       self,
       clock,
@@ -265,11 +273,12 @@ export class Copies {
     // A full copy on a disk that is too small would otherwise keep evicting one song to fetch another.
     const entry = catalog.current?.entry(song);
     if (!entry?.exists || !entry.holders.copiers.includes(self)) return 'free';
-    const isKept = fullCopy() === 'off' ? isForeign(entry.holders, this.machines) : fullCopy() === 'all' || !entry.is('own');
+    const isKept =
+      fullCopy() === 'off' ? isForeign(entry.holders, this.machines) : fullCopy() === 'all' || !entry.is('own');
     return isKept ? 'ordinary' : 'free';
   };
 
-  /** A download only leaves this LAN if a person has asked for it: with a pin, the off-site backup, a full copy, or `leave`. */
+  /** A download only leaves this LAN for a pin, the off-site backup, a full copy, or `leave`. */
   readonly #reachOf = (song: Song, payload: PayloadId): Reach => {
     const { machines } = this;
     if (this.pins.has(payload) || this.offline.keeps(song.id)) return ANYWHERE;
@@ -311,7 +320,9 @@ export class Copies {
   /** The storage settings have changed. The computer that plans the copies would otherwise take minutes to notice. */
   resized(): void {
     const { living, ask, offsiteRate } = this.#options;
-    for (const { payload, why } of this.#copying.jobs) if (why === 'offsite' && offsiteRate() === undefined) this.#copying.unwant(payload);
+    for (const { payload, why } of this.#copying.jobs) {
+      if (why === 'offsite' && offsiteRate() === undefined) this.#copying.unwant(payload);
+    }
     this.#roomChanged();
     for (const peer of living()) ask(peer, MORE_ROOM_METHOD, []).catch(() => undefined);
   }

@@ -54,6 +54,12 @@ interface Asked extends Room {
   readonly peer: PeerId;
 }
 
+interface Need {
+  readonly count: number;
+  readonly goal: number;
+  readonly isSource: (peer: PeerId) => boolean;
+}
+
 interface Candidate extends Lacking {
   readonly song: SongId;
   readonly file: FileId;
@@ -141,7 +147,9 @@ export class Director {
   /** Who can be asked to fetch; one of a version without copies is none. `silent`: somebody did not answer, and may the next time. */
   async #rooms(): Promise<{ readonly targets: readonly Asked[]; readonly silent: boolean }> {
     const { self, machines, living, ask, room } = this.#options;
-    const others = [...living()].filter((peer) => !machines.leaves(peer) && !machines.isDistant(peer)).slice(0, PLACED_TARGETS_MAX - 1);
+    const others = [...living()]
+      .filter((peer) => !machines.leaves(peer) && !machines.isDistant(peer))
+      .slice(0, PLACED_TARGETS_MAX - 1);
     const leavers = [...living()].filter((peer) => machines.leaves(peer) && machines.isDistant(peer));
     let silent = false;
     const roomOf = async (peer: PeerId): Promise<Asked | undefined> => {
@@ -161,7 +169,7 @@ export class Director {
   }
 
   /** The copies of a song that count, how many there should be, and which computers it may be copied from. */
-  #needOf(holders: Holders): { readonly count: number; readonly goal: number; readonly isSource: (peer: PeerId) => boolean } {
+  #needOf(holders: Holders): Need {
     const { machines, wanted } = this.#options;
     const nearby = nearbyHolders(holders, machines);
     const isNearby = (peer: PeerId): boolean => machines.lives(peer) && !machines.isDistant(peer);

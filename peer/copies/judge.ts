@@ -29,8 +29,9 @@ export function worthOf({ self, complete, owners, copiers, stays, isDistant = ()
   if (!stays(self)) return complete ? 'last' : 'wanted';
   // A LAN doesn't rely on other LANs for its own songs. Leaving holders out of the ranking can only keep more copies.
   const foreign = isForeign({ owners, copiers }, { isDistant });
-  const others = (peers: readonly PeerId[]): PeerId[] => peers.filter((peer) => peer !== self && stays(peer) && (foreign || !isDistant(peer)));
-  // While the owner of a foreign song is online, the copies on other LANs rank first, because its own LAN keeps them anyway.
+  const others = (peers: readonly PeerId[]): PeerId[] =>
+    peers.filter((peer) => peer !== self && stays(peer) && (foreign || !isDistant(peer)));
+  // While a foreign song's owner is online, distant copies rank first, because its own LAN keeps them anyway.
   const isAhead = (peer: PeerId): boolean => peer < self || (isDistant(peer) && others(owners).length > 0);
   const copies = others(copiers);
   const ranked = copiers.includes(self);

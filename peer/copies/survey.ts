@@ -85,7 +85,8 @@ export class Survey {
       }
       if (living === 0) missing += count;
       else songs.set(living, (songs.get(living) ?? 0) + count);
-      if (isCopiedHere(holders, machines) && nearbyHolders(holders, machines).filter(machines.stays).length < reach) toDo += count;
+      const nearby = nearbyHolders(holders, machines).filter(machines.stays).length;
+      if (isCopiedHere(holders, machines) && nearby < reach) toDo += count;
     }
     return { songs, toDo, missing, machines: held };
   }

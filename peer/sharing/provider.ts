@@ -52,7 +52,8 @@ export class Provider {
 
   /** When it would have delivered one more chunk. A machine that fell silent comes after all others. */
   rankAt(now: Millis): number {
-    return ((this.#underWay + 1) * CHUNK_BYTES) / this.#rate + (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
+    const penalty = (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
+    return ((this.#underWay + 1) * CHUNK_BYTES) / this.#rate + penalty;
   }
 
   /** Whether this nearby computer has been silent for so long that distant ones stand in for it. */

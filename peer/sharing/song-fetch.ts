@@ -346,7 +346,8 @@ export class SongFetch {
     let best: ChunkLink | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
     const willing = this.#trusted.filter(({ peer }) => (refusals.get(peer) ?? 0) <= now);
-    const staysNearby = willing.some(({ peer, distant }) => !distant && !this.#environment.providerOf(peer).isSilent(now));
+    const { providerOf } = this.#environment;
+    const staysNearby = willing.some(({ peer, distant }) => !distant && !providerOf(peer).isSilent(now));
     for (const link of willing) {
       if ((link.distant && staysNearby) || [...requests].some(({ peer }) => peer === link.peer)) continue;
       const rank = this.#environment.providerOf(link.peer).rankAt(now);
@@ -363,7 +364,8 @@ export class SongFetch {
     const { index } = wanted;
     const { peer } = link;
     const provider = this.#environment.providerOf(peer);
-    const request: Request = { peer, distant: link.distant === true, provider, askedAt: this.#now, stop: new AbortController() };
+    const distant = link.distant === true;
+    const request: Request = { peer, distant, provider, askedAt: this.#now, stop: new AbortController() };
     const urgency: Urgency = wanted.readers > 0 ? 'soon' : this.#isHeard ? 'later' : 'background';
     wanted.requests.add(request);
     provider.asked(request.askedAt);

@@ -9,8 +9,7 @@ import { SOON_MS } from '../../../peer/copies/rounds.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
-import { apiOf, command, fetchOriginal, type Peer, programMissing, search, status } from '../peers.ts';
-import { startPrivatePeer } from '../homes.ts';
+import { apiOf, command, fetchOriginal, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
 
@@ -21,6 +20,12 @@ const LIMIT = { text: '2Mbit', bytesPerSecond: 250_000 };
 const BURST_BYTES = 4 * 65_536;
 const PATIENCE_MS = 60_000;
 const TEST_MS = 300_000;
+
+function startPrivatePeer(host: Host, { args = [] }: { readonly args?: readonly string[] } = {}): Promise<Peer> {
+  const keyFile = join(host.directory, 'key');
+  writeFileSync(keyFile, 'two homes and one record shelf\n', { mode: 0o600 });
+  return startPeer(host, { folders: [musicFolder(host)], args: ['--network-key', keyFile, ...args] });
+}
 
 t.setTimeout(TEST_MS);
 const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };

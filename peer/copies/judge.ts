@@ -6,7 +6,6 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Judge } from '../../storage/cache/songs.ts';
 import type { Holders } from '../../storage/library/song-view.ts';
-import { isForeign } from './lans.ts';
 
 /** A class of EVICTION_ORDER, or `last` for a song that is never evicted. */
 export type Worth = ReturnType<Judge>;
@@ -28,7 +27,7 @@ export function worthOf({ self, complete, owners, copiers, stays, isDistant = ()
   // those who have not heard of it yet may be dropping theirs, and rely on this one
   if (!stays(self)) return complete ? 'last' : 'wanted';
   // A LAN doesn't rely on other LANs for its own songs. Leaving holders out of the ranking can only keep more copies.
-  const foreign = isForeign({ owners, copiers }, { isDistant });
+  const foreign = owners.length > 0 && owners.every(isDistant);
   const others = (peers: readonly PeerId[]): PeerId[] =>
     peers.filter((peer) => peer !== self && stays(peer) && (foreign || !isDistant(peer)));
   // While a foreign song's owner is online, distant copies rank first, because its own LAN keeps them anyway.

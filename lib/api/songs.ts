@@ -1,5 +1,6 @@
 // Single songs and their audio.
 import type { SongId } from '../ids.ts';
+import { SPEED_TEST_BYTES_MAX } from '../limits.ts';
 import { count, fileId, id, maybeId, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, integer, nullable, number, object, string } from './schema.ts';
@@ -113,6 +114,17 @@ const format = {
     'Anything but FLAC and WAV needs ffmpeg on this computer. Not together with `original`.',
 };
 
+const transcoding = {
+  transcode: {
+    ...choice(['opus', 'mp3']),
+    description:
+      'Encodes the song in this format while it is sent, for a slow connection. Needs ffmpeg on this computer. ' +
+      'Ranges do not work; seek with `fromMs`. Not together with `original`, `format` or `file`.',
+  },
+  kbps: integer({ minimum: 32, maximum: 320, description: 'With `transcode`: the highest bitrate, in kbit/s' }),
+  fromMs: { ...count, description: 'With `transcode`: the time in the song at which the stream starts' },
+};
+
 export const songRoutes = {
   'GET /api/songs/:id': {
     summary: 'Get a song',
@@ -133,6 +145,7 @@ export const songRoutes = {
         },
         file: { ...fileId, description: 'ID of a specific file of the song' },
         format,
+        ...transcoding,
         next: {
           ...songId,
           description: 'ID of the song that will play next, so that it can be prefetched',
@@ -141,6 +154,17 @@ export const songRoutes = {
     ),
     type: 'audio/*',
     audio: true,
+  },
+  'GET /api/transcoding': {
+    summary: 'List the formats that this computer can transcode songs to',
+    audience: 'listener',
+    response: object({ formats: { ...texts, description: 'Empty if ffmpeg is not installed' } }),
+  },
+  'GET /api/speed-test': {
+    summary: 'Download random bytes, to measure the connection to this computer',
+    audience: 'listener',
+    query: input({ bytes: integer({ minimum: 1, maximum: SPEED_TEST_BYTES_MAX }) }),
+    type: 'application/octet-stream',
   },
   'GET /api/sample': {
     summary: 'Play the generated sample tune, while the library is empty',
@@ -151,7 +175,7 @@ export const songRoutes = {
   'POST /api/play': {
     summary: 'Create a temporary URL for one player to play one song. The URL grants access to nothing else.',
     audience: 'listener',
-    body: input({ song: songId }, { file: fileId, original: flag, format, next: songId }),
+    body: input({ song: songId }, { file: fileId, original: flag, format, ...transcoding, next: songId }),
     response: PlayUrlSchema,
   },
   'GET /play/:key': {

@@ -11,7 +11,8 @@ import { keepTime } from '../api/time.ts';
 import { tell } from '../components/toast.tsx';
 import { errorText } from '../i18n/errors.ts';
 import { openEngine } from './engine/engine.ts';
-import type { Playable, PlayOptions, State } from './engine/types.ts';
+import { QUALITIES, type Quality } from './engine/quality.ts';
+import type { Conversion, Playable, PlayOptions, State } from './engine/types.ts';
 import { Heard } from './heard.ts';
 import { keepPlace, keptPlace } from './place.ts';
 import * as queues from './queue.ts';
@@ -46,6 +47,9 @@ export const buffered = signal(0);
 export const volume = signal(Number(stored('volume') ?? 1));
 /** Whether this browser applies ReplayGain tags. */
 export const isLevelled = signal(stored('levelling') !== 'off');
+export const quality = signal<Quality>(QUALITIES.find((each) => each === stored('quality')) ?? 'automatic');
+/** The format that is heard, if it isn't the song's own. */
+export const conversion = signal<Conversion | undefined>(undefined);
 
 export const current = computed(() => queues.currentOf(queue.value)?.song);
 /** True if sound is wanted, also while it is on its way. */
@@ -54,6 +58,7 @@ export const isPlaying = computed(
 );
 
 export const engine = openEngine();
+engine.quality = quality.peek();
 export const heard = new Heard();
 const LOOK_MS = 250;
 /** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
@@ -65,6 +70,7 @@ const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
   codec: song.codec,
   ...(song.suffix !== undefined && { suffix: song.suffix }),
   ...(song.versions !== undefined && { versions: song.versions }),
+  bitrate: song.bitrate,
   durationMs: song.durationMs,
   gainDb: isLevelled.peek() ? gainOf(song, neighbour) : 0,
 });
@@ -109,6 +115,17 @@ export function quietly(change: () => void): void {
 export function setLevelling(isOn: boolean): void {
   isLevelled.value = isOn;
   store('levelling', isOn ? 'on' : 'off');
+  reload();
+}
+
+/** Sets the streaming quality, also for the song that is playing. */
+export function setQuality(chosen: Quality): void {
+  engine.quality = quality.value = chosen;
+  store('quality', chosen);
+  reload();
+}
+
+function reload(): void {
   if (state.peek() !== 'idle') quietly(() => begin(engine.position, { isRunning: true, paused: !isPlaying.peek() }));
 }
 
@@ -200,7 +217,10 @@ effect(() => {
 });
 
 setInterval(() => {
-  if (state.peek() === 'idle') return;
+  if (state.peek() === 'idle') {
+    conversion.value = undefined;
+    return;
+  }
   if (state.peek() === 'playing' && isHere.peek()) {
     heard.look(engine.position);
     if (sounding.peek()[0] === device) correctPlace(engine.position);
@@ -209,6 +229,8 @@ setInterval(() => {
   if (document.hidden) return;
   position.value = Math.max(0, engine.position);
   buffered.value = engine.buffered;
+  const [format, before] = [engine.conversion, conversion.peek()];
+  if (format?.codec !== before?.codec || format?.kbps !== before?.kbps) conversion.value = format;
 }, LOOK_MS);
 
 // Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.

@@ -20,7 +20,7 @@ import { lightOf } from './cover-light.ts';
 import { Words } from './lyrics.tsx';
 import './playing.css';
 import { Controls } from './player-controls.tsx';
-import { current, queue } from './now.ts';
+import { conversion, current, queue } from './now.ts';
 import { QueueList } from './queue-list.tsx';
 import { Elapsed, SeekLine } from './seek-line.tsx';
 import { SleepButton } from './sleep-button.tsx';
@@ -46,6 +46,11 @@ function Safety({ song }: { readonly song: SongJson }) {
       </span>
     </p>
   );
+}
+
+function heardFormat(song: SongJson): string {
+  const { codec, kbps = 0 } = conversion.value ?? {};
+  return formatOf(codec === undefined ? song : { codec, bitrate: kbps * 1_000 });
 }
 
 const Song = ({ song }: { readonly song: SongJson }) => (
@@ -79,7 +84,7 @@ const Song = ({ song }: { readonly song: SongJson }) => (
     </div>
     <div class="line playing-facts">
       {!isGuest.value && <Rating key={song.id} song={song.id} />}
-      <span class="soft small push">{formatOf(song)}</span>
+      <span class="soft small push">{heardFormat(song)}</span>
     </div>
     <div class="playing-deck slim">
       <SeekLine />

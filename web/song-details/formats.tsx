@@ -58,7 +58,11 @@ export function Formats({ song }: { readonly song: SongJson }) {
 }
 
 /** Such as "MP3 · 320 kbps". */
-export const formatOf = ({ codec, sourceCodec, bitrate }: SongJson): string =>
+export const formatOf = ({
+  codec,
+  sourceCodec,
+  bitrate,
+}: Pick<SongJson, 'codec' | 'sourceCodec' | 'bitrate'>): string =>
   [(sourceCodec ?? codec).toUpperCase(), !sourceCodec && bitrate > 0 && `${number(Math.round(bitrate / 1_000))} kbps`]
     .filter(Boolean)
     .join(' · ');

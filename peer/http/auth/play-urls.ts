@@ -6,12 +6,14 @@ import { LRUCache } from 'lru-cache';
 import { type FileId, hex, type SongId } from '../../../lib/ids.ts';
 import { PLAY_URL_LIFE_MS, PLAY_URLS_MAX } from '../../../lib/limits.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
+import type { Transcoding } from '../../streaming/transcoding/formats.ts';
 
 export interface Playable {
   readonly song: SongId;
   readonly file?: FileId;
   readonly original: boolean;
   readonly format?: 'wav' | undefined;
+  readonly transcoding?: Transcoding | undefined;
   /** Never plays another encoding of the song. */
   readonly exact?: boolean;
   readonly next?: SongId;

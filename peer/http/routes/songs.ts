@@ -1,4 +1,5 @@
 // Routes for single songs and their audio.
+import { randomBytes } from 'node:crypto';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { songRoutes } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -6,6 +7,7 @@ import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
 import type { Handlers } from '../route.ts';
+import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
 import { found } from './shared.ts';
 
 async function play(
@@ -25,23 +27,31 @@ function checkFormat(format: 'wav' | undefined, original: boolean): void {
 export const songHandlers: Handlers<typeof songRoutes> = {
   'GET /api/songs/:id': async ({ params, core }) => found(await core.song(params.id), 'song'),
 
-  'GET /api/songs/:id/audio': ({ params, query: { file, original = false, format, next }, core, request, reply }) => {
+  'GET /api/songs/:id/audio': ({ params, query, core, playUrls, request, reply }) => {
+    const { file, original = false, format, next } = query;
+    const transcoding = transcodingOf(query);
+    if (transcoding) return sendTranscoding({ core, playUrls, request, reply }, params.id, transcoding);
     checkFormat(format, original);
     const options = { ...streamOf(request), original, file, format, next };
     return play((signal) => core.audio(params.id, { ...options, signal }), request, reply, original);
   },
 
+  'GET /api/transcoding': async ({ core }) => ({
+    formats: [...(await (await core.session()).music.transcoder.formats())],
+  }),
+
+  // Random bytes can't be compressed on the way. The header lets another computer's page read the timing.
+  'GET /api/speed-test': ({ query, reply }) =>
+    reply.header('timing-allow-origin', '*').type('application/octet-stream').send(randomBytes(query.bytes)),
+
   'GET /api/sample': ({ core, request, reply }) => play(() => core.sample(), request, reply),
 
-  'POST /api/play': async ({
-    body: { song, file, original = false, format, next },
-    core,
-    access,
-    playUrls,
-    request,
-  }) => {
+  'POST /api/play': async ({ body, core, access, playUrls, request }) => {
+    const { song, file, original = false, format, next } = body;
+    const transcoding = transcodingOf(body);
     checkFormat(format, original);
     found(await core.song(song), 'song');
+    if (transcoding) await transcoderFor(core, transcoding);
     await (await core.session()).music.checkDecodable(song, format);
     const visitor = await access.visitorOf(request);
     return playUrls.create({
@@ -50,14 +60,16 @@ export const songHandlers: Handlers<typeof songRoutes> = {
       original,
       file,
       format,
+      transcoding,
       next,
     });
   },
 
   'GET /play/:key': async ({ params, core, persons, running, playUrls, request, reply }) => {
     const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
-    const { login } = playable;
+    const { login, transcoding } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
+    if (transcoding) return sendTranscoding({ core, playUrls, request, reply }, playable.song, transcoding);
     const options = { ...playable, ...streamOf(request), client: params.key, isOneStream: true };
     return play((signal) => core.audio(playable.song, { ...options, signal }), request, reply);
   },

@@ -1,6 +1,5 @@
 // Calls that send a song in the format that an app wants. A song that fits already goes out as it is, and so does every
 // song on a machine without ffmpeg.
-import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { SongId } from '../../../lib/ids.ts';
@@ -20,7 +19,7 @@ import {
 } from '../../streaming/transcoding/formats.ts';
 import type { Original } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
-import { urlOf } from '../listen.ts';
+import { inputUrlOf } from '../transcoded-audio.ts';
 import { Refusal } from './answer.ts';
 import { found } from './browsing.ts';
 import { decisionOf, targetDecided } from './decision.ts';
@@ -64,11 +63,8 @@ function targetFor(song: SongJson, { format, kbpsMax }: Wish, able: ReadonlySet<
 }
 
 /** The original as ffmpeg reads it: at a temporary address of this machine. */
-function originalOf({ playUrls, request }: Call, { id, audio, durationMs }: Source): Original {
-  const { address, port } = request.server.server.address() as AddressInfo;
-  const playable = { song: id as SongId, original: false, exact: true };
-  const url = (): string => urlOf({ host: address, port }) + playUrls.create(playable).url;
-  return { song: audio, durationMs, url };
+function originalOf(call: Call, { id, audio, durationMs }: Source): Original {
+  return { song: audio, durationMs, url: () => inputUrlOf(call, id as SongId) };
 }
 
 async function sendTranscoded(call: Call, song: Source, target: Target): Promise<null> {

@@ -35,6 +35,11 @@ export interface Target {
   readonly kbps: number;
 }
 
+/** A stream that starts at some time in a song. */
+export interface Transcoding extends Target {
+  readonly fromMs: Millis;
+}
+
 /** Every MP3 decoder knows these. Few bit rates mean that few results of each song are kept. */
 const KBPS = [32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320];
 

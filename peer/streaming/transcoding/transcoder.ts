@@ -87,7 +87,7 @@ export class Transcoder {
 
   /** A song from somewhere on, for one listener. @throws PeerError UNREADABLE */
   async *part(
-    { url }: Original,
+    { url }: Pick<Original, 'url'>,
     from: { readonly fromSeconds: number; readonly output: Output },
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array, void> {

@@ -144,6 +144,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/songs/:id/lyrics': ['guest', ofSong],
   'GET /api/covers/:id': ['party', ofSong],
   'GET /api/sample': ['guest'],
+  'GET /api/transcoding': ['guest'],
+  'GET /api/speed-test': ['guest', { query: { bytes: 1 } }],
   'POST /api/play': ['guest', { body: { song } }],
   'GET /play/:key': ['anybody', { params: { key: '0'.repeat(48) } }],
   'GET /api/corrections': ['guest'],

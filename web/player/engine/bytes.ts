@@ -39,10 +39,19 @@ export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   return whole;
 }
 
+interface SongBytesOptions {
+  /** Another reading of the same file, which must not have changed. */
+  readonly same?: SongBytes | undefined;
+  readonly isConverted?: boolean;
+  /** Reads a transcoded stream instead of a file. Its size is known only at its end, and it cannot be resumed. */
+  readonly stream?: { readonly kbps: number; readonly fromMs: number } | undefined;
+}
+
 export class SongBytes implements Bytes {
   size = Infinity;
   readonly #song: string;
   readonly #isConverted: boolean;
+  readonly #stream: SongBytesOptions['stream'];
   readonly #life = new AbortController();
   #etag: string | null = null;
   /** Set when the machine in use would choose another file by itself. */
@@ -58,17 +67,18 @@ export class SongBytes implements Bytes {
   #attempts = 0;
   #refusals = 0;
 
-  /** @param options.same another reading of the same file, which must not have changed */
-  constructor(
-    song: string,
-    { same, isConverted = false }: { readonly same?: SongBytes | undefined; readonly isConverted?: boolean } = {},
-  ) {
+  constructor(song: string, { same, isConverted = false, stream }: SongBytesOptions = {}) {
+    this.#stream = stream;
     this.#song = song;
     this.#isConverted = isConverted;
     if (same === undefined) return;
     this.size = same.size;
     this.#etag = same.#etag;
     this.#file = same.#file;
+  }
+
+  get isClosed(): boolean {
+    return this.#life.signal.aborted;
   }
 
   close(): void {
@@ -112,6 +122,10 @@ export class SongBytes implements Bytes {
         this.#attempts = this.#refusals = 0;
         return;
       }
+      if (this.#stream && !isSilent) {
+        this.size = this.#end;
+        return;
+      }
     } catch (error) {
       if (this.#life.signal.aborted || error instanceof OtherFile || error instanceof Refusal) throw error;
     }
@@ -125,6 +139,7 @@ export class SongBytes implements Bytes {
 
   /** @returns the rest of the song, or undefined if another question has to be asked */
   async #ask(): Promise<ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined> {
+    if (this.#stream) return this.#askForStream();
     const path = urlOf('GET /api/songs/:id/audio', {
       params: { id: this.#song },
       query: { file: this.#file || undefined, format: this.#isConverted ? 'wav' : undefined },
@@ -154,6 +169,18 @@ export class SongBytes implements Bytes {
     if (answer.status !== 206) throw new Refusal(answer.status, 'INTERNAL', 'The machine sends no parts of songs.');
     this.#etag = etag;
     this.size = Number(answer.headers.get('content-range')?.split('/')[1]);
+    return answer.body?.getReader();
+  }
+
+  async #askForStream(): Promise<ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined> {
+    if (this.#end > 0) throw new OtherFile('the stream broke off');
+    const path = urlOf('GET /api/songs/:id/audio', {
+      params: { id: this.#song },
+      query: { transcode: 'opus', ...this.#stream },
+    });
+    const answer = await askForAudio(path, { signal: this.#life.signal }, true);
+    if (!answer.ok) throw await refusalOf(answer);
+    this.#sender = new URL(answer.url).origin;
     return answer.body?.getReader();
   }
 }

@@ -3,9 +3,10 @@
 import { prepare } from '../../../lib/api/request.ts';
 import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
 import { machines, passOver } from '../../api/machines.ts';
+import type { Bitrates } from './bitrates.ts';
 import { askForAudio, needsConversion } from './conversion.ts';
 import type { Wanted } from './in-step.ts';
-import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
+import type { Conversion, Emit, Playable, PlayOptions, State, Way } from './types.ts';
 import { idsToTry } from './versions.ts';
 
 /** Time without progress after which another machine is asked. An element does not say that its server died. */
@@ -22,15 +23,25 @@ const SILENCES_MAX = 12;
 const FAR_SECONDS = 0.3;
 const SPEED_CHANGE = 0.02;
 
+/** A transcoded stream that ends this much before the song does has broken off. */
+const MISSING_SECONDS = 3;
+
+interface Stream {
+  readonly kbps: number;
+  readonly fromMs: number;
+}
+
 const isSafeHere = (): boolean => machines.peek()[0]?.url === location.origin;
 
 /** Address of the song for an element, which cannot send a login to another machine. */
-async function addressElsewhere(song: string, isConverted: boolean): Promise<string> {
-  const { method, path, body } = prepare('POST /api/play', { body: { song, format: isConverted ? 'wav' : undefined } });
+async function addressElsewhere(song: string, isConverted: boolean, stream?: Stream): Promise<string> {
+  const { method, path, body } = prepare('POST /api/play', {
+    body: stream ? { song, transcode: 'mp3', ...stream } : { song, format: isConverted ? 'wav' : undefined },
+  });
   const response = await askForAudio(
     path,
     { method, headers: { 'content-type': 'application/json' }, body },
-    isConverted,
+    isConverted || stream !== undefined,
   );
   if (!response.ok) throw await refusalOf(response);
   const { url } = (await response.json()) as { readonly url: string };
@@ -42,6 +53,7 @@ export class ElementWay implements Way {
   /** Plays a converted version of the song, from this second on. */
   readonly #convert: (song: Playable, atSeconds: number) => void;
   readonly #wanted: Wanted;
+  readonly #bitrates: Bitrates;
   readonly #audio = new Audio();
   #song: Playable | undefined;
   /** The version of the song that is being tried, and those left to try. */
@@ -51,13 +63,18 @@ export class ElementWay implements Way {
   #volume = 1;
   /** Second at which the song has to begin, until the element is there. */
   #startAt = 0;
+  /** Set while the element plays a transcoded stream, whose time 0 is somewhere in the song. */
+  #stream: Stream | undefined;
+  /** Counts requests for an address, of which only the latest is used. */
+  #requests = 0;
   #attempts = 0;
   #stalls = 0;
   #silences = 0;
   #moved = { at: 0, time: 0 };
   #watch: ReturnType<typeof setInterval> | undefined;
 
-  constructor(emit: Emit, convert: (song: Playable, atSeconds: number) => void, wanted: Wanted) {
+  constructor(emit: Emit, convert: (song: Playable, atSeconds: number) => void, wanted: Wanted, bitrates: Bitrates) {
+    this.#bitrates = bitrates;
     this.#convert = convert;
     this.#emit = emit;
     this.#wanted = wanted;
@@ -68,7 +85,7 @@ export class ElementWay implements Way {
     const on = (name: string, react: () => void): void => audio.addEventListener(name, () => this.#song && react());
     on('loadedmetadata', () => {
       const at = this.#wanted() ?? this.#startAt;
-      if (at > 0) audio.currentTime = at;
+      if (at > 0 && !this.#stream) audio.currentTime = at;
     });
     on('playing', () => this.#become('playing'));
     on('waiting', () => this.#isWanted && this.#become('waiting'));
@@ -85,10 +102,12 @@ export class ElementWay implements Way {
     this.#ids = idsToTry(song);
     this.#isWanted = !paused;
     this.#startAt = atSeconds;
+    this.#stream = undefined;
+    this.#requests += 1;
     this.#attempts = this.#stalls = this.#silences = 0;
     this.volume = this.#volume;
     this.#become(paused ? 'paused' : 'loading');
-    if (isSafeHere() && !needsConversion(song))
+    if (isSafeHere() && !needsConversion(song) && !this.#bitrateOf(song))
       this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
     else {
       // Until the new address is known, the element would keep the sound and position of the previous song.
@@ -114,9 +133,29 @@ export class ElementWay implements Way {
   }
 
   seek(seconds: number): void {
+    if (this.#song && (this.#stream || this.#bitrateOf(this.#song))) return this.#restart(seconds);
     this.#startAt = seconds;
     this.#moved = { at: seconds, time: performance.now() };
     if (this.#audio.readyState > 0) this.#audio.currentTime = seconds;
+  }
+
+  get conversion(): Conversion | undefined {
+    if (this.#stream) return { codec: 'mp3', kbps: this.#stream.kbps };
+    return this.#song && needsConversion(this.#song) ? { codec: 'wav' } : undefined;
+  }
+
+  lower(): void {
+    const kbps = this.#song && this.#bitrateOf(this.#song);
+    if (kbps && kbps < (this.#stream?.kbps ?? Infinity)) this.#restart(this.position);
+  }
+
+  /** Keeping step with other devices takes exact jumps, which an element can only make in a file. */
+  #bitrateOf(song: Playable): number | undefined {
+    return this.#wanted() === undefined ? this.#bitrates.of(song) : undefined;
+  }
+
+  #restart(atSeconds: number): void {
+    if (this.#song) this.play(this.#song, { atSeconds, paused: !this.#isWanted });
   }
 
   /** An element can only be hurried. */
@@ -127,8 +166,9 @@ export class ElementWay implements Way {
       audio.playbackRate = 1;
       return undefined;
     }
-    const late = wanted - audio.currentTime;
-    if (Math.abs(late) > FAR_SECONDS) audio.currentTime = wanted;
+    const late = wanted - this.position;
+    if (this.#stream) this.#restart(wanted);
+    else if (Math.abs(late) > FAR_SECONDS) audio.currentTime = wanted;
     else audio.playbackRate = 1 + Math.max(-SPEED_CHANGE, Math.min(SPEED_CHANGE, late / 2));
     return late;
   }
@@ -156,20 +196,24 @@ export class ElementWay implements Way {
   }
 
   get position(): number {
-    return this.#audio.readyState > 0 ? this.#audio.currentTime : this.#startAt;
+    return this.#audio.readyState > 0 ? this.#offset + this.#audio.currentTime : this.#startAt;
+  }
+
+  get #offset(): number {
+    return (this.#stream?.fromMs ?? 0) / 1000;
   }
 
   get buffered(): number {
-    const { buffered } = this.#audio;
+    const { buffered, currentTime } = this.#audio;
     for (let i = 0; i < buffered.length; i += 1) {
-      if (buffered.start(i) <= this.position && this.position <= buffered.end(i)) return buffered.end(i);
+      if (buffered.start(i) <= currentTime && currentTime <= buffered.end(i)) return this.#offset + buffered.end(i);
     }
     return this.position;
   }
 
   get duration(): number {
     const { duration } = this.#audio;
-    return Number.isFinite(duration) ? duration : (this.#song?.durationMs ?? 0) / 1000;
+    return Number.isFinite(duration) && !this.#stream ? duration : (this.#song?.durationMs ?? 0) / 1000;
   }
 
   #become(state: State): void {
@@ -179,7 +223,7 @@ export class ElementWay implements Way {
   }
 
   #open(address: string): void {
-    this.#moved = { at: this.#startAt, time: performance.now() };
+    this.#moved = { at: this.#startAt - this.#offset, time: performance.now() };
     this.#audio.src = address;
     if (this.#isWanted) this.#start();
   }
@@ -218,22 +262,33 @@ export class ElementWay implements Way {
       this.#ids = [other, ...rest];
       this.#attempts = 0;
     }
+    const request = (this.#requests += 1);
+    const kbps = this.#bitrateOf(song);
+    const stream = kbps ? { kbps, fromMs: Math.min(song.durationMs, Math.round(this.#startAt * 1000)) } : undefined;
     try {
-      const address = await addressElsewhere(this.#ids[0], needsConversion(song));
-      if (song !== this.#song) return;
+      const address = await addressElsewhere(stream ? song.id : this.#ids[0], needsConversion(song), stream);
+      if (song !== this.#song || request !== this.#requests) return;
+      this.#stream = stream;
       if (isStalled) this.#stalls += 1;
       else this.#attempts += 1;
       if (this.#stalls > STALLS_MAX) this.#give(song, 'SLOW_CONNECTION', 'The connection is too slow.');
       else if (this.#attempts <= ATTEMPTS_MAX) this.#open(address);
+      else if (stream) this.#playOriginal(song);
       else if (needsConversion(song)) this.#give(song, 'FORMAT', 'This browser cannot play this song.');
       else this.#convert(song, this.#startAt);
     } catch (error) {
-      if (song !== this.#song) return;
+      if (song !== this.#song || request !== this.#requests) return;
+      if (stream && error instanceof Refusal) return this.#playOriginal(song, error);
       this.#silences += 1;
       this.#moved.time = performance.now();
       if (error instanceof Refusal) this.#give(song, error.code, error.message);
       else if (this.#silences > SILENCES_MAX) this.#give(song, 'UNREACHABLE', 'No machine of the house answers.');
     }
+  }
+
+  #playOriginal(song: Playable, error?: Refusal): void {
+    this.#bitrates.failed(song, error);
+    this.#restart(this.#startAt);
   }
 
   #give(song: Playable, code: string, message: string): void {
@@ -242,6 +297,7 @@ export class ElementWay implements Way {
   }
 
   #end(): void {
+    if (this.#stream && this.position < this.duration - MISSING_SECONDS) return void this.#goOn();
     this.stop();
     this.#emit({ kind: 'ended' });
   }

@@ -1,10 +1,13 @@
 // The audio engine: plays songs one after the other. The player tells it what to play and listens to its events.
+import { Bitrates } from './bitrates.ts';
 import { needsConversion } from './conversion.ts';
 import { ElementWay } from './element.ts';
 import type { Wanted } from './in-step.ts';
+import type { Quality } from './quality.ts';
 import { SliceWay } from './schedule.ts';
 import { SilentWay } from './silent.ts';
-import type { Emit, Engine, EngineEvent, Playable, PlayOptions, State, Way } from './types.ts';
+import { canPlayOpus } from './transcoded.ts';
+import type { Conversion, Emit, Engine, EngineEvent, Playable, PlayOptions, State, Way } from './types.ts';
 import { idsToTry } from './versions.ts';
 
 const SLICED = ['mp3', 'aac', 'flac', 'vorbis', 'opus', 'wav'];
@@ -23,15 +26,19 @@ class Ways implements Engine {
   /** Time of the music that comes here from another device, until it sounds. */
   #comes: Wanted = () => undefined;
   readonly #reference: Wanted = () => this.wanted() ?? this.#comes();
+  readonly #bitrates = new Bitrates();
+  #watch: ReturnType<typeof setInterval> | undefined;
   readonly #element: Way = new ElementWay(
     (event) => this.#hear(event),
     (song, atSeconds) => this.#convert(song, atSeconds),
     this.#reference,
+    this.#bitrates,
   );
   readonly #slices: Way = new SliceWay(
     (event) => this.#hear(event),
     (song, atSeconds) => this.#takeOver(song, atSeconds),
     this.#reference,
+    this.#bitrates,
   );
   readonly #silent: Way = new SilentWay((event) => this.#hear(event));
   readonly #always = isLockedSilent() ? this.#element : undefined;
@@ -60,6 +67,7 @@ class Ways implements Engine {
   }
 
   seek(seconds: number): void {
+    this.#bitrates.reset();
     this.#way.seek(seconds);
   }
 
@@ -82,6 +90,18 @@ class Ways implements Engine {
   set volume(volume: number) {
     this.#volume = Math.min(1, Math.max(0, volume));
     this.#slices.volume = this.#element.volume = this.#volume;
+  }
+
+  get quality(): Quality {
+    return this.#bitrates.quality;
+  }
+
+  set quality(quality: Quality) {
+    this.#bitrates.quality = quality;
+  }
+
+  get conversion(): Conversion | undefined {
+    return this.#way.conversion;
   }
 
   get isSilent(): boolean {
@@ -118,6 +138,7 @@ class Ways implements Engine {
 
   #wayOf(song: Playable): Way {
     if (this.#isSilent) return this.#silent;
+    if (this.#bitrates.of(song)) return this.#always ?? (canPlayOpus() ? this.#slices : this.#element);
     // The format of another version is unknown until its bytes arrive. If they cannot be cut, the element takes over.
     const isSliced =
       needsConversion(song) ||
@@ -136,6 +157,7 @@ class Ways implements Engine {
     const [atSeconds, since] = [options.atSeconds ?? 0, performance.now()];
     const isComing = isRunning === true && options.paused !== true;
     this.#comes = () => (isComing ? atSeconds + (performance.now() - since) / 1000 : undefined);
+    this.#bitrates.reset();
     if (way !== this.#way) this.#way.stop();
     this.#way = way;
     this.#song = song;
@@ -155,10 +177,24 @@ class Ways implements Engine {
     this.#start(this.#wayOf(converted), converted, { atSeconds, paused: this.#isPaused, next: this.#next });
   }
 
+  /** Lowers the bitrate in mid-song if the connection turns out to be too slow. */
+  async #adapt(): Promise<void> {
+    if (this.#song === undefined || this.#isSilent || this.#isPaused) return this.#bitrates.reset();
+    if (!(await this.#bitrates.watch(this.#song, this))) return;
+    const song = this.#song;
+    if (this.#way === this.#slices && song && this.#wayOf(song) === this.#element) this.#takeOver(song, this.position);
+    else this.#way.lower?.();
+  }
+
   #tell(event: EngineEvent): void {
     if (event.kind === 'state') {
       if (event.state === this.#state) return;
       this.#state = event.state;
+      if (event.state === 'idle' || event.state === 'paused') {
+        clearInterval(this.#watch);
+        this.#watch = undefined;
+        this.#bitrates.reset();
+      } else this.#watch ??= setInterval(() => void this.#adapt(), 1_000);
     }
     for (const listener of this.#listeners) listener(event);
   }
@@ -167,6 +203,7 @@ class Ways implements Engine {
   #hear(event: EngineEvent): void {
     const [next, orders] = [this.#next, this.#orders];
     if (event.kind === 'song') [this.#song, this.#next] = [event.song, undefined];
+    if (event.kind === 'song') this.#bitrates.reset();
     if (event.kind === 'state' && event.state === 'playing') this.#comes = () => undefined;
     if (event.kind !== 'ended') this.#tell(event);
     // The player may have chosen something else when it heard of the trouble.

@@ -1,14 +1,16 @@
 // Plays songs as slices through Web Audio. Enough of them is scheduled ahead that a machine may die without being
 // missed.
 import { Refusal } from '../../api/client.ts';
+import type { Bitrates } from './bitrates.ts';
 import { OtherFile, SongBytes } from './bytes.ts';
 import { needsConversion } from './conversion.ts';
-import type { Emit, Playable, PlayOptions, State, Way } from './types.ts';
+import type { Conversion, Emit, Playable, PlayOptions, State, Way } from './types.ts';
 import type { Wanted } from './in-step.ts';
 import { cutSong, decode } from './sound.ts';
 import { Speaker } from './speaker.ts';
 import { Tape } from './tape.ts';
 import { Track } from './track.ts';
+import { canPlayOpus, shifted, startOf } from './transcoded.ts';
 import { idsToTry } from './versions.ts';
 
 const AHEAD_SECONDS = 20;
@@ -32,6 +34,7 @@ export class SliceWay implements Way {
   /** Plays a song in the other way, from this second on. */
   readonly #handOver: (song: Playable, atSeconds: number) => void;
   readonly #wanted: Wanted;
+  readonly #bitrates: Bitrates;
   readonly #speakers = new Map<number, Speaker>();
   readonly #tape: Tape;
   #track: Track | undefined;
@@ -44,7 +47,8 @@ export class SliceWay implements Way {
   #check: ReturnType<typeof setTimeout> | undefined;
   #turned = new Promise<void>((resolve) => (this.#wake = resolve));
 
-  constructor(emit: Emit, handOver: (song: Playable, atSeconds: number) => void, wanted: Wanted) {
+  constructor(emit: Emit, handOver: (song: Playable, atSeconds: number) => void, wanted: Wanted, bitrates: Bitrates) {
+    this.#bitrates = bitrates;
     this.#emit = emit;
     this.#handOver = handOver;
     this.#wanted = wanted;
@@ -62,7 +66,10 @@ export class SliceWay implements Way {
     this.#next = next;
     this.#isWanted = !paused;
     // Within the press that called: later, a browser may refuse to start sound.
-    this.#speaker(song.codec === 'opus' ? 48_000 : USUAL_RATE).turn(this.#isWanted, this.#volume);
+    this.#speaker(song.codec === 'opus' || this.#bitrates.of(song) ? 48_000 : USUAL_RATE).turn(
+      this.#isWanted,
+      this.#volume,
+    );
     this.#track = this.#begin(song, { from: atSeconds, known });
     this.#update();
     this.#checkBlocked();
@@ -125,6 +132,17 @@ export class SliceWay implements Way {
     return (this.#track?.song.durationMs ?? 0) / 1000;
   }
 
+  get conversion(): Conversion | undefined {
+    return (this.#track?.pieces[0]?.sound ?? this.#track)?.conversion;
+  }
+
+  /** What is scheduled plays on, and the new stream follows it. */
+  lower(): void {
+    const track = this.#following ?? this.#track;
+    const kbps = track && this.#bitrates.of(track.song);
+    if (kbps && kbps < (track.conversion?.kbps ?? Infinity)) track.bytes?.close();
+  }
+
   keepStep(): number | undefined {
     if (this.#state !== 'playing' || this.#track === undefined) return undefined;
     return this.#tape.keepStep(this.#following ? [this.#track, this.#following] : [this.#track]);
@@ -160,10 +178,24 @@ export class SliceWay implements Way {
   async #fill(track: Track, known?: Track, restarts = 0): Promise<void> {
     const { song, ready } = track;
     const seconds = song.durationMs / 1000;
-    const options = { same: known?.cut && known.bytes, isConverted: needsConversion(song) };
-    const bytes = (track.bytes = new SongBytes(idsToTry(song)[0], options));
+    const kbps = canPlayOpus() ? this.#bitrates.of(song) : undefined;
+    const isConverted = needsConversion(song);
+    const conversion: Conversion | undefined = kbps
+      ? { codec: 'opus', kbps }
+      : isConverted
+        ? { codec: 'wav' }
+        : undefined;
+    track.conversion = conversion;
+    const start = startOf(ready);
+    const bytes = (track.bytes = kbps
+      ? new SongBytes(song.id, { stream: { kbps, fromMs: start * 1000 } })
+      : new SongBytes(idsToTry(song)[0], { same: known?.cut && known.bytes, isConverted }));
+    track.cut = undefined;
     try {
-      const cut = (track.cut = known?.cut ?? (await cutSong(bytes, seconds)));
+      // A stream is of no use for a later seek, so its cut isn't kept.
+      const cut = kbps
+        ? shifted(await cutSong(bytes, seconds), start)
+        : (track.cut = known?.cut ?? (await cutSong(bytes, seconds)));
       const rate = cut.samplesPerSecond;
       const from = Math.round(track.ready * rate);
       const length = (): number => Math.min(SLICE_SECONDS_MAX, Math.max(SLICE_SECONDS_MIN, this.#tape.ahead / 2));
@@ -174,7 +206,7 @@ export class SliceWay implements Way {
         const buffer = await decode(speaker.context, slice, skip);
         if (this.#wanted() !== undefined && track.gain === undefined) await speaker.settled();
         if (track.isDropped) return;
-        if (buffer) this.#tape.add(track, { speaker, buffer, at: slice.at + skip }, track === this.#track);
+        if (buffer) this.#tape.add(track, { speaker, buffer, at: slice.at + skip, conversion }, track === this.#track);
         while (this.#tape.ahead > (document.hidden ? AHEAD_HIDDEN_SECONDS : AHEAD_SECONDS)) {
           await this.#turned;
           if (track.isDropped) return;
@@ -186,7 +218,17 @@ export class SliceWay implements Way {
       this.#prepare();
       this.#update();
     } catch (error) {
-      if (!(error instanceof OtherFile) || track.isDropped) throw error;
+      if (track.isDropped) throw error;
+      // lower() has ended the download.
+      if (bytes.isClosed) return await this.#fill(track);
+      if (kbps) {
+        const isResumable = track.ready > ready || (error instanceof OtherFile && restarts < RESTARTS_MAX);
+        // The original may still play. If it doesn't, its error is the one to report.
+        if (!isResumable) this.#bitrates.failed(song, error);
+        bytes.close();
+        return await this.#fill(track, undefined, isResumable && track.ready === ready ? restarts + 1 : 0);
+      }
+      if (!(error instanceof OtherFile)) throw error;
       if (restarts >= RESTARTS_MAX) throw new Refusal(0, 'SONG_UNAVAILABLE', error.message);
       // The same second of the other file goes on where this one ended.
       await this.#fill(track, undefined, track.ready > ready ? 0 : restarts + 1);

@@ -1,7 +1,7 @@
 // A song on its way to the loudspeaker, and the pieces of sound that are scheduled for it.
 import type { SongBytes } from './bytes.ts';
 import type { Cut } from './cutters/cutter.ts';
-import type { Playable } from './types.ts';
+import type { Conversion, Playable } from './types.ts';
 import { heardTime } from './in-step.ts';
 import type { Speaker } from './speaker.ts';
 
@@ -11,6 +11,7 @@ export interface Sound {
   readonly buffer: AudioBuffer;
   /** Sample of the song at which it begins. */
   readonly at: number;
+  readonly conversion: Conversion | undefined;
 }
 
 /** A part of a slice on its way to the speaker, in samples. */
@@ -46,6 +47,8 @@ export class Track {
   /** Knowledge of the file, kept for the next search in it. */
   bytes: SongBytes | undefined;
   cut: Cut | undefined;
+  /** The format that is being downloaded, unless it is the song's own. */
+  conversion: Conversion | undefined;
   gain: GainNode | undefined;
   isDropped = false;
   /** All of it is scheduled, or no more can be. */

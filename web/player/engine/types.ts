@@ -1,11 +1,14 @@
 // The interface of the audio engine, shared by its playback backends.
 import type { Wanted } from './in-step.ts';
+import type { Quality } from './quality.ts';
 
 /** A song, as far as the engine has to know it. */
 export interface Playable {
   readonly id: string;
   readonly codec: string;
   readonly suffix?: string;
+  /** Bits per second. */
+  readonly bitrate?: number;
   /** Ids of the track's other encodings, best first. */
   readonly versions?: readonly string[];
   /** Set by the engine once the browser has failed to decode the song. */
@@ -23,6 +26,12 @@ export interface PlayOptions {
   readonly paused?: boolean;
   /** The music runs already, on another device. The sound begins where that is by then. */
   readonly isRunning?: boolean;
+}
+
+/** The format that a computer converts a song to, for this page. */
+export interface Conversion {
+  readonly codec: 'opus' | 'mp3' | 'wav';
+  readonly kbps?: number | undefined;
 }
 
 export type State = 'idle' | 'loading' | 'playing' | 'paused' | 'waiting';
@@ -47,6 +56,10 @@ export interface Engine {
   stop(): void;
   /** 0 to 1. */
   volume: number;
+  /** Applies to audio that is requested from now on. */
+  quality: Quality;
+  /** The format that is heard, unless it is the song's own. */
+  readonly conversion: Conversion | undefined;
   /** True if other devices make the sound. The song goes on at the same second when this changes. */
   isSilent: boolean;
   /** Tells the second of the current song that other devices play now. The sound keeps step with them. */
@@ -63,6 +76,10 @@ export interface Engine {
 }
 
 /** One way to play sound in a browser. The engine chooses the way for each song. */
-export interface Way extends Omit<Engine, 'isSilent' | 'on' | 'wanted'> {}
+export interface Way extends Omit<Engine, 'isSilent' | 'on' | 'wanted' | 'quality' | 'conversion'> {
+  readonly conversion?: Conversion | undefined;
+  /** Continues the song at a lower bitrate, if one is called for now. */
+  lower?(): void;
+}
 
 export type Emit = (event: EngineEvent) => void;

@@ -2,6 +2,7 @@
 import { isLevelled, setLevelling } from '../../player/now.ts';
 import { Part } from '../part.tsx';
 import { page as words } from '../words/page.ts';
+import { StreamingQuality } from './streaming-quality.tsx';
 
 export const Playback = () => (
   <Part id="playback" title={words.playback}>
@@ -19,5 +20,6 @@ export const Playback = () => (
     <p id="levelling-about" class="soft">
       {words.levellingMore}
     </p>
+    <StreamingQuality />
   </Part>
 );

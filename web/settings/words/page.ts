@@ -10,6 +10,15 @@ const pageEn = {
   playback: 'Playback',
   levelling: 'Normalize volume',
   levellingMore: 'Plays songs that have ReplayGain tags at the same volume. Applies to this browser.',
+  quality: 'Streaming quality',
+  qualityMore:
+    'Automatic plays the original, and lowers the bitrate while your connection is too slow for it. Songs already at or below the chosen bitrate play unchanged. Applies to this browser.',
+  qualityNeedsFfmpeg: (computer: string): string =>
+    `Lower bitrates need ffmpeg, which isn’t installed on ${computer}. Songs play in their original quality unless another online computer has it.`,
+  original: 'Original',
+  high: 'High',
+  normal: 'Normal',
+  low: 'Low',
   look: 'Appearance',
   lookMore: 'Theme',
   device: 'System',
@@ -38,6 +47,15 @@ export const page = inLanguage({
     playback: 'Reproducción',
     levelling: 'Normalizar volumen',
     levellingMore: 'Reproduce al mismo volumen las canciones con etiquetas ReplayGain. Se aplica a este navegador.',
+    quality: 'Calidad de streaming',
+    qualityMore:
+      'El modo automático reproduce el original y reduce la tasa de bits mientras la conexión sea demasiado lenta. Las canciones que no superan la tasa elegida se reproducen sin cambios. Se aplica a este navegador.',
+    qualityNeedsFfmpeg: (computer) =>
+      `Para reducir la tasa de bits hace falta ffmpeg, que no está instalado en ${computer}. Las canciones se reproducen con su calidad original, salvo que lo tenga otro ordenador conectado.`,
+    original: 'Original',
+    high: 'Alta',
+    normal: 'Normal',
+    low: 'Baja',
     look: 'Apariencia',
     lookMore: 'Tema',
     device: 'Sistema',

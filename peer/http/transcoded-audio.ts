@@ -1,0 +1,83 @@
+// Sends a song at a lower bitrate, from a given time on, while ffmpeg makes it.
+import type { AddressInfo } from 'node:net';
+import { Readable } from 'node:stream';
+import type { FastifyReply } from 'fastify';
+import { PeerError } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Core } from '../core/core.ts';
+import {
+  type FormatName,
+  type Target,
+  targetOf,
+  transcoded,
+  type Transcoding,
+} from '../streaming/transcoding/formats.ts';
+import type { Transcoder } from '../streaming/transcoding/transcoder.ts';
+import { goneSignal } from './audio.ts';
+import { urlOf } from './listen.ts';
+import type { RouteCall } from './route.ts';
+import { found } from './routes/shared.ts';
+
+type Call = Pick<RouteCall<unknown>, 'core' | 'playUrls' | 'request' | 'reply'>;
+
+/** A temporary address of this machine, at which ffmpeg reads one encoding of a song. */
+export function inputUrlOf({ playUrls, request }: Pick<Call, 'playUrls' | 'request'>, song: SongId): string {
+  const { address, port } = request.server.server.address() as AddressInfo;
+  return urlOf({ host: address, port }) + playUrls.create({ song, original: false, exact: true }).url;
+}
+
+interface Parameters {
+  readonly transcode?: FormatName | undefined;
+  readonly kbps?: number | undefined;
+  readonly fromMs?: Millis | undefined;
+  readonly original?: boolean | undefined;
+  readonly format?: string | undefined;
+  readonly file?: string | undefined;
+}
+
+/** @returns undefined if the request doesn't ask for transcoding @throws PeerError BAD_USAGE */
+export function transcodingOf({
+  transcode,
+  kbps,
+  fromMs,
+  original,
+  format,
+  file,
+}: Parameters): Transcoding | undefined {
+  if (transcode === undefined) {
+    if (kbps === undefined && fromMs === undefined) return undefined;
+    throw new PeerError('BAD_USAGE', 'kbps and fromMs only apply together with transcode');
+  }
+  if (original || format || file)
+    throw new PeerError('BAD_USAGE', 'transcode cannot be combined with original, format or file');
+  return { ...targetOf(transcode, kbps ?? 0), fromMs: fromMs ?? 0 };
+}
+
+/** @throws PeerError NEEDS_FFMPEG */
+export async function transcoderFor(core: Core, { format }: Target): Promise<Transcoder> {
+  const { transcoder } = (await core.session()).music;
+  if ((await transcoder.formats()).has(format)) return transcoder;
+  throw new PeerError('NEEDS_FFMPEG', `this computer cannot encode ${format}; install ffmpeg`);
+}
+
+/** @throws PeerError NOT_FOUND, BAD_USAGE, NEEDS_FFMPEG, UNREADABLE */
+export async function sendTranscoding(call: Call, id: SongId, transcoding: Transcoding): Promise<FastifyReply> {
+  const { core, request, reply } = call;
+  const signal = goneSignal(reply);
+  const transcoder = await transcoderFor(core, transcoding);
+  const encoding = found((await (await core.session()).music.encoding(id, { signal })) ?? null, 'song');
+  const { durationMs } = found(await core.song(encoding.id), 'song');
+  if (durationMs > 0 && transcoding.fromMs > durationMs)
+    throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
+  const output = transcoded(transcoding);
+  const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': output.contentType };
+  if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
+  const input = { url: (): string => inputUrlOf(call, encoding.id) };
+  const parts = transcoder.part(input, { fromSeconds: transcoding.fromMs / 1_000, output }, signal);
+  // Wait for the first bytes, so that a song that ffmpeg cannot read gets an error instead of an empty stream.
+  const first = await parts.next();
+  const stream = Readable.from(parts, { objectMode: false });
+  if (!first.done) stream.unshift(first.value);
+  return reply.headers(headers).send(stream);
+}

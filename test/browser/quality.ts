@@ -1,11 +1,12 @@
 // The streaming quality setting, in the real web app behind a throttled connection.
+import { randomInt } from 'node:crypto';
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import t, { type Test } from 'tap';
 import { writeNoise } from '../fixtures/images.ts';
 import { until } from '../lab/until.ts';
-import { heardTo, secondOf, visit, Watch } from './app-parts/visitor.ts';
+import { secondOf, visit, Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
@@ -25,6 +26,14 @@ const showsFormat = (page: Page, format: RegExp): Promise<void> =>
   page.locator('.playing-facts', { hasText: format }).waitFor({ timeout: PATIENCE_MS });
 
 const seek = (page: Page, second: number): Promise<void> => page.locator('.player .seek input').fill(String(second));
+
+const heardTo = (page: Page, second: number): Promise<unknown> =>
+  until(
+    `the song reaches second ${second}`,
+    PATIENCE_MS,
+    () => secondOf(page),
+    (now) => now >= second,
+  );
 
 const keepsPlaying = async (page: Page, seconds: number): Promise<unknown> =>
   heardTo(page, (await secondOf(page)) + seconds);
@@ -52,7 +61,7 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
   async function open(t: Test, { file = 'noise.flac', userAgent = '', env = {} } = {}) {
     const folder = t.testdir({ music: {} });
     await copyFile(join(files, file), join(folder, 'music', file));
-    const peer = await new KilledPeer(t, folder, env).start();
+    const peer = await new KilledPeer(t, folder, env, randomInt(2 ** 32)).start();
     type Found = { readonly songs: readonly { readonly id: string }[] };
     const [song] = (await peer.until<Found>('/api/search?q=', ({ songs }) => songs.length === 1)).songs;
     const link = await SlowLink.start(t, peer.url);
@@ -80,17 +89,19 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
       await play();
       await showsFormat(page, lowered);
       await keepsPlaying(page, 3);
+      // The rest of the song must not arrive before the computer dies.
+      link.source.kbps = 400;
       await seek(page, 40);
       await heardTo(page, 41);
       link.kill(0);
-      await heardTo(page, 65);
+      await heardTo(page, 60);
       await showsFormat(page, lowered);
       t.ok(
         link.requests.some(({ origin, href }) => origin === link.urls[1] && /transcode|\/play\//.test(href)),
         'it seeks and fails over',
       );
 
-      link.link.kbps = Infinity;
+      link.link.kbps = link.source.kbps = Infinity;
       await until(
         'the largest speed test is reached',
         PATIENCE_MS,
@@ -116,7 +127,7 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
     await speedTests(link, 6);
     await page.evaluate('clearInterval(busy)');
     await keepsPlaying(page, 2);
-    t.same(requestsWith(link, 'transcode'), []);
+    t.same(requestsWith(link, 'transcode'), [], 'nothing is transcoded');
   });
 
   void t.test('a fixed quality is remembered, and applies to formats that the browser cannot decode', async (t) => {
@@ -138,6 +149,6 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
     await play();
     await heardTo(page, 2);
     await showsFormat(page, /FLAC/);
-    t.pass();
+    t.pass('Now playing shows the original format');
   });
 });

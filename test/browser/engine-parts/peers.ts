@@ -15,10 +15,13 @@ const SOON_MS = 60_000;
 export class KilledPeer {
   readonly #folder: string;
   readonly #env: NodeJS.ProcessEnv;
+  readonly #network: number;
   #child: ChildProcess | undefined;
   url = '';
 
-  constructor(t: Test, folder: string, env: NodeJS.ProcessEnv = {}) {
+  /** @param network peers with the same number find each other */
+  constructor(t: Test, folder: string, env: NodeJS.ProcessEnv = {}, network = process.pid) {
+    this.#network = network;
     this.#env = { ...process.env, ...env };
     this.#folder = folder;
     t.teardown(() => this.kill());
@@ -28,7 +31,7 @@ export class KilledPeer {
   async start(): Promise<this> {
     const port = this.url === '' ? '0' : new URL(this.url).port;
     // Other runs of this test have networks of their own.
-    const child = spawn(process.execPath, [PROGRAM, this.#folder, String(process.pid), port], {
+    const child = spawn(process.execPath, [PROGRAM, this.#folder, String(this.#network), port], {
       env: this.#env,
       stdio: ['pipe', 'pipe', 'inherit'],
     });

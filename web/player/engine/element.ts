@@ -25,6 +25,8 @@ const SPEED_CHANGE = 0.02;
 
 /** A transcoded stream that ends this much before the song does has broken off. */
 const MISSING_SECONDS = 3;
+/** Extra time for a transcoded stream's first bytes, on a small or busy computer. */
+const FFMPEG_START_MS = 5_000;
 
 interface Stream {
   readonly kbps: number;
@@ -102,12 +104,12 @@ export class ElementWay implements Way {
     this.#ids = idsToTry(song);
     this.#isWanted = !paused;
     this.#startAt = atSeconds;
-    this.#stream = undefined;
+    this.#stream = this.#streamOf(song);
     this.#requests += 1;
     this.#attempts = this.#stalls = this.#silences = 0;
     this.volume = this.#volume;
     this.#become(paused ? 'paused' : 'loading');
-    if (isSafeHere() && !needsConversion(song) && !this.#bitrateOf(song))
+    if (isSafeHere() && !needsConversion(song) && !this.#stream)
       this.#open(urlOf('GET /api/songs/:id/audio', { params: { id: this.#ids[0] } }));
     else {
       // Until the new address is known, the element would keep the sound and position of the previous song.
@@ -152,6 +154,11 @@ export class ElementWay implements Way {
   /** Keeping step with other devices takes exact jumps, which an element can only make in a file. */
   #bitrateOf(song: Playable): number | undefined {
     return this.#wanted() === undefined ? this.#bitrates.of(song) : undefined;
+  }
+
+  #streamOf(song: Playable): Stream | undefined {
+    const kbps = this.#bitrateOf(song);
+    return kbps ? { kbps, fromMs: Math.min(song.durationMs, Math.round(this.#startAt * 1000)) } : undefined;
   }
 
   #restart(atSeconds: number): void {
@@ -223,7 +230,7 @@ export class ElementWay implements Way {
   }
 
   #open(address: string): void {
-    this.#moved = { at: this.#startAt - this.#offset, time: performance.now() };
+    this.#moved = { at: this.#startAt - this.#offset, time: performance.now() + (this.#stream ? FFMPEG_START_MS : 0) };
     this.#audio.src = address;
     if (this.#isWanted) this.#start();
   }
@@ -263,8 +270,7 @@ export class ElementWay implements Way {
       this.#attempts = 0;
     }
     const request = (this.#requests += 1);
-    const kbps = this.#bitrateOf(song);
-    const stream = kbps ? { kbps, fromMs: Math.min(song.durationMs, Math.round(this.#startAt * 1000)) } : undefined;
+    const stream = this.#streamOf(song);
     try {
       const address = await addressElsewhere(stream ? song.id : this.#ids[0], needsConversion(song), stream);
       if (song !== this.#song || request !== this.#requests) return;

@@ -32,7 +32,9 @@ async function transferMs(bytes: number): Promise<number> {
 export async function measureLink(): Promise<number | undefined> {
   try {
     for (const bytes of SIZES) {
-      const ms = await transferMs(bytes);
+      let ms = await transferMs(bytes);
+      // One lost packet can slow down a single transfer on a fast connection, too.
+      if (ms >= ENOUGH_MS) ms = Math.min(ms, await transferMs(bytes));
       if (ms >= ENOUGH_MS) return (bytes * 8) / ms;
     }
     return Infinity;

@@ -9,6 +9,7 @@ const all = [
   'scale',
   'start',
   'idle',
+  'idle-abroad',
   'first-byte',
   'own-file',
   'meet',

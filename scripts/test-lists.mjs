@@ -97,7 +97,7 @@ export const lists = {
   },
   /** Files in test/lab/scenarios. */
   lab: {
-    longest: ['suggestions', 'doctor', 'away'],
+    longest: ['suggestions', 'doctor', 'away', 'two-homes', 'travelling-laptop'],
     /** Part of `npm test`. Every other scenario is run by `--slow`. */
     quick: ['full-disk', 'gateway', 'monitor', 'simple-resolver'],
     /** These measure audio gaps or assert tight deadlines, so nothing else runs next to them. */

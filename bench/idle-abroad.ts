@@ -1,0 +1,62 @@
+// Measures what an idle laptop abroad sends and receives over WireGuard, linked to two and to three home computers, for
+// this build and for the last release side by side. Counts IP packets on the laptop's uplink, tunnel headers included.
+//   node build/bench/idle-abroad.js [seconds]
+import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
+import { setTimeout as sleep } from 'node:timers/promises';
+import { releasedMissing, releasedProgram, SECOND } from '../test/fixtures/released.ts';
+import { holdersAmong, startPrivatePeer } from '../test/lab/homes.ts';
+import type { Host } from '../test/lab/lab.ts';
+import { generate } from '../test/lab/music.ts';
+import { agree, meet } from '../test/lab/network.ts';
+import { type Site, Sites } from '../test/lab/sites.ts';
+
+const SONGS_EACH = 5;
+const MEET_MS = 60_000;
+/** The shared clock takes three minutes to reach its slowest pace. Audio analysis is over by then, too. */
+const SETTLE_MS = 200_000;
+/** WireGuard renews its keys every two minutes, so the default covers that twice. */
+const seconds = Number(process.argv[2] ?? 240);
+
+async function measure(homeComputers: number, release?: string): Promise<string> {
+  const sites = await Sites.create({
+    name: `idle-abroad-${homeComputers}-${release ?? 'current'}`,
+    sites: [
+      { subnet: '192.168.1', hosts: homeComputers },
+      { subnet: '192.168.2', hosts: 1 },
+    ],
+  });
+  try {
+    const [home, hotel] = sites.sites as [Site, Site];
+    const program = release === undefined ? {} : { program: releasedProgram(release) };
+    const { length: files } = generate(home.hosts, { each: SONGS_EACH, soundBytes: 2_000 });
+    const atHome = await Promise.all(home.hosts.map((host) => startPrivatePeer(host, program)));
+    await holdersAmong(atHome, MEET_MS);
+    // The release only reaches the computers that it is told about.
+    const args = home.hosts.flatMap((host) => ['--join', sites.tunnelAddress(host)]);
+    const peers = [...atHome, await startPrivatePeer(hotel.hosts[0] as Host, { ...program, args })];
+    await meet(peers, MEET_MS);
+    await agree(peers, files, MEET_MS);
+    await sleep(SETTLE_MS);
+
+    const before = await sites.traffic(hotel);
+    await sleep(seconds * 1_000);
+    const after = await sites.traffic(hotel);
+    // A laptop that had lost its links would be cheap for the wrong reason.
+    await meet(peers, 0);
+    const bytes = after.sentBytes + after.receivedBytes - before.sentBytes - before.receivedBytes;
+    const megabytesPerHour = ((bytes / seconds) * 3_600) / 1e6;
+    const packetsPerSecond = (after.packets - before.packets) / seconds;
+    const figures = `${megabytesPerHour.toFixed(2)} MB an hour, ${packetsPerSecond.toFixed(1)} packets a second`;
+    return `${homeComputers} home computers, ${release ?? 'this build'}: ${figures}`;
+  } finally {
+    await sites.close();
+  }
+}
+
+const missing = skip || Sites.missing() || releasedMissing();
+if (missing) {
+  console.log(`skipped: ${missing}`);
+} else {
+  const lines = await Promise.all([2, 3].flatMap((count) => [measure(count), measure(count, SECOND)]));
+  console.log(`an idle laptop abroad, over ${seconds} s\n${lines.join('\n')}`);
+}

@@ -1,0 +1,132 @@
+// A laptop joins a private network at home and is carried to a hotel, from where only WireGuard leads back. No peer is
+// given an option.
+import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { holdersAmong, nameLeadsTo, namesOf } from '../homes.ts';
+import type { Host } from '../lab.ts';
+import { musicFolder, sha256, wav } from '../music.ts';
+import { meet } from '../network.ts';
+import { command, fetchOriginal, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
+import { type Site, Sites } from '../sites.ts';
+import { until } from '../until.ts';
+
+const PASSPHRASE = ['a', 'suitcase', 'full', 'of', 'long', 'playing', 'records'];
+/** Takes over three seconds to cross the link, so that a provider can fail in the middle. */
+const SONG_BYTES = 4_000_000;
+const UNDER_WAY_BYTES = 500_000;
+const PATIENCE_MS = 90_000;
+const TEST_MS = 600_000;
+
+const FAILURES = [
+  [0, 'killed'],
+  [1, 'killed'],
+  [0, 'unplugged'],
+  [1, 'unplugged'],
+] as const;
+
+const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)] });
+
+async function run(peer: Peer, argv: readonly string[]): Promise<void> {
+  const { code, stderr } = await command(peer, argv);
+  if (code !== 0) throw new Error(`${peer.name}: ${argv.join(' ')}: ${stderr}`);
+}
+
+t.setTimeout(TEST_MS);
+const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };
+t.test('a laptop leaves home and comes back', options, async (t) => {
+  const sites = await Sites.create({
+    name: 'travelling-laptop',
+    sites: [
+      { subnet: '192.168.1', hosts: 4 },
+      { subnet: '192.168.1', hosts: 0 },
+    ],
+  });
+  t.teardown(() => sites.close());
+  const [home, hotel] = sites.sites as [Site, Site];
+  const [attic, hall, portable, phone] = home.hosts as [Host, Host, Host, Host];
+
+  const atHome: [Peer, Peer] = await Promise.all([start(attic), start(hall)]);
+  await run(atHome[0], ['network', 'close', '--passphrase', ...PASSPHRASE]);
+  await run(atHome[1], ['network', 'join', ...PASSPHRASE]);
+  await holdersAmong(atHome, PATIENCE_MS);
+  let laptop = await start(portable);
+  await run(laptop, ['network', 'join', ...PASSPHRASE]);
+  await meet([...atHome, laptop], PATIENCE_MS);
+
+  /** Waits until the laptop and both home computers see each other online at these addresses. @returns milliseconds */
+  const linkedAt = async (addressOf: (host: Host) => string): Promise<number> => {
+    const wrongViews = async (observer: Peer, others: readonly Peer[]): Promise<string[]> => {
+      const { members } = await status(observer);
+      return others.flatMap(({ id, name, host }) => {
+        const { state, address = '' } = members.find((member) => member.id === id) ?? {};
+        const isLinked = state === 'alive' && address.startsWith(`${addressOf(host)}:`);
+        return isLinked ? [] : [`${observer.name} sees ${name} ${state} at ${address}`];
+      });
+    };
+    const read = async (): Promise<string[]> =>
+      (await Promise.all([wrongViews(laptop, atHome), ...atHome.map((peer) => wrongViews(peer, [laptop]))])).flat();
+    return (await until('the laptop is linked to both', PATIENCE_MS, read, ({ length }) => length === 0)).ms;
+  };
+  const linkedByTunnel = (): Promise<number> => linkedAt((host) => sites.tunnelAddress(host));
+
+  await t.test('abroad, it reconnects to every home computer', async (t) => {
+    await sites.carry(portable, hotel);
+    t.pass(`reconnected after ${await linkedByTunnel()} ms`);
+    const { gateway } = await holdersAmong(atHome, PATIENCE_MS);
+    await nameLeadsTo(sites, { phone, gateway }, PATIENCE_MS);
+    t.pass('the home has its name');
+  });
+
+  await t.test('it reconnects after a crash abroad', async (t) => {
+    await laptop.process.kill('SIGKILL');
+    laptop = await start(portable);
+    t.pass(`reconnected after ${await linkedByTunnel()} ms`);
+  });
+
+  for (const [index, how] of FAILURES) {
+    const { host } = atHome[index];
+    await t.test(`a song keeps playing when ${host.name} is ${how}`, async (t) => {
+      // The song is new, so the laptop can't have been given a copy while it was at home.
+      const title = `${host.name} ${how}`;
+      const file = wav({ title, artist: 'The Tunnellers', album: 'Abroad' }, title, SONG_BYTES);
+      for (const peer of atHome) writeFileSync(join(musicFolder(peer.host), `${title}.wav`), file);
+      await Promise.all(atHome.map((peer) => run(peer, ['folders', 'rescan'])));
+      const { value: song } = await until(
+        'the laptop knows that both home computers have the song',
+        PATIENCE_MS,
+        async () => (await search(laptop)).find((song) => song.title === title),
+        (song) => atHome.every(({ id }) => song?.files.some(({ providers }) => providers.includes(id))),
+      );
+
+      const received = async (): Promise<number> => (await sites.traffic(hotel)).receivedBytes;
+      const [before, startedAt] = [await received(), performance.now()];
+      const playing = fetchOriginal(laptop, song?.id ?? '', { timeoutMs: PATIENCE_MS });
+      await until('the song is under way', PATIENCE_MS, received, (bytes) => bytes - before > UNDER_WAY_BYTES);
+      await (how === 'killed' ? atHome[index].process.kill('SIGKILL') : sites.lab.cable(host, 'down'));
+      const crossedBytes = (await received()) - before;
+      const { complete, bytes } = await playing;
+      t.comment(`failed after ${crossedBytes} bytes; the song took ${Math.round(performance.now() - startedAt)} ms`);
+      t.ok(complete, 'the song arrives in full');
+      t.equal(sha256(bytes), sha256(file), 'and is intact');
+
+      if (how === 'killed') atHome[index] = await start(host);
+      else await sites.lab.cable(host, 'up');
+      t.comment(`linked again after ${await linkedByTunnel()} ms`);
+      await meet([...atHome, laptop], PATIENCE_MS);
+    });
+  }
+
+  await t.test('back at home, it is nearby again and displaces nobody', async (t) => {
+    const before = await holdersAmong(atHome, PATIENCE_MS);
+    await holdersAmong([laptop], PATIENCE_MS);
+    await sites.carry(portable, home);
+    t.comment(`on the LAN after ${await linkedAt((host) => sites.lanAddress(host))} ms`);
+    // Only a nearby member follows the home's coordinator.
+    const after = await holdersAmong([...atHome, laptop], PATIENCE_MS);
+    t.same(namesOf(after), namesOf(before), 'the coordinator and the gateway are the same');
+    await nameLeadsTo(sites, { phone, gateway: before.gateway }, PATIENCE_MS);
+    t.pass('the home has its name');
+  });
+});

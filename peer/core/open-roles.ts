@@ -80,6 +80,6 @@ export function openDuties({ session, options, stores, trouble }: OpenDutiesOpti
     trouble,
   });
   const mayVote = (peer: PeerId): boolean => !session.mayBeApart(peer) && !neighbours.presence.isDistant(peer);
-  const dutyTraffic: DutyTraffic = new DutyTraffic({ duties, neighbours, mayVote, clock, log, trouble });
+  const dutyTraffic: DutyTraffic = new DutyTraffic({ self, duties, neighbours, mayVote, clock, log, trouble });
   return { duties, dutyTraffic };
 }

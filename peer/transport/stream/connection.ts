@@ -40,6 +40,8 @@ export class Connection {
   readonly endpoints: Endpoints;
   /** Whether the connection leaves this LAN. Both ends come to the same result. */
   readonly distant: boolean;
+  /** Whether this end is in a tunnel. Unlike `distant`, it also holds for a connection to a released version. */
+  readonly tunnelled: boolean;
   /** Resolves with the reason, CLOSED if it was this side's wish, and never rejects. */
   readonly closed: Promise<PeerError>;
   readonly #channel: Channel;
@@ -58,6 +60,7 @@ export class Connection {
     this.remote = channel.remote;
     this.endpoints = channel.endpoints;
     this.distant = leavesLan(channel.route, hello.route);
+    this.tunnelled = channel.route === 'tunnel';
     this.#channel = channel;
     this.#requester = new Requester(channel);
     const respond = (method: string, params: unknown, signal: AbortSignal): Reply | Promise<Reply> => {

@@ -19,6 +19,8 @@ const ALONE_PAUSE_MS: Millis = 1_000;
 const PATIENCE_MS: Millis = 2_000;
 /** On a quiet network one question is this exact. */
 const EXACT_MS: Millis = 0.5;
+/** Any bounds are this close, so a comparison ends after its first question. */
+const ONE_QUESTION_MS: Millis = Number.MAX_VALUE;
 /** Times from here on, in the year 2248, would lose their microseconds. */
 const TIME_MAX: Millis = 2 ** 43;
 
@@ -28,6 +30,7 @@ const check = checker('BAD_MESSAGE');
 export interface Others {
   /** Peers that are here. */
   living(): Iterable<PeerId>;
+  isDistant(peer: PeerId): boolean;
   ask(peer: PeerId, method: string, timeoutMs: Millis): Promise<unknown>;
 }
 
@@ -130,11 +133,22 @@ export class HouseClock {
       return time;
     };
     try {
-      const lead = await compare(() => this.now(), ask, EXACT_MS);
+      const rough = this.#isSettled && session.isDistant(peer) ? await this.#compareRoughly(ask) : undefined;
+      const lead = rough ?? (await compare(() => this.now(), ask, EXACT_MS));
       return lead && { ...lead, isSettled };
     } catch (error) {
       this.#resting.refused(peer, error, this.#options.alarms.now());
       return undefined;
     }
+  }
+
+  /** A full comparison with a distant machine would cost 7 MB an hour, and nobody hears two LANs at once. So it gets one
+   *  question, and only the difference that the round trip can't explain counts, which also keeps its jitter out.
+   *  @returns undefined if the clocks are so far apart that one has to jump */
+  async #compareRoughly(ask: () => Promise<Millis>): Promise<Lead | undefined> {
+    const bounds = await compare(() => this.now(), ask, ONE_QUESTION_MS);
+    if (bounds === undefined) return undefined;
+    const leadMs = Math.min(Math.max(0, bounds.least), bounds.most);
+    return Math.abs(leadMs) < NEAR_MS ? { least: leadMs, most: leadMs } : undefined;
   }
 }

@@ -14,12 +14,16 @@ const MINUTE = 60 * SECOND;
 const WALL = 1_700_000_000_000;
 /** A message takes 10 ms, and up to 10 ms more or less. */
 const DELAY_MS_MAX = 20;
+/** What a message to another LAN takes on top of that. */
+const TUNNEL_MS = 40;
 /** Greatest error of a cheap clock. */
 const DRIFT = 50e-6;
 
 interface MachineOptions {
   /** Machines reach those in the same place. */
   readonly place?: string;
+  /** True if it is on another LAN than the others. */
+  readonly isAbroad?: boolean;
   /** Error of its wall clock. */
   readonly aheadMs?: number;
   /** True if its version does not know the question. */
@@ -29,6 +33,7 @@ interface MachineOptions {
 class Machine {
   readonly id = randomId<PeerId>();
   readonly isOld: boolean;
+  readonly isAbroad: boolean;
   readonly house: HouseClock;
   place: string;
   /** Time that its monotonic clock missed. */
@@ -37,14 +42,16 @@ class Machine {
   aheadMs: number;
   asked = 0;
 
-  constructor(world: World, { place = 'house', aheadMs = 0, isOld = false }: MachineOptions) {
+  constructor(world: World, { place = 'house', aheadMs = 0, isOld = false, isAbroad = false }: MachineOptions) {
     const rate = 1 + (world.random() * 2 - 1) * DRIFT;
     this.place = place;
     this.aheadMs = aheadMs;
     this.isOld = isOld;
+    this.isAbroad = isAbroad;
     this.house = new HouseClock({
       session: async () => ({
         living: () => world.machines.filter((one) => one !== this && one.place === this.place).map(({ id }) => id),
+        isDistant: (peer) => world.machines.some((one) => one.id === peer && one.isAbroad !== isAbroad),
         ask: (peer, method) => world.ask(this, peer, method),
       }),
       alarms: { now: () => world.now * rate - this.sleptMs, after: (ms, ring) => world.after(ms, ring) },
@@ -77,7 +84,9 @@ class World {
   }
 
   async ask(from: Machine, peer: PeerId, method: string): Promise<unknown> {
-    const travel = (): Promise<void> => new Promise((arrive) => this.after(this.random() * DELAY_MS_MAX, arrive));
+    const isFar = this.machines.some(({ id, isAbroad }) => id === peer && isAbroad !== from.isAbroad);
+    const travel = (): Promise<void> =>
+      new Promise((arrive) => this.after((isFar ? TUNNEL_MS : 0) + this.random() * DELAY_MS_MAX, arrive));
     await travel();
     const to = this.machines.find(({ id, place }) => id === peer && place === from.place);
     if (to === undefined) throw new PeerError('CONNECTION_LOST', 'it left');
@@ -178,6 +187,31 @@ t.test('two houses that meet agree within seconds, and a machine that slept catc
   one.sleptMs = MINUTE;
   await world.pass(15 * SECOND);
   t.ok(world.spread() < 3, `${world.spread()} ms`);
+});
+
+t.test('a laptop abroad is asked rarely, stays close without a jump at home, and catches up after sleep', async (t) => {
+  const world = new World(7);
+  const home = [world.add(), world.add()];
+  const [first] = home as [Machine, Machine];
+  const laptop = world.add({ isAbroad: true, aheadMs: MINUTE });
+  await world.pass(5 * MINUTE);
+  laptop.asked = 0;
+  const minutes = 20;
+  let greatestStepMs = 0;
+  for (let i = 0; i < minutes * 12; i += 1) {
+    const before = first.house.now();
+    // On top of its own error, the laptop's clock gains 100 µs a second.
+    laptop.sleptMs -= 0.5;
+    await world.pass(5 * SECOND);
+    greatestStepMs = Math.max(greatestStepMs, Math.abs(first.house.now() - before - 5 * SECOND));
+  }
+  t.ok(laptop.asked <= minutes * 6 * home.length, `it was asked ${laptop.asked} times`);
+  t.ok(greatestStepMs < 5, `the home's clock moved by at most ${greatestStepMs} ms`);
+  t.ok(world.spread() < TUNNEL_MS + DELAY_MS_MAX, `${world.spread()} ms apart`);
+  t.ok(world.spread(home) < 3, `${world.spread(home)} ms apart at home`);
+  laptop.sleptMs += MINUTE;
+  await world.pass(15 * SECOND);
+  t.ok(world.spread() < TUNNEL_MS + DELAY_MS_MAX, `${world.spread()} ms apart after sleep`);
 });
 
 t.test('a system clock that jumps moves nothing', async (t) => {

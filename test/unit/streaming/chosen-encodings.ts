@@ -22,7 +22,9 @@ async function silence(signal: AbortSignal): Promise<never> {
 function house() {
   const [flac, mp3] = [encoding(), encoding()];
   const [listed, online, frozen] = [new Set([flac, mp3]), new Set([flac, mp3]), new Set<Song>()];
+  const distant = new Set<Song>();
   const chosen = new ChosenEncodings({
+    isDistant: (song) => distant.has(song),
     encodingsOf: async () => [...listed],
     isPlayable: async (song) => online.has(song),
     probe: async (song, signal) => (frozen.has(song) ? silence(signal) : undefined),
@@ -32,7 +34,7 @@ function house() {
     const source = { bytes: 1, contentType: '', etag: '', fileName: '', read: parts };
     return bytesOf(chosen.watch(source, { song: flac, encoding: flac }));
   };
-  return { flac, mp3, listed, online, frozen, chosen, choose, read };
+  return { flac, mp3, listed, online, frozen, distant, chosen, choose, read };
 }
 
 t.test('a new stream gets the best encoding that is online', async (t) => {
@@ -44,6 +46,17 @@ t.test('a new stream gets the best encoding that is online', async (t) => {
   t.equal(await choose({ client: 'a' }), flac);
   online.clear();
   t.equal(await choose(), flac, 'and waits for its own if none is');
+});
+
+t.test('a nearby MP3 is preferred to a distant FLAC', async (t) => {
+  const { flac, mp3, distant, frozen, choose } = house();
+  distant.add(flac);
+  t.equal(await choose(), mp3);
+  distant.add(mp3);
+  t.equal(await choose(), flac, 'the better format wins if both are distant');
+  distant.delete(mp3);
+  frozen.add(mp3);
+  t.equal(await choose(), flac, 'or if the nearby one does not answer');
 });
 
 t.test('a new stream moves on from an encoding that does not answer', async (t) => {

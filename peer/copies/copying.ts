@@ -197,8 +197,8 @@ export class Copying {
       if (cache.filesOf(payload).includes(description.file)) return;
       // Before the edges, with which the copy counts: its machine may be switched off then.
       await companions.bring(description, signal, reach);
-      const prefix = await edges.read(description, 'prefix', signal, reach);
-      const suffix = await edges.read(description, 'suffix', signal, reach);
+      const prefix = await edges.read(description, 'prefix', { signal, reach });
+      const suffix = await edges.read(description, 'suffix', { signal, reach });
       if (await cache.keepEdges(payload, description.file, { prefix, suffix })) return;
       if (cache.has(payload)) throw new PeerError('DISK_FULL', 'not enough space in the cache for its tags');
       throw new PeerError('SONG_UNAVAILABLE', 'the song was removed during the download');

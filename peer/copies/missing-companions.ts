@@ -115,7 +115,10 @@ export class MissingCompanions {
     await companions.bring(file, signal, reach);
     const hasRoom = cache.roomFor('free') >= SPARE_ROOM_FACTOR * (file.prefixBytes + file.suffixBytes);
     if (!hasRoom || cache.filesOf(file.payload).includes(file.file)) return;
-    const read = Promise.all([edges.read(file, 'prefix', signal, reach), edges.read(file, 'suffix', signal, reach)]);
+    const read = Promise.all([
+      edges.read(file, 'prefix', { signal, reach }),
+      edges.read(file, 'suffix', { signal, reach }),
+    ]);
     const [prefix, suffix] = await read.catch(() => []);
     if (prefix && suffix) await cache.keepEdges(file.payload, file.file, { prefix, suffix });
   }

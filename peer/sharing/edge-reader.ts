@@ -24,6 +24,13 @@ export interface EdgeReaderOptions {
   readonly keptBytes?: number;
 }
 
+export interface EdgeRead {
+  readonly signal?: AbortSignal | undefined;
+  readonly reach?: Reach | undefined;
+  /** Called whenever a computer on another LAN is asked for the edge. */
+  readonly onDistant?: (() => void) | undefined;
+}
+
 export class EdgeReader {
   readonly #options: EdgeReaderOptions;
   readonly #kept: LRUCache<string, Uint8Array>;
@@ -34,13 +41,13 @@ export class EdgeReader {
   }
 
   /** @returns the whole verified edge @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
-  async read(file: FileDescription, edge: Edge, signal: AbortSignal = new AbortController().signal, reach: Reach = ANYWHERE): Promise<Uint8Array> {
+  async read(file: FileDescription, edge: Edge, options: EdgeRead = {}): Promise<Uint8Array> {
     const { bytes } = partOf(file, edge);
     if (bytes === 0) return new Uint8Array();
     // Otherwise what is not that file's would be kept for it.
     if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
     if (bytes > PREFIX_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
-    const found = this.#kept.get(keyOf(file, edge)) ?? (await this.#readHere(file, edge)) ?? (await this.#fetch(file, edge, signal, reach));
+    const found = this.#kept.get(keyOf(file, edge)) ?? (await this.#readHere(file, edge)) ?? (await this.#fetch(file, edge, options));
     this.#kept.set(keyOf(file, edge), found);
     return found;
   }
@@ -49,7 +56,7 @@ export class EdgeReader {
   async bring(file: FileDescription, edge: Edge, signal?: AbortSignal): Promise<boolean> {
     if (this.holds(file, edge)) return true;
     if (partOf(file, edge).bytes > EDGES_CACHED_BYTES) return false;
-    return this.read(file, edge, signal).then(() => true, () => false);
+    return this.read(file, edge, { signal }).then(() => true, () => false);
   }
 
   /** Is it in memory or in the cache? */
@@ -65,7 +72,8 @@ export class EdgeReader {
     return copied !== null && isEdge(file, edge, copied) ? copied : undefined;
   }
 
-  async #fetch(file: FileDescription, edge: Edge, signal: AbortSignal, reach: Reach): Promise<Uint8Array> {
+  async #fetch(file: FileDescription, edge: Edge, options: EdgeRead): Promise<Uint8Array> {
+    const { signal = new AbortController().signal, reach = ANYWHERE, onDistant } = options;
     if (reach.pause) await reach.pause(signal);
     const { providers, onLiar, alarms = systemAlarms } = this.#options;
     return askInTurn({
@@ -73,6 +81,7 @@ export class EdgeReader {
       alarms,
       signal,
       ask: async (link, stop, heard) => {
+        if (link.distant) onDistant?.();
         const bytes = await whole(file, edge, async (offset) => {
           const piece = await link.requestBytes(EDGE_METHOD, edgeParams(file.file, edge, offset), { signal: stop, timeoutMs: REQUEST_TIMEOUT_MS });
           heard();

@@ -3,6 +3,7 @@
 // of them can vanish in the middle of the music.
 import { fileIdOf } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
+import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Edge } from '../../storage/local-files.ts';
 import type { EdgeReader } from './edge-reader.ts';
@@ -36,7 +37,7 @@ export class FileReader {
     const stop = signal === undefined ? failed.signal : AbortSignal.any([signal, failed.signal]);
     try {
       await Promise.all([
-        ...edgesPlayed(file).map((edge) => this.#edges.read(file, edge, stop)),
+        ...edgesPlayed(file).map((edge) => this.#edges.read(file, edge, { signal: stop })),
         this.#payloads.fill({ payload: file.payload, payloadBytes: file.payloadBytes, signal: stop }),
       ]);
     } finally {
@@ -70,20 +71,30 @@ export class FileReader {
     const left = new AbortController();
     const stop = signal === undefined ? left.signal : AbortSignal.any([signal, left.signal]);
     const none = Promise.resolve(new Uint8Array());
-    const prefix = start < payloadStart && start < end ? this.#edges.read(file, 'prefix', stop) : none;
-    const suffix = end > payloadEnd && start < end ? this.#edges.read(file, 'suffix', stop) : none;
+    const { payload, payloadBytes } = file;
+    const range = { start: Math.max(0, start - payloadStart), end: Math.min(payloadBytes, end - payloadStart) };
+    const audio =
+      start < payloadEnd && end > payloadStart
+        ? this.#payloads.open({ payload, payloadBytes, ...range, aheadBytes, isUncached, signal: stop })
+        : undefined;
+    let first: Promise<IteratorResult<Uint8Array, void>> | undefined;
+    const startAudio = (): void => void (first ??= audio?.next())?.catch(() => {});
+    // Requesting the audio together with a distant header saves a round trip. A large cover needs the link for itself.
+    const onDistant = file.prefixBytes <= PIECE_BYTES_MAX ? startAudio : undefined;
+    const hasPrefix = start < payloadStart && start < end;
+    const prefix = hasPrefix ? this.#edges.read(file, 'prefix', { signal: stop, onDistant }) : none;
+    const suffix = end > payloadEnd && start < end ? this.#edges.read(file, 'suffix', { signal: stop }) : none;
     // Looked at only when its turn comes.
     suffix.catch(() => {});
     try {
       yield* pieces(await prefix, start, Math.min(end, payloadStart));
-      if (start < payloadEnd && end > payloadStart) {
-        const range = { start: Math.max(0, start - payloadStart), end: Math.min(file.payloadBytes, end - payloadStart) };
-        const { payload, payloadBytes } = file;
-        yield* this.#payloads.open({ payload, payloadBytes, ...range, aheadBytes, isUncached, signal: stop });
-      }
+      const early = await first;
+      if (early?.done === false) yield early.value;
+      if (audio) yield* audio;
       yield* pieces(await suffix, Math.max(0, start - payloadEnd), end - payloadEnd);
     } finally {
       left.abort();
+      await audio?.return();
     }
   }
 }

@@ -95,6 +95,7 @@ export class SongFetch {
   readonly #stopWatching: () => void;
   readonly #wanted = new Map<number, Wanted>();
   #manifest: Promise<Uint8Array>;
+  #hasManifest: boolean;
   #links: readonly ChunkLink[] = [];
   /** Does the cache take it? Undefined until it has said so. */
   #cached: boolean | undefined;
@@ -127,6 +128,7 @@ export class SongFetch {
     if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
     this.#song = song;
     this.#reach = song.reach ?? ANYWHERE;
+    this.#hasManifest = song.manifest !== null;
     this.#environment = environment;
     this.#progressAt = environment.alarms.now();
     this.#stopWatching = environment.providers.watch(song.payload, () => this.meet());
@@ -247,7 +249,7 @@ export class SongFetch {
   async #fetchManifest(): Promise<Uint8Array> {
     const { payload } = this.#song;
     const { alarms, onLiar, providerOf } = this.#environment;
-    return askInTurn({
+    const verified = await askInTurn({
       links: () => this.#trusted,
       alarms,
       signal: this.#over.signal,
@@ -264,6 +266,9 @@ export class SongFetch {
         return undefined;
       },
     });
+    this.#hasManifest = true;
+    this.#pump();
+    return verified;
   }
 
   // --- the cache
@@ -333,6 +338,9 @@ export class SongFetch {
       for (const wanted of this.#wanted.values()) {
         if (wanted.bytes !== undefined || wanted.requests.size > 0 || wanted.readers > 0 !== isForReader) continue;
         const link = this.#bestFor(wanted, { mustHaveRoom: wanted.awaitedAt === undefined });
+        // Chunks that are requested together come in any order, and on a slow link each one that overtakes the first
+        // delays the song. So the first gets a head start of one round trip, which the manifest takes anyway.
+        if (link?.distant && !this.#hasManifest && wanted.awaitedAt === undefined) continue;
         if (link !== undefined) void this.#ask(wanted, link);
         else if (!isForReader) break;
       }

@@ -37,8 +37,8 @@ export class TagReader {
       );
     }
     const [prefix, suffix] = await Promise.all([
-      this.#edges.read(file, 'prefix', signal),
-      this.#edges.read(file, 'suffix', signal),
+      this.#edges.read(file, 'prefix', { signal }),
+      this.#edges.read(file, 'suffix', { signal }),
     ]);
     return surroundingTags(file, { prefix, suffix });
   }

@@ -1119,6 +1119,35 @@ for (const [fault, reply] of [['goes silent', never], ['fails', lost]] as const)
   });
 }
 
+t.test('a distant computer is asked for the header and only the first chunk in one round trip', async (t) => {
+  const song = makeSong(8 * CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song);
+  const prefix = randomBytes(100);
+  const file = await holder.share(song, prefix, Buffer.alloc(0));
+  const { promise: gate, resolve: open } = deferred();
+  const far = distant(link(1, holder, (_, __, honest) => gate.then(honest)));
+  listener.crowd.links = [far];
+  const read = collect(listener.reader.open({ file, start: 0, end: sizeOf(file) }));
+  await until('a chunk is requested', 10_000, () => far.asked.length, (count) => count > 2);
+  t.same(far.asked.map(([method, [, number]]) => `${method} ${number}`), ['edge 0', 'manifest 0', 'chunk 0']);
+  open();
+  t.ok((await read).equals(Buffer.concat([prefix, song.bytes])));
+});
+
+t.test('a listener who leaves after a distant header leaves no download behind', async (t) => {
+  const song = makeSong(8 * CHUNK_BYTES);
+  const { listener, holder } = await pair(t, song);
+  const file = await holder.share(song, randomBytes(100), Buffer.alloc(0));
+  const { promise: isAsked, resolve: asked } = deferred();
+  const onlyHeader: Reply = (method, params, honest, signal) => {
+    if (method === 'chunk') asked();
+    return method === 'edge' ? isAsked.then(honest) : never(method, params, honest, signal);
+  };
+  listener.crowd.links = [distant(link(1, holder, onlyHeader))];
+  for await (const _ of listener.reader.open({ file, start: 0, end: sizeOf(file) })) break;
+  t.equal(listener.watchers, 0);
+});
+
 t.test('a copy within the LAN never uses a distant computer, but a listener who joins it does', async (t) => {
   const song = makeSong(3 * CHUNK_BYTES);
   const { listener, holder } = await pair(t, song);

@@ -29,6 +29,7 @@ const all = [
   'coordination/coordination-sim',
   'coordination/coordination',
   'exchange/exchange',
+  'exchange/distant-start',
   'monitor',
   'in-step/in-step',
   'in-step/speakers-in-step',

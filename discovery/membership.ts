@@ -51,7 +51,7 @@ const VERDICT_MS: Millis = 400;
 const VERDICT_FEW_MS: Millis = 900;
 const FEW_OTHERS = 3;
 /** A distant member is asked so many times more slowly: a mobile link can stall for seconds, and no role waits for the verdict. */
-const DISTANT_PATIENCE = 5;
+const DISTANT_SLOWDOWN = 5;
 /** A machine that refuses connections is asked whether the process is still there, by datagrams: a firewall may have been switched on.
  *  Not for long, as a dead one holds roles. */
 const REFUSED_PROBES_AT_MS: readonly Millis[] = [0, 20, 40];
@@ -86,7 +86,7 @@ const questionsAt = (times: readonly Millis[], isRelayed: boolean): Question[] =
 /** A round of questions. */
 const QUESTIONS: readonly Question[] = [...questionsAt(PROBES_AT_MS, false), ...questionsAt(RELAYS_AT_MS, true)].sort((a, b) => a.ms - b.ms);
 const REFUSED_QUESTIONS = questionsAt(REFUSED_PROBES_AT_MS, false);
-const DISTANT_QUESTIONS = QUESTIONS.map((question) => ({ ...question, ms: 2 * DISTANT_PATIENCE * question.ms }));
+const DISTANT_QUESTIONS = QUESTIONS.map((question) => ({ ...question, ms: 2 * DISTANT_SLOWDOWN * question.ms }));
 
 export function step(state: Membership, input: Input): Effect[] {
   switch (input.kind) {
@@ -373,7 +373,7 @@ function question(state: Membership, member: Member, now: Millis): Effect[] {
   const others = othersHere(state, member).filter(({ state }) => state === 'alive');
   const isRefusal = asksForRefusal(member);
   const nearbyMs = others.length < FEW_OTHERS ? VERDICT_FEW_MS : VERDICT_MS;
-  const verdictMs = isRefusal ? REFUSED_VERDICT_MS : member.distant ? DISTANT_PATIENCE * VERDICT_FEW_MS : nearbyMs;
+  const verdictMs = isRefusal ? REFUSED_VERDICT_MS : member.distant ? DISTANT_SLOWDOWN * VERDICT_FEW_MS : nearbyMs;
   if (now >= member.roundAt + verdictMs) {
     const mayPostpone = now - member.since < POSTPONE_MAX_MS;
     const isUnwell = !isRefusal && now < member.since + verdictMs * (1 + scoreAt(state.awareness, now));

@@ -211,6 +211,6 @@ export const nobodyAnswers: Rule = (evidence) => {
   return {
     cause: 'No other computer is responding.',
     evidence: `No replies to ${calls} requests on ${where}.${present.length > 0 ? ` The address of ${named(present)} is visible on the network.` : ''}`,
-    advice: `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi.${insideAdvice(evidence)}`,
+    advice: `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
   };
 };

@@ -25,7 +25,6 @@ const PATIENCE_MS: Millis = 700;
 
 /** The part of a session that is needed here. */
 export interface HouseSession extends Others {
-  isDistant(peer: PeerId): boolean;
   readonly catalog: { library(): Promise<Library> };
   readonly duties: { without(peer: PeerId): Succession };
   readonly people: Pick<People, 'profiles' | 'queues' | 'settled'>;

@@ -29,12 +29,15 @@ export class Known {
   readonly #pages: Section;
   readonly #members: Section;
   readonly #stored: Section;
+  readonly #locations: Section;
+  readonly #distant = new Set<PeerId>();
 
   private constructor(database: Database, addresses: Section, stored: Section, names: Map<PeerId, string>) {
     this.#database = database;
     this.#addresses = addresses;
     this.#pages = section(database, 'pages');
     this.#members = section(database, 'members');
+    this.#locations = section(database, 'distant');
     this.#stored = stored;
     this.#names = names;
   }
@@ -43,7 +46,9 @@ export class Known {
     const stored = section(database, 'names');
     const names = new Map<PeerId, string>();
     for await (const [peer, name] of stored.iterator({ limit: PEERS_REMEMBERED_MAX })) names.set(peer as PeerId, Buffer.from(name).toString());
-    return new Known(database, section(database, 'addresses'), stored, names);
+    const known = new Known(database, section(database, 'addresses'), stored, names);
+    for await (const [peer] of known.#locations.iterator({ limit: PEERS_REMEMBERED_MAX })) known.#distant.add(peer as PeerId);
+    return known;
   }
 
   nameOf(peer: PeerId): string | undefined {
@@ -61,7 +66,21 @@ export class Known {
     if (this.#names.size <= PEERS_REMEMBERED_MAX) return;
     const oldest = this.#names.keys().next().value as PeerId;
     this.#names.delete(oldest);
+    this.located(oldest, false);
     written(this.#database, () => this.#stored.del(oldest)).catch(() => undefined);
+  }
+
+  /** Whether a peer was on another LAN when it was last connected. Copies depend on that while it is offline. */
+  wasDistant(peer: PeerId): boolean {
+    return this.#distant.has(peer);
+  }
+
+  located(peer: PeerId, distant: boolean): void {
+    if (distant === this.#distant.has(peer)) return;
+    if (distant) this.#distant.add(peer);
+    else this.#distant.delete(peer);
+    const save = (): Promise<void> => (distant ? this.#locations.put(peer, Buffer.of(1)) : this.#locations.del(peer));
+    written(this.#database, save).catch(() => undefined);
   }
 
   addresses(network: string): Promise<unknown> {

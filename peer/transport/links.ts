@@ -142,10 +142,18 @@ export class Links extends EventEmitter<LinksEvents> {
     this.#maintainWithin(0);
   }
 
+  /** The control connection that says where a peer is. One on the LAN counts until it has been found dead. */
+  settledWith(peer: PeerId): Connection | undefined {
+    const all = [...this.#options.streams.connections].filter(
+      ({ hello, purpose, alive }) => hello.peer === peer && purpose === 'control' && alive,
+    );
+    return all.findLast(({ distant }) => !distant) ?? all.at(-1);
+  }
+
   /** Looks for a distant member on this LAN, in case it has come home. */
   dialOnLan(peer: PeerId): void {
     const { streams, book } = this.#options;
-    const current = streams.connectionTo(peer, 'control');
+    const current = this.settledWith(peer);
     if (!current?.distant) return;
     this.#guarded(`${peer} on the LAN`, async () => {
       // Two homes often use the same subnet, and a VPN router may give a distant laptop an address in it.

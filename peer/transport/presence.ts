@@ -42,6 +42,8 @@ export interface PresenceOptions {
   readonly beat: (said: Said) => Beat;
   readonly pulse: () => Pulse;
   readonly onChange: (change: MemberChange) => void;
+  /** Where a peer was in an earlier run. */
+  readonly wasDistant: (peer: PeerId) => boolean;
   /** An online member has arrived on this LAN or left it. */
   readonly onMove: (peer: PeerId) => void;
 }
@@ -101,7 +103,7 @@ export class Presence {
 
   /** Whether a member is on another LAN, or was when it was last online. */
   isDistant(peer: PeerId): boolean {
-    return this.#driver.state.members.get(peer)?.distant === true;
+    return this.#driver.state.members.get(peer)?.distant ?? this.#options.wasDistant(peer);
   }
 
   /** Was it here, and is not any more? */

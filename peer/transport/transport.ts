@@ -173,7 +173,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
         if (this.#hasRecalled) options.known.rememberPages(keys.current.hash, pages).catch(() => undefined);
       },
     });
-    this.presence = new Presence({ self, random, clock, datagrams: this.datagrams, book: this.#book, beat, pulse, onChange: (change) => this.#memberChanged(change), onMove: (peer) => this.emit('moved', peer) });
+    this.presence = new Presence({ self, random, clock, datagrams: this.datagrams, book: this.#book, beat, pulse, onChange: (change) => this.#memberChanged(change), wasDistant: (peer) => options.known.wasDistant(peer), onMove: (peer) => this.emit('moved', peer) });
     this.links = new Links({ self, streams: this.#streams, book: this.#book, clock, advertised: options.advertise, living: () => this.presence.living() });
     this.paths = new Paths({
       bulkTo: (peer) => this.links.forChunks(peer),
@@ -381,10 +381,10 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       this.presence.feed({ kind: 'goodbye', peer, bootId });
       return;
     }
-    const connection = via === 'unicast' ? this.#streams.connectionTo(peer, 'control') : undefined;
+    const connection = via === 'unicast' || this.presence.isDistant(peer) ? this.links.settledWith(peer) : undefined;
     // What was still in the tunnel when a laptop came home must not send us back there.
     const isLate = connection?.distant === false && connection.hello.tunnels?.includes(from.host) === true;
-    this.presence.heard(peer, bootId, { via, address: isLate ? undefined : address, beat, distant: beat?.distant ? connection?.distant : undefined });
+    this.presence.heard(peer, bootId, { via, address: isLate ? undefined : address, beat, distant: connection?.distant });
     if (via === 'multicast' && this.presence.isDistant(peer)) this.links.dialOnLan(peer);
     switch (message.kind) {
       case 'ping':
@@ -411,6 +411,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     // The change may have come in the middle of this handshake.
     if (this.#haveNamesChanged) this.#sendWebAddresses(connection);
     this.#options.known.met(peer, hello.name);
+    this.#options.known.located(peer, distant);
     this.#otherVersions.met(peer);
     this.nearby.remove(peer);
     const reason = this.#unnamed.get(peer);

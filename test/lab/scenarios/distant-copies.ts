@@ -6,10 +6,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';
 import type { StorageJson } from '../../../lib/api/copies.ts';
 import { SOON_MS } from '../../../peer/copies/rounds.ts';
+import { startPrivatePeer } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
-import { apiOf, command, fetchOriginal, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
+import { apiOf, command, fetchOriginal, type Peer, programMissing, search, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
 
@@ -20,12 +21,6 @@ const LIMIT = { text: '2Mbit', bytesPerSecond: 250_000 };
 const BURST_BYTES = 4 * 65_536;
 const PATIENCE_MS = 60_000;
 const TEST_MS = 300_000;
-
-function startPrivatePeer(host: Host, { args = [] }: { readonly args?: readonly string[] } = {}): Promise<Peer> {
-  const keyFile = join(host.directory, 'key');
-  writeFileSync(keyFile, 'two homes and one record shelf\n', { mode: 0o600 });
-  return startPeer(host, { folders: [musicFolder(host)], args: ['--network-key', keyFile, ...args] });
-}
 
 t.setTimeout(TEST_MS);
 const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };
@@ -103,6 +98,15 @@ t.test('copies between two homes', options, async (t) => {
   const bytesPerSecond = (backedUp * SONG_BYTES - BURST_BYTES) / ((performance.now() - startedAt) / 1_000);
   t.equal(backedUp, SONGS - 2, 'the backup fetches only the songs that are not nearby');
   t.ok(bytesPerSecond <= LIMIT.bytesPerSecond, `at ${Math.round(bytesPerSecond)} bytes a second`);
-  t.match(await run(keeper, ['storage']), `complete, ${SONGS} of ${SONGS} songs from the other home`);
-  t.match(await run(owner, ['storage']), `${SONGS} of ${SONGS} songs from this home`);
+  t.match(await run(keeper, ['storage']), `complete, ${SONGS} of ${SONGS} songs from other locations`);
+  t.match(await run(owner, ['storage']), `${SONGS} of ${SONGS} songs from this location`);
+
+  await Promise.all([owner, spare, keeper].map((peer) => peer.process.kill()));
+  const restarted = await startCountry(keeper.host);
+  const progress = async (): Promise<StorageJson['offsite']> =>
+    (await (await apiOf(restarted)).get<StorageJson>('/api/storage')).offsite;
+  const hasAll = (offsite: StorageJson['offsite']): boolean => offsite?.songs === SONGS && offsite.copied === SONGS;
+  await until("after a restart, the offline home's songs still belong to the backup", PATIENCE_MS, progress, hasAll);
+  await run(restarted, ['storage', '--no-offsite']);
+  t.has(await progress(), { state: 'off', copied: SONGS }, 'stopping the backup keeps its copies');
 });

@@ -271,3 +271,11 @@ t.test("a peer's tunnel address is remembered and shared", { buffered: true }, a
   t.same(room.book.remember().sort(), addresses);
   t.same(((await room.tells('127.0.0.1')) as unknown[]).sort(), addresses);
 });
+
+t.test('a call through the tunnel changes nothing while the LAN connection is being checked', { buffered: true }, async (t) => {
+  const room = new Room(t, LEAST);
+  const onLan = await room.callBy('lan', GREATEST);
+  Object.assign(onLan, { request: () => new Promise(() => {}) });
+  await room.callBy('tunnel', GREATEST);
+  t.equal(room.links.settledWith(GREATEST), onLan);
+});

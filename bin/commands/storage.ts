@@ -38,7 +38,7 @@ function fullCopyText({
 
 function offsiteText({ state, songs, copied, bytesLeft, bytesPerSecond, fits }: OffsiteJson): string {
   const limit = `limit ${(bytesPerSecond * 8) / 1e6} Mbit/s`;
-  const progress = `${copied.toLocaleString('en')} of ${plural(songs, 'song')} from the other home`;
+  const progress = `${copied.toLocaleString('en')} of ${plural(songs, 'song')} from other locations`;
   const left = `${progress}, ${formatBytes(bytesLeft)} to go`;
   const remedy = `to make room, run: ${program} storage --cache SIZE`;
   return {
@@ -55,7 +55,7 @@ function offsiteText({ state, songs, copied, bytesLeft, bytesPerSecond, fits }: 
 
 function offsiteLines(offsite: OffsiteJson): string[] {
   const { hasOtherHome, homeSongs, homeSongsOffsite } = offsite;
-  const ours = `${homeSongsOffsite.toLocaleString('en')} of ${plural(homeSongs, 'song')} from this home`;
+  const ours = `${homeSongsOffsite.toLocaleString('en')} of ${plural(homeSongs, 'song')} from this location`;
   return [
     `off-site   ${offsiteText(offsite)}`,
     ...(hasOtherHome && homeSongs > 0 ? [`           ${ours} also on an online computer elsewhere`] : []),

@@ -20,3 +20,6 @@ export const privateNetworkHint = (network: {
         `To make yours private, run: ${program} network close`,
       ]
     : [];
+
+/** For a computer of a private network that finds no others. */
+export const VPN_ADVICE = 'If you are away from home, check that your VPN is connected.';

@@ -9,7 +9,7 @@ import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
 import { wrapped } from './doctor.ts';
 import { exposureNotices } from './exposure.ts';
-import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION } from './locations.ts';
+import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
 import { COPIES_DISK_MISSING, massDeletionText } from './recovery.ts';
@@ -223,7 +223,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
     '',
   ];
-  if (members.length === 0) return [...lines, 'No other computers found yet'].join('\n');
+  if (members.length === 0) return [...lines, 'No other computers found yet', ...(network.open ? [] : [VPN_ADVICE])].join('\n');
   const states = { online: colors.green, unresponsive: colors.yellow, offline: colors.red, left: colors.dim, unreachable: colors.yellow };
   const unreachable = new Map(status.unreachable?.map((member) => [member.id, member]));
   const rows = members.map((member) => [member.name, unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state], member.address, member.roles.join(', ') || '-', conditionOf(member), shortId(member.id)]);

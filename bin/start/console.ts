@@ -27,6 +27,7 @@ import {
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import { shortfallLines } from '../output/copies.ts';
 import { massDeletionText } from '../output/recovery.ts';
+import { VPN_ADVICE } from '../output/locations.ts';
 
 export interface Console {
   log(event: LogEvent, facts: Readonly<Record<string, unknown>>): void;
@@ -256,6 +257,7 @@ export async function peopleConsole(): Promise<Console> {
     if (met || peer.addresses.length === 0) return;
     const advice = await firewallAdvice({ tcp: [peer.port, peer.httpPort], udp: [peer.groupPort, peer.port, MDNS_PORT] });
     print('  No other computers found yet. Start spotify-peer on another computer on this network.');
+    if (!peer.core.open) print(`  ${VPN_ADVICE}`);
     if (advice) print(`  If it is already running, allow it through the firewall on both computers:\n    ${advice.line}`);
     else print(`  If it is already running, find out what's wrong with: ${program} doctor`);
   }

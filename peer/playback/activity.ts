@@ -1,14 +1,15 @@
 // Machines tell each other of their music at this moment: to whom each sends songs, who listens through it, and which
 // devices are connected to it. Earlier versions leave out the devices.
 // CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if the sound is there, ms since]…],
-// [[device, type, person, 1 if the sound is there, µs off its place or null]…]]
+// [[device, type, person, 1 if the sound is there, µs off its place or null, network speaker?]…]]
+// A network speaker is [name, volume or null, 1 if this machine drives it, problem or null].
 import { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
-import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { DEVICE_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX, SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Sending } from '../sharing/sent-bytes.ts';
-import type { OpenDevice } from './open-devices.ts';
+import type { NetworkSpeakerState, OpenDevice } from './open-devices.ts';
 
 export interface Listener {
   /** Tells this player from others. */
@@ -41,9 +42,10 @@ export const activityValue = ({ sends, listeners, devices }: Activity): unknown 
     .map(({ player, person, song, isHere, sinceMs }) => [player, person, idToBytes(song), Number(isHere), sinceMs]),
   devices
     .slice(0, DEVICES_TOLD_MAX)
-    .map(({ id, type, person, isHere, offMs }) => {
+    .map(({ id, type, person, isHere, offMs, network }) => {
       const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
-      return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros];
+      const speaker = network ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]] : [];
+      return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros, ...speaker];
     }),
 ];
 
@@ -66,14 +68,25 @@ export function parseActivity(value: unknown): Activity {
       };
     }),
     devices: check.list(devices).map((device) => {
-      const [id, type, person, isHere, offMicros] = check.list(device, 4);
+      const [id, type, person, isHere, offMicros, speaker] = check.list(device, 4);
       return {
         id: check.id<DeviceId>(id),
         type: DEVICE_TYPES[check.count(type)] ?? 'computer',
         person: check.text(person, 4 * PROFILE_CHARACTERS_MAX),
         isHere: isHere === 1,
         offMs: typeof offMicros === 'number' ? offMicros / 1_000 : undefined,
+        ...(speaker !== undefined && { network: parseNetworkSpeaker(speaker) }),
       };
     }),
+  };
+}
+
+function parseNetworkSpeaker(value: unknown): NetworkSpeakerState {
+  const [name, volume, isDriven, problem] = check.list(value, 4);
+  return {
+    name: check.text(name, DEVICE_NAME_CHARACTERS_MAX),
+    volume: volume === null ? undefined : Math.min(100, check.count(volume)),
+    isDriven: isDriven === 1,
+    problem: problem === null ? undefined : check.text(problem, SPEAKER_PROBLEM_CHARACTERS_MAX),
   };
 }

@@ -1,4 +1,5 @@
-// Devices that are connected to this machine at this moment: open web pages, and the machine's own loudspeaker.
+// Devices that are connected to this machine at this moment: open web pages, the machine's own loudspeaker, and
+// the network speakers that it sees.
 import type { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { contentId, type DeviceId, type PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -7,6 +8,27 @@ export type DeviceType = (typeof DEVICE_TYPES)[number];
 
 /** The device id of a computer's speaker. */
 export const speakerIdOf = (peer: PeerId): DeviceId => contentId<DeviceId>('device', 'loudspeaker', peer);
+
+/** The device id of a network speaker, which is the same on every computer that sees it. */
+export const networkSpeakerIdOf = (udn: string): DeviceId => contentId<DeviceId>('device', 'upnp', udn);
+
+/** What a computer knows about a network speaker on its LAN. */
+export interface NetworkSpeakerState {
+  /** The name that the device gives itself. */
+  readonly name: string;
+  /** In percent, as last read from the device. */
+  readonly volume: number | undefined;
+  /** Whether this computer is the one that controls its playback. */
+  readonly isDriven: boolean;
+  /** Why it last failed to play. */
+  readonly problem: string | undefined;
+}
+
+export interface NetworkSpeaker {
+  state(): NetworkSpeakerState;
+  /** Only call this when a person asks. @throws PeerError if the device doesn't accept it */
+  setVolume(percent: number): Promise<void>;
+}
 
 export interface OpenDevice {
   readonly id: DeviceId;
@@ -17,6 +39,8 @@ export interface OpenDevice {
   readonly isHere: boolean;
   /** Distance to the place where its queue should be, while several devices play it. Undefined otherwise. */
   readonly offMs?: Millis | undefined;
+  /** Only for a network speaker. Every computer that sees one lists it. */
+  readonly network?: NetworkSpeakerState | undefined;
 }
 
 export class OpenDevices {
@@ -24,6 +48,7 @@ export class OpenDevices {
   readonly #open = new Map<DeviceId, OpenDevice[]>();
   readonly #off = new WeakMap<OpenDevice, Millis | undefined>();
   readonly #onChange: (gone?: DeviceId) => void;
+  readonly #networkSpeakers = new Map<DeviceId, NetworkSpeaker>();
 
   /** @param onChange is told which device has left, if one has */
   constructor(onChange: (gone?: DeviceId) => void) {
@@ -42,6 +67,18 @@ export class OpenDevices {
     };
   }
 
+  /** Lists a network speaker, or with undefined stops listing it. Call it again when its state has changed. Its queue is
+   *  left alone, because other computers may still see it. */
+  setNetworkSpeaker(id: DeviceId, speaker: NetworkSpeaker | undefined): void {
+    if (speaker) this.#networkSpeakers.set(id, speaker);
+    else this.#networkSpeakers.delete(id);
+    this.#onChange();
+  }
+
+  networkSpeaker(id: DeviceId): NetworkSpeaker | undefined {
+    return this.#networkSpeakers.get(id);
+  }
+
   /** Notes how far a device is off. @returns whether it is connected here */
   isOff(id: DeviceId, offMs: Millis | undefined): boolean {
     const connections = this.#open.get(id);
@@ -52,9 +89,17 @@ export class OpenDevices {
   }
 
   all(): readonly OpenDevice[] {
-    return [...this.#open.values()].map((connections) => {
+    const connected = [...this.#open.values()].map((connections) => {
       const latest = connections.at(-1) as OpenDevice;
       return { ...latest, offMs: this.#off.get(latest) };
     });
+    const speakers = [...this.#networkSpeakers].map(([id, speaker]): OpenDevice => ({
+      id,
+      type: 'speaker',
+      person: '',
+      isHere: false,
+      network: speaker.state(),
+    }));
+    return [...connected, ...speakers];
   }
 }

@@ -39,6 +39,7 @@ export type ErrorCode =
   | 'ROLE_UNAVAILABLE'
   | 'SELF'
   | 'SONG_UNAVAILABLE'
+  | 'SPEAKER_FAILED'
   | 'STALE_DELTA'
   | 'TIMED_OUT'
   | 'TOO_LARGE'

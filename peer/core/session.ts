@@ -450,8 +450,8 @@ export class Session {
   }
 
   /** Asks another machine, once. */
-  ask(peer: PeerId, method: string, timeoutMs: Millis): Promise<unknown> {
-    return this.neighbours.paths.sync(peer, (link) => link.request(method, null, { timeoutMs }));
+  ask(peer: PeerId, method: string, timeoutMs: Millis, params: unknown = null): Promise<unknown> {
+    return this.neighbours.paths.sync(peer, (link) => link.request(method, params, { timeoutMs }));
   }
 
   /** The other online computers whose web app this browser can reach, nearby ones first. */

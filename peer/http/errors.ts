@@ -16,6 +16,7 @@ const STATUS: Partial<Record<ErrorCode, number>> = {
   FILE_CHANGED: 503,
   FORBIDDEN: 403,
   NEEDS_FFMPEG: 503,
+  SPEAKER_FAILED: 409,
   NO_PEER: 503,
   NO_PLAYER: 409,
   NOT_FOUND: 404,

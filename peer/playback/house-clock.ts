@@ -31,7 +31,7 @@ export interface Others {
   /** Peers that are here. */
   living(): Iterable<PeerId>;
   isDistant(peer: PeerId): boolean;
-  ask(peer: PeerId, method: string, timeoutMs: Millis): Promise<unknown>;
+  ask(peer: PeerId, method: string, timeoutMs: Millis, params?: unknown): Promise<unknown>;
 }
 
 export interface HouseClockOptions {

@@ -1,6 +1,8 @@
 // What happens in the house at this moment: who listens where, and which machine sends music to which. Nothing is told
 // unless somebody asks: a page asks its machine, and that one asks the others, once a second at most.
-import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
+import { checker } from '../../lib/check.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { systemAlarms } from '../../lib/timers.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -16,12 +18,17 @@ import { type LengthOf, placeNow, queueOfEach } from './position.ts';
 import { Resting } from './resting.ts';
 
 const ACTIVITY_METHOD = 'activity';
+const VOLUME_METHOD = 'speaker-volume';
+/** Longer than a computer waits for a network speaker, so that the speaker's own error gets through. */
+const VOLUME_TIMEOUT_MS: Millis = 15_000;
 /** Age up to which an answer counts for the next page, too. */
 const FRESH_MS: Millis = 900;
 /** An open page asks every second, which would cost 2 MB an hour for each machine on another LAN. */
 const DISTANT_FRESH_MS: Millis = 10_000;
 /** A machine that is slower is left out this time. */
 const PATIENCE_MS: Millis = 700;
+
+const check = checker('BAD_MESSAGE');
 
 /** The part of a session that is needed here. */
 export interface HouseSession extends Others {
@@ -74,7 +81,30 @@ export class House {
     return new Map<string, Handler>([
       ...this.time.handlers(),
       [ACTIVITY_METHOD, async () => ({ kind: 'value', value: activityValue(await this.#own()) })],
+      [
+        VOLUME_METHOD,
+        async (params) => {
+          const [id, percent] = check.list(params, 2);
+          if (check.count(percent) > 100) check.fail('a volume');
+          await this.#setVolumeHere(check.id<DeviceId>(id), percent as number);
+          return { kind: 'value', value: null };
+        },
+      ],
     ]);
+  }
+
+  /** Sets a network speaker's volume through a computer that sees it. @throws PeerError */
+  async setSpeakerVolume({ id, machine }: { id: DeviceId; machine: PeerId }, percent: number): Promise<void> {
+    const { self, session } = this.#options;
+    if (machine === self()) await this.#setVolumeHere(id, percent);
+    else await (await session()).ask(machine, VOLUME_METHOD, VOLUME_TIMEOUT_MS, [idToBytes(id), percent]);
+    this.#latest = undefined;
+  }
+
+  async #setVolumeHere(id: DeviceId, percent: number): Promise<void> {
+    const speaker = this.devices.networkSpeaker(id);
+    if (speaker === undefined) throw new PeerError('NOT_FOUND', 'the speaker is offline');
+    await speaker.setVolume(percent);
   }
 
   /** What each machine does that answers.
@@ -116,7 +146,8 @@ export class House {
   /** Devices here that make sound. */
   #listening({ queues, profiles }: HouseSession['people'], lengthOf: LengthOf): readonly Listener[] {
     const followed = queueOfEach(queues.all());
-    return this.devices.all().flatMap(({ id, person, isHere }) => {
+    return this.devices.all().flatMap(({ id, person, isHere, network }) => {
+      if (network?.isDriven === false) return [];
       const { profile, queue } = followed.get(id) ?? {};
       if (profile === undefined || queue === undefined) return [];
       const { index, playing } = placeNow(queue, this.time.now(), lengthOf);

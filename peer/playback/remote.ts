@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
+import { NETWORK_SPEAKERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -14,6 +15,7 @@ import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';
 import { type Contents, isEndless, sourceOf } from './edit-queue.ts';
 import type { MoreSongs } from './more-songs.ts';
+import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
 import { indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
 import { changesFor, type Owner, without } from './remote-control.ts';
@@ -53,7 +55,7 @@ export interface HouseQueue extends QueueOwner {
 }
 
 export interface HouseDevice extends OpenDevice, Omit<Device, 'rest'> {
-  /** The machine that the device is connected to. */
+  /** The machine that the device is connected to. For a network speaker, its driver if it has one. */
   readonly machine: PeerId;
 }
 
@@ -63,6 +65,8 @@ const queuesOf = ({ queues, party }: People): readonly OwnedQueue[] =>
 
 export class Remote {
   readonly #options: RemoteOptions;
+  /** Network speakers that have been listed since this computer started, oldest first. */
+  readonly #networkSpeakers = new Set<DeviceId>();
 
   constructor(options: RemoteOptions) {
     this.#options = options;
@@ -157,15 +161,32 @@ export class Remote {
     });
   }
 
-  /** Devices that are on, in the order of their names. */
+  /** Devices that are on, in the order of their names. Hidden network speakers are left out. */
   async devices(): Promise<readonly HouseDevice[]> {
-    const activities = await this.#options.activities();
-    return this.#options.people(({ devices }) => {
-      const found = new Map<DeviceId, HouseDevice>();
-      for (const [machine, { devices: open }] of activities)
-        for (const device of open) found.set(device.id, { ...device, ...devices.get(device.id), machine });
-      return [...found.values()].sort((a, b) => (a.name ?? a.person).localeCompare(b.name ?? b.person));
-    });
+    return (await this.allDevices()).filter(({ isHidden }) => !isHidden);
+  }
+
+  /** Like `devices`, but with the hidden ones. */
+  async allDevices(): Promise<readonly HouseDevice[]> {
+    const online = onlineDevices(await this.#options.activities());
+    for (const { id, network } of online) if (network) this.#networkSpeakers.add(id);
+    for (const id of [...this.#networkSpeakers].slice(0, -NETWORK_SPEAKERS_REMEMBERED_MAX))
+      this.#networkSpeakers.delete(id);
+    return this.#options.people(({ devices }) =>
+      online
+        .map((device): HouseDevice => {
+          const stored = devices.get(device.id);
+          const { network } = device;
+          if (network === undefined) return { ...device, ...stored, isHidden: false };
+          return { ...device, ...stored, name: stored.name ?? network.name, volume: network.volume, lateMs: 0 };
+        })
+        .sort((a, b) => (a.name ?? a.person).localeCompare(b.name ?? b.person)),
+    );
+  }
+
+  /** Whether a device has been listed as a network speaker, even if it is offline now. */
+  wasNetworkSpeaker(id: DeviceId): boolean {
+    return this.#networkSpeakers.has(id);
   }
 }
 

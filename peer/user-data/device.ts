@@ -1,10 +1,10 @@
 // Devices: names of phones, browsers and loudspeakers, how loud each is, and how late its sound comes out.
 // Shared data does not tell if a device is on: the machine that it is connected to knows that (playback/open-devices.ts).
 //
-// `device/<device>` -> [name or null, volume in percent or null, ms that its sound is late, …]
+// `device/<device>` -> [name or null, volume in percent or null, ms that its sound is late, 1 if it is hidden, …]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
-import { type DeviceId, isId } from '../../lib/ids.ts';
+import { contentId, type DeviceId, isId } from '../../lib/ids.ts';
 import { DEVICE_NAME_CHARACTERS_MAX, SOUND_LATE_MS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis } from '../../lib/time.ts';
@@ -20,6 +20,8 @@ export interface Device {
   readonly volume: number | undefined;
   /** Time from the clock's moment to the sound. A Bluetooth speaker needs a fifth of a second. */
   readonly lateMs: Millis;
+  /** Only network speakers can be hidden. Earlier versions don't write this element, but they preserve it. */
+  readonly isHidden: boolean;
   /** Further elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }
@@ -27,7 +29,10 @@ export interface Device {
 type Devices = Map<DeviceId, Device>;
 
 const check = checker('BAD_OPERATION');
-const UNKNOWN: Device = { name: undefined, volume: undefined, lateMs: 0, rest: [] };
+const UNKNOWN: Device = { name: undefined, volume: undefined, lateMs: 0, isHidden: false, rest: [] };
+/** Discovery is off while this pseudo-device is hidden. Earlier versions would show a new kind of register in their
+ *  event log, and would refuse to merge two networks that both have one. */
+const ALL_NETWORK_SPEAKERS = contentId<DeviceId>('device', 'all network speakers');
 
 export const deviceKey = (device: DeviceId): string => `device/${device}`;
 
@@ -36,19 +41,20 @@ function parseDeviceKey(key: string): { readonly device: DeviceId } | undefined 
   return kind === 'device' && isId(device) && more === undefined ? { device: device as DeviceId } : undefined;
 }
 
-export const encodeDevice = ({ name, volume, lateMs, rest }: Device): Value =>
-  encode([name ?? null, volume ?? null, lateMs, ...rest]);
+export const encodeDevice = ({ name, volume, lateMs, isHidden, rest }: Device): Value =>
+  encode([name ?? null, volume ?? null, lateMs, ...(isHidden || rest.length > 0 ? [Number(isHidden), ...rest] : [])]);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeDevice(value: Value): Device {
   const elements = check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
-  const [name, volume, lateMs, ...rest] = elements;
+  const [name, volume, lateMs, isHidden, ...rest] = elements;
   if (volume !== null && check.count(volume) > 100) check.fail('a volume');
   if (!Number.isSafeInteger(lateMs) || Math.abs(lateMs as number) > SOUND_LATE_MS_MAX) check.fail('a delay');
   return {
     name: name === null ? undefined : check.text(name, DEVICE_NAME_CHARACTERS_MAX),
     volume: volume === null ? undefined : (volume as number),
     lateMs: lateMs as number,
+    isHidden: isHidden === 1,
     rest,
   };
 }
@@ -72,6 +78,14 @@ export const devices = defineKind({
         const name =
           now.name && typedName(now.name, { what: 'a device name', charactersMax: DEVICE_NAME_CHARACTERS_MAX });
         return writer.write([{ key: deviceKey(device), value: encodeDevice({ ...now, name: name || undefined }) }]);
+      }),
+
+    findsNetworkSpeakers: (): boolean => data().get(ALL_NETWORK_SPEAKERS)?.isHidden !== true,
+
+    setFindsNetworkSpeakers: (isOn: boolean): Promise<Acknowledgement> =>
+      writer.inTurn(`device ${ALL_NETWORK_SPEAKERS}`, () => {
+        const value = encodeDevice({ ...(data().get(ALL_NETWORK_SPEAKERS) ?? UNKNOWN), isHidden: !isOn });
+        return writer.write([{ key: deviceKey(ALL_NETWORK_SPEAKERS), value }]);
       }),
   }),
 });

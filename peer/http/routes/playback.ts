@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { playbackRoutes } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
+import { changeDevice } from '../../playback/change-device.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { type Profile, profileNamed } from '../../user-data/profile.ts';
@@ -102,6 +103,5 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     return { ok: true };
   },
 
-  'POST /api/devices/:id': ({ params, body, core }) =>
-    written(core.people(({ devices }) => devices.change(params.id, body))),
+  'POST /api/devices/:id': ({ params, body, core }) => written(changeDevice(core, params.id, body)),
 };

@@ -1,0 +1,53 @@
+// Changes a device's settings. A network speaker's volume is sent to the device and never stored, so that it cannot
+// be applied later, when nobody expects it.
+import { messageOf, PeerError } from '../../lib/errors.ts';
+import type { DeviceId } from '../../lib/ids.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { Device } from '../user-data/device.ts';
+import type { House } from './house.ts';
+import type { HouseDevice, Remote, RemoteOptions } from './remote.ts';
+
+interface Playback extends Pick<RemoteOptions, 'people'> {
+  readonly house: House;
+  readonly remote: Remote;
+}
+
+/** @throws PeerError BAD_USAGE, NOT_FOUND, SPEAKER_FAILED */
+export async function changeDevice(
+  core: Playback,
+  id: DeviceId,
+  change: Partial<Omit<Device, 'rest'>>,
+): Promise<Acknowledgement> {
+  const store = (fields: typeof change): Promise<Acknowledgement> =>
+    core.people(({ devices }) => devices.change(id, fields));
+  const { volume, ...settings } = change;
+  const dependsOnKind = volume !== undefined || change.lateMs !== undefined || change.isHidden === true;
+  if (!dependsOnKind) return store(change);
+
+  const device = (await core.remote.allDevices()).find((one) => one.id === id);
+  if (!core.remote.wasNetworkSpeaker(id)) {
+    if (change.isHidden) throw new PeerError('BAD_USAGE', 'only network speakers can be hidden');
+    return store(change);
+  }
+  if (change.lateMs) throw new PeerError('BAD_USAGE', "network speakers can't play in sync, so they have no delay");
+  if (volume === undefined) return store(settings);
+  // One request could otherwise fail halfway.
+  if (Object.keys(settings).length > 0)
+    throw new PeerError('BAD_USAGE', "set a network speaker's volume separately from its other settings");
+  await setVolume(core.house, device, volume);
+  // There is nothing to replicate, and 'local only' would make clients warn about an unsynced change.
+  return 'replicated';
+}
+
+async function setVolume(house: House, speaker: HouseDevice | undefined, percent: number): Promise<void> {
+  if (speaker?.network === undefined)
+    throw new PeerError('NOT_FOUND', "couldn't set the volume: the speaker is offline");
+  if (speaker.volume === undefined && speaker.network.problem === undefined)
+    throw new PeerError('SPEAKER_FAILED', `${speaker.name} has no volume control; use its own buttons or remote`);
+  try {
+    await house.setSpeakerVolume(speaker, percent);
+  } catch (cause) {
+    // The speaker's own code would mislead clients: they read FORBIDDEN and NO_PEER as being about this computer.
+    throw new PeerError('SPEAKER_FAILED', `couldn't set the volume: ${messageOf(cause)}`, { cause });
+  }
+}

@@ -1,9 +1,10 @@
 // A sound card with several loudspeakers, of which one recording holds all, sample by sample: a PulseAudio of its own
 // with a silent sink. Programs reach it from every host of a lab.
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, type ChildProcessByStdio, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { until } from './until.ts';
 
 export const RATE = 44_100;
@@ -91,8 +92,13 @@ export class SoundCard {
     return { ...this.#env, PULSE_SERVER: this.#server, PULSE_SINK: `speaker${number}` };
   }
 
-  /** Begins to record. @returns a function that ends it */
-  async record(): Promise<() => Recording> {
+  /** The environment in which a program plays in stereo. */
+  stereo(): NodeJS.ProcessEnv {
+    return { ...this.#env, PULSE_SERVER: this.#server, PULSE_SINK: 'card' };
+  }
+
+  /** Starts a process that prints what the card plays, as interleaved 16-bit samples. */
+  monitor(): ChildProcessByStdio<null, Readable, null> {
     const format = [
       '--format=s16le',
       `--rate=${RATE}`,
@@ -101,7 +107,12 @@ export class SoundCard {
       `--latency-msec=${BLOCK_MS}`,
     ];
     const argv = ['--server', this.#server, '--device=card.monitor', `--channel-map=${CHANNELS.join()}`, ...format];
-    const recorder = spawn('parec', argv, { env: this.#env, stdio: ['ignore', 'pipe', 'inherit'] });
+    return spawn('parec', argv, { env: this.#env, stdio: ['ignore', 'pipe', 'inherit'] });
+  }
+
+  /** Begins to record. @returns a function that ends it */
+  async record(): Promise<() => Recording> {
+    const recorder = this.monitor();
     const parts: Buffer[] = [];
     const frame = 2 * CHANNELS.length;
     const arrivals: Arrival[] = [];

@@ -444,3 +444,18 @@ export const TXT_BYTES_MAX = 255;
  * and still copies 20 GB a day. Below 0.1 Mbit/s an album takes all day, and no home uplink exceeds 10 Gbit/s.
  */
 export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 } as const;
+
+/** One request to a network speaker, from connecting to the last byte. Slow devices take almost 2 s to load a song. */
+export const RENDERER_TIMEOUT_MS = 3_000;
+/** One response from a network speaker. The largest real ones, such as a big Sonos system's groups, are under 100 KiB. */
+export const RENDERER_RESPONSE_BYTES_MAX = 256 * 1024;
+/** Tags and attributes in such a response, which determine how long parsing blocks. Real ones have up to 4,000. */
+export const RENDERER_XML_NODES_MAX = 8_000;
+/** Network speakers that one computer keeps track of: twice the size of the largest Sonos system. */
+export const RENDERERS_MAX = 64;
+/** Network speakers at one IP address. A bridge offers one per room, but no single host may fill the list. */
+export const RENDERERS_PER_HOST_MAX = 16;
+/** Announced speakers whose description hasn't been read yet, each with at most one open request. The oldest is dropped. */
+export const RENDERERS_PENDING_MAX = 64;
+/** A UPnP device's unique name is "uuid:" and 36 characters, to which some makers add a suffix. */
+export const UDN_CHARACTERS_MAX = 128;

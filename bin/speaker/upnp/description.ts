@@ -1,0 +1,90 @@
+// Reads a device description: the XML document that gives a UPnP device's name and the URLs of its services.
+import { DEVICE_NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { badResponse, send, type Target, urlAt } from './http.ts';
+import type { Service } from './soap.ts';
+import { isUdn } from './ssdp.ts';
+import { child, children, descendants, type Element, parseXml, textOf } from './xml.ts';
+
+/** Where a renderer was announced. */
+export interface Source {
+  readonly udn: string;
+  /** The URL of its description, already checked with `urlAt`. */
+  readonly location: string;
+  readonly host: string;
+  readonly localHost: string;
+}
+
+export interface Description {
+  readonly udn: string;
+  readonly name: string;
+  readonly host: string;
+  readonly localHost: string;
+  readonly isSonos: boolean;
+  readonly transport: Service;
+  readonly rendering: Service | undefined;
+  readonly connections: Service | undefined;
+  /** Only on a Sonos. */
+  readonly groupRendering: Service | undefined;
+  /** Only on a Sonos. */
+  readonly topology: Service | undefined;
+}
+
+/** Removes control characters, including those that reverse the direction of text, and limits the length. */
+function cleanName(text: string): string {
+  const line = text.replace(/[\p{Cc}\s\u202a-\u202e\u2066-\u2069]+/gu, ' ').trim();
+  return line
+    .slice(0, DEVICE_NAME_CHARACTERS_MAX)
+    .replace(/\p{Cs}/gu, '')
+    .trim();
+}
+
+export async function readDescription(source: Source, text: string): Promise<Description> {
+  const { host, localHost, location } = source;
+  const target = { name: host, localHost };
+  const root = await parseXml(target, text);
+  const base = urlAt(host, { url: textOf(root, 'URLBase') }) ?? location;
+
+  function serviceOf(device: Element | undefined, name: string): Service | undefined {
+    const pattern = new RegExp(`^urn:[\\w.-]+:service:${name}:\\d+$`);
+    const services = children(child(device, 'serviceList'), 'service');
+    const service = services.find((candidate) => pattern.test(textOf(candidate, 'serviceType')));
+    const controlUrl = urlAt(host, { url: textOf(service, 'controlURL'), base });
+    if (controlUrl === undefined) return undefined;
+    const descriptionUrl = urlAt(host, { url: textOf(service, 'SCPDURL'), base });
+    return { type: textOf(service, 'serviceType'), controlUrl, descriptionUrl };
+  }
+
+  // The renderer may be embedded in another device, and an amplifier may have one for each zone.
+  const renderers = descendants(root, 'device').filter((device) => serviceOf(device, 'AVTransport') !== undefined);
+  const device = renderers.find((candidate) => textOf(candidate, 'UDN') === source.udn) ?? renderers[0];
+  const transport = serviceOf(device, 'AVTransport');
+  if (transport === undefined) throw badResponse(target, 'no playback service at its own address');
+
+  const outer = child(root, 'device');
+  const isSonos = textOf(outer, 'deviceType').includes(':device:ZonePlayer:');
+  const names = [
+    isSonos ? textOf(outer, 'roomName') : '',
+    textOf(device, 'friendlyName'),
+    textOf(outer, 'friendlyName'),
+  ];
+  const udn = textOf(device, 'UDN');
+  return {
+    udn: isUdn(udn) ? udn : source.udn,
+    name: names.map(cleanName).find((name) => name !== '') ?? host,
+    host,
+    localHost,
+    isSonos,
+    transport,
+    rendering: serviceOf(device, 'RenderingControl'),
+    connections: serviceOf(device, 'ConnectionManager'),
+    groupRendering: serviceOf(device, 'GroupRenderingControl'),
+    topology: serviceOf(outer, 'ZoneGroupTopology'),
+  };
+}
+
+export async function fetchDescription(source: Source, signal?: AbortSignal): Promise<Description> {
+  const target: Target = { name: source.host, localHost: source.localHost, signal };
+  const { status, text } = await send(target, source.location);
+  if (status !== 200) throw badResponse(target, `HTTP status ${status}`);
+  return readDescription(source, text);
+}

@@ -320,6 +320,8 @@ export const HTTP_SMALL_PICTURES_BYTES = 16 * MiB;
 export const FORMER_NETWORK_IDS_MAX = 16;
 /** Play URLs remembered; the least recently used go first. */
 export const PLAY_URLS_MAX = 4_096;
+/** Content types in one request for a renderer's song. Software renderers list a few hundred. */
+export const RENDERER_CONTENT_TYPES_MAX = 4_096;
 /** A speed test's response is held in memory. This is enough to tell whether a connection carries lossless audio. */
 export const SPEED_TEST_BYTES_MAX = 512 * 1024;
 /** An evening of listening with pauses. */

@@ -22,7 +22,7 @@ import { recoveryRoutes } from './recovery.ts';
 import { searchRoutes } from './search.ts';
 import { sessionRoutes } from './session.ts';
 import { songListRoutes } from './song-list.ts';
-import { songRoutes } from './songs.ts';
+import { rendererRoutes, songRoutes } from './songs.ts';
 import { starRoutes } from './stars.ts';
 import { statusRoutes } from './status.ts';
 import { userRoutes } from './users.ts';
@@ -49,6 +49,7 @@ export const routes = {
   ...ratingRoutes,
   ...recommendationRoutes,
   ...recoveryRoutes,
+  ...rendererRoutes,
   ...searchRoutes,
   ...sessionRoutes,
   ...songListRoutes,

@@ -1,6 +1,6 @@
 // Single songs and their audio.
 import type { SongId } from '../ids.ts';
-import { SPEED_TEST_BYTES_MAX } from '../limits.ts';
+import { RENDERER_CONTENT_TYPES_MAX, SPEED_TEST_BYTES_MAX } from '../limits.ts';
 import { count, fileId, id, maybeId, songId, text } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, choice, flag, type Infer, input, integer, nullable, number, object, string } from './schema.ts';
@@ -179,10 +179,48 @@ export const songRoutes = {
     response: PlayUrlSchema,
   },
   'GET /play/:key': {
-    summary: 'Play the song chosen with POST /api/play',
+    summary: 'Play the song chosen with POST /api/play or POST /api/renderer-media',
     audience: 'anybody',
-    params: input({ key: string({ pattern: '^[0-9a-f]{48}$' }) }),
+    params: input({ key: string({ pattern: '^[0-9a-f]{48}(\\.[0-9A-Za-z]{1,16})?$' }) }),
     type: 'audio/*',
     audio: true,
+  },
+} as const satisfies Routes;
+
+const RendererMediaSchema = object({
+  path: { ...text, description: 'Path of the audio on this server' },
+  coverPath: { ...nullable(text), description: 'Path of the cover on this server; null if the song has none' },
+  contentType: { ...text, description: "Content type of the audio, in the renderer's own spelling" },
+  startMs: { ...count, description: 'Time in the song at which the audio begins; 0 if it cannot begin at `fromMs`' },
+});
+
+/** How network speakers (UPnP renderers) get their songs. */
+export const rendererRoutes = {
+  'POST /api/renderer-media': {
+    summary:
+      'Create temporary URLs at which one network speaker gets one song, in a format that it plays, and its cover',
+    audience: 'machine',
+    body: input(
+      {
+        song: songId,
+        host: string({ maxLength: 64, description: "The renderer's IP address. The URLs work only from there." }),
+        contentTypes: {
+          ...array(text, { maxItems: RENDERER_CONTENT_TYPES_MAX }),
+          description: 'The content types that the renderer says it plays; empty if unknown',
+        },
+      },
+      {
+        next: { ...songId, description: 'ID of the song that will play next, so that it can be prefetched' },
+        fromMs: { ...count, description: 'Time in the song at which the audio should begin' },
+      },
+    ),
+    response: RendererMediaSchema,
+    uncounted: true,
+  },
+  'GET /play/:key/cover.jpg': {
+    summary: 'Get the cover of the song chosen with POST /api/renderer-media',
+    audience: 'anybody',
+    params: input({ key: string({ pattern: '^[0-9a-f]{48}$' }) }),
+    type: 'image/*',
   },
 } as const satisfies Routes;

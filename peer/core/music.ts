@@ -37,6 +37,7 @@ import { ChosenFiles } from '../streaming/chosen-files.ts';
 import { CueTracks, needsFfmpeg } from '../streaming/cue/cue-tracks.ts';
 import type { PlaybackGuard } from '../streaming/playback-guard.ts';
 import { Prefetch } from '../streaming/prefetch.ts';
+import { type RendererFormat, rendererFormatOf, type RendererRequest } from '../streaming/renderer-format.ts';
 import { playbackShown } from '../streaming/status.ts';
 import { Transcoder } from '../streaming/transcoding/transcoder.ts';
 import type { Paths } from '../transport/paths.ts';
@@ -377,6 +378,13 @@ export class Music {
     const song = await this.#options.catalog.song(id);
     if (!song || (await this.#cueTracks.canDecode(song.shown.description, format))) return;
     if (format || (await this.#encodings.playable(song)).length === 0) throw needsFfmpeg(song.shown.description);
+  }
+
+  /** The form in which a network speaker gets an encoding. @throws PeerError NEEDS_FFMPEG, UNSUPPORTED */
+  rendererFormat({ shown: { description } }: Song, request: RendererRequest): Promise<RendererFormat> {
+    return rendererFormatOf(description, request, async (kind) =>
+      kind === 'wav' ? this.#cueTracks.canDecodeBasic(description) : (await this.transcoder.formats()).has(kind),
+    );
   }
 
   /** Brings it to this machine. */

@@ -62,7 +62,11 @@ export async function transcoderFor(core: Core, { format }: Target): Promise<Tra
 }
 
 /** @throws PeerError NOT_FOUND, BAD_USAGE, NEEDS_FFMPEG, UNREADABLE */
-export async function sendTranscoding(call: Call, id: SongId, transcoding: Transcoding): Promise<FastifyReply> {
+export async function sendTranscoding(
+  call: Call,
+  id: SongId,
+  transcoding: Transcoding & { readonly contentType?: string },
+): Promise<FastifyReply> {
   const { core, request, reply } = call;
   const signal = goneSignal(reply);
   const transcoder = await transcoderFor(core, transcoding);
@@ -71,7 +75,8 @@ export async function sendTranscoding(call: Call, id: SongId, transcoding: Trans
   if (durationMs > 0 && transcoding.fromMs > durationMs)
     throw new PeerError('BAD_USAGE', `fromMs is past the end of the song, which lasts ${durationMs} ms`);
   const output = transcoded(transcoding);
-  const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': output.contentType };
+  const { contentType = output.contentType } = transcoding;
+  const headers = { 'accept-ranges': 'none', 'cache-control': 'no-store', 'content-type': contentType };
   if (request.method === 'HEAD') return reply.headers(headers).send(Readable.from([]));
   const input = { url: (): string => inputUrlOf(call, encoding.id) };
   const parts = transcoder.part(input, { fromSeconds: transcoding.fromMs / 1_000, output }, signal);

@@ -20,6 +20,10 @@ export interface AudioOptions extends Wish, StreamRequest {
   readonly exact?: boolean | undefined;
   /** Decodes the song, for a player that cannot. */
   readonly format?: 'wav' | undefined;
+  /** Decodes the song from this time on, to a WAV that every network speaker plays. */
+  readonly basicWav?: { readonly fromMs: Millis } | undefined;
+  /** The id that was requested, if another encoding is played instead. Queues know the song by this id. */
+  readonly requested?: SongId;
   /** What its player says comes next. */
   readonly next?: SongId | undefined;
 }
@@ -27,14 +31,12 @@ export interface AudioOptions extends Wish, StreamRequest {
 /** What a player asks for, and since when it waits: that the song has to be found first is a part of that. */
 export interface AudioRequest extends AudioOptions {
   readonly askedAt: Millis;
-  /** The id that was requested, if another encoding is played instead. Queues know the song by this id. */
-  readonly requested?: SongId;
 }
 
 export interface AudioMeans {
   readonly files: Pick<FileReader, 'open' | 'bringEdges'>;
   readonly chosen: Pick<ChosenFiles, 'begin' | 'gave'>;
-  readonly cueTracks: Pick<CueTracks, 'open' | 'openWhole'>;
+  readonly cueTracks: Pick<CueTracks, 'open' | 'openWhole' | 'openBasic'>;
   readonly sources: Pick<Sources, 'want'>;
   readonly prefetch: Pick<Prefetch, 'began'>;
   readonly guard: Pick<PlaybackGuard, 'touch'>;
@@ -83,14 +85,15 @@ export async function probeSong(song: Song, signal: AbortSignal, means: FetchMea
 
 /** @throws PeerError NOT_FOUND when the song has no such file, and as `CueTracks.open` */
 export async function audioOf(song: Song, request: AudioRequest, means: AudioMeans): Promise<AudioSource> {
-  const { next, format, askedAt, requested = song.id, ...wish } = request;
+  const { next, format, basicWav, askedAt, requested = song.id, ...wish } = request;
   const { files, chosen, cueTracks, sources, prefetch, guard, stats, now } = means;
   const { original } = wish;
   const letGo = sources.want(song);
   const stored = await chosen.begin(song, wish).finally(letGo);
   const { description } = song.shown;
-  const opening =
-    format === 'wav' && !description.excerpt
+  const opening = basicWav
+    ? cueTracks.openBasic(description, stored, { ...basicWav, signal: wish.signal })
+    : format === 'wav' && !description.excerpt
       ? cueTracks.openWhole(stored, wish.signal)
       : cueTracks.open(description, stored, wish.signal);
   const track = await opening.finally(sources.want(song));

@@ -22,6 +22,7 @@ import { queueHandlers } from './queues.ts';
 import { ratingHandlers } from './ratings.ts';
 import { recommendationHandlers } from './recommendations.ts';
 import { recoveryHandlers } from './recovery.ts';
+import { rendererHandlers } from './renderers.ts';
 import { searchHandlers } from './search.ts';
 import { sessionHandlers } from './session.ts';
 import { songListHandlers } from './song-list.ts';
@@ -52,6 +53,7 @@ export const handlers: Handlers<Api> = {
   ...ratingHandlers,
   ...recommendationHandlers,
   ...recoveryHandlers,
+  ...rendererHandlers,
   ...searchHandlers,
   ...sessionHandlers,
   ...songListHandlers,

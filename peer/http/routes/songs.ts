@@ -6,6 +6,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { AudioSource } from '../../streaming/audio-source.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
+import { dlnaAudioHeaders } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
 import { found } from './shared.ts';
@@ -67,10 +68,17 @@ export const songHandlers: Handlers<typeof songRoutes> = {
 
   'GET /play/:key': async ({ params, core, persons, running, playUrls, request, reply }) => {
     const playable = found(playUrls.use(params.key, addressOf(request)) ?? null, 'playback URL, or it has expired');
-    const { login, transcoding } = playable;
+    const { login, transcoding, renderer } = playable;
     if (login !== undefined) running.add(reply.raw, await persons.runningOf(login));
-    if (transcoding) return sendTranscoding({ core, playUrls, request, reply }, playable.song, transcoding);
+    if (renderer) reply.headers(dlnaAudioHeaders(renderer.format));
+    const spelling = renderer && { contentType: renderer.format.contentType };
+    if (transcoding)
+      return sendTranscoding({ core, playUrls, request, reply }, playable.song, { ...transcoding, ...spelling });
     const options = { ...playable, ...streamOf(request), client: params.key, isOneStream: true };
-    return play((signal) => core.audio(playable.song, { ...options, signal }), request, reply);
+    const find = async (signal: AbortSignal): Promise<AudioSource | null> => {
+      const source = await core.audio(playable.song, { ...options, signal });
+      return source && { ...source, ...spelling };
+    };
+    return play(find, request, reply);
   },
 };

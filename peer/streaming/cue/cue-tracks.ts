@@ -1,18 +1,21 @@
 // Presents a track of a cue sheet as a WAV file of its own, decoded on demand from the image. A whole song that
-// a browser cannot decode is presented in the same way.
+// a browser or a network speaker cannot decode is presented in the same way.
 import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../../lib/errors.ts';
-import type { FileId, SongId } from '../../../lib/ids.ts';
+import type { FileId } from '../../../lib/ids.ts';
 import { CHOSEN_FILES_MAX, CHUNK_BYTES } from '../../../lib/limits.ts';
-import type { FileDescription } from '../../../lib/music/song.ts';
+import type { Excerpt, FileDescription } from '../../../lib/music/song.ts';
+import type { Millis } from '../../../lib/time.ts';
 import type { FileRange, FileReader } from '../../sharing/file-reader.ts';
 import { Ffmpeg } from '../transcoding/ffmpeg.ts';
+import { basicFormatOf, hasBasicLayout, with16Bits } from './basic-pcm.ts';
 import { ffmpegImage } from './ffmpeg-image.ts';
 import { flacImage } from './flac-image.ts';
 import {
   audioIdOf,
   blockBytesOf,
   expectedSamples,
+  type PcmFormat,
   pcmFormatOf,
   sampleAt,
   WAV_HEADER_BYTES,
@@ -49,7 +52,7 @@ export class CueTracks {
   /** Separate from the transcoder's, whose processes read from these and would otherwise wait for each other. */
   readonly #ffmpeg = new Ffmpeg({ atOnce: DECODERS_MAX });
   /** Lengths of images in samples. Players open a track again for each range, and measuring can be slow. */
-  readonly #lengths = new LRUCache<SongId, number>({ max: CHOSEN_FILES_MAX });
+  readonly #lengths = new LRUCache<string, number>({ max: CHOSEN_FILES_MAX });
 
   constructor(files: Pick<FileReader, 'open'>) {
     this.#files = files;
@@ -58,6 +61,11 @@ export class CueTracks {
   /** False for a cue track or a conversion to WAV that needs ffmpeg, if this computer has none. */
   async canDecode({ excerpt, suffix }: FileDescription, format?: 'wav'): Promise<boolean> {
     return !(excerpt || format) || BUILT_IN.has(suffix) || this.#ffmpeg.isInstalled();
+  }
+
+  /** Whether `openBasic` works for this song on this computer. */
+  async canDecodeBasic({ suffix, details }: FileDescription): Promise<boolean> {
+    return (BUILT_IN.has(suffix) && hasBasicLayout(details)) || this.#ffmpeg.isInstalled();
   }
 
   /** @param file any file of the image
@@ -70,21 +78,39 @@ export class CueTracks {
   ): Promise<CueTrack | undefined> {
     if (!track.excerpt) return undefined;
     const image = await this.#imageOf(track, file, signal);
-    const { startFrames, endFrames } = track.excerpt;
-    const first = sampleAt(startFrames, image.format);
-    const end = endFrames === null ? await this.#lengthOf(image, file, signal) : sampleAt(endFrames, image.format);
-    if (end <= first) throw new PeerError('BAD_FILE', 'the cue sheet starts this track after the end of its file');
-    return asWav(track, { image, first, end }, signal);
+    return asWav(track, { image, ...(await this.#rangeOf(track.excerpt, image, file, signal)) }, signal);
   }
 
   /** A whole file as WAV. @throws PeerError NEEDS_FFMPEG, SONG_UNAVAILABLE, BAD_FILE */
   async openWhole(file: FileDescription, signal: AbortSignal = new AbortController().signal): Promise<CueTrack> {
     const image = await this.#imageOf(file, file, signal);
-    // The stated length is used if there is one, because measuring can mean fetching the whole file before it plays.
-    const end =
-      expectedSamples({ startFrames: 0, endFrames: null }, file.durationMs, image.format) ||
-      (await this.#lengthOf(image, file, signal));
-    return asWav(file, { image, first: 0, end }, signal);
+    return asWav(file, { image, first: 0, end: await this.#statedLengthOf(image, file, signal) }, signal);
+  }
+
+  /** A song or cue track from `fromMs` on, as a WAV that every network speaker plays.
+   *  @throws PeerError NEEDS_FFMPEG, SONG_UNAVAILABLE, BAD_FILE */
+  async openBasic(
+    track: FileDescription,
+    file: FileDescription,
+    { fromMs, signal = new AbortController().signal }: { readonly fromMs: Millis; readonly signal?: AbortSignal },
+  ): Promise<CueTrack> {
+    const builtIn = await this.#builtInImageOf(file, signal);
+    const isExact = builtIn !== undefined && hasBasicLayout(builtIn.format);
+    const image = isExact
+      ? with16Bits(builtIn)
+      : await this.#ffmpegImageOf(track, file, basicFormatOf(pcmFormatOf(track)));
+    // A length that is rounded to milliseconds would click between gapless songs, so it is only the fallback.
+    const { first, end } = track.excerpt
+      ? await this.#rangeOf(track.excerpt, image, file, signal)
+      : { first: 0, end: await (isExact ? image.length(signal) : this.#statedLengthOf(image, file, signal)) };
+    const start = Math.min(end, first + Math.round((fromMs * image.format.samplesPerSecond) / 1_000));
+    const wav = asWav(
+      { ...track, durationMs: Math.max(0, track.durationMs - fromMs) },
+      { image, first: start, end },
+      signal,
+    );
+    // The file id becomes the ETag, which has to differ from that of the song's other WAVs.
+    return { ...wav, file: { ...wav.file, file: `${wav.file.file}.basic-${fromMs}` as FileId } };
   }
 
   close(): Promise<void> {
@@ -92,21 +118,49 @@ export class CueTracks {
   }
 
   async #imageOf(track: FileDescription, file: FileDescription, signal: AbortSignal): Promise<Image> {
-    const source: ImageFile = { file, read: (range) => this.#files.open({ file, ...range }) };
+    return (await this.#builtInImageOf(file, signal)) ?? this.#ffmpegImageOf(track, file, pcmFormatOf(track));
+  }
+
+  async #builtInImageOf(file: FileDescription, signal: AbortSignal): Promise<Image | undefined> {
     const builtIn = BUILT_IN.get(file.suffix);
-    if (builtIn) {
-      const prefix: Uint8Array[] = [];
-      for await (const part of this.#files.open({ file, start: 0, end: file.prefixBytes, signal })) prefix.push(part);
-      const image = builtIn(source, Buffer.concat(prefix));
-      if (image) return image;
-    }
+    if (!builtIn) return undefined;
+    const prefix: Uint8Array[] = [];
+    for await (const part of this.#files.open({ file, start: 0, end: file.prefixBytes, signal })) prefix.push(part);
+    return builtIn(this.#sourceOf(file), Buffer.concat(prefix));
+  }
+
+  async #ffmpegImageOf(track: FileDescription, file: FileDescription, format: PcmFormat): Promise<Image> {
     if (!(await this.#ffmpeg.isInstalled())) throw needsFfmpeg({ ...track, suffix: file.suffix });
-    return ffmpegImage(source, pcmFormatOf(track), this.#ffmpeg);
+    return ffmpegImage(this.#sourceOf(file), format, this.#ffmpeg);
+  }
+
+  #sourceOf(file: FileDescription): ImageFile {
+    return { file, read: (range) => this.#files.open({ file, ...range }) };
+  }
+
+  /** The samples [first, end) of the image that a cue track covers. */
+  async #rangeOf(
+    { startFrames, endFrames }: Excerpt,
+    image: Image,
+    file: FileDescription,
+    signal: AbortSignal,
+  ): Promise<{ readonly first: number; readonly end: number }> {
+    const first = sampleAt(startFrames, image.format);
+    const end = endFrames === null ? await this.#lengthOf(image, file, signal) : sampleAt(endFrames, image.format);
+    if (end <= first) throw new PeerError('BAD_FILE', 'the cue sheet starts this track after the end of its file');
+    return { first, end };
+  }
+
+  /** The stated length is used if there is one, because measuring can mean fetching the whole file before it plays. */
+  async #statedLengthOf(image: Image, file: FileDescription, signal: AbortSignal): Promise<number> {
+    const stated = expectedSamples({ startFrames: 0, endFrames: null }, file.durationMs, image.format);
+    return stated || this.#lengthOf(image, file, signal);
   }
 
   async #lengthOf(image: Image, { song }: FileDescription, signal: AbortSignal): Promise<number> {
-    const length = this.#lengths.get(song) ?? (await image.length(signal));
-    this.#lengths.set(song, length);
+    const key = `${song} ${image.format.samplesPerSecond}`;
+    const length = this.#lengths.get(key) ?? (await image.length(signal));
+    this.#lengths.set(key, length);
     return length;
   }
 }

@@ -130,6 +130,7 @@ t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, asy
   await api('GET /api/songs/:id/path', { ...one, query: { to: other } });
   await api('POST /api/radio', { body: { from: [song] } });
   await api('POST /api/play', { body: { song } });
+  await api('POST /api/renderer-media', { body: { song, host: '127.0.0.1', contentTypes: [] } });
   await api('GET /api/transcoding');
   await api('POST /api/songs/paths', { body: { songs } });
 

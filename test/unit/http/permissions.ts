@@ -148,6 +148,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/speed-test': ['guest', { query: { bytes: 1 } }],
   'POST /api/play': ['guest', { body: { song } }],
   'GET /play/:key': ['anybody', { params: { key: '0'.repeat(48) } }],
+  'POST /api/renderer-media': ['machine', { body: { song, host: '127.0.0.1', contentTypes: [] } }],
+  'GET /play/:key/cover.jpg': ['anybody', { params: { key: '0'.repeat(48) } }],
   'GET /api/corrections': ['guest'],
   'POST /api/corrections': ['member', DRY],
   'POST /api/corrections/undo': ['member', DRY],

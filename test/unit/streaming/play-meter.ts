@@ -169,7 +169,7 @@ async function played(parts: readonly (readonly [bytes: number, afterMs: number]
   };
   const shown = { description: file, providers: [], owners: [] };
   const song = { id: file.song, shown, files: [shown] as const, providers: [], owners: [], copiers: [], copies: new Map() };
-  const source = await audioOf(song, { original, askedAt: now - 3 }, { files, cueTracks: { open: async () => undefined, openWhole: () => Promise.reject(new Error('not needed')) }, chosen: { gave: () => {}, begin: async () => file }, sources: { want: () => (told.push('want'), () => told.push('release')) }, prefetch: { began: () => (told.push('begun'), { left: () => told.push('left'), over: () => told.push('over') }) }, guard: { touch: () => {} }, stats, now: () => now });
+  const source = await audioOf(song, { original, askedAt: now - 3 }, { files, cueTracks: { open: async () => undefined, openWhole: () => Promise.reject(new Error('not needed')), openBasic: () => Promise.reject(new Error('not needed')) }, chosen: { gave: () => {}, begin: async () => file }, sources: { want: () => (told.push('want'), () => told.push('release')) }, prefetch: { began: () => (told.push('begun'), { left: () => told.push('left'), over: () => told.push('over') }) }, guard: { touch: () => {} }, stats, now: () => now });
   try {
     for await (const _ of source.read(start, Math.min(end, source.bytes), gone.signal)) now += 20;
   } catch {

@@ -1,0 +1,29 @@
+// The response headers that DLNA devices expect. Some TVs play nothing without them.
+import type { RendererFormat } from '../streaming/renderer-format.ts';
+
+const STREAMING = 1 << 24;
+const INTERACTIVE = 1 << 23;
+const BACKGROUND = 1 << 22;
+/** The device may pause by no longer reading from the connection. */
+const STALLING = 1 << 21;
+const DLNA_1_5 = 1 << 20;
+
+/** 32 hexadecimal digits, of which only the first eight have a meaning. */
+const flagsOf = (mode: number): string =>
+  (mode | BACKGROUND | STALLING | DLNA_1_5).toString(16).padStart(8, '0').padEnd(32, '0');
+
+export function dlnaAudioHeaders({ kind, suffix }: RendererFormat): Record<string, string> {
+  const features = [
+    ...(suffix === 'mp3' ? ['DLNA.ORG_PN=MP3'] : []),
+    // 01 promises byte ranges, which an MP3 that is still being encoded doesn't have.
+    `DLNA.ORG_OP=${kind === 'mp3' ? '00' : '01'}`,
+    `DLNA.ORG_CI=${kind === 'file' ? 0 : 1}`,
+    `DLNA.ORG_FLAGS=${flagsOf(STREAMING)}`,
+  ];
+  return { 'contentFeatures.dlna.org': features.join(';'), 'transferMode.dlna.org': 'Streaming' };
+}
+
+export const DLNA_IMAGE_HEADERS = {
+  'contentFeatures.dlna.org': `DLNA.ORG_OP=00;DLNA.ORG_FLAGS=${flagsOf(INTERACTIVE)}`,
+  'transferMode.dlna.org': 'Interactive',
+} as const;

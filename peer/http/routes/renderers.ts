@@ -1,0 +1,55 @@
+// Routes through which network speakers get songs and covers. The audio itself is served by `GET /play/:key`.
+import { isIP, SocketAddress } from 'node:net';
+import type { rendererRoutes } from '../../../lib/api/songs.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { RendererFormat } from '../../streaming/renderer-format.ts';
+import { goneSignal } from '../audio.ts';
+import { addressOf } from '../auth/origins.ts';
+import type { Playable } from '../auth/play-urls.ts';
+import { DLNA_IMAGE_HEADERS } from '../dlna.ts';
+import type { Handlers } from '../route.ts';
+import { coverOf } from './artwork.ts';
+import { found } from './shared.ts';
+
+/** Fits DLNA's profile for small pictures, which allows 640 by 480 pixels. */
+const COVER_SIDE = 480;
+/** Bandwidth is no concern on a LAN. */
+const MP3_KBPS = 320;
+
+export const rendererHandlers: Handlers<typeof rendererRoutes> = {
+  'POST /api/renderer-media': async ({ body, core, playUrls, reply }) => {
+    const { song, next, contentTypes, fromMs = 0 } = body;
+    const client = clientAddressOf(body.host);
+    const { cover = null } = found(await core.song(song), 'song');
+    const { music } = await core.session();
+    const encoding = found((await music.encoding(song, { signal: goneSignal(reply) })) ?? null, 'song');
+    const format = await music.rendererFormat(encoding, { contentTypes, fromMs });
+    // The renderer is told the content type in advance, so the URL must stay with this encoding.
+    const playable = { song: encoding.id, requested: song, exact: true, original: false, next };
+    const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);
+    return {
+      path: `${url}.${format.suffix}`,
+      coverPath: cover === null ? null : `${url}/cover.jpg`,
+      contentType: format.contentType,
+      startMs: format.startMs,
+    };
+  },
+
+  'GET /play/:key/cover.jpg': async ({ params, core, playUrls, thumbnails, request, reply }) => {
+    const id = found(playUrls.coverOf(params.key, addressOf(request)), 'cover URL, or it has expired');
+    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, COVER_SIDE);
+    return reply.headers({ ...DLNA_IMAGE_HEADERS, 'content-type': type }).send(picture);
+  },
+};
+
+/** An IP address, spelled as `addressOf` spells it. */
+function clientAddressOf(host: string): string {
+  const version = isIP(host);
+  if (version === 0) throw new PeerError('BAD_USAGE', "host must be the renderer's IP address");
+  return new SocketAddress({ address: host, family: version === 4 ? 'ipv4' : 'ipv6' }).address.replace(/^::ffff:/, '');
+}
+
+function conversionTo({ kind, startMs: fromMs }: RendererFormat): Pick<Playable, 'basicWav' | 'transcoding'> {
+  if (kind === 'mp3') return { transcoding: { format: 'mp3', kbps: MP3_KBPS, fromMs } };
+  return kind === 'wav' ? { basicWav: { fromMs } } : {};
+}

@@ -451,8 +451,10 @@ export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 
 export const RENDERER_TIMEOUT_MS = 3_000;
 /** One response from a network speaker. The largest real ones, such as a big Sonos system's groups, are under 100 KiB. */
 export const RENDERER_RESPONSE_BYTES_MAX = 256 * 1024;
-/** Tags and attributes in such a response, which determine how long parsing blocks. Real ones have up to 4,000. */
-export const RENDERER_XML_NODES_MAX = 8_000;
+/** XML elements in such a response. A long service description has about 2,000. */
+export const RENDERER_XML_ELEMENTS_MAX = 8_000;
+/** Nesting of those elements, which are searched recursively. An embedded device's services are 7 levels deep. */
+export const RENDERER_XML_DEPTH_MAX = 32;
 /** Network speakers that one computer keeps track of: twice the size of the largest Sonos system. */
 export const RENDERERS_MAX = 64;
 /** Network speakers at one IP address. A bridge offers one per room, but no single host may fill the list. */

@@ -21,12 +21,12 @@ export interface Description {
   readonly localHost: string;
   readonly isSonos: boolean;
   readonly transport: Service;
-  readonly rendering: Service | undefined;
-  readonly connections: Service | undefined;
+  readonly rendering?: Service;
+  readonly connections?: Service;
   /** Only on a Sonos. */
-  readonly groupRendering: Service | undefined;
+  readonly groupRendering?: Service;
   /** Only on a Sonos. */
-  readonly topology: Service | undefined;
+  readonly topology?: Service;
 }
 
 /** Removes control characters, including those that reverse the direction of text, and limits the length. */
@@ -82,9 +82,20 @@ export async function readDescription(source: Source, text: string): Promise<Des
   };
 }
 
+/** With UPnP turned off, a Sonos may withhold its description. It's listed anyway, so that choosing it explains why. */
+function lockedSonos({ udn, location, host, localHost }: Source): Description {
+  const transport: Service = {
+    type: 'urn:schemas-upnp-org:service:AVTransport:1',
+    controlUrl: new URL('/MediaRenderer/AVTransport/Control', location).href,
+    descriptionUrl: undefined,
+  };
+  return { udn, name: `Sonos (${host})`, host, localHost, isSonos: true, transport };
+}
+
 export async function fetchDescription(source: Source, signal?: AbortSignal): Promise<Description> {
   const target: Target = { name: source.host, localHost: source.localHost, signal };
   const { status, text } = await send(target, source.location);
+  if (status === 403 && source.udn.startsWith('uuid:RINCON_')) return lockedSonos(source);
   if (status !== 200) throw badResponse(target, `HTTP status ${status}`);
   return readDescription(source, text);
 }

@@ -4,7 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Interface, interfaceTowards } from '../../../discovery/interfaces.ts';
 import { MulticastSocket } from '../../../discovery/multicast-socket.ts';
 import { RENDERERS_MAX, RENDERERS_PENDING_MAX, RENDERERS_PER_HOST_MAX } from '../../../lib/limits.ts';
-import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
+import type { Millis } from '../../../lib/time.ts';
+import { type Alarms, systemAlarms } from '../../../lib/timers.ts';
 import { type Description, fetchDescription, type Source } from './description.ts';
 import { urlAt } from './http.ts';
 import type { Renderer } from './renderer.ts';
@@ -18,7 +19,7 @@ const SEARCH_EVERY_MS: Millis = 30_000;
 /** A device that misses two searches is asked over HTTP, because multicast is unreliable on Wi-Fi. */
 const SILENT_AFTER_MS: Millis = 75_000;
 /** How old a description must be before an announcement causes it to be fetched again. Sonos groups change often. */
-const REFRESH_AFTER_MS = { failed: 3_000, sonos: 20_000, other: 300_000 } as const;
+const REFRESH_AFTER_MS = { failed: 3_000, sonos: 50_000, other: 300_000 } as const;
 
 /** One device at one location. A device with several addresses has several entries, and the oldest is used. */
 interface Entry extends Source {
@@ -34,7 +35,7 @@ export type SsdpSocket = Pick<MulticastSocket, 'send' | 'setInterfaces' | 'close
 };
 
 export interface FinderOptions {
-  readonly clock?: Clock;
+  readonly alarms?: Alarms;
   readonly openSocket?: (interfaces: readonly Interface[]) => SsdpSocket;
 }
 
@@ -48,19 +49,19 @@ function refreshAfterMs({ description }: Entry): Millis {
 
 /** Emits `found` for a new renderer, and again whenever its address, URLs or name change. */
 export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn: string] }> {
-  readonly #clock: Clock;
+  readonly #alarms: Alarms;
   readonly #openSocket: (interfaces: readonly Interface[]) => SsdpSocket;
   #entries: Entry[] = [];
   /** What listeners have been told, by UDN. */
   readonly #offered = new Map<string, Description>();
   #interfaces: readonly Interface[] = [];
   #socket: SsdpSocket | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelSearch: (() => void) | undefined;
   #isClosed = false;
 
-  constructor({ clock = systemClock, openSocket = openSsdpSocket }: FinderOptions = {}) {
+  constructor({ alarms = systemAlarms, openSocket = openSsdpSocket }: FinderOptions = {}) {
     super();
-    this.#clock = clock;
+    this.#alarms = alarms;
     this.#openSocket = openSocket;
   }
 
@@ -98,7 +99,7 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
   }
 
   async #closeSocket(): Promise<void> {
-    clearTimeout(this.#timer);
+    this.#cancelSearch?.();
     const socket = this.#socket;
     this.#socket = undefined;
     await socket?.close();
@@ -107,15 +108,15 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
   #search(nextInMs: Millis): void {
     this.#socket?.send(SEARCH);
     this.#scheduleSearch(nextInMs);
-    const now = this.#clock.now();
+    const now = this.#alarms.now();
     const isSilent = ({ heardAt }: Entry): boolean => now - heardAt > SILENT_AFTER_MS;
     this.#remove((entry) => isSilent(entry) && entry.description === undefined);
     for (const entry of this.#entries.filter(isSilent)) void this.#fetch(entry, { removeOnFailure: true });
   }
 
   #scheduleSearch(delayMs: Millis): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#search(Math.min(delayMs * 2, SEARCH_EVERY_MS)), delayMs).unref();
+    this.#cancelSearch?.();
+    this.#cancelSearch = this.#alarms.after(delayMs, () => this.#search(Math.min(delayMs * 2, SEARCH_EVERY_MS)));
   }
 
   #receive(bytes: Buffer, host: string): void {
@@ -131,19 +132,23 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
       this.#entries.find((known) => known.udn === udn && known.location === location) ??
       this.#add({ udn, location, host, localHost });
     if (entry === undefined) return;
-    entry.heardAt = this.#clock.now();
+    entry.heardAt = this.#alarms.now();
     if (entry.heardAt - entry.fetchedAt >= refreshAfterMs(entry)) void this.#fetch(entry, { removeOnFailure: false });
   }
 
   #add(source: Source): Entry | undefined {
     if (this.#entries.filter(({ host }) => host === source.host).length >= RENDERERS_PER_HOST_MAX) return undefined;
+    if (this.#isFull()) return undefined;
     const pending = this.#entries.filter(({ description }) => description === undefined);
-    if (this.#entries.length - pending.length >= RENDERERS_MAX) return undefined;
     // Nothing is queued, so devices that hang can't keep a working one waiting.
     if (pending.length >= RENDERERS_PENDING_MAX) this.#remove((entry) => entry === pending[0]);
-    const entry = { ...source, heardAt: this.#clock.now(), fetchedAt: -Infinity };
+    const entry = { ...source, heardAt: this.#alarms.now(), fetchedAt: -Infinity };
     this.#entries.push(entry);
     return entry;
+  }
+
+  #isFull(): boolean {
+    return this.#entries.filter(({ description }) => description !== undefined).length >= RENDERERS_MAX;
   }
 
   async #fetch(entry: Entry, { removeOnFailure }: { readonly removeOnFailure: boolean }): Promise<void> {
@@ -153,14 +158,15 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
     try {
       const description = await fetchDescription(entry, signal);
       entry.isHidden = await isSonosFollower(description, signal);
+      if (isNew && this.#isFull()) return;
       entry.description = description;
-      entry.heardAt = this.#clock.now();
+      entry.heardAt = this.#alarms.now();
     } catch {
       if (removeOnFailure) this.#remove((other) => other === entry);
       return;
     } finally {
       entry.fetching = undefined;
-      entry.fetchedAt = this.#clock.now();
+      entry.fetchedAt = this.#alarms.now();
     }
     if (signal.aborted) return;
     // The device may have moved, but it keeps its old location while that works: a second address isn't a change, and

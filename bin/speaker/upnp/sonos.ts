@@ -23,9 +23,9 @@ export async function isSonosFollower(device: Description, signal?: AbortSignal)
   const id = device.udn.replace(/^uuid:|_MR$/g, '');
   for (const group of descendants(root, 'ZoneGroup')) {
     const members = [...descendants(group, 'ZoneGroupMember'), ...descendants(group, 'Satellite')];
-    const player = members.find((member) => member.getAttribute('UUID') === id);
+    const player = members.find((member) => member.attributes.UUID === id);
     if (player === undefined) continue;
-    return group.getAttribute('Coordinator') !== id || player.getAttribute('Invisible') === '1';
+    return group.attributes.Coordinator !== id || player.attributes.Invisible === '1';
   }
   return false;
 }

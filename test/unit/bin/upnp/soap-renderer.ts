@@ -1,9 +1,9 @@
 // Controls a mock renderer over real HTTP.
 import { DOMParser, onWarningStopParsing } from '@xmldom/xmldom';
 import t from 'tap';
-import type { Media } from '../../../bin/speaker/upnp/renderer.ts';
-import { formatTime, parseTime } from '../../../bin/speaker/upnp/times.ts';
-import { type Fault, MockRenderer } from '../../fixtures/renderer.ts';
+import type { Media } from '../../../../bin/speaker/upnp/renderer.ts';
+import { formatTime, parseTime } from '../../../../bin/speaker/upnp/times.ts';
+import { type Fault, MockRenderer } from '../../../fixtures/renderer.ts';
 
 const SONG: Media = {
   url: 'http://127.0.0.1/play/a.flac?x=1&y=2',

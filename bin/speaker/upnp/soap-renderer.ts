@@ -17,7 +17,8 @@ const STATES: ReadonlyMap<string, State> = new Map([
   ['PAUSED', 'paused'],
 ]);
 
-const urlOf = (text: string | undefined): string => (text === undefined || text === 'NOT_IMPLEMENTED' ? '' : text);
+/** Rygel escapes URLs twice. */
+const urlOf = (text = ''): string => (text === 'NOT_IMPLEMENTED' ? '' : text.replaceAll('&amp;', '&'));
 
 export class SoapRenderer implements Renderer {
   readonly udn: string;
@@ -68,15 +69,15 @@ export class SoapRenderer implements Renderer {
   }
 
   play(): Promise<void> {
-    return this.#enter('playing', 'Play', { Speed: 1 });
+    return this.#enter(['playing', 'loading'], 'Play', { Speed: 1 });
   }
 
   pause(): Promise<void> {
-    return this.#enter('paused', 'Pause');
+    return this.#enter(['paused'], 'Pause');
   }
 
   stop(): Promise<void> {
-    return this.#enter('stopped', 'Stop');
+    return this.#enter(['stopped'], 'Stop');
   }
 
   async seek(seconds: number): Promise<void> {
@@ -99,12 +100,12 @@ export class SoapRenderer implements Renderer {
   }
 
   /** Many devices refuse to enter the state that they are already in, which isn't a failure for the caller. */
-  async #enter(state: State, action: string, args?: Arguments): Promise<void> {
+  async #enter(states: readonly State[], action: string, args?: Arguments): Promise<void> {
     try {
       await this.#transport(action, args);
     } catch (error) {
       ignoreRefusal(error);
-      if ((await this.#state()) !== state) throw error;
+      if (!states.includes(await this.#state())) throw error;
     }
   }
 

@@ -41,6 +41,9 @@ t.test('a refusal is an error unless the device is already in the requested stat
   await renderer.load(SONG);
   await renderer.play();
   await t.resolves(renderer.play());
+  mock.state = 'TRANSITIONING';
+  mock.refusals.set('Play', 701);
+  await t.resolves(renderer.play());
   mock.refusals.set('SetAVTransportURI', 714);
   await t.rejects(renderer.load(SONG), { code: 'UNSUPPORTED', message: /^Living room .* can't play this format/ });
 });
@@ -58,12 +61,14 @@ t.test('tags are escaped, shortened and stripped of characters that XML forbids'
   t.match(didl, 'protocolInfo="http-get:*:audio/flac:*" duration="0:03:05.000"');
 });
 
-t.test('the status survives broken metadata, a bare ampersand and missing fields', async (t) => {
+t.test('the status survives broken metadata, wrong escaping and missing fields', async (t) => {
   const mock = await MockRenderer.start(t);
   const renderer = await mock.connect();
   Object.assign(mock, { state: 'PLAYING', url: SONG.url, seconds: 7 });
   mock.rewrite = (body) => `${body.replace('NOT_IMPLEMENTED', '<DIDL-Lite><dc:title>a < b').replace('&amp;', '&')}\0`;
   t.same(await renderer.status(), { state: 'playing', url: SONG.url, seconds: 7 });
+  mock.rewrite = (body) => body.replace('&amp;', '&amp;amp;');
+  t.equal((await renderer.status()).url, SONG.url);
   mock.rewrite = (body) => body.replace(/<TrackURI>.*<\/TrackURI>/, '');
   Object.assign(mock, { state: 'LG_TRANSITIONING', seconds: undefined });
   t.strictSame(await renderer.status(), { state: 'loading', url: SONG.url, seconds: undefined });

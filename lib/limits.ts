@@ -449,7 +449,7 @@ export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 
 
 /** One request to a network speaker, from connecting to the last byte. Slow devices take almost 2 s to load a song. */
 export const RENDERER_TIMEOUT_MS = 3_000;
-/** One response from a network speaker. The largest real ones, such as a big Sonos system's groups, are under 100 KiB. */
+/** One response from a network speaker. This leaves room for the group list of a large Sonos system. */
 export const RENDERER_RESPONSE_BYTES_MAX = 256 * 1024;
 /** XML elements in such a response. A long service description has about 2,000. */
 export const RENDERER_XML_ELEMENTS_MAX = 8_000;
@@ -459,7 +459,7 @@ export const RENDERER_XML_DEPTH_MAX = 32;
 export const RENDERERS_MAX = 64;
 /** Network speakers at one IP address. A bridge offers one per room, but no single host may fill the list. */
 export const RENDERERS_PER_HOST_MAX = 16;
-/** Announced speakers whose description hasn't been read yet, each with at most one open request. The oldest is dropped. */
+/** Announced speakers whose description hasn't been read yet, with one open request each. The oldest is dropped. */
 export const RENDERERS_PENDING_MAX = 64;
 /** A UPnP device's unique name is "uuid:" and 36 characters, to which some makers add a suffix. */
 export const UDN_CHARACTERS_MAX = 128;

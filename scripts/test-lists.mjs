@@ -48,6 +48,7 @@ export const lists = {
       'listening-history',
       'meant-peers',
       'output-file',
+      'renderer-media',
       'pages-served',
       'permissions',
       'playlist-views',

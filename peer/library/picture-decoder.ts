@@ -65,8 +65,9 @@ export class PictureDecoder {
   /** Shrinks a picture. Returns the original if it is small enough already, or if this computer has no decoder for it.
    *  @param side longest side in pixels
    *  @param options.verify decode even a picture that needs no shrinking, to find out whether it is intact
+   *  @param options.jpeg always encode a baseline JPEG, the one format that every TV shows
    *  @throws PeerError BAD_FILE, TOO_LARGE */
-  async shrink(whole: Uint8Array, side: number, { verify = false } = {}): Promise<Uint8Array> {
+  async shrink(whole: Uint8Array, side: number, { verify = false, jpeg = false } = {}): Promise<Uint8Array> {
     const type = pictureTypeOf(whole);
     if (type === undefined) throw new PeerError('BAD_FILE', 'this image is not a JPEG, PNG or WebP file');
     // Browsers can show BMP, but sharp cannot read it.
@@ -80,7 +81,7 @@ export class PictureDecoder {
     const header = await this.#run(0, () => picture.metadata());
     const { width, height, format, hasAlpha } = header;
     const fits = Math.max(width, height) <= side;
-    if (fits && !verify) return whole;
+    if (fits && !verify && !jpeg) return whole;
     const bytes = decodingBytes(whole, header, side);
     if (width * height > HTTP_PICTURE_PIXELS_MAX || bytes > PICTURE_DECODING_BYTES_MAX)
       throw new PeerError(
@@ -93,10 +94,10 @@ export class PictureDecoder {
       picture
         .rotate()
         .resize({ width: side, height: side, fit: 'inside', withoutEnlargement: true })
-        .toFormat(format === 'webp' ? 'webp' : other, { quality: QUALITY })
+        .toFormat(jpeg ? 'jpeg' : format === 'webp' ? 'webp' : other, { quality: QUALITY })
         .toBuffer(),
     );
-    return !fits && small.byteLength < whole.byteLength ? small : whole;
+    return jpeg || (!fits && small.byteLength < whole.byteLength) ? small : whole;
   }
 
   /** Runs a job of sharp's in its turn, once the memory that it needs is free. */

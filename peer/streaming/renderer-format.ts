@@ -86,7 +86,7 @@ export async function rendererFormatOf(
 
 function listedTypes(contentTypes: readonly string[]): ReadonlySet<string> {
   const types = contentTypes.map((type) => (type.split(';', 1)[0] as string).trim().toLowerCase());
-  const isVague = types.some((type) => WILDCARDS.includes(type)) || !types.some((type) => type.startsWith('audio/'));
+  const isVague = types.some((type) => WILDCARDS.includes(type)) || !types.some((type) => type.startsWith('audio'));
   return new Set(isVague ? [...types, ...COMMON_TYPES] : types);
 }
 

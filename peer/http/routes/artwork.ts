@@ -11,17 +11,17 @@ const FOR_EVER = 'private, max-age=31536000, immutable';
 
 const SMALL_TIMEOUT_MS: Millis = 15_000;
 
-/** @param size longest side in pixels; by default, the original size @throws PeerError NOT_FOUND */
+/** @param options.size longest side in pixels; by default, the original size @throws PeerError NOT_FOUND */
 export async function coverOf(
   { core, thumbnails, reply }: Pick<RouteCall<unknown>, 'core' | 'thumbnails' | 'reply'>,
   id: string,
-  size: number | undefined,
+  { size, jpeg }: { readonly size: number | undefined; readonly jpeg?: boolean },
 ): Promise<{ readonly picture: Uint8Array; readonly type: string }> {
   const { pictures } = (await core.session()).music;
   // Other clients may wait for the same small picture. So it is made even if this client disconnects.
   const picture = await (size === undefined
     ? pictures.cover(id, goneSignal(reply))
-    : thumbnails.get(id, size, () => pictures.cover(id, AbortSignal.timeout(SMALL_TIMEOUT_MS))));
+    : thumbnails.get(id, size, () => pictures.cover(id, AbortSignal.timeout(SMALL_TIMEOUT_MS)), { jpeg }));
   const type = picture === null ? undefined : pictureTypeOf(picture);
   if (picture === null || type === undefined) throw new PeerError('NOT_FOUND', 'no online computer has this cover');
   return { picture, type };
@@ -29,7 +29,7 @@ export async function coverOf(
 
 export const artworkHandlers: Handlers<typeof artworkRoutes> = {
   'GET /api/covers/:id': async ({ params: { id }, query: { size }, core, thumbnails, reply }) => {
-    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, size);
+    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, { size });
     return reply.headers({ 'cache-control': FOR_EVER, 'content-type': type }).send(picture);
   },
 

@@ -37,7 +37,7 @@ export const rendererHandlers: Handlers<typeof rendererRoutes> = {
 
   'GET /play/:key/cover.jpg': async ({ params, core, playUrls, thumbnails, request, reply }) => {
     const id = found(playUrls.coverOf(params.key, addressOf(request)), 'cover URL, or it has expired');
-    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, COVER_SIDE);
+    const { picture, type } = await coverOf({ core, thumbnails, reply }, id, { size: COVER_SIDE, jpeg: true });
     return reply.headers({ ...DLNA_IMAGE_HEADERS, 'content-type': type }).send(picture);
   },
 };

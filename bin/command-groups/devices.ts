@@ -5,6 +5,7 @@ import { allOptions, examples } from './shared.ts';
 const ON = 'Device to control (default: the only one playing or paused)';
 
 const devicesFile = () => import('../commands/playback/devices.ts');
+const speakersFile = () => import('../commands/playback/network-speakers.ts');
 const controlFile = () => import('../commands/playback/control.ts');
 
 export function declareDevices(program: Command): void {
@@ -13,7 +14,7 @@ export function declareDevices(program: Command): void {
 
   const devices = program
     .command('devices')
-    .description('List and rename playback devices')
+    .description('List, rename and hide playback devices')
     .addHelpText('after', examples('devices', `devices name "Anna's phone" Kitchen`));
   devices
     .command('list', { isDefault: true })
@@ -28,6 +29,32 @@ export function declareDevices(program: Command): void {
     .argument('<name...>', 'New name')
     .addHelpText('after', examples('devices name 3fa8 Kitchen radio'))
     .action(async (device, name, options) => (await devicesFile()).nameDevice(device, name, all(options)));
+  const hiding = [
+    ['hide', 'Hide a network speaker from everyone'],
+    ['unhide', 'Show a hidden network speaker again'],
+  ] as const;
+  for (const [name, description] of hiding) {
+    devices
+      .command(name)
+      .description(description)
+      .argument('<device...>', 'Name or ID prefix')
+      .option('--json', 'Output as JSON')
+      .addHelpText('after', examples(`devices ${name} Bedroom TV`))
+      .action(async (device, options) => (await speakersFile())[name](device, all(options)));
+  }
+  devices
+    .command('hidden')
+    .description('List the hidden network speakers that are online')
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('devices hidden'))
+    .action(async (options) => (await speakersFile()).listHidden(all(options)));
+  devices
+    .command('discovery')
+    .description('Show or set whether your computers look for network speakers (UPnP/DLNA)')
+    .argument('[state]', "New setting: 'on' or 'off'")
+    .option('--json', 'Output as JSON')
+    .addHelpText('after', examples('devices discovery', 'devices discovery off'))
+    .action(async (state, options) => (await speakersFile()).discovery(state, all(options)));
 
   const control = program
     .command('control')

@@ -29,14 +29,17 @@ export async function devicesHere(client: Client): Promise<readonly NamedDevice[
 }
 
 /** @throws PeerError NOT_FOUND, BAD_USAGE with the ids of all that are called so */
-export function findDevice(devices: readonly NamedDevice[], asked: string): NamedDevice {
+export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
+  devices: readonly Device[],
+  asked: string,
+  notFound = `no online device is named '${asked}'; see: ${program} devices`,
+): Device {
   const named = devices.filter(({ called }) => comparable(called) === comparable(asked));
-  const isMeant = ({ id }: NamedDevice): boolean =>
+  const isMeant = ({ id }: Device): boolean =>
     asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase());
   const found = named.length > 0 ? named : devices.filter(isMeant);
   const [device, another] = found;
-  if (device === undefined)
-    throw new PeerError('NOT_FOUND', printable(`no online device is named '${asked}'; see: ${program} devices`));
+  if (device === undefined) throw new PeerError('NOT_FOUND', printable(notFound));
   if (another) {
     const ids = found.map(({ id }) => shortId(id)).join(', ');
     throw new PeerError('BAD_USAGE', printable(`more than one device is named '${asked}'; use an ID instead: ${ids}`));

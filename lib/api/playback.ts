@@ -204,15 +204,26 @@ const DevicesSchema = array(
     id,
     type: oneOf(DEVICE_TYPES),
     person: { ...text, description: 'Name of the person using it; empty for a speaker' },
-    machine: { ...id, description: 'Computer that it is connected to' },
+    machine: { ...id, description: 'Computer that it is connected to, or that controls a network speaker' },
     offMs: {
       ...nullable(number()),
       description: 'Offset from the expected playback position, while several devices are playing in sync',
     },
     ...known,
+    isNetworkSpeaker: {
+      ...flag,
+      description: "Whether it is a UPnP/DLNA renderer. Its volume is the device's own, or null if it has none.",
+    },
+    canSync: { ...flag, description: 'Whether it can play in sync with other devices' },
+    problem: { ...nullable(text), description: 'Why a network speaker failed to play, in English' },
   }),
 );
 export type DeviceJson = Infer<typeof DevicesSchema>[number];
+
+const NetworkSpeakersSchema = object({
+  isOn: { ...flag, description: 'Whether computers look for network speakers' },
+  hidden: array(object({ id, name: text }), { description: 'Hidden network speakers that are online' }),
+});
 
 const DeviceParamsSchema = input({ id: deviceId });
 
@@ -269,7 +280,7 @@ export const playbackRoutes = {
     response: WrittenSchema,
   },
   'GET /api/devices': {
-    summary: 'List online devices: open web players and computers acting as speakers',
+    summary: 'List online devices: open web players, computers acting as speakers, and network speakers',
     audience: 'listener',
     response: DevicesSchema,
   },
@@ -289,17 +300,33 @@ export const playbackRoutes = {
     uncounted: true,
   },
   'POST /api/devices/:id': {
-    summary: 'Rename a device or set its volume. Omitted fields are unchanged.',
+    summary: 'Rename or hide a device, or set its volume. Omitted fields are unchanged.',
     audience: 'member',
     params: DeviceParamsSchema,
     body: input(
       {},
       {
         name: string({ maxLength: 4 * DEVICE_NAME_CHARACTERS_MAX, description: 'Empty to clear the name' }),
-        volume: integer({ minimum: 0, maximum: 100 }),
+        volume: integer({
+          minimum: 0,
+          maximum: 100,
+          description: 'For a network speaker, send it without other fields. It goes to the device and is not stored.',
+        }),
         lateMs,
+        isHidden: { ...flag, description: 'Hides a network speaker from everyone, and stops the music on it' },
       },
     ),
+    response: WrittenSchema,
+  },
+  'GET /api/network-speakers': {
+    summary: 'Show whether discovery of network speakers is on, and list the hidden ones',
+    audience: 'member',
+    response: NetworkSpeakersSchema,
+  },
+  'POST /api/network-speakers': {
+    summary: 'Turn discovery of network speakers on or off for all computers',
+    audience: 'member',
+    body: input({ isOn: flag }),
     response: WrittenSchema,
   },
 } as const satisfies Routes;

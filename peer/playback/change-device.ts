@@ -30,7 +30,12 @@ export async function changeDevice(
     return store(change);
   }
   if (change.lateMs) throw new PeerError('BAD_USAGE', "network speakers can't play in sync, so they have no delay");
-  if (volume === undefined) return store(settings);
+  if (volume === undefined) {
+    const acknowledgement = await store(settings);
+    // Nobody could select a hidden speaker to stop its music.
+    if (settings.isHidden) await core.remote.release(id);
+    return acknowledgement;
+  }
   // One request could otherwise fail halfway.
   if (Object.keys(settings).length > 0)
     throw new PeerError('BAD_USAGE', "set a network speaker's volume separately from its other settings");
@@ -39,15 +44,19 @@ export async function changeDevice(
   return 'replicated';
 }
 
+/** Turns discovery of network speakers on or off. Music that is playing on one of them pauses. */
+export async function setDiscovery(core: Playback, isOn: boolean): Promise<Acknowledgement> {
+  if (!isOn) for (const { id, network } of await core.remote.allDevices()) if (network) await core.remote.release(id);
+  return core.people(({ devices }) => devices.setFindsNetworkSpeakers(isOn));
+}
+
 async function setVolume(house: House, speaker: HouseDevice | undefined, percent: number): Promise<void> {
   if (speaker?.network === undefined)
     throw new PeerError('NOT_FOUND', "couldn't set the volume: the speaker is offline");
-  if (speaker.volume === undefined && speaker.network.problem === undefined)
-    throw new PeerError('SPEAKER_FAILED', `${speaker.name} has no volume control; use its own buttons or remote`);
   try {
     await house.setSpeakerVolume(speaker, percent);
   } catch (cause) {
     // The speaker's own code would mislead clients: they read FORBIDDEN and NO_PEER as being about this computer.
-    throw new PeerError('SPEAKER_FAILED', `couldn't set the volume: ${messageOf(cause)}`, { cause });
+    throw new PeerError('SPEAKER_FAILED', `couldn't set the volume: ${messageOf(cause).replace(/\.$/, '')}`, { cause });
   }
 }

@@ -153,6 +153,11 @@ export class Remote {
       const activities = await this.#options.activities();
       if ([...activities.values()].some(({ devices }) => devices.some(({ id }) => id === device))) return;
     }
+    await this.release(device, now);
+  }
+
+  /** Takes a device out of its queue, which pauses unless other devices are playing it. */
+  async release(device: DeviceId, now = this.#options.now()): Promise<void> {
     const lengthOf = await this.#lengths();
     await this.#options.people(async ({ queues, profiles }) => {
       const followed = queueOfEach(queues.all()).get(device);

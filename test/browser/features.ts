@@ -3,6 +3,7 @@ import t from 'tap';
 import { testAudiobooks } from './app-parts/audiobooks.ts';
 import { testImporting } from './app-parts/importing.ts';
 import { testLikedAndHistory } from './app-parts/liked-and-history.ts';
+import { testNetworkSpeakers } from './app-parts/network-speakers.ts';
 import { testPhones } from './app-parts/phones.ts';
 import { testPlayback } from './app-parts/playback.ts';
 import { testPlaylistDetails } from './app-parts/playlist-details.ts';
@@ -22,6 +23,7 @@ t.test('features of the web app', { skip }, async (t) => {
   const watch = new Watch();
   const page = await watch.open(browser);
   await t.test('remote control', (t) => testRemote(t, browser));
+  await t.test('network speakers', (t) => testNetworkSpeakers(t, browser));
   await t.test('song lists', (t) => testSongLists(t, browser));
   await t.test('Liked Songs and listening history', (t) => testLikedAndHistory(t, page));
   await t.test('volume levelling and the lock screen', (t) => testPlayback(t, browser));

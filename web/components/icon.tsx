@@ -43,6 +43,8 @@ const DRAWINGS = {
   power: '<path d="M12 3v9M7 6.5a7.5 7.5 0 1 0 10 0"/>',
   computer: '<path d="M4 5h16v11H4zM2 20h20"/>',
   speaker: '<path d="M6 3h12v18H6zM12 7h.01"/><circle cx="12" cy="14.5" r="3.3"/>',
+  networkSpeaker:
+    '<path d="M3 4h11v16H3zM8.5 8h.01M17 9.5a4 4 0 0 1 0 5M19.8 7a8 8 0 0 1 0 10"/><circle cx="8.5" cy="14.3" r="2.8"/>',
   phone: '<path d="M7 3h10v18H7zM11 18h2"/>',
   wave: '<path d="M3 12h2M7 8v8M11 4v16M15 7v10M19 10v4M21.5 12h.01"/>',
   less: '<path d="M5 12h14"/>',

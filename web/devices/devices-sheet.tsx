@@ -5,10 +5,10 @@ import type { DeviceJson, QueueJson } from '../../lib/api/playback.ts';
 import { api } from '../api/client.ts';
 import { isGuest, profile } from '../api/session.ts';
 import { device as here } from '../api/this-device.ts';
-import { IconButton } from '../components/controls.tsx';
+import { Button, IconButton } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
-import { tellTrouble } from '../components/toast.tsx';
+import { tell, tellTrouble } from '../components/toast.tsx';
 import { titleOf } from '../library/song-names.ts';
 import { isAtParty, party } from '../party/party.ts';
 import { party as partyWords } from '../party/words.ts';
@@ -17,7 +17,7 @@ import { soundOn } from '../player/player.ts';
 import { control, isMine, isSame, isSameName, queues, shown, sounding } from '../player/shared-queue.ts';
 import { unlessInUse } from '../player/takeover.ts';
 import { number } from '../i18n/language.ts';
-import { askDevices, devices, nameOfDevice, setLate } from './devices.ts';
+import { askDevices, canSync, devices, nameOfDevice, setLate, volumeOf } from './devices.ts';
 import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
 import { devices as words } from './words.ts';
@@ -79,6 +79,14 @@ const Delay = ({ device, name }: { readonly device: DeviceJson; readonly name: s
   </>
 );
 
+async function hide(device: DeviceJson): Promise<void> {
+  const setHidden = (isHidden: boolean): Promise<unknown> =>
+    api('POST /api/devices/:id', { params: { id: device.id }, body: { isHidden } });
+  await setHidden(true);
+  closeSheet();
+  tell(words.isHidden(nameOfDevice(device)), () => setHidden(false));
+}
+
 function Row({ device }: { readonly device: DeviceJson }) {
   const isNaming = useSignal(false);
   const name = nameOfDevice(device);
@@ -104,6 +112,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
   const off = isTogether && device.offMs !== null ? number(Math.round(Math.abs(device.offMs) * 10) / 10) : undefined;
   const state = off !== undefined ? words.inStep(off) : isPlaying.value ? words.soundsNow : words.selected;
   const what = other?.song ? words.playsThere(other.person, titleOf(other.song)) : isOn ? state : words.nothing;
+  const canAddOrRemove = isOn ? sounding.value.length > 1 : canSync([device.id, ...sounding.value]);
   return (
     <li class={`device ${isOn && !isEmpty ? 'is-on' : ''}`}>
       <div class="line">
@@ -113,7 +122,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
           aria-label={words.playOn(name)}
           onClick={() => (isEmpty && other ? takeControl(other) : move())}
         >
-          <Icon name={ICONS[device.type]} />
+          <Icon name={device.isNetworkSpeaker ? 'networkSpeaker' : ICONS[device.type]} />
           <span class="cut">
             <b class="cut" dir="auto">
               {name}
@@ -121,6 +130,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
             <span class="soft small cut" dir="auto">
               {device.id === here && device.name !== null ? `${words.thisOne}, ${what}` : what}
             </span>
+            {device.isNetworkSpeaker && <span class="device-kind soft small">{words.noSync}</span>}
           </span>
         </button>
         {other && (
@@ -129,9 +139,13 @@ function Row({ device }: { readonly device: DeviceJson }) {
           </button>
         )}
         {!isGuest.value && (
-          <IconButton icon="pen" label={words.rename(name)} onClick={() => (isNaming.value = !isNaming.value)} />
+          <IconButton
+            icon="pen"
+            label={device.isNetworkSpeaker ? words.renameOrHide(name) : words.rename(name)}
+            onClick={() => (isNaming.value = !isNaming.value)}
+          />
         )}
-        {!isEmpty && (!isOn || sounding.value.length > 1) && (
+        {!isEmpty && canAddOrRemove && (
           <IconButton
             icon={isOn ? 'less' : 'plus'}
             label={isOn ? words.takeFrom(name) : words.addTo(name)}
@@ -139,13 +153,20 @@ function Row({ device }: { readonly device: DeviceJson }) {
           />
         )}
       </div>
+      {device.problem && <p class="device-more device-problem small">{words.problem(device.problem)}</p>}
       {isNaming.value && (
         <>
           <NameField device={device} onClose={() => (isNaming.value = false)} />
-          {isTogether && <Delay device={device} name={name} />}
+          {isTogether && canSync([device.id]) && <Delay device={device} name={name} />}
+          {device.isNetworkSpeaker && (
+            <p class="device-more">
+              <Button onClick={() => void hide(device).catch(tellTrouble)}>{words.hide}</Button>
+            </p>
+          )}
         </>
       )}
-      {isOn && !isEmpty && (
+      {/* A network speaker may be loud, so it can be turned down before anything plays on it. */}
+      {((isOn && !isEmpty) || (device.isNetworkSpeaker && !isGuest.value)) && volumeOf(device.id) !== undefined && (
         <label class="device-slider">
           <Icon name="volume" />
           <VolumeSlider device={device.id} label={words.volumeOf(name)} />

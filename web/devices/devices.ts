@@ -7,6 +7,7 @@ import { oneAtATime } from '../api/one-at-a-time.ts';
 import { isGuest, isIn } from '../api/session.ts';
 import { device as here, lateMs } from '../api/this-device.ts';
 import { nameOf } from '../api/status.ts';
+import { tellTrouble } from '../components/toast.tsx';
 import { volume } from '../player/now.ts';
 import { isAtParty } from '../party/party.ts';
 import { devicesOn, isHere, isMine, shown, sounding } from '../player/shared-queue.ts';
@@ -15,6 +16,11 @@ import { devices as words } from './words.ts';
 
 /** Devices that are on. */
 export const devices = signal<readonly DeviceJson[]>([]);
+
+export const deviceWith = (id: string): DeviceJson | undefined => devices.value.find((one) => one.id === id);
+
+/** Whether other devices can join these and play in sync. */
+export const canSync = (ids: readonly string[]): boolean => ids.every((id) => deviceWith(id)?.canSync !== false);
 
 export function nameOfDevice({ id, name, person, type, machine }: DeviceJson): string {
   if (name !== null) return name;
@@ -38,7 +44,8 @@ export const elsewhere = computed<string | undefined>(() => {
 });
 
 export const askDevices = oneAtATime(async () => {
-  devices.value = await api('GET /api/devices');
+  // A slider that is being dragged must not jump back to the level that the device had a moment ago.
+  devices.value = (await api('GET /api/devices')).map((one) => ({ ...one, ...untold.get(one.id) }));
   devicesOn.value = devices.value.map(({ id }) => id);
 });
 
@@ -68,11 +75,15 @@ function change(device: string, wish: Wish): void {
 }
 
 async function tell(device: string): Promise<void> {
+  const isNetworkSpeaker = deviceWith(device)?.isNetworkSpeaker;
   for (let told: Wish | undefined; told !== untold.get(device);) {
     told = untold.get(device);
-    await api('POST /api/devices/:id', { params: { id: device }, body: told }).catch(console.warn);
+    await api('POST /api/devices/:id', { params: { id: device }, body: told }).catch(
+      isNetworkSpeaker ? tellTrouble : console.warn,
+    );
   }
   untold.delete(device);
+  if (isNetworkSpeaker) askDevices();
 }
 
 /** @param level 0 to 1 */
@@ -87,8 +98,13 @@ export function setLate(device: string, late: number): void {
   change(device, { lateMs: late });
 }
 
-export const volumeOf = (device: string): number =>
-  device === here ? volume.value : (devices.value.find(({ id }) => id === device)?.volume ?? 100) / 100;
+/** @returns 0 to 1, or undefined if the device is offline or has no volume control */
+export function volumeOf(id: string): number | undefined {
+  if (id === here) return volume.value;
+  const device = deviceWith(id);
+  if (device === undefined || (device.isNetworkSpeaker && device.volume === null)) return undefined;
+  return (device.volume ?? 100) / 100;
+}
 
 /** The device whose volume the player shows. */
 export const loudest = computed(() => (isHere.value ? here : (sounding.value[0] ?? here)));

@@ -26,6 +26,22 @@ const en = {
   controlIt: (device: string): string => `Control playback on ${device}`,
   volumeOf: (device: string): string => `Volume on ${device}`,
   rename: (device: string): string => `Rename ${device}`,
+  renameOrHide: (device: string): string => `Rename or hide ${device}`,
+  hide: 'Hide this speaker',
+  isHidden: (device: string): string => `${device} is hidden. You can unhide it in Settings.`,
+  noSync: 'Can’t play in sync with other rooms',
+  hasProblem: 'Speaker problem',
+  // Problems come from the server as English sentences, most of which name the device.
+  problem: (problem: string): string => problem,
+  problemOn: (device: string, problem: string): string =>
+    problem.includes(device) ? problem : `${device}: ${problem}`,
+  networkSpeakers: 'Network speakers',
+  networkSpeakersMore:
+    'Amplifiers, TVs and speakers that support UPnP or DLNA appear in the device list automatically. These settings apply to everyone.',
+  discovery: 'Look for network speakers',
+  hiddenSpeakers: 'Hidden speakers',
+  unhide: 'Unhide',
+  unhideIt: (device: string): string => `Unhide ${device}`,
   name: 'Device name',
   save: 'Save',
   alone:
@@ -61,6 +77,20 @@ export const devices = inLanguage({
     controlIt: (device) => `Controlar la reproducción en ${device}`,
     volumeOf: (device) => `Volumen de ${device}`,
     rename: (device) => `Cambiar el nombre de ${device}`,
+    renameOrHide: (device) => `Cambiar el nombre u ocultar ${device}`,
+    hide: 'Ocultar este altavoz',
+    isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Ajustes.`,
+    noSync: 'No se sincroniza con otras habitaciones',
+    hasProblem: 'Fallo del altavoz',
+    problem: (problem) => `Hay un problema con este altavoz: ${problem}`,
+    problemOn: (device, problem) => `Hay un problema con ${device}: ${problem}`,
+    networkSpeakers: 'Altavoces de red',
+    networkSpeakersMore:
+      'Los amplificadores, televisores y altavoces compatibles con UPnP o DLNA aparecen automáticamente en la lista de dispositivos. Estos ajustes se aplican a todos.',
+    discovery: 'Buscar altavoces de red',
+    hiddenSpeakers: 'Altavoces ocultos',
+    unhide: 'Mostrar',
+    unhideIt: (device) => `Mostrar ${device}`,
     name: 'Nombre del dispositivo',
     save: 'Guardar',
     alone:

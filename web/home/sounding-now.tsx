@@ -8,6 +8,7 @@ import { device } from '../api/this-device.ts';
 import { Button } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
 import { tellTrouble } from '../components/toast.tsx';
+import { canSync, deviceWith } from '../devices/devices.ts';
 import { playWhenHere } from '../player/player.ts';
 import { listenAlong } from '../player/play-there.ts';
 import { queues, sounding } from '../player/shared-queue.ts';
@@ -27,18 +28,19 @@ function join({ player, song }: Listener): Promise<void> {
   return queue === undefined ? playToo(song.id) : listenAlong(queue);
 }
 
-/** Guests change nothing, so they play the song for themselves. */
+/** Guests change nothing, and network speakers can't play in sync. In both cases the song plays separately. */
 const queueOn = (player: string): QueueJson | undefined =>
-  isGuest.value ? undefined : queues.value.find(({ devices }) => devices.includes(player));
+  isGuest.value || !canSync([player]) ? undefined : queues.value.find(({ devices }) => devices.includes(player));
 
 const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: Listener }) => {
   const { person, song, player } = listener;
+  const speaker = deviceWith(player);
   return (
     <li>
       <Cover id={song.cover} name={song.album || song.title} pixels={96} />
       <span class="sounding-song">
         <span class="small" dir="auto">
-          {words.listens(person, room.name)}
+          {words.listens(person, (speaker?.isNetworkSpeaker && speaker.name) || room.name)}
         </span>
         <b class="cut" dir="auto">
           {song.title || common.unknownTitle}

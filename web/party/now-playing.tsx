@@ -2,6 +2,7 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { Button } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';
+import { canSync } from '../devices/devices.ts';
 import { artistOf, titleOf } from '../library/song-names.ts';
 import { listenAlong } from '../player/play-there.ts';
 import { control } from '../player/shared-queue.ts';
@@ -15,9 +16,11 @@ function Follow() {
   if (queue === undefined || isAtParty.value || !mayChange.value) return null;
   return (
     <div class="party-follow line wrap">
-      <Button icon="speaker" onClick={() => act(listenAlong(queue))}>
-        {words.listenAlong}
-      </Button>
+      {canSync(queue.devices) && (
+        <Button icon="speaker" onClick={() => act(listenAlong(queue))}>
+          {words.listenAlong}
+        </Button>
+      )}
       <Button onClick={() => act(control(queue))}>{words.control}</Button>
     </div>
   );

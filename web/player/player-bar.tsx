@@ -1,9 +1,9 @@
 // The player at the foot of every page.
 import { useLocation } from 'preact-iso';
 import type { SongJson } from '../../lib/api/songs.ts';
-import { elsewhere, loudest, setVolume, volumeOf } from '../devices/devices.ts';
+import { elsewhere, loudest } from '../devices/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
-import { VolumeSlider } from '../devices/volume-slider.tsx';
+import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
 import { devices } from '../devices/words.ts';
 import { isGuest } from '../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
@@ -58,18 +58,9 @@ const Nothing = () => (
   </div>
 );
 
-/** Loudness before it was muted. */
-let loud = 1;
-function mute(): void {
-  const was = volumeOf(loudest.value);
-  setVolume(loudest.value, was > 0 ? 0 : loud);
-  if (was > 0) loud = was;
-}
-
 export function PlayerBar() {
   const song = current.value;
   const isEmpty = song === undefined;
-  const level = volumeOf(loudest.value);
   const { path } = useLocation();
   const isLarge = path === '/playing';
   return (
@@ -96,7 +87,7 @@ export function PlayerBar() {
         <IconButton icon="words" label={words.lyrics} aria-pressed={isLarge} disabled={isEmpty} onClick={toggleLarge} />
         <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
         <SleepButton />
-        <IconButton icon="volume" label={words.mute} aria-pressed={level === 0} onClick={mute} />
+        <MuteButton device={loudest.value} label={words.mute} />
         <VolumeSlider device={loudest.value} label={words.volume} />
       </div>
     </footer>

@@ -2,6 +2,9 @@
 import { effect, signal } from '@preact/signals';
 import { elsewhere } from '../devices/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
+import { speakerProblem } from '../devices/speaker-problem.ts';
+import { devices } from '../devices/words.ts';
+import { Icon } from '../components/icon.tsx';
 import { type Handover, handover, machines } from '../api/machines.ts';
 import './source.css';
 import { player as words } from './words.ts';
@@ -26,8 +29,18 @@ const Elsewhere = () => (
   </button>
 );
 
+const Problem = () => (
+  <button type="button" class="source elsewhere has-problem cut" title={speakerProblem.value} onClick={openDevices}>
+    <Icon name="warn" />
+    <b class="cut">{devices.hasProblem}</b>
+  </button>
+);
+
 /** The place on a large screen. */
-export const Source = () => (elsewhere.value === undefined ? <Machine /> : <Elsewhere />);
+export function Source() {
+  if (speakerProblem.value !== undefined) return <Problem />;
+  return elsewhere.value === undefined ? <Machine /> : <Elsewhere />;
+}
 
 const Machine = () => (
   <a class={`source cut ${told.value === null ? '' : 'is-new'}`} href="/house">
@@ -41,7 +54,9 @@ const Machine = () => (
 
 /** On a phone, the line under the title tells it instead of the artist. */
 export const NewSource = () =>
-  elsewhere.value !== undefined ? (
+  speakerProblem.value !== undefined ? (
+    <span class="new-source has-problem small cut slim">{speakerProblem.value}</span>
+  ) : elsewhere.value !== undefined ? (
     <span class="new-source small cut slim">{elsewhere.value}</span>
   ) : (
     told.value && (

@@ -2,6 +2,7 @@
 // be refused.
 import { useRef } from 'preact/hooks';
 import { isGuest, session } from '../api/session.ts';
+import { NetworkSpeakers } from '../devices/network-speakers.tsx';
 import { HistoryChoice } from '../recommendations/history-choice.tsx';
 import { history } from '../recommendations/words.ts';
 import { words as recovery } from '../recovery/words.ts';
@@ -59,6 +60,7 @@ export function Settings() {
                 <AddComputer />
               </Part>
               {session.value?.owner ? <ThisComputer /> : <HowToManage />}
+              <NetworkSpeakers />
               <Folders />
               <Copies />
               <Part id="import" title={imports.title} about={imports.about}>

@@ -4,6 +4,7 @@ import { shortId } from '../../../lib/ids.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
+import { printable } from '../../output/text.ts';
 import { titleOf } from '../../output/user-data.ts';
 import { devicesHere, findDevice } from '../../resolve/device.ts';
 
@@ -63,17 +64,22 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
     ...(hasTimer ? [{ name: 'SLEEP', share: 0 }] : []),
     { name: 'ID', share: 0 },
   ] as const;
-  const rows = devices.map(({ called, volume, id, state, queue, pausedQueue, sleep }) => {
+  const rows = devices.map(({ called, volume, isNetworkSpeaker, id, state, queue, pausedQueue, sleep }) => {
     const { song, person = '-' } = queue ?? pausedQueue ?? {};
     const timer = hasTimer ? [sleepText(sleep)] : [];
-    return [called, song ? titleOf(song) : '-', person, `${volume ?? 100}`, state, ...timer, shortId(id)];
+    const level = `${volume ?? (isNetworkSpeaker ? '-' : 100)}`;
+    return [called, song ? titleOf(song) : '-', person, level, state, ...timer, shortId(id)];
   });
   process.stdout.write(`${table(columns, rows, lookOf(process.stdout)).join('\n')}\n`);
+  const problems = devices.flatMap(({ called, problem }) =>
+    problem ? [printable(problem.includes(called) ? problem : `${called}: ${problem}`)] : [],
+  );
+  if (problems.length > 0) process.stdout.write(`\n${problems.join('\n')}\n`);
 }
 
 export async function nameDevice(device: string, name: readonly string[], options: DataOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const { id, called } = findDevice(await devicesHere(client), device);
   await client.api('POST /api/devices/:id', { params: { id }, body: { name: name.join(' ') } });
-  process.stdout.write(`Renamed ${called} to ${name.join(' ')}\n`);
+  process.stdout.write(`${printable(`Renamed ${called} to ${name.join(' ')}`)}\n`);
 }

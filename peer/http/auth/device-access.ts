@@ -19,7 +19,8 @@ export async function devicesOf(core: Core, profile: Profile | undefined): Promi
 export async function isSomeoneElses(core: Core, device: DeviceId, profile: Profile | undefined): Promise<boolean> {
   const { replica } = await core.session();
   if ([core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device)) return true;
-  const online = (await core.remote.devices()).find(({ id }) => id === device);
+  const online = (await core.remote.allDevices()).find(({ id }) => id === device);
+  if (core.remote.wasNetworkSpeaker(device)) return true;
   if (online === undefined || comparable(online.person) === profile) return false;
   return online.person === '' || core.people(({ accounts }) => accounts.named(online.person) !== undefined);
 }

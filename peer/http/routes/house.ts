@@ -58,12 +58,18 @@ async function houseWithout(caller: Caller, off: PeerId): Promise<OffJson> {
   const activities = await activitiesFor(caller);
   const songs = await songsPlayed(core, activities);
   const online = new Set<string>(activities.keys());
+  // A network speaker falls silent unless another computer sees it and can take over.
+  const isSeenElsewhere = (player: string): boolean =>
+    [...activities].some(([machine, { devices }]) => machine !== off && devices.some(({ id }) => id === player));
+  const stranded = new Set<string>(
+    activities.get(off)?.devices.flatMap(({ id, network }) => (network && !isSeenElsewhere(id) ? [id] : [])),
+  );
   const listeners = [...activities].flatMap(([machine, { listeners: here }]) => {
     const isSource = machine === off || activities.get(off)?.sends.some(({ to, isCopy }) => to === machine && !isCopy);
     if (!isSource) return [];
     return here.map(({ player, person, song, isHere }) => {
       const from = (songs.get(song)?.providers ?? []).filter((one) => one !== off && online.has(one));
-      return { player, person, silent: from.length === 0 || (machine === off && isHere), from };
+      return { player, person, silent: from.length === 0 || (machine === off && isHere) || stranded.has(player), from };
     });
   });
   return { coordinator, roles: [...roles].map(([role, to]) => ({ role, to })), listeners };

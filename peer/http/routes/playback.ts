@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { playbackRoutes } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
-import { changeDevice } from '../../playback/change-device.ts';
+import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { type Profile, profileNamed } from '../../user-data/profile.ts';
@@ -87,13 +87,20 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/devices': async ({ core }) =>
     (await core.remote.devices()).map(
-      ({ id, name = null, type, person, machine, offMs = null, volume = null, lateMs }) => {
-        return { id, name, type, person, machine, offMs, volume, lateMs };
+      ({ id, name = null, type, person, machine, offMs = null, volume = null, lateMs, network }) => {
+        const kind = { isNetworkSpeaker: network !== undefined, canSync: network === undefined };
+        return { id, name, type, person, machine, offMs, volume, lateMs, ...kind, problem: network?.problem ?? null };
       },
     ),
 
   'GET /api/devices/:id': async ({ params, core }) => {
     const known = await core.people(({ devices }) => devices.get(params.id));
+    // Only a network speaker that this computer doesn't see is worth asking the others about.
+    const here = core.house.devices.networkSpeaker(params.id)?.state();
+    if (here || core.remote.wasNetworkSpeaker(params.id)) {
+      const speaker = here ?? (await core.remote.allDevices()).find(({ id }) => id === params.id)?.network;
+      return { name: known.name ?? speaker?.name ?? null, volume: speaker?.volume ?? null, lateMs: 0 };
+    }
     return { name: known.name ?? null, volume: known.volume ?? null, lateMs: known.lateMs };
   },
 
@@ -104,4 +111,11 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   },
 
   'POST /api/devices/:id': ({ params, body, core }) => written(changeDevice(core, params.id, body)),
+
+  'GET /api/network-speakers': async ({ core }) => ({
+    isOn: await core.people(({ devices }) => devices.findsNetworkSpeakers()),
+    hidden: (await core.remote.allDevices()).flatMap(({ id, name = '', isHidden }) => (isHidden ? [{ id, name }] : [])),
+  }),
+
+  'POST /api/network-speakers': ({ body, core }) => written(setDiscovery(core, body.isOn)),
 };

@@ -5,6 +5,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { changeDevice } from '../../playback/change-device.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { profileNamed } from '../../user-data/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
@@ -28,7 +29,8 @@ interface Jukebox {
 const refuse = ({ parameters }: Call, why: string): Refusal =>
   new Refusal(parameters.maybeText('action') === 'status' ? 'other' : 'notAllowed', why);
 
-/** An app knows one jukebox. It is the loudspeaker that its person uses, else that of this machine, else any. */
+/** An app knows one jukebox. It is the loudspeaker that its person uses, else that of this machine, else any.
+ *  A network speaker only counts once the person has chosen it, because it may be somebody's TV. */
 async function jukeboxOf(call: Call): Promise<Jukebox> {
   const { peer, who } = call;
   const viewer = await viewerOf(call);
@@ -37,7 +39,8 @@ async function jukeboxOf(call: Call): Promise<Jukebox> {
   // The latest queue comes first.
   const own = queues.filter(({ profile }) => profile === who.profile).flatMap((queue) => queue.devices);
   const used = own.flatMap((device) => speakers.find(({ id }) => id === device) ?? []);
-  const speaker = used[0] ?? speakers.find(({ machine }) => machine === peer.id) ?? speakers[0];
+  const computers = speakers.filter(({ network }) => network === undefined);
+  const speaker = used[0] ?? computers.find(({ machine }) => machine === peer.id) ?? computers[0];
   if (speaker === undefined)
     throw refuse(
       call,
@@ -107,7 +110,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   setGain: async ({ peer, parameters }, { speaker }) => {
     const gain = Number(parameters.text('gain'));
     if (!(gain >= 0 && gain <= 1)) throw new Refusal('other', 'gain must be between 0 and 1');
-    await peer.people(({ devices }) => devices.change(speaker.id, { volume: Math.round(gain * 100) }));
+    await changeDevice(peer, speaker.id, { volume: Math.round(gain * 100) });
   },
 };
 
@@ -119,7 +122,8 @@ async function jukeboxControl(call: Call): Promise<Content> {
   await action(call, await jukeboxOf(call));
   const { speaker, queue, songs } = await jukeboxOf(call);
   const at = songs.findIndex(({ index }) => index === queue?.place.index);
-  const gain = (speaker.volume ?? 100) / 100;
+  // Apps step up and down from this value, so an unknown volume must not read as the maximum.
+  const gain = (speaker.volume ?? (speaker.network ? 0 : 100)) / 100;
   const status = {
     currentIndex: at,
     playing: queue?.place.playing ?? false,

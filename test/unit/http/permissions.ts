@@ -216,6 +216,8 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/devices': ['guest'],
   'GET /api/devices/:id': ['guest', ofDevice],
   'POST /api/devices/:id': ['member', { ...ofDevice, body: { volume: 50 } }],
+  'GET /api/network-speakers': ['member'],
+  'POST /api/network-speakers': ['member', { body: { isOn: true } }],
   'POST /api/devices/:id/step': ['guest', ofDevice],
 
   // The party.

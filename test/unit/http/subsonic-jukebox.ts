@@ -5,6 +5,7 @@ import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
@@ -24,6 +25,12 @@ t.test('an app controls the music of a loudspeaker', async (t) => {
     app.ask('jukeboxControl', { action, ...values });
   const { error } = await control('get');
   t.match(error.message, /start --speaker/, 'without a loudspeaker an app learns how to get one');
+  const tv = new ListedSpeaker(peer, 'TV');
+  t.ok((await control('setGain', { gain: '1' })).error, 'a network speaker that nobody has chosen is not the jukebox');
+  await peer.core.remote.change({ who: profileNamed('Anna'), device: tv.id }, { songs: [], devices: [tv.id] });
+  t.match((await control('setGain', { gain: '0.3' })).jukeboxStatus, { gain: 0.3 });
+  t.same(tv.volumes, [30]);
+  tv.unplug();
 
   peer.core.house.devices.open({ id: KITCHEN, type: 'speaker', person: '', isHere: true });
   const shown = async (): Promise<unknown[]> => {

@@ -1,0 +1,57 @@
+// Hides and unhides network speakers, and turns their discovery on or off.
+import { PeerError } from '../../../lib/errors.ts';
+import { shortId } from '../../../lib/ids.ts';
+import { Client } from '../../client.ts';
+import { dataFolder } from '../../options/data-folder.ts';
+import { lookOf, table } from '../../output/table.ts';
+import { printable } from '../../output/text.ts';
+import { program } from '../../program.ts';
+import { devicesHere, findDevice } from '../../resolve/device.ts';
+import type { DevicesOptions } from './devices.ts';
+
+function print({ json }: DevicesOptions, value: unknown, text: string): void {
+  process.stdout.write(`${json ? JSON.stringify(value) : text}\n`);
+}
+
+export async function hide(words: readonly string[], options: DevicesOptions): Promise<void> {
+  const client = await Client.any(dataFolder(options));
+  const { id, called: name } = findDevice(await devicesHere(client), words.join(' '));
+  await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
+  const text = `${name} is now hidden. To show it again, run: ${program} devices unhide ${shortId(id)}`;
+  print(options, { id, name, isHidden: true }, printable(text));
+}
+
+export async function unhide(words: readonly string[], options: DevicesOptions): Promise<void> {
+  const client = await Client.any(dataFolder(options));
+  const { hidden } = await client.api('GET /api/network-speakers');
+  const asked = words.join(' ');
+  const { id, called: name } = findDevice(
+    hidden.map(({ id, name }) => ({ id, called: name })),
+    asked,
+    `no hidden speaker named '${asked}' is online; see: ${program} devices hidden`,
+  );
+  await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } });
+  print(options, { id, name, isHidden: false }, printable(`${name} is no longer hidden`));
+}
+
+export async function listHidden(options: DevicesOptions): Promise<void> {
+  const client = await Client.any(dataFolder(options));
+  const { hidden } = await client.api('GET /api/network-speakers');
+  const columns = [
+    { name: 'DEVICE', share: 1 },
+    { name: 'ID', share: 0 },
+  ] as const;
+  const rows = hidden.map(({ id, name }) => [name, shortId(id)]);
+  const lines = rows.length > 0 ? table(columns, rows, lookOf(process.stdout)) : ['No hidden speakers are online.'];
+  print(options, hidden, lines.join('\n'));
+}
+
+/** @param state `on` or `off`; undefined only shows the setting */
+export async function discovery(state: string | undefined, options: DevicesOptions): Promise<void> {
+  if (state !== undefined && state !== 'on' && state !== 'off')
+    throw new PeerError('BAD_USAGE', "invalid setting; use 'on' or 'off'");
+  const client = await Client.any(dataFolder(options));
+  if (state !== undefined) await client.api('POST /api/network-speakers', { body: { isOn: state === 'on' } });
+  const { isOn } = await client.api('GET /api/network-speakers');
+  print(options, { isOn }, `Discovery of network speakers is ${isOn ? 'on' : 'off'}`);
+}

@@ -1,0 +1,64 @@
+// Network speakers in the device list, the player and Settings. They are only listed here; test/lab has real ones.
+import type { Browser } from 'playwright-core';
+import type { Test } from 'tap';
+import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
+import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { machineWith, SALT } from './house.ts';
+import { visit, Watch } from './visitor.ts';
+
+export async function testNetworkSpeakers(t: Test, browser: Browser): Promise<void> {
+  const peer = await machineWith(t, [SALT], { name: 'kitchen' });
+  const amplifier = new ListedSpeaker(peer, 'Amplifier', { isDriven: true });
+  new ListedSpeaker(peer, 'Bedroom TV', { volume: undefined });
+  const watch = new Watch();
+  const page = await watch.open(browser);
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const player = page.locator('.player');
+  const sheet = page.getByRole('dialog');
+  const openPicker = (): Promise<void> => player.getByRole('button', { name: 'Connect to a device' }).click();
+  const volumeChanges = (count: number): Promise<unknown> =>
+    until(
+      'the volume changes',
+      SOON_MS,
+      async () => amplifier.volumes,
+      ({ length }) => length >= count,
+    );
+
+  await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
+  await button('Play Low Tide').click();
+  await openPicker();
+  await sheet.getByText('Can’t play in sync with other rooms').first().waitFor();
+  t.equal(await button(/^Also play on/).count(), 0, 'network speakers cannot be added to other devices');
+  t.equal(await sheet.getByRole('slider', { name: 'Volume on Amplifier' }).inputValue(), '0.23');
+  t.equal(await sheet.getByRole('slider', { name: 'Volume on Bedroom TV' }).count(), 0);
+
+  await button('Play on Amplifier').click();
+  await player.locator('.source', { hasText: 'on Amplifier' }).waitFor();
+  t.same(amplifier.volumes, [], 'moving the music leaves the volume alone');
+  await button('Mute').click();
+  await volumeChanges(1);
+  await button('Mute').click();
+  await volumeChanges(2);
+  t.same(amplifier.volumes, [0, 23], 'unmuting returns to the previous volume');
+  amplifier.update({ volume: 0 });
+  await page.getByRole('button', { name: 'Mute', disabled: true }).waitFor();
+
+  amplifier.update({ problem: 'Amplifier stopped responding.' });
+  await page.locator('.toast', { hasText: 'Amplifier stopped responding.' }).waitFor();
+  await openPicker();
+  await sheet.getByRole('list').getByText('Amplifier stopped responding.').waitFor();
+  t.equal(await button(/^Also play on/).count(), 0, 'other devices cannot join a network speaker');
+
+  await button('Rename or hide Bedroom TV').click();
+  await button('Hide this speaker').click();
+  await page.locator('.toast', { hasText: 'Bedroom TV is hidden' }).waitFor();
+  await page.goto(`${peer.httpUrl}/settings`);
+  await button('Unhide Bedroom TV').click();
+  await button('Unhide Bedroom TV').waitFor({ state: 'detached' });
+  await page.getByRole('switch', { name: 'Look for network speakers', checked: true }).click();
+  const isOn = (): Promise<boolean> => peer.core.people(({ devices }) => devices.findsNetworkSpeakers());
+  await until('discovery is off', SOON_MS, isOn, (on) => !on);
+  t.same(watch.errors, []);
+  await page.context().close();
+}

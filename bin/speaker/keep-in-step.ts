@@ -1,7 +1,7 @@
 // Keeps a loudspeaker at the place that the other ones of the house play. Small distances go by speed, which nobody
 // hears. A jump costs up to 10 ms of silence, so it is for large ones.
 import type { Millis } from '../../lib/time.ts';
-import type { Place } from './mpv.ts';
+import type { Place } from './output.ts';
 
 /** Order to mpv. A speed holds until the next correction. */
 export type Correction =

@@ -1,37 +1,32 @@
-// Makes this machine the loudspeaker of its room. A loudspeaker follows the queues of the house as an open web page
-// does, and has mpv make the sound.
+// A loudspeaker follows the queues of the house as an open web page does, and has an output make the sound.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId } from '../../lib/ids.ts';
-import { gainOf } from '../../lib/music/loudness.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
 import { Listening, TICK_MS } from '../player/play-time.ts';
 import { KeepInStep } from './keep-in-step.ts';
-import { Mpv, type MpvEvent, type Place, type Track } from './mpv.ts';
+import type { Output, OutputEvent, OutputSource, Place } from './output.ts';
 
-export interface LoudspeakerOptions {
+export interface LoudspeakerOptions<Track> {
   readonly client: Client;
   readonly device: DeviceId;
-  /** Path of mpv. */
-  readonly program: string;
-  /** Options of mpv, such as `--audio-device`. */
-  readonly arguments?: readonly string[];
+  readonly source: OutputSource<Track>;
+  /** Other computers can take the device over. The caller then lists it, and decides whether its music goes on. */
+  readonly isShared?: boolean;
   /** Time of the house's clock. */
   readonly now: () => Millis;
   readonly onTrouble: (why: string) => void;
 }
 
-/** Pause before the next try, when the peer does not answer or mpv has ended. */
+/** Pause before the next try, when the peer does not answer or the output has ended. */
 const PAUSE_MS: Millis = 1_000;
 /** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
 const RETRY_MPV_MS: Millis = 10_000;
-/** Difference to the queue that is no jump, but the time of a message. */
-const SAME_SECONDS = 0.3;
 /** Error of the place that nobody hears when the music moves on. */
 const EXACT_SECONDS = 0.03;
 /** Time between two looks at mpv's place, while other devices play too. */
@@ -41,8 +36,6 @@ const TOLD_STEP_MS: Millis = 2_000;
 const TURN_MS: Millis = 2_000;
 /** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
 const CUT_OFF_SECONDS = 3;
-/** mpv fails on this at once, so the queue moves on as it does after any song that cannot be played. */
-const UNPLAYABLE = 'null://';
 
 type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
@@ -51,7 +44,7 @@ interface Playing {
   readonly queue: QueuePageJson;
   readonly entry: EntryId;
   readonly song: SongJson;
-  /** The entry that mpv has preloaded. */
+  /** The entry that the output has preloaded. */
   readonly next: { readonly id: EntryId; readonly song: SongJson } | undefined;
   readonly listening: Listening;
   readonly step: KeepInStep;
@@ -59,14 +52,14 @@ interface Playing {
   readonly restarts: number;
 }
 
-export class Loudspeaker {
-  readonly #options: LoudspeakerOptions;
-  #mpv: Mpv | undefined;
+export class Loudspeaker<Track> {
+  readonly #options: LoudspeakerOptions<Track>;
+  #output: Output<Track> | undefined;
   /** Ends the event stream, which is what lists this speaker as a device. Undefined while there is none. */
   #listing: AbortController | undefined;
   #playing: Playing | undefined;
   #isPaused = false;
-  /** Time that the sound takes to the ears, beyond what mpv knows. */
+  /** Time that the sound takes to the ears, beyond what the output knows. */
   #lateMs: Millis = 0;
   #toldStepAt: Millis = 0;
   /** Work that runs now. Each change of the house waits for the one before. */
@@ -74,17 +67,18 @@ export class Loudspeaker {
   #isLooking = false;
   /** Songs that people chose. */
   #choices = 0;
-  /** The position and time of mpv's last start or seek. */
+  /** The position and time of the last start or seek. */
   #aim: Place = { seconds: 0, atMs: 0 };
 
-  constructor(options: LoudspeakerOptions) {
+  constructor(options: LoudspeakerOptions<Track>) {
     this.#options = options;
   }
 
   /** Follows the house until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const ticks = setInterval(() => this.#isPaused || this.#playing?.listening.tick(), TICK_MS);
-    const steps = setInterval(() => void this.#keepStep(), STEP_MS);
+    const { isShared } = this.#options;
+    const steps = isShared ? undefined : setInterval(() => void this.#keepStep(), STEP_MS);
     let reported: string | undefined;
     while (!signal.aborted) {
       let pauseMs = PAUSE_MS;
@@ -103,18 +97,18 @@ export class Loudspeaker {
     clearInterval(ticks);
     clearInterval(steps);
     await this.#work;
-    await this.#endAlone();
-    await this.#mpv?.close();
+    if (!isShared) await this.#endAlone();
+    await this.#output?.close();
   }
 
-  /** Lists this speaker as a device and follows changes, until `signal` aborts or mpv cannot be restarted. */
+  /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
   async #serve(signal: AbortSignal): Promise<void> {
-    const { client, device } = this.#options;
+    const { client, device, isShared } = this.#options;
     const listing = new AbortController();
     this.#listing = listing;
     try {
       const news = await client.follow('GET /api/events', {
-        query: { device, type: 'speaker' },
+        query: isShared ? {} : { device, type: 'speaker' },
         signal: AbortSignal.any([signal, listing.signal]),
       });
       this.#look();
@@ -129,7 +123,7 @@ export class Loudspeaker {
   /** Music that nobody can hear any more waits. */
   async #endAlone(): Promise<void> {
     if (this.#isPaused || this.#playing?.queue.devices.length !== 1) return;
-    const place = await this.#mpv?.place();
+    const place = await this.#output?.place();
     await this.#tell({ ...(place && this.#placeOf(place)), playing: false }).catch(() => undefined);
   }
 
@@ -157,9 +151,9 @@ export class Loudspeaker {
 
   async #follow(): Promise<void> {
     const { client, device } = this.#options;
-    const mpv = await this.#open().catch(() => undefined);
-    // run() tries again, and reports why mpv does not start.
-    if (!mpv) return this.#listing?.abort();
+    const output = await this.#open().catch(() => undefined);
+    // run() tries again, and reports why the output does not open.
+    if (!output) return this.#listing?.abort();
     const pageOf = (params: QueueJson): Promise<QueuePageJson> =>
       client.api('GET /api/queues/:person/:id/entries', { params, query: { limit: 0 } });
     // Most changes concern the queue that is already playing, so asking for it at once saves a round trip.
@@ -172,36 +166,37 @@ export class Loudspeaker {
     if (!followed?.playing) return this.#pause();
     const queue = likely?.devices.includes(device) ? likely : await pageOf(followed);
     if (!queue.playing || !queue.song || queue.entry === null) return this.#pause();
-    mpv.volume = (known.volume ?? 100) / 100;
+    if (output.mixer) output.mixer.volume = (known.volume ?? 100) / 100;
     this.#lateMs = known.lateMs;
     // The entry gets a new id when an app or an older computer saves the whole queue again.
     const before = this.#playing;
     const isSame =
       before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
     if (!isSame) {
-      const track = await this.#trackOf(queue.song);
+      const track = await this.#options.source.trackOf(queue.song);
       this.#choices += 1;
-      mpv.play(track, { atSeconds: this.#aimAt(queue), paused: false });
+      output.play(track, { atSeconds: this.#aimAt(queue), paused: false });
     } else if (this.#isPaused) {
-      mpv.seek(this.#aimAt(queue));
-      mpv.resume();
-    } else await this.#followSeek(mpv, before, queue);
+      output.seek(this.#aimAt(queue));
+      output.resume();
+    } else await this.#followSeek(output, before, queue);
     this.#isPaused = false;
     if (isSame && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
     else this.#begin(queue, queue.entry, queue.song);
     await this.#prepareNext();
   }
 
-  async #followSeek(mpv: Mpv, before: Playing, queue: QueuePageJson): Promise<void> {
-    const place = await mpv.place();
-    const isElsewhere = (seconds: number): boolean => Math.abs(seconds - this.#secondsOf(queue)) > SAME_SECONDS;
+  async #followSeek(output: Output<Track>, before: Playing, queue: QueuePageJson): Promise<void> {
+    const place = await output.place();
+    const isElsewhere = (seconds: number): boolean =>
+      Math.abs(seconds - this.#secondsOf(queue)) > output.toleranceSeconds;
     if (place) {
-      if (isElsewhere(place.seconds)) mpv.seek(this.#aimAt(queue));
+      if (isElsewhere(place.seconds)) output.seek(this.#aimAt(queue));
     } else if (before.queue.entry === before.entry && isElsewhere(this.#secondsOf(before.queue))) {
-      // mpv cannot seek while it is loading, and #tellStart would then move the queue back to where mpv started.
-      const track = await this.#trackOf(before.song);
+      // An output cannot seek while it is loading, and #tellStart would then move the queue back to where it started.
+      const track = await this.#options.source.trackOf(before.song);
       this.#choices += 1;
-      mpv.play(track, { atSeconds: this.#aimAt(queue), paused: false });
+      output.play(track, { atSeconds: this.#aimAt(queue), paused: false });
       this.#playing = { ...before, next: undefined };
     }
   }
@@ -219,16 +214,16 @@ export class Loudspeaker {
   /** Stays where the other devices of the queue are. */
   async #keepStep(): Promise<void> {
     const playing = this.#playing;
-    const mpv = this.#mpv;
-    if (!mpv || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
-    const heard = await mpv.place();
+    const output = this.#output;
+    if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
+    const heard = await output.place();
     // A song that began by itself waits for the word of the first device.
     if (!heard || playing !== this.#playing || playing.queue.entry !== playing.entry) return;
     const should = { seconds: this.#secondsOf(playing.queue), atMs: systemClock.now() };
     const correction = playing.step.correct({ should, heard });
     this.#tellStep((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
-    if (correction.kind === 'speed') mpv.speed = correction.speed;
-    else mpv.seek(correction.seconds);
+    if (correction.kind === 'speed') output.mixer.speed = correction.speed;
+    else output.seek(correction.seconds);
   }
 
   /** Tells now and then how far the sound is off. */
@@ -242,26 +237,12 @@ export class Loudspeaker {
 
   #pause(): void {
     this.#isPaused = true;
-    this.#mpv?.pause();
+    this.#output?.pause();
   }
 
-  async #open(): Promise<Mpv> {
-    const { program, arguments: more } = this.#options;
-    this.#mpv ??= await Mpv.open({ program, ...(more && { arguments: more }), onEvent: (event) => this.#hear(event) });
-    return this.#mpv;
-  }
-
-  async #trackOf(song: SongJson, neighbour?: SongJson): Promise<Track> {
-    const { client } = this.#options;
-    const gainDb = gainOf(song, neighbour);
-    try {
-      const { url } = await client.api('POST /api/play', { body: { song: song.id } });
-      return { url: new URL(url, client.url).href, gainDb };
-    } catch (error) {
-      if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
-      this.#options.onTrouble(`${song.title}: ${messageOf(error)}`);
-      return { url: UNPLAYABLE, gainDb };
-    }
+  async #open(): Promise<Output<Track>> {
+    this.#output ??= await this.#options.source.open((event) => this.#hear(event));
+    return this.#output;
   }
 
   #begin(queue: QueuePageJson, entry: EntryId, song: SongJson): void {
@@ -281,7 +262,7 @@ export class Loudspeaker {
     this.#playing = { queue, entry, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
   }
 
-  /** Has mpv go on to the next song without a gap. */
+  /** Has the output go on to the next song without a gap. */
   async #prepareNext(): Promise<void> {
     const playing = this.#playing;
     // After a song has begun by itself, the queue has to catch up before it can name the next one.
@@ -290,13 +271,16 @@ export class Loudspeaker {
     const next = id !== undefined && song ? { id, song } : undefined;
     this.#playing = { ...playing, next };
     if (next?.song.id !== playing.next?.song.id)
-      this.#mpv?.next(next && (await this.#trackOf(next.song, playing.song)));
+      this.#output?.next(next && (await this.#options.source.trackOf(next.song, playing.song)));
   }
 
-  #hear(event: MpvEvent): void {
+  #hear(event: OutputEvent): void {
     if (event.kind === 'playing') this.#enqueue(() => this.#tellStart());
     else if (event.kind === 'next') this.#enqueueNews(async () => (await this.#restart()) || this.#goOn());
     else if (event.kind === 'ended') this.#enqueueNews(async () => (await this.#restart()) || this.#end());
+    else if (event.kind === 'moved') this.#enqueueNews(() => this.#tellMove());
+    else if (event.kind === 'paused' || event.kind === 'resumed')
+      this.#enqueueNews(() => this.#followButton(event.kind === 'resumed'));
     else if (event.kind === 'trouble')
       this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`);
     else if (event.kind === 'mute') {
@@ -307,29 +291,47 @@ export class Loudspeaker {
       });
     } else if (event.kind === 'gone') {
       this.#options.onTrouble(event.why);
-      // In its turn, or work that is under way would believe that the next mpv plays already.
+      // In its turn, or work that is under way would believe that the next output plays already.
       this.#enqueue(async () => {
-        this.#mpv = undefined;
+        this.#output = undefined;
         this.#playing = undefined;
       });
       setTimeout(() => this.#look(), PAUSE_MS);
     }
   }
 
-  /** mpv takes a moment to start. Whoever takes the music over later has to know where it really is. */
+  /** An output takes a moment to start. Whoever takes the music over later has to know where it really is. */
   async #tellStart(): Promise<void> {
     const queue = this.#playing?.queue;
-    const place = await this.#mpv?.place();
+    const place = await this.#output?.place();
     if (!queue || !place || queue.devices.length > 1) return;
     // mpv reports its former position until it has carried out a seek. Passing that on would undo the seek.
     const played = place.seconds - this.#aim.seconds;
-    if (played < -SAME_SECONDS || played > (place.atMs - this.#aim.atMs) / 1_000 + SAME_SECONDS) return;
+    const tolerance = this.#output?.toleranceSeconds ?? 0;
+    if (played < -tolerance || played > (place.atMs - this.#aim.atMs) / 1_000 + tolerance) return;
     const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
     const ifBeganAtMs = queue.placeAtMs - queue.positionMs;
     if (Math.abs(late) > EXACT_SECONDS) await this.#tell({ ...this.#placeOf(place), ifBeganAtMs });
   }
 
-  /** Place of mpv as the house is told it. */
+  /** The queue follows the device, unless someone has just moved the queue. */
+  async #tellMove(): Promise<void> {
+    const queue = this.#playing?.queue;
+    const place = await this.#output?.place();
+    if (place && queue?.devices.length === 1)
+      await this.#tell({ ...this.#placeOf(place), ifBeganAtMs: queue.placeAtMs - queue.positionMs });
+  }
+
+  async #followButton(playing: boolean): Promise<void> {
+    this.#isPaused = !playing;
+    // Work that was already under way may have undone the button.
+    if (playing) this.#output?.resume();
+    else this.#output?.pause();
+    const place = await this.#output?.place();
+    await this.#tell({ ...(place && this.#placeOf(place)), playing });
+  }
+
+  /** The output's position as the house is told it. */
   #placeOf({ seconds, atMs }: Place): QueueUpdate {
     const positionMs = Math.max(0, Math.round(seconds * 1_000));
     // The position is a whole number. The rest of it is in the time.
@@ -345,9 +347,9 @@ export class Loudspeaker {
     const { queue, song, restarts } = playing;
     const isCutOff = this.#secondsOf(queue) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
     if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
-    const track = await this.#trackOf(song);
+    const track = await this.#options.source.trackOf(song);
     this.#choices += 1;
-    this.#mpv?.play(track, { atSeconds: this.#aimAt(queue), paused: this.#isPaused });
+    this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused: this.#isPaused });
     this.#playing = { ...playing, next: undefined, restarts: restarts + 1 };
     await this.#prepareNext();
     return true;
@@ -371,7 +373,7 @@ export class Loudspeaker {
   }
 
   async #tellSong(): Promise<void> {
-    const place = await this.#mpv?.place();
+    const place = await this.#output?.place();
     const { entry, song } = this.#playing ?? {};
     await this.#tell({ entry, song: song?.id, ...(place ? this.#placeOf(place) : { positionMs: 0 }) });
   }

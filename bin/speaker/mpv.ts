@@ -1,33 +1,14 @@
 // Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
-import { type Millis, systemClock } from '../../lib/time.ts';
+import { systemClock } from '../../lib/time.ts';
 import { supportedOptions } from '../player/mpv-options.ts';
 import type { MpvNews, MpvSocket } from '../player/mpv-socket.ts';
 import { type MpvProcess, startMpv } from './mpv-process.ts';
+import type { Mixer, Output, OutputEvent, Place } from './output.ts';
 
 export interface Track {
   /** Address at this peer, for any format. */
   readonly url: string;
   readonly gainDb: number;
-}
-
-export type MpvEvent =
-  /** Sound comes out from now on, after a start, a seek or a pause. */
-  | { readonly kind: 'playing' }
-  /** The next track is heard, with no gap before it. */
-  | { readonly kind: 'next' }
-  /** The last track is over, or could not be played. */
-  | { readonly kind: 'ended' }
-  /** The track cannot be played. mpv goes on with the next one, if it has one. */
-  | { readonly kind: 'trouble'; readonly why: string }
-  /** No sound card takes the sound. The track is not to blame, and mpv waits for another `play()`. */
-  | { readonly kind: 'mute' }
-  /** mpv ended by itself. */
-  | { readonly kind: 'gone'; readonly why: string };
-
-export interface Place {
-  readonly seconds: number;
-  /** Monotonic time at which this place is heard. */
-  readonly atMs: Millis;
 }
 
 const OPTIONS = [
@@ -65,10 +46,13 @@ interface Entry {
   id?: number | undefined;
 }
 
-export class Mpv {
+export class Mpv implements Output<Track> {
+  /** More than the time that a message takes. */
+  readonly toleranceSeconds: number = 0.3;
+  readonly mixer: Mixer = this;
   readonly #process: MpvProcess;
   readonly #socket: MpvSocket;
-  readonly #onEvent: (event: MpvEvent) => void;
+  readonly #onEvent: (event: OutputEvent) => void;
   #heard: Entry | undefined;
   #next: Entry | undefined;
   /** Track that mpv reads. It begins with the next one while the end of the heard one still sounds. */
@@ -80,7 +64,7 @@ export class Mpv {
   #isPaused = false;
   #speed = 1;
 
-  private constructor(started: MpvProcess, onEvent: (event: MpvEvent) => void) {
+  private constructor(started: MpvProcess, onEvent: (event: OutputEvent) => void) {
     this.#process = started;
     this.#socket = started.socket;
     this.#onEvent = onEvent;
@@ -92,7 +76,7 @@ export class Mpv {
    *  @throws PeerError NO_PLAYER */
   static async open(options: {
     readonly program: string;
-    readonly onEvent: (event: MpvEvent) => void;
+    readonly onEvent: (event: OutputEvent) => void;
     readonly arguments?: readonly string[];
     readonly platform?: NodeJS.Platform;
   }): Promise<Mpv> {

@@ -2,7 +2,7 @@
 import type { Peer } from '../../peer/peer.ts';
 import { speakerIdOf } from '../../peer/playback/open-devices.ts';
 import { Client } from '../client.ts';
-import { Loudspeaker } from './loudspeaker.ts';
+import { mpvSpeaker } from './mpv-speaker.ts';
 
 export interface SpeakerOptions {
   readonly data: string;
@@ -18,7 +18,7 @@ export async function startSpeaker(
   peer: Peer,
   { data, program, soundCard, onTrouble }: SpeakerOptions,
 ): Promise<() => Promise<void>> {
-  const speaker = new Loudspeaker({
+  const speaker = mpvSpeaker({
     client: await Client.local(data),
     device: speakerIdOf(peer.core.id),
     program,

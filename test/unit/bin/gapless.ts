@@ -8,7 +8,7 @@ import { createConnection } from 'node:net';
 import { delimiter, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { Loudspeaker } from '../../../bin/speaker/loudspeaker.ts';
+import { mpvSpeaker } from '../../../bin/speaker/mpv-speaker.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
@@ -244,7 +244,7 @@ await t.test('a speaker plays two tracks of a cue sheet as the image, sample for
   const { remote } = peer.core;
   const device = contentId<DeviceId>('kitchen');
   const end = new AbortController();
-  const ended = new Loudspeaker({
+  const ended = mpvSpeaker({
     client,
     device,
     program: mpv,

@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { Loudspeaker } from '../../../bin/speaker/loudspeaker.ts';
+import { mpvSpeaker } from '../../../bin/speaker/mpv-speaker.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
@@ -34,7 +34,7 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
     ({ length }) => length === 2,
   );
   const troubles: string[] = [];
-  const speaker = new Loudspeaker({
+  const speaker = mpvSpeaker({
     client: await Client.local(data),
     device: KITCHEN,
     program,
@@ -98,7 +98,7 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   const { value: songs } = await until('the song is listed once', SOON_MS, () => songsOf(peer), isMerged);
   const log = join(own.data, 'mpv.log');
   const end = new AbortController();
-  const ended = new Loudspeaker({
+  const ended = mpvSpeaker({
     client: await Client.local(own.data),
     device: KITCHEN,
     program,
@@ -135,7 +135,7 @@ t.test('a speaker is listed only while its mpv can run', { skip: program === '' 
   const run = (): (() => Promise<void>) => {
     const end = new AbortController();
     const options = { client, device: KITCHEN, program: path, now: () => peer.core.house.time.now() };
-    const ended = new Loudspeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
+    const ended = mpvSpeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
     t.teardown(() => end.abort());
     return () => (end.abort(), ended);
   };

@@ -7,7 +7,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
-import { Mpv, type MpvEvent, type Track } from '../../../bin/speaker/mpv.ts';
+import { Mpv, type Track } from '../../../bin/speaker/mpv.ts';
+import type { OutputEvent } from '../../../bin/speaker/output.ts';
 import { mp3, wav } from '../../fixtures/audio.ts';
 import { withoutScripting, writeScript } from '../../fixtures/mpv.ts';
 
@@ -52,15 +53,15 @@ async function serveSongs(t: Test) {
 
 /** Opens an mpv, and tells what it says. */
 async function openMpv(t: Test, path = program, platform = process.platform) {
-  const told = new EventEmitter<Record<MpvEvent['kind'], [MpvEvent]>>();
+  const told = new EventEmitter<Record<OutputEvent['kind'], [OutputEvent]>>();
   const kinds: string[] = [];
-  const onEvent = (event: MpvEvent): void => {
+  const onEvent = (event: OutputEvent): void => {
     kinds.push(event.kind);
     told.emit(event.kind, event);
   };
   const mpv = await Mpv.open({ program: path, arguments: NO_CARD, onEvent, platform });
   t.teardown(() => mpv.close());
-  return { mpv, kinds, hear: (kind: MpvEvent['kind']) => once(told, kind) as Promise<[MpvEvent]> };
+  return { mpv, kinds, hear: (kind: OutputEvent['kind']) => once(told, kind) as Promise<[OutputEvent]> };
 }
 
 t.test('one mpv plays song after song', { skip }, async (t) => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { play } from '../../../bin/commands/playback/play.ts';
-import { Loudspeaker } from '../../../bin/speaker/loudspeaker.ts';
+import { mpvSpeaker } from '../../../bin/speaker/mpv-speaker.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
@@ -138,7 +138,7 @@ await t.test('without ffmpeg, every way to play a WavPack track says what is mis
   } = listener.core;
   const speaker = { client, device, program: mpv, arguments: ['--ao=null'], now: () => time.now() };
   const end = new AbortController();
-  const ended = new Loudspeaker({ ...speaker, onTrouble: (why) => troubles.push(why) }).run(end.signal);
+  const ended = mpvSpeaker({ ...speaker, onTrouble: (why) => troubles.push(why) }).run(end.signal);
   t.teardown(() => end.abort());
   await until(
     'the speaker is on',

@@ -9,6 +9,8 @@ import { parseStart, type StartOptions } from '../options/start.ts';
 import { inFolder, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
 import { followSpeakerSettings } from '../speaker/speaker-switch.ts';
+import { RendererFinder } from '../speaker/upnp/finder.ts';
+import { NetworkSpeakers } from '../speaker/upnp/network-speakers.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
 import { onExposure } from '../start/exposure.ts';
@@ -37,6 +39,13 @@ export async function start(folders: readonly string[], options: StartOptions): 
   onAppPassword(peer.core, (password) => console.apps(peer, password));
   onExposure(peer.core, (exposure) => console.exposure(exposure));
   const endSpeaker = followSpeakerSettings(peer, { data: parsed.data, log });
+  const networkSpeakers = new NetworkSpeakers({
+    core: peer.core,
+    data: parsed.data,
+    finder: new RendererFinder(),
+    servesAt: (address) => ['0.0.0.0', '::', address].includes(parsed.http?.host ?? '::'),
+    onTrouble: (why) => log('trouble', { what: 'network speaker', why }),
+  });
   void peer.core
     .session()
     .then(({ catalog }) => catalog.loaded)
@@ -46,7 +55,7 @@ export async function start(folders: readonly string[], options: StartOptions): 
   console.stopping();
   setTimeout(() => process.exit(0), STOP_MS).unref();
   try {
-    await endSpeaker();
+    await Promise.all([endSpeaker(), networkSpeakers.close()]);
     await peer.stop();
   } catch (error) {
     log('trouble', { what: 'could not stop cleanly', why: String(error) });

@@ -169,6 +169,7 @@ export class Session {
     });
     this.neighbours = neighbours;
     neighbours.on('webAddresses', () => options.onChange('members'));
+    neighbours.on('interfaces', () => options.onChange('network'));
     neighbours.on('nearby', () => options.onChange('network'));
     this.#sharedTrust = new SharedTrust({
       lans: options.lans,

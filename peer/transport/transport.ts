@@ -84,6 +84,8 @@ export interface NeighbourhoodEvents {
   moved: [PeerId];
   /** This computer has been connected to a LAN. */
   arrived: [];
+  /** `interfaces` has changed. */
+  interfaces: [];
   /** There is a stream to it now, and it has said its name. */
   linked: [PeerId];
   /** A member has reported new addresses of its web app. */
@@ -480,6 +482,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.datagrams.setInterfaces(interfaces);
     this.names.setInterfaces(interfaces);
     this.presence.feed({ kind: 'interfaces' });
+    this.emit('interfaces');
     if (!this.#isWaiting || interfaces.length === 0) return;
     this.#isWaiting = false;
     this.datagrams.isDeaf = false;

@@ -1,0 +1,274 @@
+// One network speaker as this computer sees it: lists it as a device, and drives it when it has music and no other driver.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { messageOf } from '../../../lib/errors.ts';
+import type { DeviceId } from '../../../lib/ids.ts';
+import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { type Millis, systemClock } from '../../../lib/time.ts';
+import type { Core } from '../../../peer/core/core.ts';
+import {
+  type NetworkSpeaker,
+  networkSpeakerIdOf,
+  type NetworkSpeakerState,
+} from '../../../peer/playback/open-devices.ts';
+import type { HouseQueue } from '../../../peer/playback/remote.ts';
+import type { Client } from '../../client.ts';
+import { Loudspeaker } from '../loudspeaker.ts';
+import type { OutputSource } from '../output.ts';
+import { DriverChoice, isSongUrl, type Sighting } from './driver-choice.ts';
+import { fetchMedia } from './driver-media.ts';
+import { DeviceVolume } from './driver-volume.ts';
+import { type Loss, type SongMedia, UpnpOutput } from './output.ts';
+import type { Renderer } from './renderer.ts';
+
+export interface DriverOptions {
+  readonly core: Core;
+  readonly client: Client;
+  /** Whether this computer has just lost touch with the others, so that the fault is probably its own. */
+  readonly isCutOff: () => Promise<boolean>;
+  /** The speaker has stopped responding. */
+  readonly onFailure: () => void;
+  readonly onTrouble: (why: string) => void;
+}
+
+interface Drive {
+  readonly end: AbortController;
+  readonly ended: Promise<void>;
+  readonly output: () => UpnpOutput | undefined;
+}
+
+/** While the speaker has music. */
+const CHECK_MS: Millis = 1_000;
+/** A paused speaker is watched for this long, so that its own play button works. Then it may go to standby. */
+const PAUSED_MS_MAX: Millis = 10 * 60_000;
+/** A problem is shown for this long, and keeps a speaker that has gone in the list. */
+const PROBLEM_MS: Millis = 60_000;
+/** A computer that could not use the speaker leaves it to the others for this long. */
+const REST_MS: Millis = 3_000;
+const TAKEN = 'another app has taken over this speaker';
+
+export class Driver implements NetworkSpeaker {
+  readonly id: DeviceId;
+  readonly #options: DriverOptions;
+  readonly #volume: DeviceVolume;
+  #renderer: Renderer;
+  #isPresent = true;
+  #choice: DriverChoice;
+  #drive: Drive | undefined;
+  #playedAt: Millis = 0;
+  #restsUntil: Millis = 0;
+  #problem: { readonly text: string; readonly expiry: NodeJS.Timeout } | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #work: Promise<void> = Promise.resolve();
+  #isChecking = false;
+
+  constructor(renderer: Renderer, options: DriverOptions) {
+    const { core } = options;
+    this.id = networkSpeakerIdOf(renderer.udn);
+    this.#options = options;
+    this.#renderer = renderer;
+    this.#choice = new DriverChoice(core.id);
+    this.#volume = new DeviceVolume(
+      () => this.#renderer,
+      () => this.#list(),
+    );
+    this.#list();
+  }
+
+  /** Whether there is nothing left to show or to do. */
+  get isOver(): boolean {
+    return !this.#isPresent && !this.#problem && !this.#drive;
+  }
+
+  state(): NetworkSpeakerState {
+    const volume = this.#isPresent ? this.#volume.read() : undefined;
+    return { name: this.#renderer.name, volume, isDriven: this.#drive !== undefined, problem: this.#problem?.text };
+  }
+
+  setVolume(percent: number): Promise<void> {
+    return this.#volume.set(percent);
+  }
+
+  /** Discovery has found it again, perhaps at another address. */
+  found(renderer: Renderer): void {
+    this.#enqueue(async () => {
+      if (renderer.host !== this.#renderer.host) await this.#release();
+      this.#renderer = renderer;
+      this.#isPresent = true;
+      this.#list();
+    });
+    this.check();
+  }
+
+  lost(): void {
+    this.#enqueue(async () => {
+      this.#isPresent = false;
+      this.#choice = new DriverChoice(this.#options.core.id);
+      if (this.#drive) await this.#fail('the speaker has left the network; check that it is switched on');
+      this.#list();
+    });
+  }
+
+  /** Call this after a queue or a member has changed. */
+  check(): void {
+    if (this.#isChecking) return;
+    this.#isChecking = true;
+    this.#enqueue(async () => {
+      this.#isChecking = false;
+      clearTimeout(this.#timer);
+      const queue = this.#isPresent ? await this.#queue() : undefined;
+      if (queue?.place.playing || this.#drive) this.#timer = setTimeout(() => this.check(), CHECK_MS);
+      await (this.#drive ? this.#review(queue) : this.#offerToDrive(queue));
+    });
+  }
+
+  /** @param mayHandOver whether the music goes on if another computer sees the speaker */
+  close({ mayHandOver }: { readonly mayHandOver: boolean }): Promise<void> {
+    this.#enqueue(async () => {
+      this.#isPresent = false;
+      clearTimeout(this.#timer);
+      clearTimeout(this.#problem?.expiry);
+      this.#problem = undefined;
+      if (this.#drive && !(mayHandOver && (await this.#sightings()).length > 0)) {
+        await this.#pauseQueue();
+        await this.#release({ stops: true });
+      }
+      await this.#release();
+    });
+    return this.#work;
+  }
+
+  #enqueue(work: () => Promise<void>): void {
+    this.#work = this.#work.then(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
+  }
+
+  #list(): void {
+    this.#options.core.house.devices.setNetworkSpeaker(this.id, this.#isPresent || this.#problem ? this : undefined);
+  }
+
+  async #queue(): Promise<HouseQueue | undefined> {
+    return (await this.#options.core.remote.queues()).find(({ devices }) => devices.includes(this.id));
+  }
+
+  async #sightings(): Promise<Sighting[]> {
+    const { core } = this.#options;
+    const [activities, session] = await Promise.all([core.house.activities({ isExact: false }), core.session()]);
+    return [...activities].flatMap(([peer, { devices }]) => {
+      const speaker = devices.find(({ id }) => id === this.id)?.network;
+      return speaker && peer !== core.id && session.lives(peer) ? [{ peer, isDriving: speaker.isDriven }] : [];
+    });
+  }
+
+  // --- taking and releasing the speaker
+
+  async #offerToDrive(queue: HouseQueue | undefined): Promise<void> {
+    const { core } = this.#options;
+    if (!queue?.place.playing) {
+      this.#choice = new DriverChoice(core.id);
+      return;
+    }
+    const [others, session] = await Promise.all([this.#sightings(), core.session()]);
+    if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
+    // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
+    const now = (): Millis => systemClock.wall();
+    if (!this.#choice.isOwnTurn(others, session.lives, now()) || systemClock.now() < this.#restsUntil) return;
+    let decision: ReturnType<DriverChoice['decide']>;
+    try {
+      decision = this.#choice.decide(await this.#renderer.status(), now());
+    } catch (error) {
+      return this.#fail(messageOf(error));
+    }
+    if (decision === 'drive') this.#start();
+    else if (decision === 'leave') await this.#giveUp(TAKEN);
+  }
+
+  async #review(queue: HouseQueue | undefined): Promise<void> {
+    if (queue?.place.playing) this.#playedAt = systemClock.now();
+    if (!queue || systemClock.now() - this.#playedAt > PAUSED_MS_MAX) await this.#release({ stops: true });
+  }
+
+  #start(): void {
+    const { core, client } = this.#options;
+    const renderer = this.#renderer;
+    const end = new AbortController();
+    let output: UpnpOutput | undefined;
+    let contentTypes: readonly string[] | undefined;
+    const mediaOf = async (song: SongJson, fromSeconds: number): Promise<SongMedia> => {
+      contentTypes ??= await renderer.contentTypes();
+      return fetchMedia({ client, renderer, contentTypes }, song, fromSeconds);
+    };
+    const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
+    const source: OutputSource<SongJson> = {
+      open: async (onEvent) => (output = new UpnpOutput({ renderer, mediaOf, onEvent, onLoss })),
+      trackOf: async (song) => song,
+    };
+    const ended = new Loudspeaker({
+      client,
+      device: this.id,
+      source,
+      isShared: true,
+      now: () => core.house.time.now(),
+      onTrouble: (why) => this.#report(why),
+    }).run(end.signal);
+    this.#drive = { end, ended, output: () => output };
+    this.#playedAt = systemClock.now();
+    this.#report(undefined);
+  }
+
+  /** @param options.stops whether to silence the speaker too */
+  async #release({ stops } = { stops: false }): Promise<void> {
+    const drive = this.#drive;
+    drive?.end.abort();
+    await drive?.ended;
+    // A speaker that doesn't respond stops by itself when its stream ends.
+    if (stops)
+      await drive
+        ?.output()
+        ?.stop()
+        .catch(() => undefined);
+    this.#drive = undefined;
+    this.#choice = new DriverChoice(this.#options.core.id);
+    this.#list();
+  }
+
+  async #lose(loss: Loss): Promise<void> {
+    if (loss.kind === 'failed') await this.#fail(loss.why);
+    // Another computer has taken over, and the music goes on.
+    else if (isSongUrl(loss.url)) await this.#release();
+    else await this.#giveUp(TAKEN);
+  }
+
+  async #fail(why: string): Promise<void> {
+    // A pause written behind a pulled cable would stop the music later, when another computer is playing it.
+    if (await this.#options.isCutOff()) {
+      this.#restsUntil = systemClock.now() + REST_MS;
+      await this.#release();
+    } else await this.#giveUp(why);
+    this.#options.onFailure();
+  }
+
+  /** The queue is paused first, or another computer would step in. */
+  async #giveUp(why: string): Promise<void> {
+    this.#report(why);
+    await this.#pauseQueue().finally(() => this.#release());
+  }
+
+  /** Other rooms of the queue play on. */
+  async #pauseQueue(): Promise<void> {
+    const queue = await this.#queue();
+    if (!queue?.place.playing) return;
+    const devices = queue.devices.filter((id) => id !== this.id);
+    const owner = { who: { profile: queue.profile, name: queue.person }, device: queue.device };
+    await this.#options.core.remote.change(owner, devices.length > 0 ? { devices } : { playing: false });
+  }
+
+  #report(why: string | undefined): void {
+    clearTimeout(this.#problem?.expiry);
+    this.#problem = undefined;
+    if (why !== undefined) {
+      const expiry = setTimeout(() => this.#report(undefined), PROBLEM_MS).unref();
+      this.#problem = { text: why.slice(0, SPEAKER_PROBLEM_CHARACTERS_MAX), expiry };
+      this.#options.onTrouble(`${this.#renderer.name}: ${why}`);
+    }
+    this.#list();
+  }
+}

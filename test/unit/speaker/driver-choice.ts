@@ -1,0 +1,50 @@
+// Which computer drives a network speaker.
+import t from 'tap';
+import { DriverChoice } from '../../../bin/speaker/upnp/driver-choice.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+
+const [a, b, c] = ['a', 'b', 'c'] as [PeerId, PeerId, PeerId];
+const sees = (peer: PeerId) => ({ peer, isDriving: false });
+const drives = (peer: PeerId) => ({ peer, isDriving: true });
+const online = () => true;
+const offline = () => false;
+const song = (seconds: number) =>
+  ({ state: 'playing', url: `http://192.0.2.1:7700/play/${'0'.repeat(48)}.flac`, seconds }) as const;
+const radio = { state: 'playing', url: 'http://192.0.2.9/radio.mp3', seconds: 5 } as const;
+
+t.test('the first computer starts at once, and the others only if it does not', async (t) => {
+  t.ok(new DriverChoice(a).isOwnTurn([sees(b), sees(c)], online, 0));
+  const last = new DriverChoice(c);
+  t.same(
+    [0, 3_999, 4_000].map((now) => last.isOwnTurn([sees(a), sees(b)], online, now)),
+    [false, false, true],
+  );
+});
+
+t.test('a working driver stays, also when it is slow to answer', async (t) => {
+  const choice = new DriverChoice(a);
+  t.notOk(choice.isOwnTurn([drives(c)], online, 0));
+  t.notOk(choice.isOwnTurn([], online, 5_000));
+  t.ok(choice.isOwnTurn([], offline, 6_000), 'until it is offline');
+  t.equal(choice.decide(song(7), 6_000), 'drive', 'and then its buffered song is no reason to wait');
+});
+
+t.test('a song from an unreachable computer is left alone for as long as it advances', async (t) => {
+  const choice = new DriverChoice(a);
+  const decide = (seconds: number, now: number) =>
+    choice.isOwnTurn([], offline, now) && choice.decide(song(seconds), now);
+  for (let second = 1; second <= 60; second++)
+    if (decide(second, second * 1_000) !== 'wait') t.fail(`second ${second}`);
+  t.equal(choice.decide({ ...song(0), state: 'stopped' }, 61_000), 'wait', 'also between two songs');
+  t.equal(decide(60, 63_000), 'drive');
+});
+
+t.test('another app gives way to a listener, but not to a takeover', async (t) => {
+  const first = new DriverChoice(a);
+  first.isOwnTurn([], online, 0);
+  t.equal(first.decide(radio, 0), 'drive');
+  const successor = new DriverChoice(a);
+  successor.isOwnTurn([drives(b)], online, 0);
+  successor.isOwnTurn([], offline, 1_000);
+  t.equal(successor.decide(radio, 1_000), 'leave');
+});

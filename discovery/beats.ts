@@ -47,7 +47,15 @@ export function beat(state: Membership, now: Millis, dueAt: Millis = now): Effec
   return effects;
 }
 
-export const distantBeat = ({ peer, address }: Member): Extract<Effect, { kind: 'beatTo' }> => ({ kind: 'beatTo', peer, address, everyMs: DISTANT_EVERY_MS, hears: [], asks: false, distant: true });
+export const distantBeat = ({ peer, address }: Member): Extract<Effect, { kind: 'beatTo' }> => ({
+  kind: 'beatTo',
+  peer,
+  address,
+  everyMs: DISTANT_EVERY_MS,
+  hears: [],
+  asks: false,
+  distant: true,
+});
 
 /** Says the little that is to be said more often than a beat is due. */
 function pulse(state: Membership, now: Millis): Effect[] {

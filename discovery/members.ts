@@ -182,7 +182,8 @@ export const NEVER = Number.NEGATIVE_INFINITY;
 export const BEAT_EVERY_MS: Millis = 1_000;
 /** Of the coordinator and of holders of roles, whose silent death is to be noticed within two seconds. */
 export const QUICK_EVERY_MS: Millis = 300;
-/** Between LANs. Each distant member then costs about 0.2 MB an hour, and its silent death is noticed within a minute. */
+/** Between LANs. Each distant member then costs about 0.2 MB an hour, and its silent death is noticed within a
+ *  minute. */
 export const DISTANT_EVERY_MS: Millis = 10_000;
 /** 30% loss takes four beats in a row once in 120; a probe then refutes the suspicion. */
 export const SILENCE_BEATS = 4;

@@ -50,7 +50,8 @@ const VERDICT_MS: Millis = 400;
 /** With few others to tell a dead member from a bad minute of our own, wait longer. */
 const VERDICT_FEW_MS: Millis = 900;
 const FEW_OTHERS = 3;
-/** A distant member is asked so many times more slowly: a mobile link can stall for seconds, and no role waits for the verdict. */
+/** A distant member is asked so many times more slowly: a mobile link can stall for seconds, and no role waits for
+ *  the verdict. */
 const DISTANT_SLOWDOWN = 5;
 /** A machine that refuses connections is asked whether the process is still there, by datagrams: a firewall may have been switched on.
  *  Not for long, as a dead one holds roles. */
@@ -147,7 +148,9 @@ function heard(state: Membership, input: Extract<Input, { kind: 'heard' }>): Eff
   note(state, member, input);
   const effects: Effect[] = [];
   const greet = (): Effect[] => (member.distant ? [distantBeat(member)] : answer(state, now));
-  if (hasMoved && known !== undefined && isHere(member)) effects.push({ kind: 'moved', peer, distant: member.distant }, ...greet());
+  if (hasMoved && known !== undefined && isHere(member)) {
+    effects.push({ kind: 'moved', peer, distant: member.distant }, ...greet());
+  }
   if (restarted || from !== 'alive') {
     const reason = from === 'unknown' ? 'joined' : restarted ? 'restarted' : from === 'suspect' ? 'refuted' : 'returned';
     effects.push({ ...change(member, { to: 'alive', reason, now }), from });

@@ -425,7 +425,8 @@ export const MEMBERS_MAX = 1024;
 export const RELAYS_PENDING_MAX = 64;
 /** Addresses kept of one peer: a few interfaces, an advertised one, and what it had before. */
 export const ADDRESSES_PER_PEER_MAX = 8;
-/** Tunnel addresses that a peer announces: WireGuard, Tailscale and a work VPN. They leave room for its LAN addresses. */
+/** Tunnel addresses that a peer announces: WireGuard, Tailscale and a work VPN. They leave room for its LAN
+ *  addresses. */
 export const TUNNELS_MAX = 3;
 /** Peers whose addresses are kept, and handed out at once. */
 export const PEERS_REMEMBERED_MAX = 1024;

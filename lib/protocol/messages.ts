@@ -136,7 +136,10 @@ export function encodeMessage(message: Message): Buffer {
         message.head ? [idToBytes(message.head.epoch), message.head.seq] : null,
         Buffer.from(message.heard.join(''), 'hex'),
         message.network ? idToBytes(message.network) : null,
-        (message.asks ? FLAG_ASKS : 0) | (message.user ? FLAG_USER : 0) | (message.offer.apps ? FLAG_APPS : 0) | (message.distant ? FLAG_DISTANT : 0),
+        (message.asks ? FLAG_ASKS : 0) |
+          (message.user ? FLAG_USER : 0) |
+          (message.offer.apps ? FLAG_APPS : 0) |
+          (message.distant ? FLAG_DISTANT : 0),
         rolesBits(message.offer.roles),
         Math.min(message.offer.load, SMALL_MAX),
         Math.min(message.offer.stability, SMALL_MAX),

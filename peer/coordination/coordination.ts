@@ -388,7 +388,9 @@ export class Coordination {
         const told: CoordinationEffect[] = [{ kind: 'changed' }, { kind: 'tell', news: { kind: 'coordinator', coordinator, term, reason } }];
         if (coordinator !== this.self) {
           // The roles that a returning machine gave itself must not compete with those of the LAN.
-          if (this.#grants && reason === 'stepped-down') told.push(...this.#lease(this.#leases.dropAll('superseded', null, now), now));
+          if (this.#grants && reason === 'stepped-down') {
+            told.push(...this.#lease(this.#leases.dropAll('superseded', null, now), now));
+          }
           this.#grants = null;
           // a new coordinator adopts those whom it hears
           return this.#leases.held.size > 0 ? [...told, { kind: 'speak' }] : told;

@@ -52,7 +52,8 @@ const ALONE_TICK_MS: Millis = 1_000;
 export const ALONE_AFTER_MS: Millis = 10_000;
 /** A tick later than this says that the process or the machine slept. */
 export const JUMP_MS: Millis = 1_000;
-/** For this long after it was connected to a LAN, a coordinator without followers gives way to any that it finds there. */
+/** For this long after it was connected to a LAN, a coordinator without followers gives way to any that it finds
+ *  there. */
 const ARRIVAL_MS: Millis = 60_000;
 /** Between two to one peer. */
 const REPLY_EVERY_MS: Millis = 200;

@@ -17,7 +17,8 @@ const FRESH_MS: Millis = 10_000;
 const TIMEOUT_MS: Millis = 2_000;
 /** How long a status waits for the answers. Later ones are used for the next status. */
 const WAIT_MS: Millis = 500;
-/** Members asked on this LAN, and as many elsewhere. The second covers for one that is silent or lacks a connection too. */
+/** Members asked on this LAN, and as many elsewhere. The second covers for one that is silent or lacks a connection
+ *  too. */
 const WITNESSES = 2;
 /** Others notice a power cut at different times. A member only counts as running if it was heard this much later. */
 const OUTLIVED_MS: Millis = DISTANT_EVERY_MS + 2_000;

@@ -44,7 +44,9 @@ export const activityValue = ({ sends, listeners, devices }: Activity): unknown 
     .slice(0, DEVICES_TOLD_MAX)
     .map(({ id, type, person, isHere, offMs, network }) => {
       const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
-      const speaker = network ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]] : [];
+      const speaker = network
+        ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]]
+        : [];
       return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros, ...speaker];
     }),
 ];

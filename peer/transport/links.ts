@@ -36,7 +36,8 @@ const RECONNECT_AFTER_MS: readonly Millis[] = [0, 100, 200, 400];
 /** Who has dialled us is called back; see stream/refusals.ts. Of many that come at once each later one waits longer. */
 const CALL_BACK_SPACING_MS: Millis = 5;
 const ADDRESSES_METHOD = 'addresses';
-/** A peer that calls from outside has this long to answer on its LAN connection, or it counts as having left the LAN. */
+/** A peer that calls from outside has this long to answer on its LAN connection, or it counts as having left the
+ *  LAN. */
 const STILL_NEARBY_MS: Millis = 1_000;
 /** To peers that nobody here has met. */
 const DIALS_AT_ONCE = 8;
@@ -314,7 +315,9 @@ export class Links extends EventEmitter<LinksEvents> {
     if (dialled || hello.peer < this.#options.self) for (const { peer, over } of this.#reconnecting.values()) if (peer === hello.peer) over.abort();
     if (hello.port > 0) {
       const address = { host: remote.host, port: hello.port };
-      for (const host of hello.tunnels ?? []) this.#options.book.learn(hello.peer, { host, port: hello.port }, 'advertised');
+      for (const host of hello.tunnels ?? []) {
+        this.#options.book.learn(hello.peer, { host, port: hello.port }, 'advertised');
+      }
       // of two that call in one moment the later one has to hear of the other
       this.#options.book.learn(hello.peer, address, 'advertised');
       if (dialled) this.#refusals.took(hello.bootId, address);

@@ -175,7 +175,18 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
         if (this.#hasRecalled) options.known.rememberPages(keys.current.hash, pages).catch(() => undefined);
       },
     });
-    this.presence = new Presence({ self, random, clock, datagrams: this.datagrams, book: this.#book, beat, pulse, onChange: (change) => this.#memberChanged(change), wasDistant: (peer) => options.known.wasDistant(peer), onMove: (peer) => this.emit('moved', peer) });
+    this.presence = new Presence({
+      self,
+      random,
+      clock,
+      datagrams: this.datagrams,
+      book: this.#book,
+      beat,
+      pulse,
+      wasDistant: (peer) => options.known.wasDistant(peer),
+      onChange: (change) => this.#memberChanged(change),
+      onMove: (peer) => this.emit('moved', peer),
+    });
     this.links = new Links({ self, streams: this.#streams, book: this.#book, clock, advertised: options.advertise, living: () => this.presence.living() });
     this.paths = new Paths({
       bulkTo: (peer) => this.links.forChunks(peer),
@@ -309,7 +320,8 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     await known.remember(keys.current.hash, this.#book.remember());
   }
 
-  /** A laptop needs these addresses abroad, even if its battery ran out on the way. A full disk only costs the update. */
+  /** A laptop needs these addresses abroad, even if its battery ran out on the way. A full disk only costs the
+   *  update. */
   #rememberSoon(): void {
     this.#remembering ??= setTimeout(() => {
       this.#remembering = undefined;
@@ -460,7 +472,8 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   readonly #interfacesChanged = ({ added }: InterfaceChange): void => {
     const before = this.#tunnels;
     this.#tunnels = tunnelAddresses();
-    const isLan = (one: Interface): boolean => !one.loopback && kindOfInterface(one) === 'lan' && !this.#tunnels.includes(one.address);
+    const isLan = (one: Interface): boolean =>
+      !one.loopback && kindOfInterface(one) === 'lan' && !this.#tunnels.includes(one.address);
     if (added.some(isLan)) this.emit('arrived');
     // Only a hello tells others about a tunnel, and VPNs often start after this program.
     if (this.#describe().tunnels?.some((address) => !before.includes(address))) {

@@ -10,6 +10,9 @@ export interface Sighting {
   readonly isDriving: boolean;
 }
 
+/** The computer that serves the speaker's current URL. */
+export type Server = 'self' | 'online' | 'unknown';
+
 /** The time that each computer gets before the next one steps in. It outlasts a cached list of devices. */
 const TURN_MS: Millis = 2_000;
 /** A driver that was seen this recently and has gone since left its song behind. A silent death takes seconds to detect. */
@@ -23,6 +26,8 @@ export const isSongUrl = (url: string): boolean => /\/play\/[\da-f]{48}/.test(ur
 export class DriverChoice {
   readonly #self: PeerId;
   #driver: { readonly peer: PeerId; readonly seenAt: Millis } | undefined;
+  /** When each computer last said that it sees the speaker. */
+  readonly #seenAt = new Map<PeerId, Millis>();
   #vacantSince: Millis | undefined;
   #hasDriverGone = false;
   #progress: { readonly mark: string; readonly at: Millis } | undefined;
@@ -34,6 +39,7 @@ export class DriverChoice {
   /** @param others the other online computers that said that they see the speaker
    *  @param isOnline a driver that is slow to answer is still the driver */
   isOwnTurn(others: readonly Sighting[], isOnline: (peer: PeerId) => boolean, now: Millis): boolean {
+    for (const { peer } of others) this.#seenAt.set(peer, now);
     const driving = others.find(({ isDriving }) => isDriving);
     if (driving) this.#driver = { peer: driving.peer, seenAt: now };
     const last = this.#driver && now - this.#driver.seenAt < WITNESSED_MS ? this.#driver.peer : undefined;
@@ -44,14 +50,21 @@ export class DriverChoice {
     }
     this.#hasDriverGone = isMissing;
     this.#vacantSince ??= now;
-    return now - this.#vacantSince >= TURN_MS * others.filter(({ peer }) => peer < this.#self).length;
+    // A computer that is slow to answer keeps its turn, or two would step in at once.
+    const ahead = [...this.#seenAt].filter(
+      ([peer, seenAt]) => peer < this.#self && (seenAt === now || (now - seenAt < WITNESSED_MS && isOnline(peer))),
+    );
+    return now - this.#vacantSince >= TURN_MS * ahead.length;
   }
 
   /** Call this when it is this computer's turn. `leave` means that another app has taken the speaker meanwhile. */
-  decide({ state, url, seconds }: RendererStatus, now: Millis): 'drive' | 'wait' | 'leave' {
+  decide({ state, url, seconds }: RendererStatus, now: Millis, server: Server = 'unknown'): 'drive' | 'wait' | 'leave' {
     const isSounding = state === 'playing' || state === 'loading';
     if (!isSongUrl(url)) return this.#driver && isSounding && url !== '' ? 'leave' : 'drive';
-    if (this.#hasDriverGone) return 'drive';
+    // A speaker that recovers from a hang plays on with a song that nobody drives any more.
+    if (server === 'self') return 'drive';
+    // If an online computer serves the song, it has just taken over.
+    if (this.#hasDriverGone && server !== 'online') return 'drive';
     // A device without positions can't be seen to stall, but it stops in the end.
     const mark = `${url} ${seconds || now}`;
     if (isSounding && mark !== this.#progress?.mark) this.#progress = { mark, at: now };

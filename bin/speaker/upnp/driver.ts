@@ -14,7 +14,7 @@ import type { HouseQueue } from '../../../peer/playback/remote.ts';
 import type { Client } from '../../client.ts';
 import { Loudspeaker } from '../loudspeaker.ts';
 import type { OutputSource } from '../output.ts';
-import { DriverChoice, isSongUrl, type Sighting } from './driver-choice.ts';
+import { DriverChoice, isSongUrl, type Server, type Sighting } from './driver-choice.ts';
 import { fetchMedia } from './driver-media.ts';
 import { DeviceVolume } from './driver-volume.ts';
 import { type Loss, type SongMedia, UpnpOutput } from './output.ts';
@@ -158,6 +158,14 @@ export class Driver implements NetworkSpeaker {
     });
   }
 
+  async #serverOf(url: string): Promise<Server> {
+    const host = URL.canParse(url) ? new URL(url).hostname : '';
+    if (host === this.#renderer.localHost) return 'self';
+    const session = await this.#options.core.session();
+    const isOnline = session.members().some(({ peer, address }) => address?.host === host && session.lives(peer));
+    return isOnline ? 'online' : 'unknown';
+  }
+
   // --- taking and releasing the speaker
 
   async #offerToDrive(queue: HouseQueue | undefined): Promise<void> {
@@ -173,7 +181,8 @@ export class Driver implements NetworkSpeaker {
     if (!this.#choice.isOwnTurn(others, session.lives, now()) || systemClock.now() < this.#restsUntil) return;
     let decision: ReturnType<DriverChoice['decide']>;
     try {
-      decision = this.#choice.decide(await this.#renderer.status(), now());
+      const status = await this.#renderer.status();
+      decision = this.#choice.decide(status, now(), await this.#serverOf(status.url));
     } catch (error) {
       return this.#fail(messageOf(error));
     }

@@ -48,3 +48,18 @@ t.test('another app gives way to a listener, but not to a takeover', async (t) =
   successor.isOwnTurn([], offline, 1_000);
   t.equal(successor.decide(radio, 1_000), 'leave');
 });
+
+t.test('a computer that is slow to answer keeps its turn', async (t) => {
+  const choice = new DriverChoice(b);
+  const isOnline = (peer: PeerId) => peer !== c;
+  choice.isOwnTurn([sees(a), drives(c)], online, 0);
+  t.notOk(choice.isOwnTurn([], isOnline, 1_000));
+  t.ok(choice.isOwnTurn([], isOnline, 3_000));
+  t.equal(choice.decide(song(1), 3_000, 'online'), 'wait', 'and is not interrupted once it has taken over');
+});
+
+t.test('a computer does not wait for a song that it serves itself', async (t) => {
+  const choice = new DriverChoice(a);
+  choice.isOwnTurn([], online, 0);
+  t.equal(choice.decide(song(9), 0, 'self'), 'drive');
+});

@@ -36,6 +36,11 @@ export class DriverChoice {
     this.#self = self;
   }
 
+  /** Whether this computer would continue the song of a driver that has gone. */
+  get isTakeover(): boolean {
+    return this.#hasDriverGone;
+  }
+
   /** @param others the other online computers that said that they see the speaker
    *  @param isOnline a driver that is slow to answer is still the driver */
   isOwnTurn(others: readonly Sighting[], isOnline: (peer: PeerId) => boolean, now: Millis): boolean {

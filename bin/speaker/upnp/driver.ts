@@ -198,6 +198,7 @@ export class Driver implements NetworkSpeaker {
   #start(): void {
     const { core, client } = this.#options;
     const renderer = this.#renderer;
+    const { isTakeover } = this.#choice;
     const end = new AbortController();
     let output: UpnpOutput | undefined;
     let contentTypes: readonly string[] | undefined;
@@ -207,7 +208,7 @@ export class Driver implements NetworkSpeaker {
     };
     const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
     const source: OutputSource<SongJson> = {
-      open: async (onEvent) => (output = new UpnpOutput({ renderer, mediaOf, onEvent, onLoss })),
+      open: async (onEvent) => (output = new UpnpOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss })),
       trackOf: async (song) => song,
     };
     const ended = new Loudspeaker({

@@ -20,6 +20,8 @@ export type Loss =
 
 export interface UpnpOutputOptions {
   readonly renderer: Renderer;
+  /** Whether the device has already played the first song up to the position that is asked for. */
+  readonly isTakeover?: boolean;
   /** The stream may start earlier than `fromSeconds`. */
   readonly mediaOf: (song: SongJson, fromSeconds: number) => Promise<SongMedia>;
   readonly onEvent: (event: OutputEvent) => void;
@@ -84,6 +86,7 @@ export class UpnpOutput implements Output<SongJson> {
   readonly #running: Promise<void>;
   #wakeUp = new AbortController();
   #isClosed = false;
+  #isTakingOver: boolean;
 
   // What is wanted
   #jump: { readonly song: SongJson; readonly seconds: number } | undefined;
@@ -103,6 +106,7 @@ export class UpnpOutput implements Output<SongJson> {
   constructor(options: UpnpOutputOptions) {
     this.#options = options;
     this.#renderer = options.renderer;
+    this.#isTakingOver = options.isTakeover ?? false;
     this.#running = this.#run();
   }
 
@@ -211,10 +215,12 @@ export class UpnpOutput implements Output<SongJson> {
 
   async #load(song: SongJson, seconds: number): Promise<void> {
     if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS) return this.#end();
+    // A song that has only just begun starts from its beginning, as the original file, unless that has been heard.
+    const fromSeconds = seconds < this.toleranceSeconds && !this.#isTakingOver ? 0 : seconds;
+    this.#isTakingOver = false;
     let media: SongMedia;
     try {
-      // A song that has only just begun starts from its beginning, as the original file.
-      media = await this.#options.mediaOf(song, seconds < this.toleranceSeconds ? 0 : seconds);
+      media = await this.#options.mediaOf(song, fromSeconds);
     } catch (error) {
       if (!['NEEDS_FFMPEG', 'UNSUPPORTED', 'NOT_FOUND', 'SONG_UNAVAILABLE', 'BAD_FILE'].includes(codeOf(error) ?? ''))
         throw error;
@@ -229,7 +235,7 @@ export class UpnpOutput implements Output<SongJson> {
     // Some devices start by themselves, and then refuse Play.
     await accepts(this.#renderer.play());
     this.#stream = { song, media };
-    this.#aimAt(seconds < this.toleranceSeconds ? 0 : seconds, { isFresh: true });
+    this.#aimAt(fromSeconds, { isFresh: true });
   }
 
   #aimAt(seconds: number, { isFresh }: Pick<Aim, 'isFresh'>): void {

@@ -98,10 +98,20 @@ export const lists = {
   },
   /** Files in test/lab/scenarios. */
   lab: {
-    longest: ['suggestions', 'doctor', 'away', 'two-homes', 'travelling-laptop'],
+    longest: ['speaker-album', 'suggestions', 'doctor', 'away', 'two-homes', 'travelling-laptop'],
     /** Part of `npm test`. Every other scenario is run by `--slow`. */
     quick: ['full-disk', 'gateway', 'monitor', 'simple-resolver'],
     /** These measure audio gaps or assert tight deadlines, so nothing else runs next to them. */
-    exclusive: ['collection', 'coordination', 'five-hosts', 'party', 'plays', 'replication', 'rooms', 'web-survival'],
+    exclusive: [
+      'collection',
+      'coordination',
+      'five-hosts',
+      'party',
+      'plays',
+      'replication',
+      'rooms',
+      'speaker-takeover',
+      'web-survival',
+    ],
   },
 };

@@ -7,8 +7,8 @@ import { seededRandom } from '../../lib/random.ts';
 import { RATE } from './sound-card.ts';
 
 const SONGS_MAX = 12;
-/** The position at which both channels are equally loud. */
-const FULL_SCALE_SECONDS = 600;
+/** The position at which both channels are equally loud. No song may be longer. */
+const FULL_SCALE_SECONDS = 200;
 const TONE = 0.5;
 /** Noise gives a FLAC file the bit rate of real music. Without it a renderer would buffer whole songs. */
 const NOISE = 0.03;
@@ -32,12 +32,12 @@ export interface CodedSong {
   /** From 1. It is also the track number, and unique among all albums of a test. */
   readonly number: number;
   readonly seconds: number;
-  /** Of a lossless format that ffmpeg writes. Default: flac */
-  readonly extension?: string;
+  /** A lossless format that ffmpeg writes. Default: FLAC */
+  readonly format?: { readonly extension: string; readonly codec: string };
 }
 
 export function writeCodedAlbum(folder: string, album: string, songs: readonly CodedSong[]): void {
-  for (const { number, seconds, extension = 'flac' } of songs) {
+  for (const { number, seconds, format = { extension: 'flac', codec: 'flac' } } of songs) {
     const random = seededRandom(number);
     const { sin } = TONES[number - 1] as (typeof TONES)[number];
     const samples = new Int16Array(2 * seconds * RATE);
@@ -50,9 +50,8 @@ export function writeCodedAlbum(folder: string, album: string, songs: readonly C
     const tags = { title: `Song ${number} <Salt & Pepper>`, artist: 'Nora Feld', album, track: number };
     const metadata = Object.entries(tags).flatMap(([name, value]) => ['-metadata', `${name}=${value}`]);
     const input = ['-f', 's16le', '-ar', String(RATE), '-ac', '2', '-i', '-'];
-    execFileSync('ffmpeg', ['-v', 'error', ...input, ...metadata, join(folder, `${number}.${extension}`)], {
-      input: samples,
-    });
+    const output = ['-c:a', format.codec, '-write_id3v2', '1', join(folder, `${number}.${format.extension}`)];
+    execFileSync('ffmpeg', ['-v', 'error', ...input, ...metadata, ...output], { input: samples });
   }
 }
 
@@ -140,6 +139,17 @@ export const breaksOf = (passages: readonly Passage[]): Break[] =>
       skippedSeconds: next.song === before.song ? next.fromSeconds - before.toSeconds : undefined,
     };
   });
+
+/** The songs that were heard, in order. */
+export const songsOf = (passages: readonly Passage[]): number[] =>
+  passages.map(({ song }) => song).filter((song, index, songs) => song !== songs[index - 1]);
+
+/** The breaks at which the music jumped. A stutter on a busy computer only drops the music that it silences. */
+export const jumpsOf = (passages: readonly Passage[]): Break[] =>
+  breaksOf(passages).filter(
+    ({ silentMs, skippedSeconds = 0 }) =>
+      skippedSeconds < -JUMP_SECONDS || skippedSeconds > silentMs / 1_000 + JUMP_SECONDS,
+  );
 
 /** For logs and failure messages: "#1 0.00-8.00 s, 120 ms of silence, #2 0.00-3.10 s". */
 export const describe = (passages: readonly Passage[]): string =>

@@ -13,7 +13,7 @@ export const RENDERER_KINDS = ['gmediarender', 'rygel'] as const;
 export type RendererKind = (typeof RENDERER_KINDS)[number];
 
 export const RENDERER_PORT = 49_494;
-const PATIENCE_MS = 60_000;
+export const PATIENCE_MS = 60_000;
 /** A renderer counts as silent after this long without sound. */
 const SILENT_MS = 1_500;
 
@@ -64,6 +64,9 @@ export class LabRenderer {
   static async start(kind: RendererKind, host: Host, name: string): Promise<LabRenderer> {
     const renderer = new LabRenderer(kind, host, name, await SoundCard.start(join(host.directory, 'card')));
     await until('D-Bus is running', PATIENCE_MS, () => existsSync(join(host.directory, 'bus')), Boolean);
+    // GStreamer leaves its volume to PulseAudio, which resets it for each new stream. With this module, a volume that
+    // was set during playback lasts.
+    await host.exec('pactl', ['load-module', 'module-stream-restore'], { env: renderer.#env });
     await renderer.switchOn();
     return renderer;
   }
@@ -92,6 +95,14 @@ export class LabRenderer {
     const passages = (): Passage[] => this.transcript.passages(sinceMs);
     const { value } = await until(`${this.name}: ${claim}`, PATIENCE_MS, passages, (all) => all.some(fits));
     return value.find(fits) as Passage;
+  }
+
+  /** Waits for one more second of unbroken sound. */
+  async stillPlays(): Promise<void> {
+    const { nowMs } = this.transcript;
+    const goesOn = ({ startMs, endMs }: Passage): boolean => endMs - Math.max(startMs, nowMs) >= 1_000;
+    const passages = (): Passage[] => this.transcript.passages(nowMs);
+    await until(`${this.name} is playing`, PATIENCE_MS, passages, (all) => all.some(goesOn));
   }
 
   /** Waits for silence. @returns the last passage before it */

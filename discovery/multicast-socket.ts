@@ -18,6 +18,8 @@ export interface MulticastOptions {
   /** The source port of what is sent. `own`: each sender has a port of its own, where it can be answered. `shared`: the group's
    *  port, which other programs of this machine may use too. What is sent there to this machine alone is for them. */
   readonly sendFrom: 'own' | 'shared';
+  /** With `own`: the port to try first, so that a firewall can let the answers through. */
+  readonly ownPort?: number;
   readonly ttl: number;
   readonly interfaces: readonly Interface[];
   /** False: the group is joined once, to see whether the network forgets that. */
@@ -53,6 +55,7 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
   readonly #rejoining: NodeJS.Timeout | undefined;
   #interfaces: readonly Interface[];
   #receiver: Socket | undefined;
+  #isOwnPortTaken = false;
   #listening = false;
   #receiveBufferBytes = 0;
   #repairing: NodeJS.Timeout | undefined;
@@ -183,7 +186,7 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
     socket.on('error', (error) => this.#repair(address, socket, error));
     // At the interface's address it would take what is sent to a shared port from all programs that listen at the wildcard.
     const shared = { port: this.#options.port, address: SENDS_FROM_GROUP ? this.#options.address : WILDCARD };
-    socket.bind(isShared ? shared : { port: 0, address }, () => {
+    socket.bind(isShared ? shared : { port: this.#isOwnPortTaken ? 0 : (this.#options.ownPort ?? 0), address }, () => {
       if (this.#senders.get(address) !== socket) return;
       try {
         socket.setMulticastInterface(address);
@@ -204,6 +207,7 @@ export class MulticastSocket extends EventEmitter<{ message: [bytes: Buffer, fro
   /** A sender remembers its interface by number: after the interface was made anew, only a new socket sends again. */
   #repair(address: string, socket: Socket, error: unknown): void {
     if (this.#senders.get(address) !== socket) return;
+    this.#isOwnPortTaken ||= codeOf(error) === 'EADDRINUSE';
     this.#failed(error);
     this.#closeSender(address);
     this.#repairing ??= setTimeout(() => {

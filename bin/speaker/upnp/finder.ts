@@ -13,6 +13,8 @@ import { SoapRenderer } from './soap-renderer.ts';
 import { isSonosFollower } from './sonos.ts';
 import { readAnnouncement, SEARCH, SSDP_GROUP } from './ssdp.ts';
 
+/** Replies to a search come back to this port. */
+const SEARCH_PORT = 17_782;
 /** After a change, the interval between searches starts at the first value and doubles until it reaches the second. */
 const SEARCH_SOON_MS: Millis = 1_000;
 const SEARCH_EVERY_MS: Millis = 30_000;
@@ -40,7 +42,7 @@ export interface FinderOptions {
 }
 
 const openSsdpSocket = (interfaces: readonly Interface[]): SsdpSocket =>
-  new MulticastSocket({ ...SSDP_GROUP, sendFrom: 'own', ttl: 2, interfaces });
+  new MulticastSocket({ ...SSDP_GROUP, sendFrom: 'own', ownPort: SEARCH_PORT, ttl: 2, interfaces });
 
 function refreshAfterMs({ description }: Entry): Millis {
   if (description === undefined) return REFRESH_AFTER_MS.failed;

@@ -214,7 +214,6 @@ const DevicesSchema = array(
       ...flag,
       description: "Whether it is a UPnP/DLNA renderer. Its volume is the device's own, or null if it has none.",
     },
-    canSync: { ...flag, description: 'Whether it can play in sync with other devices' },
     problem: { ...nullable(text), description: 'Why a network speaker failed to play, in English' },
   }),
 );

@@ -210,7 +210,6 @@ export const rendererRoutes = {
         },
       },
       {
-        next: { ...songId, description: 'ID of the song that will play next, so that it can be prefetched' },
         fromMs: { ...count, description: 'Time in the song at which the audio should begin' },
       },
     ),

@@ -130,7 +130,6 @@ function Row({ device }: { readonly device: DeviceJson }) {
             <span class="soft small cut" dir="auto">
               {device.id === here && device.name !== null ? `${words.thisOne}, ${what}` : what}
             </span>
-            {device.isNetworkSpeaker && <span class="device-kind soft small">{words.noSync}</span>}
           </span>
         </button>
         {other && (
@@ -170,6 +169,7 @@ function Row({ device }: { readonly device: DeviceJson }) {
         <label class="device-slider">
           <Icon name="volume" />
           <VolumeSlider device={device.id} label={words.volumeOf(name)} />
+          {device.isNetworkSpeaker && <span class="number small">{number(device.volume ?? 0)}</span>}
         </label>
       )}
     </li>
@@ -193,6 +193,7 @@ function DevicesSheet() {
           <Row key={device.id} device={device} />
         ))}
       </ul>
+      {ordered.some(({ isNetworkSpeaker }) => isNetworkSpeaker) && <p class="soft small">{words.noSync}</p>}
       {devices.value.length < 2 && <p class="soft small">{words.alone}</p>}
       <p>
         <a href="/party" onClick={closeSheet}>

@@ -20,7 +20,7 @@ export const devices = signal<readonly DeviceJson[]>([]);
 export const deviceWith = (id: string): DeviceJson | undefined => devices.value.find((one) => one.id === id);
 
 /** Whether other devices can join these and play in sync. */
-export const canSync = (ids: readonly string[]): boolean => ids.every((id) => deviceWith(id)?.canSync !== false);
+export const canSync = (ids: readonly string[]): boolean => ids.every((id) => !deviceWith(id)?.isNetworkSpeaker);
 
 export function nameOfDevice({ id, name, person, type, machine }: DeviceJson): string {
   if (name !== null) return name;

@@ -29,7 +29,7 @@ const en = {
   renameOrHide: (device: string): string => `Rename or hide ${device}`,
   hide: 'Hide this speaker',
   isHidden: (device: string): string => `${device} is hidden. You can unhide it in Settings.`,
-  noSync: 'Can’t play in sync with other rooms',
+  noSync: 'Network speakers (UPnP/DLNA) can’t play in sync with other rooms.',
   hasProblem: 'Speaker problem',
   // Problems come from the server as English sentences, most of which name the device.
   problem: (problem: string): string => problem,
@@ -80,7 +80,7 @@ export const devices = inLanguage({
     renameOrHide: (device) => `Cambiar el nombre u ocultar ${device}`,
     hide: 'Ocultar este altavoz',
     isHidden: (device) => `Se ha ocultado ${device}. Puedes volver a mostrarlo en Ajustes.`,
-    noSync: 'No se sincroniza con otras habitaciones',
+    noSync: 'Los altavoces de red (UPnP/DLNA) no pueden sonar sincronizados con otras habitaciones.',
     hasProblem: 'Fallo del altavoz',
     problem: (problem) => `Hay un problema con este altavoz: ${problem}`,
     problemOn: (device, problem) => `Hay un problema con ${device}: ${problem}`,

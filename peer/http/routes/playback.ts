@@ -88,7 +88,7 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
   'GET /api/devices': async ({ core }) =>
     (await core.remote.devices()).map(
       ({ id, name = null, type, person, machine, offMs = null, volume = null, lateMs, network }) => {
-        const kind = { isNetworkSpeaker: network !== undefined, canSync: network === undefined };
+        const kind = { isNetworkSpeaker: network !== undefined };
         return { id, name, type, person, machine, offMs, volume, lateMs, ...kind, problem: network?.problem ?? null };
       },
     ),

@@ -18,14 +18,14 @@ const MP3_KBPS = 320;
 
 export const rendererHandlers: Handlers<typeof rendererRoutes> = {
   'POST /api/renderer-media': async ({ body, core, playUrls, reply }) => {
-    const { song, next, contentTypes, fromMs = 0 } = body;
+    const { song, contentTypes, fromMs = 0 } = body;
     const client = clientAddressOf(body.host);
     const { cover = null } = found(await core.song(song), 'song');
     const { music } = await core.session();
     const encoding = found((await music.encoding(song, { signal: goneSignal(reply) })) ?? null, 'song');
     const format = await music.rendererFormat(encoding, { contentTypes, fromMs });
     // The renderer is told the content type in advance, so the URL must stay with this encoding.
-    const playable = { song: encoding.id, requested: song, exact: true, original: false, next };
+    const playable = { song: encoding.id, requested: song, exact: true, original: false };
     const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);
     return {
       path: `${url}.${format.suffix}`,

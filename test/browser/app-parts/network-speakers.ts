@@ -28,7 +28,7 @@ export async function testNetworkSpeakers(t: Test, browser: Browser): Promise<vo
   await visit(page, `${peer.httpUrl}/albums/${(await songsOf(peer))[0]?.albumId}`, 'Anna');
   await button('Play Low Tide').click();
   await openPicker();
-  await sheet.getByText('Can’t play in sync with other rooms').first().waitFor();
+  await sheet.getByText('can’t play in sync with other rooms').waitFor();
   t.equal(await button(/^Also play on/).count(), 0, 'network speakers cannot be added to other devices');
   t.equal(await sheet.getByRole('slider', { name: 'Volume on Amplifier' }).inputValue(), '0.23');
   t.equal(await sheet.getByRole('slider', { name: 'Volume on Bedroom TV' }).count(), 0);

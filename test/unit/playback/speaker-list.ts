@@ -31,7 +31,7 @@ t.test('two computers that see one speaker', async (t) => {
   await t.test("list it once, with the driver's volume and anyone's problem", async (t) => {
     const devices = await list();
     t.equal(devices.length, 1);
-    t.match(devices[0], { name: 'Amplifier', volume: 23, isNetworkSpeaker: true, canSync: false, problem: /stopped/ });
+    t.match(devices[0], { name: 'Amplifier', volume: 23, isNetworkSpeaker: true, problem: /stopped/ });
   });
 
   await t.test('send its volume through the driver, and never store it', async (t) => {

@@ -1,4 +1,5 @@
 // One network speaker as this computer sees it: lists it as a device, and drives it when it has music and no other driver.
+import { ownAddresses } from '../../../discovery/interfaces.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { messageOf } from '../../../lib/errors.ts';
 import type { DeviceId } from '../../../lib/ids.ts';
@@ -15,6 +16,7 @@ import type { Client } from '../../client.ts';
 import { Loudspeaker } from '../loudspeaker.ts';
 import type { OutputSource } from '../output.ts';
 import { DriverChoice, isSongUrl, type Server, type Sighting } from './driver-choice.ts';
+import { isCutOff } from './driver-isolation.ts';
 import { fetchMedia } from './driver-media.ts';
 import { DeviceVolume } from './driver-volume.ts';
 import { type Loss, type SongMedia, UpnpOutput } from './output.ts';
@@ -23,8 +25,6 @@ import type { Renderer } from './renderer.ts';
 export interface DriverOptions {
   readonly core: Core;
   readonly client: Client;
-  /** Whether this computer has just lost touch with the others, so that the fault is probably its own. */
-  readonly isCutOff: () => Promise<boolean>;
   /** The speaker has stopped responding. */
   readonly onFailure: () => void;
   readonly onTrouble: (why: string) => void;
@@ -45,6 +45,10 @@ const PROBLEM_MS: Millis = 60_000;
 /** A computer that could not use the speaker leaves it to the others for this long. */
 const REST_MS: Millis = 3_000;
 const TAKEN = 'another app has taken over this speaker';
+const GONE = 'the speaker is not on the network; check that it is switched on';
+const HIDDEN = 'this speaker is hidden';
+/** After someone presses play, another computer may still find a speaker that this one doesn't see. */
+const GONE_AFTER_MS: Millis = 6_000;
 
 export class Driver implements NetworkSpeaker {
   readonly id: DeviceId;
@@ -52,6 +56,10 @@ export class Driver implements NetworkSpeaker {
   readonly #volume: DeviceVolume;
   #renderer: Renderer;
   #isPresent = true;
+  #hasQueue = false;
+  #wasPlaying = false;
+  /** When its queue began to play while it was gone. */
+  #missedSince: Millis | undefined;
   #choice: DriverChoice;
   #drive: Drive | undefined;
   #playedAt: Millis = 0;
@@ -59,6 +67,7 @@ export class Driver implements NetworkSpeaker {
   #problem: { readonly text: string; readonly expiry: NodeJS.Timeout } | undefined;
   #timer: NodeJS.Timeout | undefined;
   #work: Promise<void> = Promise.resolve();
+  #isClosed = false;
   #isChecking = false;
 
   constructor(renderer: Renderer, options: DriverOptions) {
@@ -76,7 +85,11 @@ export class Driver implements NetworkSpeaker {
 
   /** Whether there is nothing left to show or to do. */
   get isOver(): boolean {
-    return !this.#isPresent && !this.#problem && !this.#drive;
+    return !this.#isPresent && !this.#problem && !this.#drive && !this.#hasQueue;
+  }
+
+  get localHost(): string {
+    return this.#renderer.localHost;
   }
 
   state(): NetworkSpeakerState {
@@ -94,6 +107,7 @@ export class Driver implements NetworkSpeaker {
       if (renderer.host !== this.#renderer.host) await this.#release();
       this.#renderer = renderer;
       this.#isPresent = true;
+      if (this.#problem?.text === GONE) this.#report(undefined);
       this.#list();
     });
     this.check();
@@ -103,7 +117,7 @@ export class Driver implements NetworkSpeaker {
     this.#enqueue(async () => {
       this.#isPresent = false;
       this.#choice = new DriverChoice(this.#options.core.id);
-      if (this.#drive) await this.#fail('the speaker has left the network; check that it is switched on');
+      if (this.#drive) await this.#fail(GONE);
       this.#list();
     });
   }
@@ -115,21 +129,30 @@ export class Driver implements NetworkSpeaker {
     this.#enqueue(async () => {
       this.#isChecking = false;
       clearTimeout(this.#timer);
-      const queue = this.#isPresent ? await this.#queue() : undefined;
-      if (queue?.place.playing || this.#drive) this.#timer = setTimeout(() => this.check(), CHECK_MS);
-      await (this.#drive ? this.#review(queue) : this.#offerToDrive(queue));
+      if (this.#isClosed) return;
+      const queue = await this.#queue();
+      const isPlaying = queue?.place.playing === true;
+      // Only a fresh press counts. A computer that has lost its connection still sees a queue that was playing.
+      if (!isPlaying || this.#isPresent) this.#missedSince = undefined;
+      else if (!this.#wasPlaying) this.#missedSince = systemClock.now();
+      [this.#hasQueue, this.#wasPlaying] = [queue !== undefined, isPlaying];
+      if (isPlaying || this.#drive) this.#timer = setTimeout(() => this.check(), CHECK_MS);
+      if (this.#drive) await this.#review(queue);
+      else if (this.#isPresent) await this.#offerToDrive(queue);
+      else if (this.#missedSince !== undefined) await this.#reportMissing(this.#missedSince);
     });
   }
 
   /** @param mayHandOver whether the music goes on if another computer sees the speaker */
   close({ mayHandOver }: { readonly mayHandOver: boolean }): Promise<void> {
     this.#enqueue(async () => {
+      this.#isClosed = true;
       this.#isPresent = false;
       clearTimeout(this.#timer);
       clearTimeout(this.#problem?.expiry);
       this.#problem = undefined;
       if (this.#drive && !(mayHandOver && (await this.#sightings()).length > 0)) {
-        await this.#pauseQueue();
+        if (!(await this.#isCutOff())) await this.#pauseQueue();
         await this.#release({ stops: true });
       }
       await this.#release();
@@ -158,6 +181,11 @@ export class Driver implements NetworkSpeaker {
     });
   }
 
+  async #isCutOff(): Promise<boolean> {
+    const { members } = (await this.#options.core.session()).neighbours.presence;
+    return isCutOff(members, { hasAddress: ownAddresses().includes(this.localHost), now: systemClock.now() });
+  }
+
   async #serverOf(url: string): Promise<Server> {
     const host = URL.canParse(url) ? new URL(url).hostname : '';
     if (host === this.#renderer.localHost) return 'self';
@@ -174,6 +202,8 @@ export class Driver implements NetworkSpeaker {
       this.#choice = new DriverChoice(core.id);
       return;
     }
+    // Released versions don't know that it is hidden.
+    if (await core.people(({ devices }) => devices.get(this.id).isHidden)) return this.#giveUp(HIDDEN);
     const [others, session] = await Promise.all([this.#sightings(), core.session()]);
     if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
     // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
@@ -188,6 +218,14 @@ export class Driver implements NetworkSpeaker {
     }
     if (decision === 'drive') this.#start();
     else if (decision === 'leave') await this.#giveUp(TAKEN);
+  }
+
+  /** Someone has pressed play on a speaker that is gone. It must not start by itself when it is switched on later. */
+  async #reportMissing(since: Millis): Promise<void> {
+    // A laptop that has left the speaker's LAN is no judge of that.
+    const isElsewhere = !ownAddresses().includes(this.localHost) || (await this.#isCutOff());
+    if (isElsewhere || (await this.#sightings()).some(({ isDriving }) => isDriving)) this.#missedSince = undefined;
+    else if (systemClock.now() - since > GONE_AFTER_MS) await this.#giveUp(GONE);
   }
 
   async #review(queue: HouseQueue | undefined): Promise<void> {
@@ -249,7 +287,7 @@ export class Driver implements NetworkSpeaker {
 
   async #fail(why: string): Promise<void> {
     // A pause written behind a pulled cable would stop the music later, when another computer is playing it.
-    if (await this.#options.isCutOff()) {
+    if (await this.#isCutOff()) {
       this.#restsUntil = systemClock.now() + REST_MS;
       await this.#release();
     } else await this.#giveUp(why);
@@ -258,7 +296,8 @@ export class Driver implements NetworkSpeaker {
 
   /** The queue is paused first, or another computer would step in. */
   async #giveUp(why: string): Promise<void> {
-    this.#report(why);
+    // Switching a paused speaker off, or to another app, is no problem.
+    if ((await this.#queue())?.place.playing) this.#report(why);
     await this.#pauseQueue().finally(() => this.#release());
   }
 
@@ -269,6 +308,7 @@ export class Driver implements NetworkSpeaker {
     const devices = queue.devices.filter((id) => id !== this.id);
     const owner = { who: { profile: queue.profile, name: queue.person }, device: queue.device };
     await this.#options.core.remote.change(owner, devices.length > 0 ? { devices } : { playing: false });
+    this.#wasPlaying = false;
   }
 
   #report(why: string | undefined): void {

@@ -1,7 +1,6 @@
 // Looks for network speakers on trusted LANs, and keeps a driver for each.
-import type { Interface } from '../../../discovery/interfaces.ts';
+import { type Interface, ownAddresses } from '../../../discovery/interfaces.ts';
 import { messageOf } from '../../../lib/errors.ts';
-import { type Millis, systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../../peer/core/core.ts';
 import { Client } from '../../client.ts';
 import type { Driver } from './driver.ts';
@@ -17,9 +16,6 @@ export interface NetworkSpeakersOptions {
   readonly onTrouble: (why: string) => void;
 }
 
-/** A computer that lost all its neighbours this recently has probably lost its own connection. */
-const CUT_OFF_MS: Millis = 30_000;
-
 export class NetworkSpeakers {
   readonly #options: NetworkSpeakersOptions;
   /** By UDN. */
@@ -29,8 +25,6 @@ export class NetworkSpeakers {
   #isUpdating = false;
   #isClosed = false;
   #addresses = '';
-  #hasNeighbours = false;
-  #aloneSince: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(options: NetworkSpeakersOptions) {
     const { core, finder } = options;
@@ -48,7 +42,7 @@ export class NetworkSpeakers {
     this.#isClosed = true;
     this.#stopListening();
     await this.#work;
-    await this.#closeDrivers({ mayHandOver: true });
+    await this.#closeDrivers(() => true, { mayHandOver: true });
     await this.#options.finder.close();
   }
 
@@ -71,17 +65,17 @@ export class NetworkSpeakers {
     const { core, finder, servesAt } = this.#options;
     const isOn = await core.people(({ devices }) => devices.findsNetworkSpeakers());
     const session = await core.session();
-    const hasNeighbours = [...session.living()].some((peer) => !session.isDistant(peer));
-    if (this.#hasNeighbours && !hasNeighbours) this.#aloneSince = systemClock.now();
-    this.#hasNeighbours = hasNeighbours;
-    for (const [udn, { isOver }] of this.#drivers) if (isOver) this.#drivers.delete(udn);
-    if (!isOn) await this.#closeDrivers({ mayHandOver: false });
     const isUsable = ({ address, loopback }: Interface): boolean =>
       isOn && !loopback && core.lans.trustsAddress(address) && servesAt(address);
     const interfaces = session.neighbours.interfaces.filter(isUsable);
-    const addresses = interfaces.map(({ address }) => address).join();
-    if (addresses === this.#addresses) return;
-    this.#addresses = addresses;
+    const addresses = interfaces.map(({ address }) => address);
+    for (const [udn, { isOver }] of this.#drivers) if (isOver) this.#drivers.delete(udn);
+    if (addresses.join() === this.#addresses && isOn) return;
+    this.#addresses = addresses.join();
+    // A speaker that can still be reached must not be left playing. The finder reports the others as lost.
+    const isGivenUp = ({ localHost }: Driver): boolean =>
+      !isOn || (!addresses.includes(localHost) && ownAddresses().includes(localHost));
+    await this.#closeDrivers(isGivenUp, { mayHandOver: isOn });
     finder.setInterfaces(interfaces);
   }
 
@@ -92,21 +86,14 @@ export class NetworkSpeakers {
     // Most homes have no network speaker, so this code is only loaded for the first one.
     const [{ Driver }, client] = await Promise.all([import('./driver.ts'), Client.local(data)]);
     const onFailure = (): void => finder.forget(renderer.udn);
-    const driver = new Driver(renderer, { core, client, isCutOff: () => this.#isCutOff(), onFailure, onTrouble });
+    const driver = new Driver(renderer, { core, client, onFailure, onTrouble });
     this.#drivers.set(renderer.udn, driver);
     driver.check();
   }
 
-  async #closeDrivers(how: { readonly mayHandOver: boolean }): Promise<void> {
-    const drivers = [...this.#drivers.values()];
-    this.#drivers.clear();
-    await Promise.all(drivers.map((driver) => driver.close(how)));
-  }
-
-  async #isCutOff(): Promise<boolean> {
-    const { core } = this.#options;
-    const hadNeighbours = this.#hasNeighbours || systemClock.now() - this.#aloneSince < CUT_OFF_MS;
-    const [activities, session] = await Promise.all([core.house.activities(), core.session()]);
-    return hadNeighbours && ![...activities.keys()].some((peer) => peer !== core.id && !session.isDistant(peer));
+  async #closeDrivers(which: (driver: Driver) => boolean, how: { readonly mayHandOver: boolean }): Promise<void> {
+    const closing = [...this.#drivers].filter(([, driver]) => which(driver));
+    for (const [udn] of closing) this.#drivers.delete(udn);
+    await Promise.all(closing.map(([, driver]) => driver.close(how)));
   }
 }

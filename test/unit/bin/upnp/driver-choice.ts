@@ -1,7 +1,8 @@
 // Which computer drives a network speaker.
 import t from 'tap';
-import { DriverChoice } from '../../../bin/speaker/upnp/driver-choice.ts';
-import type { PeerId } from '../../../lib/ids.ts';
+import { DriverChoice } from '../../../../bin/speaker/upnp/driver-choice.ts';
+import { isCutOff } from '../../../../bin/speaker/upnp/driver-isolation.ts';
+import type { PeerId } from '../../../../lib/ids.ts';
 
 const [a, b, c] = ['a', 'b', 'c'] as [PeerId, PeerId, PeerId];
 const sees = (peer: PeerId) => ({ peer, isDriving: false });
@@ -62,4 +63,15 @@ t.test('a computer does not wait for a song that it serves itself', async (t) =>
   const choice = new DriverChoice(a);
   choice.isOwnTurn([], online, 0);
   t.equal(choice.decide(song(9), 0, 'self'), 'drive');
+});
+
+t.test('a computer that has just stopped hearing its neighbours blames itself, not the speaker', async (t) => {
+  const cutOff = (member: object, hasAddress = true) => isCutOff([member as never], { hasAddress, now: 100_000 });
+  t.notOk(isCutOff([], { hasAddress: false, now: 0 }), 'not if it is the only one');
+  t.notOk(cutOff({ state: 'alive', lastDirectAt: 99_000 }));
+  t.ok(cutOff({ state: 'alive', lastDirectAt: 99_000 }, false), 'its cable has just been pulled');
+  t.ok(cutOff({ state: 'suspect', lastDirectAt: 95_000 }));
+  t.ok(cutOff({ state: 'dead', why: 'unanswered', since: 98_000, lastDirectAt: 93_000 }));
+  t.notOk(cutOff({ state: 'left', why: 'goodbye', since: 98_000, lastDirectAt: 93_000 }));
+  t.notOk(cutOff({ state: 'dead', why: 'unanswered', since: 10_000, lastDirectAt: 5_000 }));
 });

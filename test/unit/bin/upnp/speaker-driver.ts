@@ -3,15 +3,15 @@ import { EventEmitter } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { Client } from '../../../bin/client.ts';
-import { NetworkSpeakers } from '../../../bin/speaker/upnp/network-speakers.ts';
-import type { QueueUpdate } from '../../../lib/api/playback.ts';
-import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
-import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
-import { wav } from '../../fixtures/audio.ts';
-import { MockRenderer } from '../../fixtures/renderer.ts';
-import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
-import { until } from '../../lab/until.ts';
+import { Client } from '../../../../bin/client.ts';
+import { NetworkSpeakers } from '../../../../bin/speaker/upnp/network-speakers.ts';
+import type { QueueUpdate } from '../../../../lib/api/playback.ts';
+import { contentId, type DeviceId, type SongId } from '../../../../lib/ids.ts';
+import { networkSpeakerIdOf } from '../../../../peer/playback/open-devices.ts';
+import { wav } from '../../../fixtures/audio.ts';
+import { MockRenderer } from '../../../fixtures/renderer.ts';
+import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
+import { until } from '../../../lab/until.ts';
 
 const TITLES = ['Rock & <Roll>', 'Two', 'Three', 'Four'];
 const PHONE = { person: 'Anna', id: contentId<DeviceId>('phone') };
@@ -57,7 +57,7 @@ async function start(t: Test) {
     await change({ songs, devices: [id], playing: true } as QueueUpdate);
     await hasNext();
   };
-  return { client, mock, speakers, id, songs, eventually, listed, change, queue, hasNext, isPaused, play };
+  return { client, mock, finder, speakers, id, songs, eventually, listed, change, queue, hasNext, isPaused, play };
 }
 
 const test = (title: string, body: (t: Test) => Promise<void>) =>
@@ -125,4 +125,27 @@ test('the last computer that stops pauses the music', async (t) => {
   await play();
   await speakers.close();
   t.same([mock.state, (await queue())?.playing, await listed()], ['STOPPED', false, undefined]);
+});
+
+test('a paused speaker may be switched off, but playing on it then says so', async (t) => {
+  const { mock, finder, eventually, listed, change, isPaused, play } = await start(t);
+  await play();
+  await change({ playing: false });
+  await eventually('the device is paused', () => mock.state === 'PAUSED_PLAYBACK');
+  finder.emit('lost', mock.udn);
+  await eventually('it leaves the list without a message', listed, (device) => device === undefined);
+  await change({ playing: true });
+  await isPaused();
+  t.match(await listed(), { problem: /switched on/ });
+  finder.emit('found', await mock.connect());
+  await eventually('the message goes when it is back', listed, (device) => device?.problem === null);
+  t.equal(mock.state, 'PAUSED_PLAYBACK', 'and it does not start by itself');
+});
+
+test('a hidden speaker is not played on', async (t) => {
+  const { client, mock, id, songs, change, isPaused } = await start(t);
+  await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
+  await change({ songs, devices: [id], playing: true });
+  await isPaused();
+  t.same(mock.commands, []);
 });

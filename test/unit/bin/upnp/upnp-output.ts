@@ -1,12 +1,12 @@
 // The UPnP output against devices with quirks that the real renderers of the lab don't have.
 import t, { type Test } from 'tap';
-import type { OutputEvent } from '../../../bin/speaker/output.ts';
-import { Position } from '../../../bin/speaker/upnp/output-position.ts';
-import { type Loss, UpnpOutput } from '../../../bin/speaker/upnp/output.ts';
-import type { Media, Renderer, RendererStatus } from '../../../bin/speaker/upnp/renderer.ts';
-import type { SongJson } from '../../../lib/api/songs.ts';
-import { PeerError } from '../../../lib/errors.ts';
-import { until } from '../../lab/until.ts';
+import type { OutputEvent } from '../../../../bin/speaker/output.ts';
+import { Position } from '../../../../bin/speaker/upnp/output-position.ts';
+import { type Loss, UpnpOutput } from '../../../../bin/speaker/upnp/output.ts';
+import type { Media, Renderer, RendererStatus } from '../../../../bin/speaker/upnp/renderer.ts';
+import type { SongJson } from '../../../../lib/api/songs.ts';
+import { PeerError } from '../../../../lib/errors.ts';
+import { until } from '../../../lab/until.ts';
 
 const PATIENCE_MS = 25_000;
 

@@ -5,9 +5,10 @@ import t from 'tap';
 import { describe, jumpsOf, type Passage } from '../coded-album.ts';
 import { effort } from '../effort.ts';
 import { programMissing } from '../peers.ts';
-import { RENDERER_KINDS, rendererMissing } from '../renderers.ts';
+import { PATIENCE_MS, RENDERER_KINDS, rendererMissing } from '../renderers.ts';
 import { type Speaker, SpeakerHouse } from '../speaker-house.ts';
 import { type Fault, loseDriver } from '../takeovers.ts';
+import { until } from '../until.ts';
 
 const ROUNDS = effort({ short: 2, long: 10 });
 const TEST_MS = effort({ short: 300_000, long: 1_200_000 });
@@ -41,6 +42,9 @@ for (const kind of RENDERER_KINDS) {
     await speaker.play(1, { repeat: 'all' });
 
     for (const fault of FAULTS) {
+      // The next song starts from its beginning if the driver is lost just before it (see bench/RESULTS.md).
+      const position = (): number => speaker.renderer.transcript.passages().at(-1)?.toSeconds ?? 0;
+      await until('it is in mid-song', PATIENCE_MS, position, (seconds) => seconds > 3 && seconds < SONG_SECONDS - 10);
       const { passages, drivers } = await loseDriver(house, speaker, fault);
       t.comment(`${fault}: ${drivers.join(' > ')}: ${describe(passages)}`);
       const continues = passages.slice(1).every((next, i) => follows(passages[i] as Passage, next));

@@ -15,7 +15,7 @@ t.jobs = 12;
 
 const songOf = (id: string, durationMs = 600_000) => ({ id, title: id, durationMs }) as SongJson;
 
-function start(t: Test, { refuses = [] as string[], canStartLate = true } = {}) {
+function start(t: Test, { refuses = [] as string[], canStartLate = true, isTakeover = false } = {}) {
   const device = { state: 'stopped' as RendererStatus['state'], url: '', seconds: 0, since: 0, isDead: false };
   const calls: string[] = [];
   const events: OutputEvent['kind'][] = [];
@@ -44,6 +44,7 @@ function start(t: Test, { refuses = [] as string[], canStartLate = true } = {}) 
   } as Renderer;
   const output = new UpnpOutput({
     renderer,
+    isTakeover,
     mediaOf: async ({ id }, fromSeconds) => {
       const startSeconds = canStartLate ? Math.floor(fromSeconds) : 0;
       return { url: `http://192.0.2.1/${id}@${startSeconds}`, startSeconds } as never;
@@ -185,4 +186,10 @@ test('whole seconds reveal the exact position over time, and a constant zero is 
   t.ok(Math.abs(counting.at(10_000) - 9.4) < 0.15, `${counting.at(10_000)}`);
   t.same([counting.takeCorrection(10_000), counting.takeCorrection(10_000)], [true, false]);
   t.same([silent.at(10_000), silent.stalledMs(10_000)], [10, 0]);
+});
+
+test('a takeover in the first seconds does not restart the song', async (t) => {
+  const { play, callsOf } = start(t, { isTakeover: true });
+  await play(songOf('a'), 1.5);
+  t.same(callsOf('load'), ['load a@1']);
 });

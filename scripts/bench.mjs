@@ -31,6 +31,7 @@ const all = [
   'exchange/exchange',
   'exchange/distant-start',
   'monitor',
+  'network-speakers',
   'in-step/in-step',
   'in-step/speakers-in-step',
   'in-step/remote-control',

@@ -65,6 +65,8 @@ export class Loudspeaker<Track> {
   /** Work that runs now. Each change of the house waits for the one before. */
   #work: Promise<void> = Promise.resolve();
   #isLooking = false;
+  /** The output has finished the song, and that news is waiting for its turn. */
+  #isSongOver = false;
   /** Songs that people chose. */
   #choices = 0;
   /** The position and time of the last start or seek. */
@@ -188,6 +190,8 @@ export class Loudspeaker<Track> {
 
   async #followSeek(output: Output<Track>, before: Playing, queue: QueuePageJson): Promise<void> {
     const place = await output.place();
+    // The output may already be in the next song. Seeking to the queue's position there would skip that song.
+    if (this.#isSongOver) return;
     const isElsewhere = (seconds: number): boolean =>
       Math.abs(seconds - this.#secondsOf(queue)) > output.toleranceSeconds;
     if (place) {
@@ -275,6 +279,10 @@ export class Loudspeaker<Track> {
   }
 
   #hear(event: OutputEvent): void {
+    if (event.kind === 'next' || event.kind === 'ended') {
+      this.#isSongOver = true;
+      this.#enqueue(async () => void (this.#isSongOver = false));
+    }
     if (event.kind === 'playing') this.#enqueue(() => this.#tellStart());
     else if (event.kind === 'next') this.#enqueueNews(async () => (await this.#restart()) || this.#goOn());
     else if (event.kind === 'ended') this.#enqueueNews(async () => (await this.#restart()) || this.#end());

@@ -1,6 +1,6 @@
 // Measures network speakers on gmediarender and Rygel: the silence at a takeover, the gaps between songs, and what
 // discovery costs an idle computer. Needs the lab (see CONTRIBUTING.md).
-//   node build/bench/network-speakers.js [takeover|gaps|idle]
+//   node build/bench/network-speakers.js [takeover|borders|gaps|idle]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -43,6 +43,29 @@ async function takeover(kind: RendererKind): Promise<void> {
     }
     console.log(`${kind}, ${fault}: silence ${range(silences)}; music skipped ${range(skips)}`);
   }
+  await house.close();
+}
+
+/** The worst moment for a cable to be pulled is just before the next song. */
+async function borders(kind: RendererKind): Promise<void> {
+  const seconds = 40;
+  const house = await SpeakerHouse.open({ name: `borders-${kind}`, kinds: [kind], songs: album(2, seconds) });
+  const [speaker] = house.speakers as [Speaker];
+  const [silences, repeats]: [number[], number[]] = [[], []];
+  for (const left of [0.5, 1, 1.5, 2, 3, 4]) {
+    const atMs = await speaker.play(1, { positionMs: (seconds - left - 6) * 1_000 });
+    await speaker.renderer.hear(
+      'the song is ending',
+      atMs,
+      ({ song, toSeconds }) => song === 1 && toSeconds > seconds - left,
+    );
+    const { passages } = await loseDriver(house, speaker, 'cable');
+    console.error(`${kind}, ${left} s left: ${describe(passages)}`);
+    const breaks = breaksOf(passages);
+    silences.push(sum(breaks.map(({ silentMs }) => silentMs)));
+    repeats.push(-1_000 * Math.min(0, ...breaks.map(({ skippedSeconds = 0 }) => skippedSeconds)));
+  }
+  console.log(`${kind}, cable at a song's end: silence ${range(silences)}; music repeated ${range(repeats)}`);
   await house.close();
 }
 
@@ -96,5 +119,6 @@ const missing = skip || RENDERER_KINDS.map(rendererMissing).find(Boolean);
 if (missing) throw new Error(missing);
 const isWanted = (part: string): boolean => (process.argv[2] ?? part) === part;
 if (isWanted('takeover')) await Promise.all(RENDERER_KINDS.map(takeover));
+if (isWanted('borders')) await Promise.all(RENDERER_KINDS.map(borders));
 if (isWanted('gaps')) await Promise.all(RENDERER_KINDS.map(gaps));
 if (isWanted('idle')) await Promise.all([1, IDLE_COMPUTERS].map(idle));

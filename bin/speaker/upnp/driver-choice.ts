@@ -10,8 +10,8 @@ export interface Sighting {
   readonly isDriving: boolean;
 }
 
-/** The computer that serves the speaker's current URL. */
-export type Server = 'self' | 'online' | 'unknown';
+/** The computer that serves the speaker's current URL. `stopped` means that its process is known to have ended. */
+export type Server = 'self' | 'online' | 'stopped' | 'unknown';
 
 /** The time that each computer gets before the next one steps in. It outlasts a cached list of devices. */
 const TURN_MS: Millis = 2_000;
@@ -68,6 +68,8 @@ export class DriverChoice {
     if (!isSongUrl(url)) return this.#driver && isSounding && url !== '' ? 'leave' : 'drive';
     // A speaker that recovers from a hang plays on with a song that nobody drives any more.
     if (server === 'self') return 'drive';
+    // A driver can be killed before anyone has seen it drive.
+    this.#hasDriverGone ||= server === 'stopped';
     // If an online computer serves the song, it has just taken over.
     if (this.#hasDriverGone && server !== 'online') return 'drive';
     // A device without positions can't be seen to stall, but it stops in the end.

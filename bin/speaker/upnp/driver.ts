@@ -1,8 +1,9 @@
 // One network speaker as this computer sees it: lists it as a device, and drives it when it has music and no other driver.
 import { ownAddresses } from '../../../discovery/interfaces.ts';
+import type { Member } from '../../../discovery/membership.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { messageOf } from '../../../lib/errors.ts';
-import type { DeviceId } from '../../../lib/ids.ts';
+import type { DeviceId, PeerId, SongId } from '../../../lib/ids.ts';
 import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type Millis, systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../../peer/core/core.ts';
@@ -44,6 +45,9 @@ const PAUSED_MS_MAX: Millis = 10 * 60_000;
 const PROBLEM_MS: Millis = 60_000;
 /** A computer that could not use the speaker leaves it to the others for this long. */
 const REST_MS: Millis = 3_000;
+/** Within this time of a song's end, a driver that neither answers nor sends its heartbeat is replaced. */
+const URGENT_MS: Millis = 6_000;
+const SILENT_MS: Millis = 1_400;
 const TAKEN = 'another app has taken over this speaker';
 const GONE = 'the speaker is not on the network; check that it is switched on';
 const HIDDEN = 'this speaker is hidden';
@@ -186,12 +190,12 @@ export class Driver implements NetworkSpeaker {
     return isCutOff(members, { hasAddress: ownAddresses().includes(this.localHost), now: systemClock.now() });
   }
 
-  async #serverOf(url: string): Promise<Server> {
+  #serverOf(url: string, members: readonly Member[], isOnline: (peer: PeerId) => boolean): Server {
     const host = URL.canParse(url) ? new URL(url).hostname : '';
     if (host === this.#renderer.localHost) return 'self';
-    const session = await this.#options.core.session();
-    const isOnline = session.members().some(({ peer, address }) => address?.host === host && session.lives(peer));
-    return isOnline ? 'online' : 'unknown';
+    const there = members.filter(({ address }) => address?.host === host);
+    if (there.some(({ peer }) => isOnline(peer))) return 'online';
+    return there.some(({ why }) => why === 'refused' || why === 'goodbye') ? 'stopped' : 'unknown';
   }
 
   // --- taking and releasing the speaker
@@ -208,11 +212,18 @@ export class Driver implements NetworkSpeaker {
     if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
     // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
     const now = (): Millis => systemClock.wall();
-    if (!this.#choice.isOwnTurn(others, session.lives, now()) || systemClock.now() < this.#restsUntil) return;
+    const { members } = session.neighbours.presence;
+    // The speaker's buffer ends with the song, so there is then no time to wait for membership's verdict.
+    const lengthMs = (await core.song(queue.queue.songs[queue.place.index] as SongId))?.durationMs ?? 0;
+    const isUrgent = queue.place.positionMs > lengthMs - URGENT_MS;
+    const isSilent = (peer: PeerId): boolean =>
+      members.some((member) => member.peer === peer && systemClock.now() - member.lastDirectAt > SILENT_MS);
+    const isOnline = (peer: PeerId): boolean => session.lives(peer) && !(isUrgent && isSilent(peer));
+    if (!this.#choice.isOwnTurn(others, isOnline, now()) || systemClock.now() < this.#restsUntil) return;
     let decision: ReturnType<DriverChoice['decide']>;
     try {
       const status = await this.#renderer.status();
-      decision = this.#choice.decide(status, now(), await this.#serverOf(status.url));
+      decision = this.#choice.decide(status, now(), this.#serverOf(status.url, members, isOnline));
     } catch (error) {
       return this.#fail(messageOf(error));
     }

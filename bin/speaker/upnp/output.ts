@@ -50,6 +50,8 @@ const QUICK_POLL_MS: Millis = 150;
 const END_SECONDS = 3;
 /** Less than this is not worth starting. */
 const REST_SECONDS = 0.5;
+/** A driver is replaced within this time, so a later position belongs to the song that is ending. */
+const OVERRUN_SECONDS_MAX = 4;
 /** Devices ignore a seek that comes too soon after Play, so it is repeated. */
 const SEEK_AGAIN_MS: Millis = 1_000;
 const SEEK_MS_MAX: Millis = 3_500;
@@ -101,6 +103,8 @@ export class UpnpOutput implements Output<SongJson> {
   /** The next song as it was offered to the device. It has a stream if the device took it. */
   #offered: { readonly song: SongJson; readonly stream: Stream | undefined } | undefined;
   #wasStopped = false;
+  /** Where a song that follows by itself will start, while it is loading. */
+  #onwardSeconds: number | undefined;
   #failedSongs = 0;
 
   constructor(options: UpnpOutputOptions) {
@@ -112,6 +116,7 @@ export class UpnpOutput implements Output<SongJson> {
 
   play(song: SongJson, { atSeconds, paused }: { readonly atSeconds: number; readonly paused: boolean }): void {
     this.#jump = { song, seconds: atSeconds };
+    this.#onwardSeconds = undefined;
     this.#next = undefined;
     this.#isPaused = paused;
     this.#wakeUp.abort();
@@ -136,13 +141,14 @@ export class UpnpOutput implements Output<SongJson> {
   seek(seconds: number): void {
     const song = (this.#jump ?? this.#stream)?.song;
     if (song) this.#jump = { song, seconds };
+    this.#onwardSeconds = undefined;
     this.#wakeUp.abort();
   }
 
   async place(): Promise<Place | undefined> {
-    if (!this.#stream || this.#jump || this.#aim) return undefined;
     const atMs = now();
-    return { seconds: this.#position.at(atMs), atMs };
+    const seconds = !this.#stream || this.#jump || this.#aim ? this.#onwardSeconds : this.#position.at(atMs);
+    return seconds === undefined ? undefined : { seconds, atMs };
   }
 
   /** Leaves the device as it is, so that another computer can take over while its buffer lasts. */
@@ -214,7 +220,8 @@ export class UpnpOutput implements Output<SongJson> {
   }
 
   async #load(song: SongJson, seconds: number): Promise<void> {
-    if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS) return this.#end();
+    if (seconds > 0 && song.durationMs > 0 && seconds > song.durationMs / 1_000 - REST_SECONDS)
+      return this.#end(this.#isTakingOver && seconds >= song.durationMs / 1_000 ? await this.#overrun() : 0);
     // A song that has only just begun starts from its beginning, as the original file, unless that has been heard.
     const fromSeconds = seconds < this.toleranceSeconds && !this.#isTakingOver ? 0 : seconds;
     this.#isTakingOver = false;
@@ -311,7 +318,7 @@ export class UpnpOutput implements Output<SongJson> {
       return;
     }
     if (!isThere && !aim.isFresh) return this.#load(song, aim.seconds);
-    this.#aim = undefined;
+    this.#aim = this.#onwardSeconds = undefined;
     this.#position.start(isThere ? Math.max(aim.seconds, actual) : actual, now());
     this.#options.onEvent({ kind: isThere ? 'playing' : 'moved' });
   }
@@ -352,8 +359,15 @@ export class UpnpOutput implements Output<SongJson> {
 
   // --- endings
 
-  /** The song is over, and the device has not gone on by itself. */
-  async #end(): Promise<void> {
+  /** How far the device has got into the next song, which the former driver gave it. The queue can't tell. */
+  async #overrun(): Promise<number> {
+    const { state, seconds } = await this.#renderer.status();
+    if (state !== 'playing' || seconds === undefined || seconds > OVERRUN_SECONDS_MAX) return 0;
+    return Number.isInteger(seconds) ? seconds + 0.5 : seconds;
+  }
+
+  /** The song is over, and the device has not gone on with a stream of ours. */
+  async #end(nextFromSeconds = 0): Promise<void> {
     const [next, jump] = [this.#next, this.#jump];
     if (!next && this.#state !== 'stopped') await accepts(this.#renderer.stop());
     this.#stream = this.#offered = this.#aim = undefined;
@@ -361,7 +375,8 @@ export class UpnpOutput implements Output<SongJson> {
     this.#wasStopped = false;
     if (this.#jump !== jump) return;
     this.#next = undefined;
-    this.#jump = next && { song: next, seconds: 0 };
+    this.#jump = next && { song: next, seconds: nextFromSeconds };
+    this.#onwardSeconds = next && nextFromSeconds;
     this.#wakeUp.abort();
     this.#options.onEvent({ kind: next ? 'next' : 'ended' });
   }

@@ -3,7 +3,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import t, { type Test } from 'tap';
 import { describe, jumpsOf, songsOf } from '../coded-album.ts';
 import { meet } from '../network.ts';
-import { programMissing } from '../peers.ts';
+import { command, programMissing } from '../peers.ts';
 import { PATIENCE_MS, RENDERER_PORT, rendererMissing } from '../renderers.ts';
 import { type Speaker, SpeakerHouse } from '../speaker-house.ts';
 import { until } from '../until.ts';
@@ -43,14 +43,14 @@ t.test('a renderer that fails', { skip: missing, timeout: TEST_MS }, async (t) =
 
   await t.test('because it hangs', { timeout: TEST_MS }, async (t) => {
     process.kill(renderer.process.pid, 'SIGSTOP');
-    await isReported(t, /respond|reach|left the network/);
+    await isReported(t, /respond|reach|not on the network/);
     process.kill(renderer.process.pid, 'SIGCONT');
     await recovers(t);
   });
 
   await t.test('because it is switched off', { timeout: TEST_MS }, async (t) => {
     await renderer.process.kill('SIGKILL');
-    await isReported(t, /respond|reach|left the network/);
+    await isReported(t, /respond|reach|not on the network/);
     await renderer.switchOn();
     await recovers(t);
   });
@@ -77,4 +77,15 @@ t.test('a renderer that fails', { skip: missing, timeout: TEST_MS }, async (t) =
       'all computers are still running',
     );
   });
+
+  await t.test(
+    'and on a LAN that is no longer trusted, speakers stop and are not listed',
+    { timeout: TEST_MS },
+    async (t) => {
+      for (const peer of house.peers) t.equal((await command(peer, ['network', 'untrust'])).code, 0);
+      await healthy.queueBecomes('the music has stopped', ({ playing }) => !playing);
+      const listed = (): Promise<unknown[]> => Promise.all([faulty.device(), healthy.device()]);
+      await until('none is listed', PATIENCE_MS, listed, (devices) => !devices.some(Boolean));
+    },
+  );
 });

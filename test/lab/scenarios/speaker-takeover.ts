@@ -42,7 +42,7 @@ for (const kind of RENDERER_KINDS) {
     await speaker.play(1, { repeat: 'all' });
 
     for (const fault of FAULTS) {
-      // The next song starts from its beginning if the driver is lost just before it (see bench/RESULTS.md).
+      // A song's last seconds are a case of their own, which bench/network-speakers.ts measures.
       const position = (): number => speaker.renderer.transcript.passages().at(-1)?.toSeconds ?? 0;
       await until('it is in mid-song', PATIENCE_MS, position, (seconds) => seconds > 3 && seconds < SONG_SECONDS - 10);
       const { passages, drivers } = await loseDriver(house, speaker, fault);

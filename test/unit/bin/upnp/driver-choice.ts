@@ -75,3 +75,9 @@ t.test('a computer that has just stopped hearing its neighbours blames itself, n
   t.notOk(cutOff({ state: 'left', why: 'goodbye', since: 98_000, lastDirectAt: 93_000 }));
   t.notOk(cutOff({ state: 'dead', why: 'unanswered', since: 10_000, lastDirectAt: 5_000 }));
 });
+
+t.test('a driver that was killed before anyone saw it drive is replaced at once', async (t) => {
+  const choice = new DriverChoice(a);
+  t.ok(choice.isOwnTurn([], offline, 0));
+  t.same([choice.decide(song(1), 0, 'stopped'), choice.isTakeover], ['drive', true]);
+});

@@ -193,3 +193,13 @@ test('a takeover in the first seconds does not restart the song', async (t) => {
   await play(songOf('a'), 1.5);
   t.same(callsOf('load'), ['load a@1']);
 });
+
+test('a takeover continues the next song if the device has already begun it', async (t) => {
+  const { output, set, hears, callsOf } = start(t, { isTakeover: true });
+  set({ state: 'playing', seconds: 2 });
+  output.play(songOf('a', 40_000), { atSeconds: 40, paused: false });
+  output.next(songOf('b'));
+  await hears('next');
+  await hears('playing');
+  t.match(callsOf('load'), [/^load b@[2-4]$/]);
+});

@@ -15,6 +15,8 @@ export type Server = 'self' | 'online' | 'stopped' | 'unknown';
 
 /** The time that each computer gets before the next one steps in. It outlasts a cached list of devices. */
 const TURN_MS: Millis = 2_000;
+/** A computer that is too busy to answer may be starting to drive, and two must not step in at once. */
+const BUSY_TURN_MS: Millis = 6_000;
 /** A driver that was seen this recently and has gone since left its song behind. A silent death takes seconds to detect. */
 const WITNESSED_MS: Millis = 15_000;
 /** A song from an unreachable computer counts as abandoned when it hasn't advanced for this long. */
@@ -55,11 +57,12 @@ export class DriverChoice {
     }
     this.#hasDriverGone = isMissing;
     this.#vacantSince ??= now;
-    // A computer that is slow to answer keeps its turn, or two would step in at once.
-    const ahead = [...this.#seenAt].filter(
-      ([peer, seenAt]) => peer < this.#self && (seenAt === now || (now - seenAt < WITNESSED_MS && isOnline(peer))),
-    );
-    return now - this.#vacantSince >= TURN_MS * ahead.length;
+    const turnMs = ([peer, seenAt]: readonly [PeerId, Millis]): Millis => {
+      if (peer > this.#self) return 0;
+      if (seenAt === now) return TURN_MS;
+      return now - seenAt < WITNESSED_MS && isOnline(peer) ? BUSY_TURN_MS : 0;
+    };
+    return now - this.#vacantSince >= [...this.#seenAt].reduce((sum, seen) => sum + turnMs(seen), 0);
   }
 
   /** Call this when it is this computer's turn. `leave` means that another app has taken the speaker meanwhile. */

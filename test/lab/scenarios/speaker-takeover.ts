@@ -48,12 +48,12 @@ for (const kind of RENDERER_KINDS) {
       const { passages, drivers } = await loseDriver(house, speaker, fault);
       t.comment(`${fault}: ${drivers.join(' > ')}: ${describe(passages)}`);
       const continues = passages.slice(1).every((next, i) => follows(passages[i] as Passage, next));
-      t.ok(continues, `${fault}: the album continues where it was`);
+      t.ok(continues, `${fault}: the album continues where it was`, { heard: describe(passages) });
       const restarts = passages.filter(({ song, fromSeconds }, i) => song === passages[i - 1]?.song && fromSeconds < 0);
       t.same(restarts, [], `${fault}: no song starts again`);
       // When a partition heals, the two sides may have to settle on one driver.
       const handoversMax = fault === 'partition' ? 2 : 1;
-      t.ok(drivers.length - 1 <= handoversMax, `${fault}: the computers don't fight over the device`);
+      t.ok(drivers.length - 1 <= handoversMax, `${fault}: the computers don't fight over the device`, { drivers });
       t.ok(jumpsOf(passages).length <= handoversMax, `${fault}: the music only jumps at a handover`);
       t.equal((await speaker.queue())?.playing, true, `${fault}: the queue is still playing`);
     }

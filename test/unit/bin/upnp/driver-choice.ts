@@ -55,8 +55,9 @@ t.test('a computer that is slow to answer keeps its turn', async (t) => {
   const isOnline = (peer: PeerId) => peer !== c;
   choice.isOwnTurn([sees(a), drives(c)], online, 0);
   t.notOk(choice.isOwnTurn([], isOnline, 1_000));
-  t.ok(choice.isOwnTurn([], isOnline, 3_000));
-  t.equal(choice.decide(song(1), 3_000, 'online'), 'wait', 'and is not interrupted once it has taken over');
+  t.notOk(choice.isOwnTurn([], isOnline, 6_000));
+  t.ok(choice.isOwnTurn([], isOnline, 7_000));
+  t.equal(choice.decide(song(1), 7_000, 'online'), 'wait', 'and is not interrupted once it has taken over');
 });
 
 t.test('a computer does not wait for a song that it serves itself', async (t) => {

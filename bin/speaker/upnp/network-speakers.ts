@@ -75,7 +75,7 @@ export class NetworkSpeakers {
     // A speaker that can still be reached must not be left playing. The finder reports the others as lost.
     const isGivenUp = ({ localHost }: Driver): boolean =>
       !isOn || (!addresses.includes(localHost) && ownAddresses().includes(localHost));
-    await this.#closeDrivers(isGivenUp, { mayHandOver: isOn });
+    await this.#closeDrivers(isGivenUp, { mayHandOver: false });
     finder.setInterfaces(interfaces);
   }
 

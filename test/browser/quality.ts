@@ -95,11 +95,13 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
       await heardTo(page, 41);
       link.kill(0);
       await heardTo(page, 60);
+      // How long the buffer lasts depends on how much had arrived before the computer died.
+      const hasFailedOver = (): boolean =>
+        link.requests.some(({ origin, href }) => origin === link.urls[1] && /transcode|\/play\//.test(href));
+      await until('it continues from the other computer', PATIENCE_MS, hasFailedOver, Boolean);
+      await keepsPlaying(page, 1);
       await showsFormat(page, lowered);
-      t.ok(
-        link.requests.some(({ origin, href }) => origin === link.urls[1] && /transcode|\/play\//.test(href)),
-        'it seeks and fails over',
-      );
+      t.pass('it seeks and fails over');
 
       link.link.kbps = link.source.kbps = Infinity;
       await until(

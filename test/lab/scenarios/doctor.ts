@@ -314,7 +314,9 @@ t.test('a switch that forgets who wants multicast', { skip: skip || programMissi
     await sleep(FORGOTTEN_MS);
     const quick = await examine(own);
     const losses = Object.values(quick.mesh[0]?.multicastLossPercent ?? {});
-    const isStillDelivered = losses.some((percent) => percent !== null && percent < 100);
+    // `one-way` means that one of the other host's heartbeats still got through.
+    const isStillDelivered =
+      losses.some((percent) => percent !== null && percent < 100) || idsOf(quick)[0] === 'one-way';
     if (!isStillDelivered || attempt === SWITCH_ATTEMPTS) return { own, quick };
     t.comment('the switch has not forgotten both hosts; trying a new one');
     await Promise.all(peers.map(({ process }) => process.kill('SIGTERM')));

@@ -79,7 +79,7 @@ export interface Membership {
   beatAt: Millis;
   pulseAt: Millis;
   lastBeatAt: Millis;
-  /** When distant members are due their next beat. */
+  /** The time at which the next beat to distant members is due. */
   distantBeatAt: Millis;
   /** Beat or pulse. */
   lastSaidAt: Millis;
@@ -128,7 +128,7 @@ export type Input =
   | { readonly kind: 'pace'; readonly quick: boolean; readonly now: Millis }
   /** What a pulse says has changed: it is said at once. */
   | { readonly kind: 'speak'; readonly now: Millis }
-  /** What a beat says about the library has changed, so distant members get the next one too. */
+  /** The library has changed, so distant members get the next beat too. */
   | { readonly kind: 'news'; readonly now: Millis }
   /** Network interfaces came or went. */
   | { readonly kind: 'interfaces'; readonly now: Millis }

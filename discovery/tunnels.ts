@@ -6,7 +6,7 @@ import { kindOfInterface } from './interface-kind.ts';
 import type { ReadInterfaces } from './interfaces.ts';
 import { listSubnets } from './subnets.ts';
 
-/** How one end sees a connection: within its own LAN, through one of its tunnels, or through a router. */
+/** A connection's route as one end sees it: within its own LAN, through one of its tunnels, or through a router. */
 export const ROUTES = ['lan', 'tunnel', 'routed'] as const;
 export type Route = (typeof ROUTES)[number];
 

@@ -448,9 +448,9 @@ export const TXT_BYTES_MAX = 255;
  */
 export const OFFSITE_RATE = { min: 12_500, default: 250_000, max: 1_250_000_000 } as const;
 
-/** One request to a network speaker, from connecting to the last byte. Slow devices take almost 2 s to load a song. */
+/** Timeout for a whole request to a network speaker. Slow devices take almost 2 s to load a song. */
 export const RENDERER_TIMEOUT_MS = 3_000;
-/** One response from a network speaker. This leaves room for the group list of a large Sonos system. */
+/** Size of a network speaker's response. This leaves room for the group list of a large Sonos system. */
 export const RENDERER_RESPONSE_BYTES_MAX = 256 * 1024;
 /** XML elements in such a response. A long service description has about 2,000. */
 export const RENDERER_XML_ELEMENTS_MAX = 8_000;

@@ -1,4 +1,4 @@
-// How long a song from another home takes to start, in round trips of the tunnel (test/lab/sites.ts).
+// Measures the start of a song from another home, in round trips of the tunnel (test/lab/sites.ts).
 //   node build/bench/exchange/distant-start.js [cubic|bbr]     the sender's congestion control; most systems use cubic
 import { skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// A loudspeaker follows the queues of the house as an open web page does, and has an output make the sound.
+// A speaker follows the house's queues as an open web page does, and plays them through an output.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
 import type { Input } from '../../lib/api/request.ts';

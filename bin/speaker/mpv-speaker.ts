@@ -1,4 +1,4 @@
-// A loudspeaker that plays through this computer's sound card, with mpv.
+// A speaker that plays through this computer's sound card, with mpv.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { gainOf } from '../../lib/music/loudness.ts';

@@ -1,4 +1,4 @@
-// The interface between a loudspeaker, which follows a queue, and whatever makes its sound: mpv or a network speaker.
+// The interface between a speaker, which follows a queue, and whatever makes its sound: mpv or a network speaker.
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { Millis } from '../../lib/time.ts';
 

@@ -194,7 +194,7 @@ const RendererMediaSchema = object({
   startMs: { ...count, description: 'Time in the song at which the audio begins; 0 if it cannot begin at `fromMs`' },
 });
 
-/** How network speakers (UPnP renderers) get their songs. */
+/** Routes that give network speakers (UPnP renderers) their songs. */
 export const rendererRoutes = {
   'POST /api/renderer-media': {
     summary:

@@ -15,7 +15,7 @@ const SETTLED_MS: Millis = 5_000;
 /** The web app requests the status after every change, which must not keep a mobile link busy. */
 const FRESH_MS: Millis = 10_000;
 const TIMEOUT_MS: Millis = 2_000;
-/** How long a status waits for the answers. Later ones are used for the next status. */
+/** The timeout for a status's answers. Later ones are used for the next status. */
 const WAIT_MS: Millis = 500;
 /** Members asked on this LAN, and as many elsewhere. The second covers for one that is silent or lacks a connection
  *  too. */

@@ -12,7 +12,7 @@ export const speakerIdOf = (peer: PeerId): DeviceId => contentId<DeviceId>('devi
 /** The device id of a network speaker, which is the same on every computer that sees it. */
 export const networkSpeakerIdOf = (udn: string): DeviceId => contentId<DeviceId>('device', 'upnp', udn);
 
-/** What a computer knows about a network speaker on its LAN. */
+/** A network speaker's state, according to a computer on its LAN. */
 export interface NetworkSpeakerState {
   /** The name that the device gives itself. */
   readonly name: string;
@@ -20,7 +20,7 @@ export interface NetworkSpeakerState {
   readonly volume: number | undefined;
   /** Whether this computer is the one that controls its playback. */
   readonly isDriven: boolean;
-  /** Why it last failed to play. */
+  /** The reason that it last failed to play. */
   readonly problem: string | undefined;
 }
 

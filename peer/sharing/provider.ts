@@ -20,7 +20,7 @@ export const SILENT_MS: Millis = 75;
 const STUCK_FACTOR = 10;
 /** Other LANs are only asked after this long a silence at home, so that a hiccup of the Wi-Fi costs no mobile data. */
 export const NEARBY_SILENT_MS: Millis = 1_000;
-/** How long other LANs then stand in before the silent computer gets another chance. */
+/** The time for which other LANs then stand in before the silent computer gets another chance. */
 const STAND_IN_MS: Millis = 10_000;
 /** A distant computer may be silent this many times longer: its first chunk takes several round trips. */
 export const DISTANT_PATIENCE = 8;

@@ -1,4 +1,4 @@
-// Which computers a download may use, and how fast. Playback has no such restrictions.
+// Limits a download's sources and speed. Playback has no such restrictions.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';

@@ -14,7 +14,7 @@ export interface RendererFormat {
 }
 
 export interface RendererRequest {
-  /** What the renderer says it plays. */
+  /** The content types that the renderer says it plays. */
   readonly contentTypes: readonly string[];
   readonly fromMs: Millis;
 }

@@ -134,7 +134,7 @@ export class WebPages {
     }
   }
 
-  /** Where a browser finds a member's web app; undefined if no address is known to lead there from where it is. */
+  /** The address of a member's web app for this browser; undefined if none is known to be reachable. */
   addressOf(
     { peer, distant: isDistant }: { readonly peer: PeerId; readonly distant: boolean },
     browser: Browser,

@@ -48,13 +48,13 @@ export function locateBrowser({ local, client, host: opened }: BrowserRequest, r
   return { at: isHere ? 'here' : 'lan', isInOverlay: (host) => tunnels.some((tunnel) => contains(tunnel, host)) };
 }
 
-/** What the last connection to a member showed about its addresses. */
+/** A member's addresses, according to the last connection to it. */
 export interface Reach {
   /** The other end of the connection. */
   readonly host: string;
   /** False if `host` may be a router that translates addresses. */
   readonly isOwnHost: boolean;
-  /** How this computer sees the connection. */
+  /** The connection's route as this computer sees it. */
   readonly route: Route;
   readonly distant: boolean;
   /** Addresses that may be in a tunnel. */

@@ -26,7 +26,7 @@ interface Datagram {
   readonly via: 'multicast' | 'unicast';
   readonly address: Address | undefined;
   readonly beat: Beat | undefined;
-  /** Where its sender is according to their connection, which overrules the beat. */
+  /** The sender's location according to their connection, which overrules the beat. */
   readonly distant: boolean | undefined;
 }
 
@@ -42,7 +42,7 @@ export interface PresenceOptions {
   readonly beat: (said: Said) => Beat;
   readonly pulse: () => Pulse;
   readonly onChange: (change: MemberChange) => void;
-  /** Where a peer was in an earlier run. */
+  /** A peer's location in an earlier run. */
   readonly wasDistant: (peer: PeerId) => boolean;
   /** An online member has arrived on this LAN or left it. */
   readonly onMove: (peer: PeerId) => void;

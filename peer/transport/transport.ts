@@ -202,7 +202,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.#attach();
   }
 
-  /** What this peer says about itself in a handshake. */
+  /** This peer's part of a hello. */
   #describe(): ReturnType<Self['describe']> {
     const { name, port, httpPort, keys, ownNames } = this.#options;
     // Anyone can derive the key of an open network, so it doesn't reach beyond the home unless its owner says where.
@@ -396,7 +396,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
       return;
     }
     const connection = via === 'unicast' || this.presence.isDistant(peer) ? this.links.settledWith(peer) : undefined;
-    // What was still in the tunnel when a laptop came home must not send us back there.
+    // A datagram that was still in the tunnel when a laptop came home must not send us back there.
     const isLate = connection?.distant === false && connection.hello.tunnels?.includes(from.host) === true;
     this.presence.heard(peer, bootId, { via, address: isLate ? undefined : address, beat, distant: connection?.distant });
     if (via === 'multicast' && this.presence.isDistant(peer)) this.links.dialOnLan(peer);

@@ -5,7 +5,7 @@ import type { Service } from './soap.ts';
 import { isUdn } from './ssdp.ts';
 import { child, children, descendants, type Element, parseXml, textOf } from './xml.ts';
 
-/** Where a renderer was announced. */
+/** The location at which a renderer was announced. */
 export interface Source {
   readonly udn: string;
   /** The URL of its description, already checked with `urlAt`. */

@@ -28,7 +28,7 @@ export const isSongUrl = (url: string): boolean => /\/play\/[\da-f]{48}/.test(ur
 export class DriverChoice {
   readonly #self: PeerId;
   #driver: { readonly peer: PeerId; readonly seenAt: Millis } | undefined;
-  /** When each computer last said that it sees the speaker. */
+  /** The time of each computer's latest sighting of the speaker. */
   readonly #seenAt = new Map<PeerId, Millis>();
   #vacantSince: Millis | undefined;
   #hasDriverGone = false;

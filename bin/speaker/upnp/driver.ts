@@ -1,4 +1,4 @@
-// One network speaker as this computer sees it: lists it as a device, and drives it when it has music and no other driver.
+// Lists a network speaker as a device, and drives it when it has music and no other driver.
 import { ownAddresses } from '../../../discovery/interfaces.ts';
 import type { Member } from '../../../discovery/membership.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
@@ -62,7 +62,7 @@ export class Driver implements NetworkSpeaker {
   #isPresent = true;
   #hasQueue = false;
   #wasPlaying = false;
-  /** When its queue began to play while it was gone. */
+  /** The time at which its queue began to play while it was gone. */
   #missedSince: Millis | undefined;
   #choice: DriverChoice;
   #drive: Drive | undefined;

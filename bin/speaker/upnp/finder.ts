@@ -20,10 +20,10 @@ const SEARCH_SOON_MS: Millis = 1_000;
 const SEARCH_EVERY_MS: Millis = 30_000;
 /** A device that misses two searches is asked over HTTP, because multicast is unreliable on Wi-Fi. */
 const SILENT_AFTER_MS: Millis = 75_000;
-/** How old a description must be before an announcement causes it to be fetched again. Sonos groups change often. */
+/** The age at which an announcement causes a description to be fetched again. Sonos groups change often. */
 const REFRESH_AFTER_MS = { failed: 3_000, sonos: 50_000, other: 300_000 } as const;
 
-/** One device at one location. A device with several addresses has several entries, and the oldest is used. */
+/** A device at one location. Several addresses mean several entries, and the oldest is used. */
 interface Entry extends Source {
   heardAt: Millis;
   fetchedAt: Millis;
@@ -54,7 +54,7 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
   readonly #alarms: Alarms;
   readonly #openSocket: (interfaces: readonly Interface[]) => SsdpSocket;
   #entries: Entry[] = [];
-  /** What listeners have been told, by UDN. */
+  /** The descriptions that listeners know of, by UDN. */
   readonly #offered = new Map<string, Description>();
   #interfaces: readonly Interface[] = [];
   #socket: SsdpSocket | undefined;

@@ -6,7 +6,7 @@ import { RENDERER_RESPONSE_BYTES_MAX, RENDERER_TIMEOUT_MS } from '../../../lib/l
 
 /** The device that a request goes to. */
 export interface Target {
-  /** What error messages call it. */
+  /** The device's name in error messages. */
   readonly name: string;
   readonly localHost: string;
   readonly signal?: AbortSignal;

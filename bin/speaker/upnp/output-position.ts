@@ -8,9 +8,9 @@ const DRIFT_EVERY_MS: Millis = 5_000;
 
 export class Position {
   #seconds = 0;
-  /** When the position was `#seconds`; undefined while it stands still. */
+  /** The time at which the position was `#seconds`; undefined while paused. */
   #runningSince: Millis | undefined;
-  /** How far the estimate has been corrected since the queue was last told. */
+  /** The total correction of the estimate since the queue was last told. */
   #correctedSeconds = 0;
   #toldAt: Millis = Number.NEGATIVE_INFINITY;
   #lastReport: { readonly seconds: number; readonly since: Millis } | undefined;
@@ -47,7 +47,7 @@ export class Position {
     this.#correctedSeconds += correction;
   }
 
-  /** How long the device has been reporting the same position. */
+  /** The time for which the device has been reporting the same position. */
   stalledMs(now: Millis): Millis {
     return now - (this.#lastReport?.since ?? now);
   }

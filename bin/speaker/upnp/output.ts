@@ -9,11 +9,11 @@ import { Position } from './output-position.ts';
 import type { Media, Renderer, RendererStatus } from './renderer.ts';
 
 export interface SongMedia extends Media {
-  /** Where in the song the stream starts. */
+  /** The position in the song at which the stream starts. */
   readonly startSeconds: number;
 }
 
-/** Why the output has stopped controlling the device. */
+/** The reason that the output has stopped controlling the device. */
 export type Loss =
   /** Something else is playing on it. */
   { readonly kind: 'taken'; readonly url: string } | { readonly kind: 'failed'; readonly why: string };
@@ -90,12 +90,12 @@ export class UpnpOutput implements Output<SongJson> {
   #isClosed = false;
   #isTakingOver: boolean;
 
-  // What is wanted
+  // The desired state
   #jump: { readonly song: SongJson; readonly seconds: number } | undefined;
   #next: SongJson | undefined;
   #isPaused = false;
 
-  // What the device is doing
+  // The device's actual state
   #stream: Stream | undefined;
   #state: 'playing' | 'paused' | 'stopped' = 'stopped';
   #commandedAt: Millis = 0;
@@ -103,7 +103,7 @@ export class UpnpOutput implements Output<SongJson> {
   /** The next song as it was offered to the device. It has a stream if the device took it. */
   #offered: { readonly song: SongJson; readonly stream: Stream | undefined } | undefined;
   #wasStopped = false;
-  /** Where a song that follows by itself will start, while it is loading. */
+  /** The start position of a song that follows automatically, while it is loading. */
   #onwardSeconds: number | undefined;
   #failedSongs = 0;
 
@@ -359,7 +359,7 @@ export class UpnpOutput implements Output<SongJson> {
 
   // --- endings
 
-  /** How far the device has got into the next song, which the former driver gave it. The queue can't tell. */
+  /** The device's position in the next song, which the former driver gave it. The queue can't tell. */
   async #overrun(): Promise<number> {
     const { state, seconds } = await this.#renderer.status();
     if (state !== 'playing' || seconds === undefined || seconds > OVERRUN_SECONDS_MAX) return 0;

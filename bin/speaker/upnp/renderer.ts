@@ -1,7 +1,7 @@
 // The interface of a UPnP media renderer, such as a network amplifier, a TV or a Sonos.
 import type { Millis } from '../../../lib/time.ts';
 
-/** One song as a renderer fetches and shows it. */
+/** A song's URL and metadata, as sent to a renderer. */
 export interface Media {
   readonly url: string;
   /** In the renderer's own spelling. */

@@ -30,7 +30,7 @@ export interface Hello {
   readonly names?: readonly string[] | undefined;
   /** Its addresses in tunnels, at which it can be reached from outside its LAN. */
   readonly tunnels?: readonly string[] | undefined;
-  /** How the sender sees this connection. Released versions don't say. */
+  /** This connection's route as the sender sees it. Released versions don't say. */
   readonly route?: Route | undefined;
   readonly version: number;
 }

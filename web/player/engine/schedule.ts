@@ -136,7 +136,7 @@ export class SliceWay implements Way {
     return (this.#track?.pieces[0]?.sound ?? this.#track)?.conversion;
   }
 
-  /** What is scheduled plays on, and the new stream follows it. */
+  /** Scheduled audio plays on, and the new stream follows it. */
   lower(): void {
     const track = this.#following ?? this.#track;
     const kbps = track && this.#bitrates.of(track.song);

@@ -155,8 +155,7 @@ async function follow(answer: Response, url: string): Promise<void> {
 export async function listen(): Promise<never> {
   followOtherTabs();
   await tabsAsked;
-  // A page that connects as it opens has missed nothing. One that takes over from another tab may have.
-  for (let isFresh = isPlayerTab.peek(); ; isFresh = false) {
+  for (;;) {
     const url = await nextStream();
     relay();
     const answer = await ask(url, { isStream: true }).catch(() => undefined);
@@ -165,7 +164,8 @@ export async function listen(): Promise<never> {
     else if (answer.status === FORBIDDEN) publish('forbidden');
     else if (answer.ok) {
       relay('connected');
-      if (!isFresh) refresh();
+      // Even a page that has only just loaded may have missed a change since its first requests.
+      refresh();
       const since = performance.now();
       await follow(answer, url).catch(() => undefined);
       if (wantedStream.peek() !== url || performance.now() - since > PAUSE_MS) continue;

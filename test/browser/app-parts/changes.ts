@@ -1,5 +1,5 @@
-// An open page fetches only what a change affects.
-import type { Page } from 'playwright-core';
+// An open page misses no change, and fetches only what a change affects.
+import type { Page, Route } from 'playwright-core';
 import type { Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
@@ -16,7 +16,7 @@ export async function testChanges(t: Test, page: Page): Promise<void> {
   const [nora, ben] = [profileNamed('Nóra'), profileNamed('Ben')];
   const songs = (await songsOf(peer)).map(({ id }) => id as SongId);
   const things = songs.map((id) => ({ what: 'song', id }) as const);
-  const { id } = await core.people(({ playlists }) => playlists.create(ben, { name: 'Open', songs }));
+  const { id } = await core.people(({ playlists }) => playlists.create(ben, { name: 'Draft', songs }));
   await core.people(({ stars }) => stars.star(nora, things.slice(0, 1)));
   const liked = (count: number) =>
     page
@@ -28,9 +28,19 @@ export async function testChanges(t: Test, page: Page): Promise<void> {
     const { pathname } = new URL(request.url());
     if (USER_DATA.test(pathname)) asked.add(pathname);
   };
-  await visit(page, `${peer.httpUrl}/playlists/${id}`, nora.name);
-  await liked(1);
-  await page.locator('.side-lists a', { hasText: 'Open' }).waitFor();
+  const listed = (name: string) => page.locator('.side-lists a', { hasText: name }).waitFor();
+
+  await t.test('a change that is made while the page is still connecting shows up', async () => {
+    const stream = new Promise<Route>((resolve) => void page.route('**/api/events?*', resolve, { times: 1 }));
+    await visit(page, `${peer.httpUrl}/playlists/${id}`, nora.name);
+    await liked(1);
+    await listed('Draft');
+    await core.people(({ playlists }) => playlists.rename(id, 'Open'));
+    // Reading waits until the change has been announced, which the page must not hear.
+    await core.people(() => undefined);
+    await (await stream).continue();
+    await listed('Open');
+  });
   page.on('request', note);
 
   await t.test("someone else's plays and likes cost no request, and the page's own likes cost one", async (t) => {
@@ -52,7 +62,7 @@ export async function testChanges(t: Test, page: Page): Promise<void> {
     await core.people(({ stars }) => stars.star(nora, things.slice(2)));
     await core.people(({ playlists }) => playlists.rename(id, 'Renamed'));
     await liked(3);
-    await page.locator('.side-lists a', { hasText: 'Renamed' }).waitFor();
+    await listed('Renamed');
     await page.getByRole('heading', { name: 'Renamed' }).waitFor();
     t.ok(asked.has('/api/stars'));
   });

@@ -20,8 +20,11 @@ export async function testRecordings(t: Test, page: Page): Promise<void> {
 
     await visit(page, `${httpUrl}/albums/${newOne?.albumId}`, 'Anna');
     await row('Tail').click({ button: 'right' });
+    // The heart appears before the like is saved, and leaving the page could cancel the request.
+    const saved = page.waitForResponse('**/api/stars');
     await page.getByRole('menuitem', { name: /^Like/ }).click();
     await row('Tail').locator('.song-loved').waitFor();
+    await saved;
     await page.goto(`${httpUrl}/albums/${standard?.albumId}`);
     await row('Tail').locator('.song-loved').waitFor();
     t.equal(await page.locator('.song-loved').count(), 1);

@@ -236,8 +236,6 @@ export const SLEEP_MINUTES_MAX = 24 * 60;
 export const QUEUE_DEVICES_MAX = 32;
 /** Name of a device, such as "Anna's phone in the kitchen". */
 export const DEVICE_NAME_CHARACTERS_MAX = 60;
-/** IDs of network speakers that a computer still recognises after they go offline. Far more than any home has. */
-export const NETWORK_SPEAKERS_REMEMBERED_MAX = 256;
 /** A message about a network speaker, which may quote a song's title and the device's own error. */
 export const SPEAKER_PROBLEM_CHARACTERS_MAX = 400;
 /** Loudspeakers behind Bluetooth and a television need up to half a second. */

@@ -5,9 +5,10 @@ import type { DeviceId } from '../../lib/ids.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
 import type { House } from './house.ts';
+import { isNetworkSpeakerId } from './open-devices.ts';
 import type { HouseDevice, Remote, RemoteOptions } from './remote.ts';
 
-interface Playback extends Pick<RemoteOptions, 'people'> {
+export interface Playback extends Pick<RemoteOptions, 'people'> {
   readonly house: House;
   readonly remote: Remote;
 }
@@ -24,8 +25,7 @@ export async function changeDevice(
   const dependsOnKind = volume !== undefined || change.lateMs !== undefined || change.isHidden === true;
   if (!dependsOnKind) return store(change);
 
-  const device = (await core.remote.allDevices()).find((one) => one.id === id);
-  if (!core.remote.wasNetworkSpeaker(id)) {
+  if (!isNetworkSpeakerId(id)) {
     if (change.isHidden) throw new PeerError('BAD_USAGE', 'only network speakers can be hidden');
     return store(change);
   }
@@ -39,7 +39,8 @@ export async function changeDevice(
   // One request could otherwise fail halfway.
   if (Object.keys(settings).length > 0)
     throw new PeerError('BAD_USAGE', "set a network speaker's volume separately from its other settings");
-  await setVolume(core.house, device, volume);
+  const speaker = (await core.remote.allDevices()).find((one) => one.id === id);
+  await setVolume(core.house, speaker, volume);
   // There is nothing to replicate, and 'local only' would make clients warn about an unsynced change.
   return 'replicated';
 }

@@ -9,8 +9,14 @@ export type DeviceType = (typeof DEVICE_TYPES)[number];
 /** The device id of a computer's speaker. */
 export const speakerIdOf = (peer: PeerId): DeviceId => contentId<DeviceId>('device', 'loudspeaker', peer);
 
+/** "UPnP" and two zero bytes. It identifies a network speaker even when no computer sees it. */
+const NETWORK_SPEAKER_PREFIX = '55506e500000';
+
 /** The device id of a network speaker, which is the same on every computer that sees it. */
-export const networkSpeakerIdOf = (udn: string): DeviceId => contentId<DeviceId>('device', 'upnp', udn);
+export const networkSpeakerIdOf = (udn: string): DeviceId =>
+  (NETWORK_SPEAKER_PREFIX + contentId('device', 'upnp', udn).slice(NETWORK_SPEAKER_PREFIX.length)) as DeviceId;
+
+export const isNetworkSpeakerId = (id: DeviceId): boolean => id.startsWith(NETWORK_SPEAKER_PREFIX);
 
 /** A network speaker's state, according to a computer on its LAN. */
 export interface NetworkSpeakerState {

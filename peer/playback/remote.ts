@@ -3,7 +3,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { QueueUpdate } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
-import { NETWORK_SPEAKERS_REMEMBERED_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
@@ -65,8 +64,6 @@ const queuesOf = ({ queues, party }: People): readonly OwnedQueue[] =>
 
 export class Remote {
   readonly #options: RemoteOptions;
-  /** Network speakers that have been listed since this computer started, oldest first. */
-  readonly #networkSpeakers = new Set<DeviceId>();
 
   constructor(options: RemoteOptions) {
     this.#options = options;
@@ -174,9 +171,6 @@ export class Remote {
   /** Like `devices`, but with the hidden ones. */
   async allDevices(): Promise<readonly HouseDevice[]> {
     const online = onlineDevices(await this.#options.activities());
-    for (const { id, network } of online) if (network) this.#networkSpeakers.add(id);
-    for (const id of [...this.#networkSpeakers].slice(0, -NETWORK_SPEAKERS_REMEMBERED_MAX))
-      this.#networkSpeakers.delete(id);
     return this.#options.people(({ devices }) =>
       online
         .map((device): HouseDevice => {
@@ -187,11 +181,6 @@ export class Remote {
         })
         .sort((a, b) => (a.name ?? a.person).localeCompare(b.name ?? b.person)),
     );
-  }
-
-  /** Whether a device has been listed as a network speaker, even if it is offline now. */
-  wasNetworkSpeaker(id: DeviceId): boolean {
-    return this.#networkSpeakers.has(id);
   }
 }
 

@@ -27,7 +27,7 @@ const en = {
   ROLE_UNAVAILABLE: 'The computer that handles this isn’t available. Try again in a moment.',
   SLOW_CONNECTION: 'Couldn’t load this song because the connection is too slow. Check your network and try again.',
   SONG_UNAVAILABLE: 'This song is unavailable. The computers that have it may be offline.',
-  SPEAKER_FAILED: 'Couldn’t set the volume. Check that the speaker is switched on and connected.',
+  SPEAKER_FAILED: 'Couldn’t control the speaker. Check that it’s switched on and connected.',
   TIMED_OUT: 'That took too long. Try again.',
   TOO_LARGE: 'That’s over the limit.',
   UNREACHABLE: 'Can’t reach any of your computers.',
@@ -60,7 +60,7 @@ const es: typeof en = {
   SLOW_CONNECTION:
     'No se ha podido cargar la canción porque la conexión es demasiado lenta. Comprueba la red y vuelve a intentarlo.',
   SONG_UNAVAILABLE: 'Esta canción no está disponible. Puede que los ordenadores que la tienen estén sin conexión.',
-  SPEAKER_FAILED: 'No se ha podido cambiar el volumen. Comprueba que el altavoz esté encendido y conectado.',
+  SPEAKER_FAILED: 'No se ha podido controlar el altavoz. Comprueba que esté encendido y conectado.',
   TIMED_OUT: 'La operación ha tardado demasiado. Vuelve a intentarlo.',
   TOO_LARGE: 'Se ha superado el límite.',
   UNREACHABLE: 'No se puede conectar con ningún ordenador.',

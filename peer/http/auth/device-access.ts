@@ -2,7 +2,7 @@
 import type { DeviceId } from '../../../lib/ids.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import type { Core } from '../../core/core.ts';
-import { speakerIdOf } from '../../playback/open-devices.ts';
+import { isNetworkSpeakerId, speakerIdOf } from '../../playback/open-devices.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import type { Profile } from '../../user-data/profile.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
@@ -17,10 +17,10 @@ export async function devicesOf(core: Core, profile: Profile | undefined): Promi
 
 /** Whether a device is a speaker, online or not, or is in use by another account. */
 export async function isSomeoneElses(core: Core, device: DeviceId, profile: Profile | undefined): Promise<boolean> {
+  if (isNetworkSpeakerId(device)) return true;
   const { replica } = await core.session();
   if ([core.id, ...replica.origins.keys()].some((peer) => speakerIdOf(peer) === device)) return true;
   const online = (await core.remote.allDevices()).find(({ id }) => id === device);
-  if (core.remote.wasNetworkSpeaker(device)) return true;
   if (online === undefined || comparable(online.person) === profile) return false;
   return online.person === '' || core.people(({ accounts }) => accounts.named(online.person) !== undefined);
 }

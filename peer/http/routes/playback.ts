@@ -4,6 +4,8 @@ import type { playbackRoutes } from '../../../lib/api/playback.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import { changeDevice, setDiscovery } from '../../playback/change-device.ts';
+import { checkSpeakerIsOnline } from '../../playback/offline-speaker.ts';
+import { isNetworkSpeakerId } from '../../playback/open-devices.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
 import { type Profile, profileNamed } from '../../user-data/profile.ts';
@@ -74,7 +76,9 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
     else if (!viewer.seesListeningOf(who.profile)) await queueNamed(call, params);
     for (const seed of body.source?.radio ?? [])
       if (seed.startsWith('pl-')) viewer.playlist(seed.slice(3) as PlaylistId);
-    return written(core.remote.change({ who, device: params.id }, body));
+    const owner = { who, device: params.id };
+    await checkSpeakerIsOnline(core, owner, body);
+    return written(core.remote.change(owner, body));
   },
 
   'GET /api/autoplay': async (call) => {
@@ -95,9 +99,8 @@ export const playbackHandlers: Handlers<typeof playbackRoutes> = {
 
   'GET /api/devices/:id': async ({ params, core }) => {
     const known = await core.people(({ devices }) => devices.get(params.id));
-    // Only a network speaker that this computer doesn't see is worth asking the others about.
-    const here = core.house.devices.networkSpeaker(params.id)?.state();
-    if (here || core.remote.wasNetworkSpeaker(params.id)) {
+    if (isNetworkSpeakerId(params.id)) {
+      const here = core.house.devices.networkSpeaker(params.id)?.state();
       const speaker = here ?? (await core.remote.allDevices()).find(({ id }) => id === params.id)?.network;
       return { name: known.name ?? speaker?.name ?? null, volume: speaker?.volume ?? null, lateMs: 0 };
     }

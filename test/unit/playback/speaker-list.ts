@@ -2,6 +2,7 @@
 import t from 'tap';
 import { encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
 import { decodeDevice, encodeDevice } from '../../../peer/user-data/device.ts';
 import { asMachine, browserOf, closedPeer, joined } from '../../fixtures/closed-house.ts';
 import { commandHouse, KITCHEN } from '../../fixtures/command-house.ts';
@@ -55,6 +56,20 @@ t.test('two computers that see one speaker', async (t) => {
     await until('it is offline', SOON_MS, list, ({ length }) => length === 0);
     t.equal(await play(), 403);
     t.match((await asMachine(kitchen, path, { volume: 90 })).json.error, { message: /offline/ });
+  });
+
+  await t.test('refuse to play on a speaker that neither has seen since it started', async (t) => {
+    const off = networkSpeakerIdOf('uuid:switched-off');
+    const update = (body: object) => asMachine(kitchen, `/api/queues/Anna/${KITCHEN}`, body);
+    const refusal = { status: 409, json: { error: { code: 'SPEAKER_FAILED', message: /offline/ } } };
+    t.match(await update({ songs: [], devices: [off], playing: true }), refusal);
+    t.match(await update({ songs: [], devices: [off], playing: false }), { status: 200 });
+    t.match(await update({ playing: true }), refusal, 'nor does a paused queue resume there');
+    t.match(await update({ devices: [KITCHEN], playing: true }), { status: 200 }, 'it can move to another device');
+
+    const far = new ListedSpeaker(attic, 'Radio');
+    await until('it is listed', SOON_MS, list, ({ length }) => length === 1);
+    t.match(await update({ devices: [far.id], playing: true }), { status: 200 }, 'one computer that sees it is enough');
   });
 
   await t.test('share the discovery setting, and announce its change', async (t) => {

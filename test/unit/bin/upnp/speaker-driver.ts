@@ -8,6 +8,7 @@ import { NetworkSpeakers } from '../../../../bin/speaker/upnp/network-speakers.t
 import type { QueueUpdate } from '../../../../lib/api/playback.ts';
 import { contentId, type DeviceId, type SongId } from '../../../../lib/ids.ts';
 import { networkSpeakerIdOf } from '../../../../peer/playback/open-devices.ts';
+import { profileNamed } from '../../../../peer/user-data/profile.ts';
 import { wav } from '../../../fixtures/audio.ts';
 import { MockRenderer } from '../../../fixtures/renderer.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../../fixtures/whole-peer.ts';
@@ -57,7 +58,22 @@ async function start(t: Test) {
     await change({ songs, devices: [id], playing: true } as QueueUpdate);
     await hasNext();
   };
-  return { client, mock, finder, speakers, id, songs, eventually, listed, change, queue, hasNext, isPaused, play };
+  return {
+    peer,
+    client,
+    mock,
+    finder,
+    speakers,
+    id,
+    songs,
+    eventually,
+    listed,
+    change,
+    queue,
+    hasNext,
+    isPaused,
+    play,
+  };
 }
 
 const test = (title: string, body: (t: Test) => Promise<void>) =>
@@ -128,13 +144,15 @@ test('the last computer that stops pauses the music', async (t) => {
 });
 
 test('a paused speaker may be switched off, but playing on it then says so', async (t) => {
-  const { mock, finder, eventually, listed, change, isPaused, play } = await start(t);
+  const { peer, mock, finder, eventually, listed, change, isPaused, play } = await start(t);
   await play();
   await change({ playing: false });
   await eventually('the device is paused', () => mock.state === 'PAUSED_PLAYBACK');
   finder.emit('lost', mock.udn);
   await eventually('it leaves the list without a message', listed, (device) => device === undefined);
-  await change({ playing: true });
+  await t.rejects(change({ playing: true }), { code: 'SPEAKER_FAILED', message: /offline/ });
+  // A computer that runs an older version accepts the request.
+  await peer.core.remote.change({ who: profileNamed(PHONE.person), device: PHONE.id as DeviceId }, { playing: true });
   await isPaused();
   t.match(await listed(), { problem: /switched on/ });
   finder.emit('found', await mock.connect());

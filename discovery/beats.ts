@@ -2,7 +2,19 @@
 // does not reach. A pulse is the small part of a beat that coordination lives on; to membership it only says that its sender lives.
 import type { PeerId } from '../lib/ids.ts';
 import type { Millis } from '../lib/time.ts';
-import { BEAT_EVERY_MS, type Beat, DISTANT_EVERY_MS, distantMembers, type Effect, type Member, type Membership, NEVER, othersHere, QUICK_EVERY_MS, SILENCE_BEATS } from './members.ts';
+import {
+  BEAT_EVERY_MS,
+  type Beat,
+  DISTANT_EVERY_MS,
+  distantMembers,
+  type Effect,
+  type Member,
+  type Membership,
+  NEVER,
+  othersHere,
+  QUICK_EVERY_MS,
+  SILENCE_BEATS,
+} from './members.ts';
 
 /** All members together beat so often where there are more than 18: at a Wi-Fi's basic rate more would fill the air.
  *  With NAMED_PER_BEAT, each of 20 idle peers stays below 150 bytes a second. In smaller networks each sends 161.
@@ -163,7 +175,13 @@ function nextNamed(state: Membership, now: Millis): PeerId[] {
  *  to suspect it; a probe lets it hear us, and find out about its own side. */
 export function doubtMulticast(state: Membership, member: Member, beat: Beat | undefined): Effect[] {
   // every beat of everybody passes here: members are counted only where the bound, a multiple of this, can have been reached
-  if (beat === undefined || member.distant || member.beatsUnnamed === 0 || member.beatsUnnamed % UNNAMED_ROTATIONS !== 0) return [];
+  if (
+    beat === undefined ||
+    member.distant ||
+    member.beatsUnnamed === 0 ||
+    member.beatsUnnamed % UNNAMED_ROTATIONS !== 0
+  )
+    return [];
   const rotation = Math.ceil((othersHere(state).length + 1) / NAMED_PER_BEAT);
   if (member.beatsUnnamed < UNNAMED_ROTATIONS * rotation) return [];
   member.beatsUnnamed = 0;

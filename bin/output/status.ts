@@ -168,7 +168,9 @@ function trashLines({ trash }: StatusJson, colors: Colors): string[] {
 function remoteLines(status: StatusJson, { width, nameOf }: Printed): string[] {
   const names = remoteMembers(status).map(({ id }) => nameOf(id));
   const where = ' (in another location)';
-  return names.length === 0 ? [] : [`${namesThatFit(names, width - LABEL_COLUMNS - where.length)}${where}`, ROLES_PER_LOCATION];
+  return names.length === 0
+    ? []
+    : [`${namesThatFit(names, width - LABEL_COLUMNS - where.length)}${where}`, ROLES_PER_LOCATION];
 }
 
 const unreachableLines = ({ unreachable = [] }: StatusJson, { width, colors }: Printed): string[] =>
@@ -223,12 +225,27 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(network.otherVersions ?? []).map((other) => shown('', colors.yellow(otherVersionText(other, network.version ?? 0)))),
     '',
   ];
-  if (members.length === 0) return [...lines, 'No other computers found yet', ...(network.open ? [] : [VPN_ADVICE])].join('\n');
-  const states = { online: colors.green, unresponsive: colors.yellow, offline: colors.red, left: colors.dim, unreachable: colors.yellow };
+  if (members.length === 0)
+    return [...lines, 'No other computers found yet', ...(network.open ? [] : [VPN_ADVICE])].join('\n');
+  const states = {
+    online: colors.green,
+    unresponsive: colors.yellow,
+    offline: colors.red,
+    left: colors.dim,
+    unreachable: colors.yellow,
+  };
   const unreachable = new Map(status.unreachable?.map((member) => [member.id, member]));
-  const rows = members.map((member) => [member.name, unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state], member.address, member.roles.join(', ') || '-', conditionOf(member), shortId(member.id)]);
+  const rows = members.map((member) => [
+    member.name,
+    unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state],
+    member.address,
+    member.roles.join(', ') || '-',
+    conditionOf(member),
+    shortId(member.id),
+  ]);
   for (const { id, name, tunnel } of unreachable.values()) {
-    if (!members.some((member) => member.id === id)) rows.push([name, 'unreachable', tunnel ?? '-', '-', '', shortId(id)]);
+    if (!members.some((member) => member.id === id))
+      rows.push([name, 'unreachable', tunnel ?? '-', '-', '', shortId(id)]);
   }
   const columns: Column[] = [
     { name: 'COMPUTER', share: 4, paint: colors.bold },

@@ -74,7 +74,8 @@ export class DutyTraffic {
   pulsed(peer: PeerId, bootId: BootId, pulse: Pulse, offer?: Offer): void {
     const { duties, neighbours: { presence } } = this.#options;
     // A released version may follow another LAN's coordinator, and must not draw this LAN after it.
-    if (pulse.coordinator !== null && presence.isDistant(pulse.coordinator) && presence.lives(pulse.coordinator)) return;
+    if (pulse.coordinator !== null && presence.isDistant(pulse.coordinator) && presence.lives(pulse.coordinator))
+      return;
     // of a process that is gone nothing counts any more
     if (!this.#voters.has(peer) || !presence.lives(peer, bootId)) return;
     duties.feed({ kind: 'pulse', from: peer, bootId, pulse, ...(offer && { offer }) });
@@ -125,7 +126,8 @@ export class DutyTraffic {
     const gateway = duties.holder('gateway')?.peer;
     const connections = [...neighbours.connections];
     if (!connections.some(({ hello, tunnelled }) => tunnelled && hello.peer === gateway)) return false;
-    const goesFirst = ({ peer, route }: Hello): boolean => peer < self && route !== undefined && this.#willing.has(peer);
+    const goesFirst = ({ peer, route }: Hello): boolean =>
+      peer < self && route !== undefined && this.#willing.has(peer);
     return duties.offer.roles.includes('gateway') && !connections.some(({ hello }) => goesFirst(hello));
   }
 

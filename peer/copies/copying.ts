@@ -162,7 +162,13 @@ export class Copying {
       this.#why = messageOf(error);
       for (const known of this.#reasons.keys()) if (!this.#driver.state.has(known)) this.#reasons.delete(known);
       this.#reasons.set(payload, this.#why);
-      this.#driver.feed({ kind: 'failed', payload, final: FINAL.has(codeOf(error)), blameless: codeOf(error) === 'DISK_FULL', tookMs: busyTime() - startedAt });
+      this.#driver.feed({
+        kind: 'failed',
+        payload,
+        final: FINAL.has(codeOf(error)),
+        blameless: codeOf(error) === 'DISK_FULL',
+        tookMs: busyTime() - startedAt,
+      });
     }
   }
 
@@ -212,5 +218,9 @@ export class Copying {
 /** The one asked for; else one whose holder can be asked. */
 function chooseFile({ files }: Song, { payload, file }: Job, reaches: (peer: PeerId) => boolean): SongFile | undefined {
   const some = files.filter(({ description }) => description.payload === payload);
-  return some.find(({ description }) => description.file === file) ?? some.find(({ providers }) => providers.some(reaches)) ?? some[0];
+  return (
+    some.find(({ description }) => description.file === file) ??
+    some.find(({ providers }) => providers.some(reaches)) ??
+    some[0]
+  );
 }

@@ -248,7 +248,15 @@ export class Director {
     if (except.size >= targets.length) return 'blocked';
     // The placement fills up to the network's target, which may be higher than this song's.
     const machines = count + Math.max(1, this.#options.wanted()) - reach;
-    return { song: song.id, file: description.file, bytes, plays: plays.get(song.id) ?? 0, machines, leaving, except: [...except] };
+    return {
+      song: song.id,
+      file: description.file,
+      bytes,
+      plays: plays.get(song.id) ?? 0,
+      machines,
+      leaving,
+      except: [...except],
+    };
   }
 
   /** @returns whether any was taken, or may be the next time */

@@ -93,7 +93,16 @@ export class Keeping {
     const complete = cache.complete(payload);
     if (!this.#loaded || this.#stale.has(payload)) return complete ? 'last' : 'free';
     const kept = this.#kept.get(payload);
-    if (kept) return (kept.worth ??= worthOf({ self, complete, owners: kept.owners, copiers: kept.copiers, stays: machines.stays, isDistant: machines.isDistant, wanted: wanted() }));
+    if (kept)
+      return (kept.worth ??= worthOf({
+        self,
+        complete,
+        owners: kept.owners,
+        copiers: kept.copiers,
+        stays: machines.stays,
+        isDistant: machines.isDistant,
+        wanted: wanted(),
+      }));
     const deleted = this.#options.deletedWorth(payload);
     if (deleted) return complete ? deleted : 'free';
     // what nobody knows as part of a song, nobody can play

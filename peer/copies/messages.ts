@@ -64,7 +64,18 @@ export interface CopyRequest {
 const checkAnswer = checker('BAD_FRAME');
 const checkParams = checker('BAD_MESSAGE');
 
-export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, isAlone }: Room): unknown => [
+export const encodeRoom = ({
+  roomBytes,
+  uptimeMs,
+  payloads,
+  busy,
+  slots,
+  scanning,
+  log,
+  missing,
+  space,
+  isAlone,
+}: Room): unknown => [
   Math.floor(roomBytes),
   Math.floor(uptimeMs),
   payloads.slice(0, JOBS_TOLD_MAX).map(idToBytes),
@@ -79,7 +90,10 @@ export const encodeRoom = ({ roomBytes, uptimeMs, payloads, busy, slots, scannin
 
 /** What versions of before do not say is as they mean it. @throws PeerError BAD_FRAME */
 export function decodeRoom(answer: unknown): Room {
-  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone] = checkAnswer.list(answer, 3);
+  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone] = checkAnswer.list(
+    answer,
+    3,
+  );
   const told = checkAnswer.list(payloads).slice(0, JOBS_TOLD_MAX);
   return {
     roomBytes: checkAnswer.count(roomBytes),

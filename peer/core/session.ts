@@ -305,7 +305,8 @@ export class Session {
       onProgress: () => options.onChange('scan'),
       onError: trouble('cannot make recommendations'),
     });
-    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust, this.reachability]) neighbours.serve(part.handlers());
+    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust, this.reachability])
+      neighbours.serve(part.handlers());
     neighbours.serve(options.handlers);
   }
 
@@ -417,7 +418,9 @@ export class Session {
     return this.members().flatMap(({ peer, name, state, apart, distant, lastHeardMs }) => {
       const hello = hellos.get(peer);
       if (hello === undefined || state !== 'alive' || apart !== undefined) return [];
-      return [{ peer, name, distant, lastHeardMs, tunnel: hello.tunnels?.[0] ?? '', isOlder: hello.route === undefined }];
+      return [
+        { peer, name, distant, lastHeardMs, tunnel: hello.tunnels?.[0] ?? '', isOlder: hello.route === undefined },
+      ];
     });
   }
 

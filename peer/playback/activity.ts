@@ -6,7 +6,11 @@
 import { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
-import { DEVICE_NAME_CHARACTERS_MAX, PROFILE_CHARACTERS_MAX, SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
+import {
+  DEVICE_NAME_CHARACTERS_MAX,
+  PROFILE_CHARACTERS_MAX,
+  SPEAKER_PROBLEM_CHARACTERS_MAX,
+} from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Sending } from '../sharing/sent-bytes.ts';
 import type { NetworkSpeakerState, OpenDevice } from './open-devices.ts';

@@ -36,7 +36,7 @@ export async function changeDevice(
     if (settings.isHidden) await core.remote.release(id);
     return acknowledgement;
   }
-  // One request could otherwise fail halfway.
+  // A request with both could fail halfway.
   if (Object.keys(settings).length > 0)
     throw new PeerError('BAD_USAGE', "set a network speaker's volume separately from its other settings");
   const speaker = (await core.remote.allDevices()).find((one) => one.id === id);

@@ -107,7 +107,7 @@ export class House {
     await speaker.setVolume(percent);
   }
 
-  /** What each machine does that answers.
+  /** The activity of each computer that responds.
    *  @param options.isExact false: the answers of distant machines may be several seconds old */
   activities({ isExact } = { isExact: true }): Promise<ReadonlyMap<PeerId, Activity>> {
     const now = this.#options.clock.now();

@@ -46,8 +46,12 @@ export class EdgeReader {
     if (bytes === 0) return new Uint8Array();
     // Otherwise what is not that file's would be kept for it.
     if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
-    if (bytes > PREFIX_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
-    const found = this.#kept.get(keyOf(file, edge)) ?? (await this.#readHere(file, edge)) ?? (await this.#fetch(file, edge, options));
+    if (bytes > PREFIX_BYTES_MAX)
+      throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
+    const found =
+      this.#kept.get(keyOf(file, edge)) ??
+      (await this.#readHere(file, edge)) ??
+      (await this.#fetch(file, edge, options));
     this.#kept.set(keyOf(file, edge), found);
     return found;
   }

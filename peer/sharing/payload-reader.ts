@@ -129,7 +129,14 @@ export class PayloadReader {
   }
 
   /** Brings what is missing of a song into the cache. @returns whether all of it is on this machine now @throws PeerError TOO_LARGE */
-  async fill({ payload, payloadBytes, isCopy = false, evict = isCopy ? 'trash' : 'wanted', reach, signal }: PayloadFill): Promise<boolean> {
+  async fill({
+    payload,
+    payloadBytes,
+    isCopy = false,
+    evict = isCopy ? 'trash' : 'wanted',
+    reach,
+    signal,
+  }: PayloadFill): Promise<boolean> {
     const letGo = this.#cache.hold(payload);
     try {
       const own = await this.#local.manifestOf(payload).catch(() => null);
@@ -205,7 +212,11 @@ export class PayloadReader {
     const manifest = (await this.#cache.manifestOf(payload)) ?? (await this.#local.manifestOf(payload).catch(() => null));
     let shared = this.#fetches.get(payload);
     if (shared === undefined || shared.fetch.hasFailed) {
-      shared = { fetch: new SongFetch({ payload, payloadBytes, manifest, reach }, this.#environment), users: 0, stay: undefined };
+      shared = {
+        fetch: new SongFetch({ payload, payloadBytes, manifest, reach }, this.#environment),
+        users: 0,
+        stay: undefined,
+      };
       this.#fetches.set(payload, shared);
     }
     shared.stay?.();

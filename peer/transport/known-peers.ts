@@ -47,7 +47,8 @@ export class Known {
     const names = new Map<PeerId, string>();
     for await (const [peer, name] of stored.iterator({ limit: PEERS_REMEMBERED_MAX })) names.set(peer as PeerId, Buffer.from(name).toString());
     const known = new Known(database, section(database, 'addresses'), stored, names);
-    for await (const [peer] of known.#locations.iterator({ limit: PEERS_REMEMBERED_MAX })) known.#distant.add(peer as PeerId);
+    for await (const [peer] of known.#locations.iterator({ limit: PEERS_REMEMBERED_MAX }))
+      known.#distant.add(peer as PeerId);
     return known;
   }
 

@@ -50,7 +50,14 @@ export class Paths {
   /** For music; undefined while the peer is not connected. */
   chunkLink(peer: PeerId): ChunkLink | undefined {
     const connection = this.#options.bulkTo(peer);
-    return connection && { peer, distant: connection.distant, requestBytes: (method, params, options) => unlessSilent(connection, connection.requestBytes(method, params, options)) };
+    return (
+      connection && {
+        peer,
+        distant: connection.distant,
+        requestBytes: (method, params, options) =>
+          unlessSilent(connection, connection.requestBytes(method, params, options)),
+      }
+    );
   }
 
   /** Carries out `work` with the peer, and again on another connection if one ends meanwhile, so the work must be safe to

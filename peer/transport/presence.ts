@@ -73,8 +73,21 @@ export class Presence {
   /** A verified datagram of a peer. */
   heard(peer: PeerId, bootId: BootId, { via, address, beat, distant }: Datagram): void {
     const { self } = this.#options;
-    const said = beat && { everyMs: beat.periodMs, hears: beat.heard.includes(heardName(self)) ? [self] : [], asks: beat.asks, distant: beat.distant === true };
-    this.feed({ kind: 'heard', peer, bootId, via, ...(address && { address }), ...(said && { beat: said }), ...(distant !== undefined && { distant }) });
+    const said = beat && {
+      everyMs: beat.periodMs,
+      hears: beat.heard.includes(heardName(self)) ? [self] : [],
+      asks: beat.asks,
+      distant: beat.distant === true,
+    };
+    this.feed({
+      kind: 'heard',
+      peer,
+      bootId,
+      via,
+      ...(address && { address }),
+      ...(said && { beat: said }),
+      ...(distant !== undefined && { distant }),
+    });
   }
 
   stop(): void {
@@ -131,7 +144,8 @@ export class Presence {
     const now = clock.now();
     for (const member of state.members.values()) {
       // members that multicast does not reach have asked for unicast
-      if (member.address && !member.distant && wantsUnicast(state, member, now)) datagrams.unicast(message, member.address);
+      if (member.address && !member.distant && wantsUnicast(state, member, now))
+        datagrams.unicast(message, member.address);
     }
   }
 

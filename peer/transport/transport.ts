@@ -6,7 +6,13 @@ import { AddressBook } from '../../discovery/address-book.ts';
 import { type Address, isPublicHost } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
-import { differenceOf, type Interface, type InterfaceChange, type InterfaceWatcher, listInterfaces } from '../../discovery/interfaces.ts';
+import {
+  differenceOf,
+  type Interface,
+  type InterfaceChange,
+  type InterfaceWatcher,
+  listInterfaces,
+} from '../../discovery/interfaces.ts';
 import { Names } from '../../discovery/names.ts';
 import { routeOf, tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
@@ -208,7 +214,9 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     // Anyone can derive the key of an open network, so it doesn't reach beyond the home unless its owner says where.
     const tunnels = keys.current.network.open ? [] : tunnelAddresses().slice(0, TUNNELS_MAX);
     // Members of an open network don't believe public names, so its neighbours needn't learn them.
-    const names = ownNames.all.filter((one) => !keys.current.network.open || !isPublicHost(one)).slice(0, WEB_NAMES_MAX);
+    const names = ownNames.all
+      .filter((one) => !keys.current.network.open || !isPublicHost(one))
+      .slice(0, WEB_NAMES_MAX);
     return { name, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts(), names }) };
   }
 
@@ -398,7 +406,12 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     const connection = via === 'unicast' || this.presence.isDistant(peer) ? this.links.settledWith(peer) : undefined;
     // A datagram that was still in the tunnel when a laptop came home must not send us back there.
     const isLate = connection?.distant === false && connection.hello.tunnels?.includes(from.host) === true;
-    this.presence.heard(peer, bootId, { via, address: isLate ? undefined : address, beat, distant: connection?.distant });
+    this.presence.heard(peer, bootId, {
+      via,
+      address: isLate ? undefined : address,
+      beat,
+      distant: connection?.distant,
+    });
     if (via === 'multicast' && this.presence.isDistant(peer)) this.links.dialOnLan(peer);
     switch (message.kind) {
       case 'ping':

@@ -95,7 +95,7 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
       await heardTo(page, 41);
       link.kill(0);
       await heardTo(page, 60);
-      // How long the buffer lasts depends on how much had arrived before the computer died.
+      // The buffer's length depends on how much had arrived before the computer died.
       const hasFailedOver = (): boolean =>
         link.requests.some(({ origin, href }) => origin === link.urls[1] && /transcode|\/play\//.test(href));
       await until('it continues from the other computer', PATIENCE_MS, hasFailedOver, Boolean);

@@ -126,11 +126,11 @@ function dot(a: Float64Array, b: Float64Array): number {
 
 export interface Break {
   readonly silentMs: number;
-  /** How much music was left out; negative if some was repeated. Undefined between two songs. */
+  /** The length of the music that was left out; negative if some was repeated. Undefined between two songs. */
   readonly skippedSeconds: number | undefined;
 }
 
-/** What happened between each passage and the next. */
+/** The transitions between consecutive passages. */
 export const breaksOf = (passages: readonly Passage[]): Break[] =>
   passages.slice(1).map((next, index) => {
     const before = passages[index] as Passage;

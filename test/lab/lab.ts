@@ -150,7 +150,10 @@ export class Lab {
   }
 
   /** Connects the host to a separate LAN as well, as a router is. @param to.address with the length of its prefix */
-  async addInterface(host: Host, to: { readonly name: string; readonly lan: string; readonly address: string }): Promise<void> {
+  async addInterface(
+    host: Host,
+    to: { readonly name: string; readonly lan: string; readonly address: string },
+  ): Promise<void> {
     const port = `p${host.number}-${to.name}`;
     const wires = [
       `link add name ${port} gso_max_segs 1 type veth peer name ${to.name} gso_max_segs 1 netns ${host.pid}`,
@@ -238,7 +241,19 @@ export class Lab {
 
   /** Does nothing if the LAN exists. */
   async #createLan(name: string): Promise<void> {
-    await this.#switch.exec('ip', ['link', 'add', 'name', name, 'up', 'type', 'bridge', 'forward_delay', '0', 'mcast_snooping', '0']);
+    await this.#switch.exec('ip', [
+      'link',
+      'add',
+      'name',
+      name,
+      'up',
+      'type',
+      'bridge',
+      'forward_delay',
+      '0',
+      'mcast_snooping',
+      '0',
+    ]);
   }
 
   async #configure(host: Host): Promise<void> {

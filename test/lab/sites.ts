@@ -35,7 +35,7 @@ for address in sys.argv[2:]:
 export interface SitePlan {
   /** The first three numbers of its /24, such as '192.168.1'. */
   readonly subnet: string;
-  /** How many hosts start here. A site that is only visited has none. */
+  /** The number of hosts that start here. A site that is only visited has none. */
   readonly hosts: number;
 }
 
@@ -156,7 +156,7 @@ export class Sites {
     return (await host.exec('python3', ['-c', PING_PROGRAM, String(timeoutMs / 1000), ...addresses])).code === 0;
   }
 
-  /** What has crossed the site's uplink so far. */
+  /** The traffic on the site's uplink so far. */
   async traffic(site: Site): Promise<LinkTraffic> {
     const { nftables } = JSON.parse(await site.router.run('nft', ['--json', 'list', 'counters'])) as {
       readonly nftables: readonly { readonly counter?: { name: string; bytes: number; packets: number } }[];

@@ -24,7 +24,15 @@ const LEAVE_MS: Millis = 60;
 
 /** What a datagram says, apart from that its sender lives. */
 type Letter =
-  | { readonly kind: 'beat'; readonly everyMs: Millis; readonly hears: readonly PeerId[]; readonly asks: boolean; readonly distant: boolean; readonly pulse: Pulse; readonly offer: Offer }
+  | {
+      readonly kind: 'beat';
+      readonly everyMs: Millis;
+      readonly hears: readonly PeerId[];
+      readonly asks: boolean;
+      readonly distant: boolean;
+      readonly pulse: Pulse;
+      readonly offer: Offer;
+    }
   | { readonly kind: 'pulse'; readonly pulse: Pulse }
   | { readonly kind: 'ping' }
   | { readonly kind: 'pong' }
@@ -105,7 +113,19 @@ export class Room {
   machine(name: string): Machine {
     let machine = this.machines.get(name);
     if (!machine) {
-      machine = { name, stored: { term: 0, coordinator: null }, diskFails: false, site: 'home', roles: ROLES, load: 0, apps: true, links: null, boots: 0, process: null, refuses: false };
+      machine = {
+        name,
+        stored: { term: 0, coordinator: null },
+        diskFails: false,
+        site: 'home',
+        roles: ROLES,
+        load: 0,
+        apps: true,
+        links: null,
+        boots: 0,
+        process: null,
+        refuses: false,
+      };
       this.machines.set(name, machine);
     }
     return machine;
@@ -272,7 +292,8 @@ export class Room {
     const { name } = process.machine;
     for (const other of this.running) {
       const peer = other.machine.name;
-      if (other === process || other.asleepUntil > this.now || !this.#passes(name, peer) || !this.#passes(peer, name)) continue;
+      if (other === process || other.asleepUntil > this.now || !this.#passes(name, peer) || !this.#passes(peer, name))
+        continue;
       const distant = this.#areDistant(name, peer);
       const member = process.membership.members.get(peer as PeerId);
       if (member && isHere(member) && member.bootId === other.bootId && member.distant === distant) continue;
@@ -305,14 +326,30 @@ export class Room {
     const peer = name as PeerId;
     const { self } = process.membership;
     if (letter.kind === 'goodbye') return this.#member(process, { kind: 'goodbye', peer, bootId });
-    const beat = letter.kind === 'beat' ? { everyMs: letter.everyMs, hears: letter.hears.includes(self) ? [self] : [], asks: letter.asks, distant: letter.distant } : undefined;
-    this.#member(process, { kind: 'heard', peer, bootId, via, address: { host: name, port: 1 }, ...(beat && { beat }) });
+    const beat =
+      letter.kind === 'beat'
+        ? {
+            everyMs: letter.everyMs,
+            hears: letter.hears.includes(self) ? [self] : [],
+            asks: letter.asks,
+            distant: letter.distant,
+          }
+        : undefined;
+    this.#member(process, {
+      kind: 'heard',
+      peer,
+      bootId,
+      via,
+      address: { host: name, port: 1 },
+      ...(beat && { beat }),
+    });
     const member = process.membership.members.get(peer);
     if (member?.bootId !== bootId || !isHere(member)) return;
     // As peer/coordination/duty-traffic.ts, which keeps distant members out of the election.
     const isForMembership = letter.kind === 'ping' || letter.kind === 'relay' || letter.kind === 'relayed';
     if (member.distant && !isForMembership) return;
-    if ('pulse' in letter && distantMembers(process.membership).some((one) => one.peer === letter.pulse.coordinator)) return;
+    if ('pulse' in letter && distantMembers(process.membership).some((one) => one.peer === letter.pulse.coordinator))
+      return;
     switch (letter.kind) {
       case 'beat':
         return this.#coordinate(process, { kind: 'pulse', from: peer, bootId, pulse: letter.pulse, offer: letter.offer });
@@ -369,8 +406,15 @@ export class Room {
   #look(process: Process): void {
     const { membership, startedAt } = process;
     const { name } = process.machine;
-    this.#coordinate(process, { kind: 'able', offer: this.#offer(process), ready: this.now - startedAt >= this.#readyMs });
-    const linked = [...membership.members.values()].filter((member) => isHere(member) && !member.distant && this.machine(member.peer).process && this.#isLinked(name, member.peer));
+    this.#coordinate(process, {
+      kind: 'able',
+      offer: this.#offer(process),
+      ready: this.now - startedAt >= this.#readyMs,
+    });
+    const linked = [...membership.members.values()].filter(
+      (member) =>
+        isHere(member) && !member.distant && this.machine(member.peer).process && this.#isLinked(name, member.peer),
+    );
     this.#coordinate(process, { kind: 'linked', links: process.machine.links ?? linked.length });
     if (this.#hasSites) this.#dial(process);
     this.#arm(process, 'look', LOOK_EVERY_MS);
@@ -403,7 +447,15 @@ export class Room {
       case 'beatTo': {
         const { everyMs, hears, asks, distant = false } = effect;
         const pulse = this.#pulse(process, effect.kind === 'beat' ? null : effect.peer);
-        this.#send(process, effect.kind === 'beat' ? null : effect.peer, { kind: 'beat', everyMs, hears, asks, distant, pulse, offer: this.#offer(process) });
+        this.#send(process, effect.kind === 'beat' ? null : effect.peer, {
+          kind: 'beat',
+          everyMs,
+          hears,
+          asks,
+          distant,
+          pulse,
+          offer: this.#offer(process),
+        });
         return;
       }
       case 'pulse':
@@ -422,7 +474,10 @@ export class Room {
         this.#send(process, effect.to, { kind: 'relayed', peer: effect.peer });
         return;
       case 'moved':
-        return this.#coordinate(process, effect.distant ? { kind: 'gone', peer: effect.peer, why: 'left' } : { kind: 'alive', peer: effect.peer });
+        return this.#coordinate(
+          process,
+          effect.distant ? { kind: 'gone', peer: effect.peer, why: 'left' } : { kind: 'alive', peer: effect.peer },
+        );
       case 'changed':
         return this.#changed(process, effect);
     }

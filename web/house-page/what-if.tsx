@@ -44,7 +44,9 @@ function sentencesOf(off: OffJson, room: Room): readonly string[] {
   const hasRemote = rooms.value.some(({ isOn, isRemote }) => isOn && isRemote);
   const takers = [...jobs].map(([to, names]) => {
     const all = names.join(', ');
-    return to === null ? (hasRemote ? words.nobodyHere : words.nobody)(all) : words.takesOver(nameOf(to) ?? words.anotherOne, all);
+    return to === null
+      ? (hasRemote ? words.nobodyHere : words.nobody)(all)
+      : words.takesOver(nameOf(to) ?? words.anotherOne, all);
   });
   const sentences = [...new Set([...people, ...takers, ...(room.isRemote ? [words.remoteRoles] : [])])];
   return sentences.length > 0 || room.only > 0 ? sentences : [words.nobodyNotices];

@@ -37,8 +37,18 @@ export function shakeHands<Opened>(
   const [own, other]: readonly Side[] = purpose ? ['client', 'server'] : ['server', 'client'];
   const greet = (said: Purpose): void => {
     const { route } = channel;
-    const hello: Hello = { ...self.describe(), route, version: PROTOCOL_VERSION, peer: self.identity.peer, bootId: self.bootId };
-    channel.send(FRAME.hello, 0, encodeHello({ hello, purpose: said }, self.identity, { side: own as Side, binding: channel.binding }));
+    const hello: Hello = {
+      ...self.describe(),
+      route,
+      version: PROTOCOL_VERSION,
+      peer: self.identity.peer,
+      bootId: self.bootId,
+    };
+    channel.send(
+      FRAME.hello,
+      0,
+      encodeHello({ hello, purpose: said }, self.identity, { side: own as Side, binding: channel.binding }),
+    );
   };
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => channel.close(new PeerError('TIMED_OUT', `${channel.remote.host}:${channel.remote.port} did not finish the handshake`)), timeoutMs);

@@ -25,7 +25,7 @@ function start(sites: Record<string, string[]>, seed = 1) {
   return { room, events, wait };
 }
 
-/** Who coordinates a site and holds its roles, according to the machines there. */
+/** A site's coordinator and role holders, according to the machines there. */
 function dutiesAt(room: Room, site: string) {
   const here = room.running.filter(({ machine }) => machine.site === site);
   const names = here.map(({ machine }) => machine.name);

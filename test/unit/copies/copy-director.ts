@@ -312,13 +312,17 @@ t.test('copies stay within a LAN, and a copy on a laptop that is away is replace
   t.same([ANN, BEN, CAT].flatMap(it.given), [], "the other home's songs are left alone, even one that was played here");
 });
 
-t.test('a distant computer that leaves is relieved once, and only if it is alone on its LAN', { buffered: true }, async (t) => {
-  const it = world(t);
-  it.distant.add(BEN).add(CAT);
-  it.leaving.add(BEN).add(CAT);
-  (it.machines.get(BEN) as Machine).room = roomOf({ isAlone: true });
-  const stranded = it.song(BEN);
-  it.song(CAT);
-  await look(it);
-  t.same(allGiven(it), [stranded.id]);
-});
+t.test(
+  'a distant computer that leaves is relieved once, and only if it is alone on its LAN',
+  { buffered: true },
+  async (t) => {
+    const it = world(t);
+    it.distant.add(BEN).add(CAT);
+    it.leaving.add(BEN).add(CAT);
+    (it.machines.get(BEN) as Machine).room = roomOf({ isAlone: true });
+    const stranded = it.song(BEN);
+    it.song(CAT);
+    await look(it);
+    t.same(allGiven(it), [stranded.id]);
+  },
+);

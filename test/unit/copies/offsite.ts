@@ -1,4 +1,4 @@
-// What a computer keeps, counts and reports when some members are on other LANs.
+// Keeping, counting and reporting copies when some members are on other LANs.
 import t from 'tap';
 import { parseRate } from '../../../bin/options/sizes.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';

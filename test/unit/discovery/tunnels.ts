@@ -1,4 +1,4 @@
-// Which interfaces are tunnels, and which connections leave the LAN.
+// Recognising tunnel interfaces, and connections that leave the LAN.
 import type { NetworkInterfaceInfo } from 'node:os';
 import t from 'tap';
 import { leavesLan, listTunnels, routeOf, tunnelAddresses } from '../../../discovery/tunnels.ts';

@@ -77,7 +77,9 @@ const silent = (host: string): MachineSeen => {
 const blocked: Arriving = { calls: 0, multicasts: 0, newGroup: 0 };
 const distant = (seen: MachineSeen): MachineSeen => Object.assign(seen, { isDistant: true });
 const captured = [{ to: '192.168.1.20', by: 'wg0', insteadOf: 'wlan0' }];
-const unreachable = [{ id: 'ab', name: 'attic', via: 'cd', viaName: 'kitchen', cause: 'no-tunnel-there', tunnel: null }] as const;
+const unreachable = [
+  { id: 'ab', name: 'attic', via: 'cd', viaName: 'kitchen', cause: 'no-tunnel-there', tunnel: null },
+] as const;
 const moved = silent('192.168.1.9');
 const quiet = ['192.168.1.9', '192.168.1.30', '192.168.1.31'];
 const docker: Interface = { ...wifi, name: 'docker0', address: '172.17.0.1' };
@@ -108,8 +110,16 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
   ['a remote machine whose subnet is the same as ours', undefined, { machines: [distant(machine(blocked))] }],
   ['a VPN that takes all traffic abroad', undefined, { machines: [distant(machine(blocked))], wrongWays: captured }],
   ["a VPN's kill switch abroad", undefined, { ...refused, machines: [distant(machine(blocked))] }],
-  ['a VPN that takes the traffic for a neighbour', 'wrong-interface', { machines: [machine(), distant(machine(blocked))], wrongWays: captured }],
-  ['a silent home, seen from a hotel that isolates its guests', 'nobody-answers', { machines: [distant(silent('100.64.0.1'))], neighbours: { addresses: quiet, isAnyReached: false } }],
+  [
+    'a VPN that takes the traffic for a neighbour',
+    'wrong-interface',
+    { machines: [machine(), distant(machine(blocked))], wrongWays: captured },
+  ],
+  [
+    'a silent home, seen from a hotel that isolates its guests',
+    'nobody-answers',
+    { machines: [distant(silent('100.64.0.1'))], neighbours: { addresses: quiet, isAnyReached: false } },
+  ],
   ['a member that only others reach', 'unreachable', { unreachable }],
   ['no interface', 'no-network', { interfaces: [], machines: [] }],
   ['own multicasts that arrive and reach no program', 'host-firewall', { echoes: new Map() }],

@@ -1,4 +1,4 @@
-// Which members count as unreachable, how often others are asked, and how `status` shows the result.
+// Detecting unreachable members, limiting the requests for that, and showing the result in `status`.
 import t from 'tap';
 import { statusText } from '../../../bin/output/status.ts';
 import { colorsFor } from '../../../bin/output/table.ts';

@@ -110,7 +110,13 @@ t.test('an open page asks a distant machine every ten seconds, while commands ge
     },
   };
   const clock = { now: () => now, wall: () => now };
-  const house = new House({ self: () => KITCHEN, session: async () => session, sent: new SentBytes(), clock, onDevices: () => undefined });
+  const house = new House({
+    self: () => KITCHEN,
+    session: async () => session,
+    sent: new SentBytes(),
+    clock,
+    onDevices: () => undefined,
+  });
   for (; now <= 15_000; now += 1_000) t.ok((await house.activities({ isExact: false })).has(ATTIC));
   now = 15_100;
   await house.activities();

@@ -14,7 +14,7 @@ const MINUTE = 60 * SECOND;
 const WALL = 1_700_000_000_000;
 /** A message takes 10 ms, and up to 10 ms more or less. */
 const DELAY_MS_MAX = 20;
-/** What a message to another LAN takes on top of that. */
+/** The extra delay of a message to another LAN. */
 const TUNNEL_MS = 40;
 /** Greatest error of a cheap clock. */
 const DRIFT = 50e-6;

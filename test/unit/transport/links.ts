@@ -46,7 +46,14 @@ class Room {
   async call(peer: PeerId, host: string, { tells = [], dialled = false, bootId = randomId<BootId>(), port = NOBODYS_PORT }: { readonly tells?: readonly unknown[]; readonly dialled?: boolean; readonly bootId?: BootId; readonly port?: number } = {}): Promise<Connection> {
     const hello = { peer, bootId, port };
     const request = (): Promise<unknown> => Promise.resolve(tells);
-    const connection = { hello, purpose: 'control', alive: true, dialled, remote: { host, port: 40_000 }, request } as unknown as Connection;
+    const connection = {
+      hello,
+      purpose: 'control',
+      alive: true,
+      dialled,
+      remote: { host, port: 40_000 },
+      request,
+    } as unknown as Connection;
     this.#living = connection;
     this.#streams.emit('opened', connection);
     await new Promise(setImmediate);
@@ -272,10 +279,14 @@ t.test("a peer's tunnel address is remembered and shared", { buffered: true }, a
   t.same(((await room.tells('127.0.0.1')) as unknown[]).sort(), addresses);
 });
 
-t.test('a call through the tunnel changes nothing while the LAN connection is being checked', { buffered: true }, async (t) => {
-  const room = new Room(t, LEAST);
-  const onLan = await room.callBy('lan', GREATEST);
-  Object.assign(onLan, { request: () => new Promise(() => {}) });
-  await room.callBy('tunnel', GREATEST);
-  t.equal(room.links.settledWith(GREATEST), onLan);
-});
+t.test(
+  'a call through the tunnel changes nothing while the LAN connection is being checked',
+  { buffered: true },
+  async (t) => {
+    const room = new Room(t, LEAST);
+    const onLan = await room.callBy('lan', GREATEST);
+    Object.assign(onLan, { request: () => new Promise(() => {}) });
+    await room.callBy('tunnel', GREATEST);
+    t.equal(room.links.settledWith(GREATEST), onLan);
+  },
+);

@@ -148,7 +148,11 @@ t.test('a change is sent to one machine only, since it may have been made before
   const urls = (): string[] => machines.value.map(({ url }: { url: string }) => url);
   learnMachines([{ id: 'c', name: 'c', url: 'http://lan' }]);
   learnMachines([{ id: 'c', name: 'c', url: 'http://tunnel' }]);
-  t.same(urls(), ['http://a', 'http://tunnel', 'http://b'], 'offline computers are remembered, former addresses are not');
+  t.same(
+    urls(),
+    ['http://a', 'http://tunnel', 'http://b'],
+    'offline computers are remembered, former addresses are not',
+  );
 });
 
 t.test('a page has the time of the house, and a slow answer does not spoil it', async (t) => {

@@ -1,4 +1,4 @@
-// How the web player chooses a bitrate.
+// The web player's choice of bitrate.
 import t from 'tap';
 import { webModule } from '../../fixtures/web-module.ts';
 

@@ -1,4 +1,4 @@
-// Which computer drives a network speaker.
+// The choice of the computer that drives a network speaker.
 import t from 'tap';
 import { DriverChoice } from '../../../../bin/speaker/upnp/driver-choice.ts';
 import { isCutOff } from '../../../../bin/speaker/upnp/driver-isolation.ts';

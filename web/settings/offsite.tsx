@@ -1,52 +1,28 @@
 // The off-site backup: whether the computer that serves this page keeps the songs of the other home.
-import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { OffsiteJson } from '../../lib/api/copies.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
 import { apiHere } from '../api/client.ts';
-import { Button } from '../components/controls.tsx';
 import { size } from '../i18n/language.ts';
 import { useAttempt } from './attempt.tsx';
+import { LimitForm } from './limit-form.tsx';
 import { copies as words } from './words/copies.ts';
 
 /** In bytes. */
 const MEGABIT = 125_000;
 
-function SpeedLimit({ bytesPerSecond }: { readonly bytesPerSecond: number }): VNode {
-  const typed = useSignal<string | undefined>(undefined);
-  const { isBusy, attempt, fault } = useAttempt();
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (typed.value === undefined) return;
-    const body = { offsiteBytesPerSecond: Math.round(Number(typed.value) * MEGABIT) };
-    if (await attempt(() => apiHere('POST /api/storage', { body }))) typed.value = undefined;
-  };
-  return (
-    <form onSubmit={(event) => void submit(event)}>
-      <div class="line wrap">
-        <label class="line wrap">
-          {words.offsiteLimit}
-          <span class="field storage-limit">
-            <input
-              type="number"
-              required
-              min={OFFSITE_RATE.min / MEGABIT}
-              max={OFFSITE_RATE.max / MEGABIT}
-              step="any"
-              value={typed.value ?? bytesPerSecond / MEGABIT}
-              onInput={(event) => (typed.value = event.currentTarget.value)}
-            />
-          </span>
-        </label>
-        <Button type="submit" aria-disabled={isBusy || typed.value === undefined}>
-          {words.save}
-        </Button>
-      </div>
-      <p class="soft small">{words.offsiteLimitMore}</p>
-      {fault}
-    </form>
-  );
-}
+const SpeedLimit = ({ bytesPerSecond }: { readonly bytesPerSecond: number }): VNode => (
+  <LimitForm
+    label={words.offsiteLimit}
+    hint={words.offsiteLimitMore}
+    value={bytesPerSecond / MEGABIT}
+    min={OFFSITE_RATE.min / MEGABIT}
+    max={OFFSITE_RATE.max / MEGABIT}
+    save={(megabits) =>
+      apiHere('POST /api/storage', { body: { offsiteBytesPerSecond: Math.round(megabits * MEGABIT) } })
+    }
+  />
+);
 
 function progressText({ state, hasOtherHome, songs, copied, bytesLeft }: OffsiteJson): string {
   if (!hasOtherHome) return words.offsiteNoHome;

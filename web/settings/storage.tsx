@@ -10,6 +10,7 @@ import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
 import { size } from '../i18n/language.ts';
 import { askFirst } from './ask-sheet.tsx';
 import { useAttempt } from './attempt.tsx';
+import { LimitForm } from './limit-form.tsx';
 import { Offsite } from './offsite.tsx';
 import { copies as words } from './words/copies.ts';
 
@@ -51,39 +52,14 @@ async function save(storage: StorageJson, body: BodyOf<'POST /api/storage'>): Pr
   else await act();
 }
 
-function Limit({ storage }: { readonly storage: StorageJson }): VNode {
-  const typed = useSignal<string | undefined>(undefined);
-  const { isBusy, attempt, fault } = useAttempt();
-  const submit = async (event: Event): Promise<void> => {
-    event.preventDefault();
-    if (typed.value === undefined) return;
-    const body = { cacheBytes: Math.round(Number(typed.value) * GIGABYTE) };
-    if (await attempt(() => save(storage, body))) typed.value = undefined;
-  };
-  return (
-    <form onSubmit={(event) => void submit(event)}>
-      <div class="line wrap">
-        <label class="line wrap">
-          {words.limit}
-          <span class="field storage-limit">
-            <input
-              type="number"
-              required
-              min="0"
-              step="any"
-              value={typed.value ?? Number((storage.cacheBytes / GIGABYTE).toFixed(3))}
-              onInput={(event) => (typed.value = event.currentTarget.value)}
-            />
-          </span>
-        </label>
-        <Button type="submit" aria-disabled={isBusy || typed.value === undefined}>
-          {words.save}
-        </Button>
-      </div>
-      {fault}
-    </form>
-  );
-}
+const Limit = ({ storage }: { readonly storage: StorageJson }): VNode => (
+  <LimitForm
+    label={words.limit}
+    value={Number((storage.cacheBytes / GIGABYTE).toFixed(3))}
+    min={0}
+    save={(gigabytes) => save(storage, { cacheBytes: Math.round(gigabytes * GIGABYTE) })}
+  />
+);
 
 function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, freeBytes }: StorageJson): string {
   if (songsElsewhere === 0) return fullCopy && songsHere > 0 ? words.fullCopyDone : '';

@@ -205,6 +205,11 @@ export class Peer {
     return host !== undefined && isLoopback(host);
   }
 
+  /** The address that the web server was told to listen on; undefined for all of them. */
+  get httpHost(): string | undefined {
+    return this.#options.http?.host;
+  }
+
   get httpUrl(): string {
     return (this.#http as HttpServer).url;
   }

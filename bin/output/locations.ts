@@ -1,4 +1,4 @@
-// Text about computers in other locations, shared by `status`, `roles` and `doctor`.
+// Text about computers in other locations, shared by `start`, `status`, `roles` and `doctor`.
 import type { MemberJson, StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
 import { printable } from './text.ts';
@@ -23,3 +23,16 @@ export const privateNetworkHint = (network: {
 
 /** For a computer of a private network that finds no others. */
 export const VPN_ADVICE = 'If you are away from home, check that your VPN is connected.';
+
+interface WebServer {
+  readonly isOpen: boolean;
+  readonly port: number;
+  /** The address given with `--http`, if any. */
+  readonly bound: string | undefined;
+}
+
+/** The web app's addresses for devices on the VPN. An open network refuses those. */
+export function vpnUrls(tunnels: readonly string[], { isOpen, port, bound = '::' }: WebServer): string[] {
+  const served = tunnels.filter((address) => ['0.0.0.0', '::', address].includes(bound));
+  return isOpen ? [] : served.map((address) => `http://${address}:${port}`);
+}

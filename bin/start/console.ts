@@ -1,5 +1,6 @@
 // The output of `start` while it runs: lines and a progress bar for a person, or NDJSON for a program.
 import type { createLogUpdate } from 'log-update';
+import { tunnelAddresses } from '../../discovery/tunnels.ts';
 import type { OtherVersionJson } from '../../lib/api/status.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
 import type { LogEvent } from '../../lib/log.ts';
@@ -27,7 +28,7 @@ import {
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import { shortfallLines } from '../output/copies.ts';
 import { massDeletionText } from '../output/recovery.ts';
-import { VPN_ADVICE } from '../output/locations.ts';
+import { VPN_ADVICE, vpnUrls } from '../output/locations.ts';
 
 export interface Console {
   log(event: LogEvent, facts: Readonly<Record<string, unknown>>): void;
@@ -225,6 +226,8 @@ export async function peopleConsole(): Promise<Console> {
       else label('network', `${peer.networkName} (${colors.green('private')}); to see the join code, run: ${program} network show`);
       const isOnLan = isShared(peer) && peer.addresses.length > 0;
       label('web app', `${colors.cyan(url)}${isOnLan ? ` or http://${hostName}:${peer.httpPort}` : ''}`);
+      const overVpn = vpnUrls(tunnelAddresses(), { isOpen: peer.core.open, port: peer.httpPort, bound: peer.httpHost });
+      if (overVpn.length > 0) label('', `${overVpn.join(' or ')} over your VPN`);
       if (peer.addresses.length === 0) label('', 'no network connection; other computers will be found once this one is connected');
       // The link is a key to this computer, so it stays out of log files.
       label('set up', process.stdout.isTTY ? `to choose folders and change settings, open ${peer.loginLink()}` : `for a link to this computer's settings, run: ${program} login`);

@@ -53,6 +53,7 @@ export const askDevices = oneAtATime(async () => {
 const KNOWN_MS = 1_000;
 
 effect(() => {
+  if (!isIn.value) return undefined;
   const ids = sounding.value;
   const askAgain = (): void => {
     if (!ids.every((id) => devicesOn.peek()?.includes(id))) askDevices();

@@ -17,7 +17,8 @@ export async function testPrivacy(t: Test, page: Page): Promise<void> {
     const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
     const dialog = page.getByRole('dialog');
     await visit(page, `${peer.httpUrl}/playlists`);
-    await page.locator('[name=name]').fill('Ida');
+    // People take their time to log in. A request that the page makes meanwhile is refused, which fails the whole test.
+    await page.locator('[name=name]').pressSequentially('Ida', { delay: 500 });
     await page.locator('[type=password]').fill(PASSWORD);
     await page.keyboard.press('Enter');
 

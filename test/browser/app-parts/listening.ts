@@ -244,7 +244,8 @@ export async function testListening(t: Test, { page, kitchen, attic }: House): P
   });
 
   await t.test('after a reload in mid-song one press goes on at the same second', async (t) => {
-    await visit(page, url, 'Anna');
+    // Anna's last page may still count as online, and a new page of hers would become its remote control.
+    await visit(page, url, 'Edith');
     await page.getByRole('button', { name: 'Play Kitchen Window' }).first().click();
     await heardTo(page, 1);
     await page.keyboard.press('ArrowRight');

@@ -48,6 +48,11 @@ export async function testNext(t: Test, page: Page): Promise<void> {
       later.some((title) => !first.includes(title)),
       'it plays on past its first songs',
     );
+    // The page runs ahead of the peer, which chooses new songs after each skip. The pause arrives after all of them.
+    await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
+    const queues = () => peer.core.remote.queues();
+    await until('the radio is paused', SOON_MS, queues, ([queue]) => queue?.place.playing === false);
+    const paused = await current.locator('b').textContent();
     const notice = page.getByRole('status').getByText('New for you today');
     /** Opens the page again as if the last visit was long ago. */
     const comeBack = async (noticesOff: readonly string[]): Promise<void> => {
@@ -62,8 +67,8 @@ export async function testNext(t: Test, page: Page): Promise<void> {
     t.equal(await notice.count(), 0, 'no notice of new mixes, if it is switched off');
     await comeBack([]);
     await notice.waitFor();
-    await current.waitFor();
-    t.same((await titles()).slice(0, 4), later.slice(0, 4), 'the radio is there after a reload');
+    await current.locator('+ .radio-song').waitFor();
+    t.equal(await current.locator('b').textContent(), paused, 'the radio is there after a reload');
 
     await page.getByRole('link', { name: 'Home', exact: true }).click();
     await page.locator('.arched-tile').first().click();

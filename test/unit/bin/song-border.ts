@@ -1,4 +1,4 @@
-// A loudspeaker compares its output with the queue whenever anything changes, also just as the next song begins.
+// A speaker compares its output with the queue whenever anything changes, also just as the next song begins.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';

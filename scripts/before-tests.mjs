@@ -30,8 +30,8 @@ crypto.scrypt = (text, salt, bytes, cost, done) =>
 os.setPriority = () => {};
 syncBuiltinESMExports();
 
-// The soak looks for new cases. Threads of a peer have none, and start sooner without the library.
-if (threads.isMainThread && process.env.SPOTIFY_PEER_LAB_LONG === undefined) {
+// Threads of a peer run no property tests, and start sooner without the library.
+if (threads.isMainThread) {
   const { default: fc } = await import('fast-check');
-  fc.configureGlobal({ seed: 1 });
+  fc.configureGlobal({ seed: Number(process.env.SEED ?? 1) });
 }

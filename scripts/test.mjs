@@ -33,7 +33,7 @@ if (suite === undefined) {
   process.exit(2);
 }
 
-if (suite === 'soak') process.env.SPOTIFY_PEER_LAB_LONG = '1';
+if (suite === 'soak') process.env.SPOTIFY_PEER_LONG = '1';
 // Reading these certificates takes longer than the rest of Node's startup, and no test connects to the internet.
 delete process.env.NODE_EXTRA_CA_CERTS;
 
@@ -77,7 +77,7 @@ for (const error of errors) report.fail(error);
 if (errors.length === 0) {
   mkdirSync('build/results', { recursive: true });
   const checks = suite === 'default' && words.length === 0 ? STATIC_CHECKS.map(runCheck) : [];
-  const isLongForm = Boolean(process.env.SPOTIFY_PEER_LAB_LONG ?? process.env.SPOTIFY_PEER_LONG);
+  const isLongForm = Boolean(process.env.SPOTIFY_PEER_LONG);
   for (const stage of plan(selected, { suite, lists, shareProcesses: words.length === 0, isLongForm }))
     await runStage(stage);
   await Promise.all(checks);

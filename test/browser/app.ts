@@ -18,11 +18,11 @@ import { testSettings } from './app-parts/settings.ts';
 import { Watch } from './app-parts/visitor.ts';
 import { findShell } from './chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
+import { isLong } from '../fixtures/effort.ts';
 
 const path = await findShell();
 const BELLS = { name: 'Doorbells', artist: 'Ida Wren', songs: { Ding: 2, Dong: 3 } };
 
-const isLong = process.env['SPOTIFY_PEER_LONG'] !== undefined;
 
 t.setTimeout(isLong ? 900_000 : 560_000);
 const skip = path === undefined && 'no Chromium on this machine (apt-get install chromium-headless-shell)';

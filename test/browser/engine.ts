@@ -15,11 +15,11 @@ import { testEncodings } from './engine-parts/encodings.ts';
 import { encode, songOf, withFfmpeg } from './engine-parts/sounds.ts';
 import type { Controlled, Damaged, Heard, SliceDifference, Stepped } from './engine-parts/types.ts';
 import { isSame } from './engine-parts/types.ts';
+import { isLong, seed } from '../fixtures/effort.ts';
 
 const path = await findShell();
 /** A page that was held up for so long may also have had no sound for a moment. */
 const HELD_UP_MS = 20;
-const isLong = process.env['SPOTIFY_PEER_LONG'] !== undefined;
 const withChromium = { skip: path === undefined && 'no Chromium on this machine (apt-get install chromium-headless-shell)' };
 
 t.setTimeout(isLong ? 1_200_000 : 300_000);
@@ -43,7 +43,6 @@ t.test('the audio engine', withChromium, async (t) => {
   });
 
   await t.test('damaged and cut-off files come to an end', withFfmpeg, async (t) => {
-    const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * 2 ** 32));
     t.comment(`SEED=${seed}`);
     for (const id of server.songs.keys()) {
       const options = { rounds: isLong ? 500 : 10, seed };

@@ -1,5 +1,4 @@
 // The streaming quality setting, in the real web app behind a throttled connection.
-import { randomInt } from 'node:crypto';
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -12,6 +11,7 @@ import { openBrowser } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';
 import { SlowLink } from './quality-parts/slow-link.ts';
+import { seed } from '../fixtures/effort.ts';
 
 const IPHONE = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_3 like Mac OS X) AppleWebKit/605.1.15 Version/18.3 Safari/604.1';
 const SECONDS = 120;
@@ -61,7 +61,7 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
   async function open(t: Test, { file = 'noise.flac', userAgent = '', env = {} } = {}) {
     const folder = t.testdir({ music: {} });
     await copyFile(join(files, file), join(folder, 'music', file));
-    const peer = await new KilledPeer(t, folder, env, randomInt(2 ** 32)).start();
+    const peer = await new KilledPeer(t, folder, env, seed).start();
     type Found = { readonly songs: readonly { readonly id: string }[] };
     const [song] = (await peer.until<Found>('/api/search?q=', ({ songs }) => songs.length === 1)).songs;
     const link = await SlowLink.start(t, peer.url);

@@ -5,7 +5,7 @@
 // in the end: what was acknowledged last, or something that was asked for after that and had no answer, which may have happened or not.
 import { integerBetween, type Random } from '../../lib/random.ts';
 import { type Api, Refusal } from './api.ts';
-import { oneOf } from './effort.ts';
+import { oneOf } from '../fixtures/effort.ts';
 
 export const PROFILES = ['ana', 'ben'] as const;
 /** Fewer than the bucket of changes that a peer allows an address, which is 5 a second after a burst of 60. */

@@ -11,8 +11,8 @@ import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { MARKUP, ODD, SALT, WINDOW } from './house.ts';
 import { heardTo, visit, type Watch } from './visitor.ts';
+import { isLong } from '../../fixtures/effort.ts';
 
-const isLong = process.env['SPOTIFY_PEER_LONG'] !== undefined;
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Of a fault. */
 const CHARACTERS_MAX = 300;

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { Api, Refusal } from '../api.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { dataOf, NO_COPIES, programMissing, startPeer } from '../peers.ts';

@@ -4,7 +4,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import t, { type Test } from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { Api } from '../api.ts';
-import { effort, oneOf, seeded } from '../effort.ts';
+import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';

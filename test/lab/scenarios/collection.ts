@@ -2,7 +2,7 @@
 // five machines.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { collectionMissing, deal } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';

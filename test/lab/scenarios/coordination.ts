@@ -6,7 +6,7 @@ import t, { type Test } from 'tap';
 import type { RoleJson, StatusJson } from '../../../lib/api/status.ts';
 import { type Role, ROLES } from '../../../lib/protocol/roles.ts';
 import { Api } from '../api.ts';
-import { effort, oneOf, seeded } from '../effort.ts';
+import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { flac, mp3 } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
-import { effort, isLong, oneOf, seeded } from '../effort.ts';
+import { effort, isLong, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
 import { type Peer, play, programMissing, startPeer } from '../peers.ts';

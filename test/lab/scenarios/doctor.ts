@@ -7,7 +7,7 @@ import type { Finding } from '../../../peer/doctor/findings.ts';
 import type { MeshJson } from '../../../peer/doctor/mesh.ts';
 import { findChromium } from '../../browser/chromium.ts';
 import { openBrowser, openPage } from '../browser.ts';
-import { isLong } from '../effort.ts';
+import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
 import { command, dataOf, type Peer, programMissing, startPeer, status } from '../peers.ts';

@@ -5,7 +5,7 @@ import t from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { Song } from '../api.ts';
 import { avahiMissing, browse, startAvahi } from '../avahi.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { generate, type Original, sha256 } from '../music.ts';
 import { claimWhole, killAll, startAll } from '../network.ts';

@@ -6,7 +6,7 @@ import t, { type Test } from 'tap';
 import { Api } from '../api.ts';
 import { avahiMissing, startAvahi } from '../avahi.ts';
 import { NamePoll, type Opened } from '../by-name.ts';
-import { effort, isLong } from '../effort.ts';
+import { effort, isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';

@@ -5,7 +5,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Api, type Song } from '../api.ts';
-import { effort, oneOf, seeded } from '../effort.ts';
+import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';

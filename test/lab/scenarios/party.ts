@@ -9,7 +9,7 @@ import type { QueueJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { programMissing, startPeer } from '../peers.ts';

@@ -15,7 +15,7 @@ import { integerBetween, type Random, seededRandom } from '../../../lib/random.t
 import { mp3 } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { boundKernelBuffers, type Heard, listen, type Manner } from '../ear.ts';
-import { effort, isLong, oneOf, seeded } from '../effort.ts';
+import { effort, isLong, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
 import { NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';

@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import type { RestoreJson } from '../../../lib/api/recovery.ts';
 import { hashesIn } from '../../fixtures/computer.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { integerBetween, type Random, seededRandom } from '../../../lib/random.ts';
 import { Api } from '../api.ts';
-import { effort, oneOf, seeded } from '../effort.ts';
+import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { fill, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';

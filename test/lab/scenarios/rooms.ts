@@ -4,7 +4,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { isLoud } from '../browser.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { programMissing } from '../peers.ts';
 import { openRooms, PATIENCE_MS, roomsMissing, SETTLE_MS, SILENT, SILENT_MS } from '../rooms.ts';
 import { RATE } from '../sound-card.ts';

@@ -3,7 +3,7 @@
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
 import { describe, jumpsOf, type Passage } from '../coded-album.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { programMissing } from '../peers.ts';
 import { PATIENCE_MS, RENDERER_KINDS, rendererMissing } from '../renderers.ts';
 import { type Speaker, SpeakerHouse } from '../speaker-house.ts';

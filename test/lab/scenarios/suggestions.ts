@@ -12,7 +12,7 @@ import { OperationStore } from '../../../storage/operation-store.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
 import { Api } from '../api.ts';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';

@@ -2,7 +2,7 @@
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { effort } from '../effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { type Holders, holdersAmong, nameLeadsTo, namesOf, startPrivatePeer } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { generate } from '../music.ts';

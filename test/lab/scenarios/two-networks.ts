@@ -3,7 +3,7 @@
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t, { type Test } from 'tap';
 import { Api } from '../api.ts';
-import { isLong } from '../effort.ts';
+import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';

@@ -11,7 +11,7 @@ import { flac, wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { openBrowser, openPage, takeHeard } from '../browser.ts';
 import { boundKernelBuffers } from '../ear.ts';
-import { effort, isLong, seeded } from '../effort.ts';
+import { effort, isLong, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';

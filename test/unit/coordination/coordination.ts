@@ -12,7 +12,7 @@ import { type Candidate, chooseHandOver, chooseHolder, type Offerer } from '../.
 import { Claims } from '../../../peer/coordination/claims.ts';
 import { Grants, type GrantEffect, type HeardPulse } from '../../../peer/coordination/grants.ts';
 import { LEASE_MS, Leases } from '../../../peer/coordination/leases.ts';
-import { effort } from '../../lab/effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { Room, type RoomEvent } from '../../sim/coordination-room.ts';
 import { NO_PULSE } from '../../sim/pulse.ts';
 

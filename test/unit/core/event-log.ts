@@ -40,6 +40,7 @@ import { encodeSession } from '../../../peer/user-data/queues/session-record.ts'
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { pullAll, replicaOptions } from '../../fixtures/replica.ts';
+import { seed } from '../../fixtures/effort.ts';
 
 const ALL = 1_000_000;
 const VALUE = new Uint8Array(1);
@@ -112,7 +113,6 @@ t.test('texts of stamps sort as stamps do, and lead back to them', async (t) => 
 });
 
 t.test('whatever was written where, and by whichever way it came, all peers have one log, and it is that of the winners', async (t) => {
-  const seed = Number(process.env.SEED ?? Date.now() % 1e9);
   t.comment(`seed ${seed} (SEED=${seed} replays it)`);
   const keys = ['star/anna/song/1', 'star/ben/song/1', 'play/anna/1/a', 'holding/1/2', 'copy/1', 'here', 'forget/1', 'unknown', 'stars-of-a-newer-version/1'];
   const action = fc.oneof(

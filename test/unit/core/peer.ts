@@ -42,6 +42,7 @@ import {
 } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { parseHoldingKey } from '../../../lib/music/song.ts';
+import { seed } from '../../fixtures/effort.ts';
 
 t.setTimeout(120_000);
 // each has a network of its own, and waits for most of the time
@@ -425,7 +426,6 @@ t.test('kill -9 at any moment loses nothing that was found, and needs no repair'
   const { music, data } = await home(t);
   const files = 60;
   for (let i = 0; i < files; i++) await writeFile(join(music, `${i}.wav`), wav({ seconds: 0.2, frequency: 200 + i, tags: tags(`Song ${i}`) }));
-  const seed = Number(process.env.SEED ?? Date.now() % 1e6);
   t.comment(`seed ${seed} (SEED=${seed} repeats the moments)`);
   let found = 0;
   for (let round = 0; round < 3; round++) {

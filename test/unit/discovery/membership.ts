@@ -23,7 +23,7 @@ import { encodeMessage, heardName, type Message } from '../../../lib/protocol/me
 import { seededRandom } from '../../../lib/random.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
 import { SEAL_BYTES } from '../../../lib/crypto/seal.ts';
-import { effort } from '../../lab/effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 
 const peerId = (name: string): PeerId => name as PeerId;
 const bootId = (name: string): BootId => name as BootId;

@@ -15,10 +15,10 @@ import {
   type Values,
 } from '../../fixtures/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
+import { seed } from '../../fixtures/effort.ts';
 
 t.setTimeout(60_000);
 
-const seed = Number(process.env['SEED'] ?? Date.now() % 1e9);
 /** Bad values that each parameter gets in one run, of all that there are. */
 const DRAWN = 3;
 const AT_ONCE = 16;

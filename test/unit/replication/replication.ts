@@ -17,6 +17,7 @@ import { TRUE } from '../../../peer/replication/replication.ts';
 import { NETWORK, openReplica, pullAll, replicaOptions, takeDelta } from '../../fixtures/replica.ts';
 import { type Database, openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
+import { seed } from '../../fixtures/effort.ts';
 
 const text = (value: string): Uint8Array => Buffer.from(value);
 
@@ -180,7 +181,6 @@ t.test('writers who meet in the queue share batches, and each gets seqs of its o
 });
 
 t.test('equal digests mean equal winners: whatever the order, the sync paths and the restarts', async (t) => {
-  const seed = Number(process.env.SEED ?? Date.now() % 1e9);
   t.comment(`seed ${seed} (SEED=${seed} replays it)`);
   const action = fc.oneof(
     fc.record({ kind: fc.constant('write' as const), who: fc.nat(2), key: fc.nat(3), value: fc.option(fc.nat(9)) }),

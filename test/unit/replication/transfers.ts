@@ -20,6 +20,7 @@ import { BODY_BYTES_MAX } from '../../../peer/transport/stream/frame.ts';
 import type { OperationBatch } from '../../../storage/operation-batch.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { openReplica, type OpenReplica, pullAll, replicaOptions } from '../../fixtures/replica.ts';
+import { seed } from '../../fixtures/effort.ts';
 
 t.setTimeout(600_000);
 
@@ -180,7 +181,6 @@ t.test('a partly merged file that is gone is noticed, and the origin is fetched 
 });
 
 t.test('parts from different moments and peers add up to what the last sender holds', async (t) => {
-  const seed = Number(process.env['SEED'] ?? Date.now() % 1e9);
   t.comment(`SEED=${seed}`);
   const random = seededRandom(seed);
   const upTo = (most: number): number => integerBetween(random, 0, most);

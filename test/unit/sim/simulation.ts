@@ -2,7 +2,7 @@
 // plays as many as there is time for.
 //   SEED=4000 node build/test/unit/sim/simulation.js     from another seed on
 import t from 'tap';
-import { effort } from '../../lab/effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { campaign, explainFailure } from '../../sim/campaign.ts';
 import { CALM } from '../../sim/network.ts';
 import type { SimEnv } from '../../sim/peer.ts';

@@ -4,7 +4,7 @@ import t from 'tap';
 import type { NetworkId } from '../../../lib/ids.ts';
 import { uniteKey } from '../../../lib/protocol/kinds.ts';
 import { TRUE } from '../../../peer/replication/replication.ts';
-import { effort } from '../../lab/effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { endsWrong } from '../../sim/small-claims.ts';
 import { smallEpoch, smallId, SmallPeer } from '../../sim/small-peer.ts';
 import { explain, SMALL_WORLDS } from '../../sim/small-worlds.ts';

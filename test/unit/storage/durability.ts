@@ -17,7 +17,7 @@ import { type Database, openDatabase, section } from '../../../storage/database.
 import { OperationStore } from '../../../storage/operation-store.ts';
 import type { Salvaged } from '../../../storage/salvage.ts';
 import { type CheckedStore, checkStore, lost, overclaimed } from '../../fixtures/check-store.ts';
-import { effort } from '../../lab/effort.ts';
+import { effort, seed } from '../../fixtures/effort.ts';
 import { copyData, cutLog, logFiles, openLog, PAGE_BYTES, zeroPage } from '../../fixtures/log-pages.ts';
 
 const NETWORK = 'home';
@@ -25,7 +25,6 @@ const NETWORK = 'home';
 const PAGES_TRIED = 6;
 /** Of the scanner's rows, so that some of a history lies in a table already: a log ends at 4 MiB. */
 const ROTATING_BYTES = 120_000;
-const seed = Number(process.env['SEED'] ?? Date.now() % 1e9);
 t.comment(`seed ${seed} (SEED=${seed} replays it)`);
 
 const text = (value: string): Uint8Array => Buffer.from(value);

@@ -9,6 +9,7 @@ import { integerBetween, type Random, seededRandom } from '../../../lib/random.t
 import { EMPTY_VECTOR, headOf, type Vector } from '../../../lib/protocol/vector.ts';
 import { DIGEST_BYTES } from '../../../lib/protocol/digest.ts';
 import { registerName, Transaction } from '../../../peer/replication/transaction.ts';
+import { seed } from '../../fixtures/effort.ts';
 
 interface Commit {
   readonly puts: readonly Operation[];
@@ -129,7 +130,6 @@ class World {
 const content = (operation: Operation): string => `${operation.value === null ? '-' : Buffer.from(operation.value)}`;
 
 t.test('whatever commits are lost: heads are true, nothing that anybody has left is hidden, and peers agree', async (t) => {
-  const seed = Number(process.env['SEED'] ?? Date.now() % 1e9);
   t.comment(`seed ${seed} (SEED=${seed} replays it)`);
   for (let i = 0; i < 1_500; i++) {
     const world = new World(seededRandom(seed + i));

@@ -4,8 +4,8 @@ import t from 'tap';
 import type { ItemId, SongId } from '../../../lib/ids.ts';
 import { arrange, type Arrangement, type PlacedSong } from '../../../peer/user-data/playlists/reorder.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
+import { seed } from '../../fixtures/effort.ts';
 
-const seed = Number(process.env['SEED'] ?? Date.now() % 1e9);
 const songs = fc.array(
   fc.constantFrom(...'abcdefgh').map((letter) => letter as SongId),
   { maxLength: 12 },

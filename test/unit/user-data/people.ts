@@ -28,7 +28,7 @@ import { OperationStore } from '../../../storage/operation-store.ts';
 import { HERE, peopleInMemory, type PeopleInMemory } from '../../fixtures/people.ts';
 import { operationOf, Registers, type Written } from '../../fixtures/registers.ts';
 import { openReplica } from '../../fixtures/replica.ts';
-import { effort } from '../../lab/effort.ts';
+import { effort } from '../../fixtures/effort.ts';
 
 const peerId = (digit: string): PeerId => digit.repeat(32) as PeerId;
 const songId = (digit: string): SongId => digit.repeat(32) as SongId;

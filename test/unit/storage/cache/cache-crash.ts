@@ -8,8 +8,10 @@ import { ChunkCache } from '../../../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../../../storage/open-files.ts';
 import { chunkOf, fillCache, type MadeSong, numberedSong } from '../../../fixtures/made-song.ts';
 import { releasedMissing, releasedProgram } from '../../../fixtures/released.ts';
+import { effort, seeded } from '../../../fixtures/effort.ts';
 
-const KILLS = process.env['SPOTIFY_PEER_LONG'] ? 50 : 4;
+const random = seeded(t);
+const KILLS = effort({ short: 4, long: 50 });
 const SONGS_MIN = 3;
 const KILLED_AFTER_MS_MAX = 300;
 
@@ -22,7 +24,7 @@ async function killed(folder: string, module: URL): Promise<number> {
   let whole = 0;
   for await (const line of createInterface({ input: child.stdout })) {
     whole = Number(line);
-    if (whole === SONGS_MIN) setTimeout(() => child.kill('SIGKILL'), Math.random() * KILLED_AFTER_MS_MAX);
+    if (whole === SONGS_MIN) setTimeout(() => child.kill('SIGKILL'), random() * KILLED_AFTER_MS_MAX);
   }
   return whole;
 }

@@ -4,6 +4,7 @@ import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
 import { KEYWORDS_MAX } from '../../../../storage/library/search/keywords.ts';
 import { type IndexedSong, SongIndex } from '../../../../storage/library/search/song-index.ts';
+import { seed } from '../../../fixtures/effort.ts';
 
 type Copy = readonly [title: string, artist?: string, album?: string, albumArtist?: string];
 const tagsOf = ([title, artist = '', album = '', albumArtist = '']: Copy) => ({ title, artist, album, albumArtist });
@@ -68,8 +69,7 @@ t.test('tags that are made up cost a bounded number of words', async (t) => {
 const text = fc.array(fc.constantFrom('the', 'red', 'blue', 'reds', 'AC/DC', 'acdc', "don't", 'night', 'nights', '2', '日本'), { maxLength: 3 }).map((words) => words.join(' '));
 const copy = fc.record({ title: text, artist: text, album: text, albumArtist: text });
 const song = fc.record({ shown: copy, others: fc.array(copy, { maxLength: 2 }), id: fc.nat(6), track: fc.nat(2) });
-const seed = Number(process.env['SEARCH_SEED'] ?? Date.now() % 2 ** 31);
-t.comment(`fast-check seed ${seed}; SEARCH_SEED=${seed} repeats it`);
+t.comment(`fast-check seed ${seed}; SEED=${seed} repeats it`);
 
 t.test('after any changes lists and counts are those of the shown tags, and a word finds those of the shown tags first', async (t) => {
   fc.assert(

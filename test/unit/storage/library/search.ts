@@ -13,6 +13,7 @@ import { type IndexedSong, SongIndex } from '../../../../storage/library/search/
 import { SortedNumbers } from '../../../../storage/library/search/sorted-numbers.ts';
 import { lettersMissing, lettersOf, signatureOf, TypoPattern, typosAllowed } from '../../../../storage/library/search/typos.ts';
 import { type Words, wordsOf } from '../../../../storage/library/search/words.ts';
+import { seed } from '../../../fixtures/effort.ts';
 
 const idOf = (name: string | number): SongId => contentId<SongId>(`song ${name}`);
 
@@ -187,8 +188,7 @@ const queryWord = fc.tuple(word, fc.nat({ max: 9 }), fc.nat({ max: 9 })).map(([w
 });
 const query = fc.array(queryWord, { minLength: 0, maxLength: 3 }).map((words) => words.join(' '));
 
-const seed = Number(process.env['SEARCH_SEED'] ?? Date.now() % 2 ** 31);
-t.comment(`fast-check seed ${seed}; SEARCH_SEED=${seed} repeats it`);
+t.comment(`fast-check seed ${seed}; SEED=${seed} repeats it`);
 
 t.test('after any changes every search gives exactly what looking at every song gives, in the same order', async (t) => {
   fc.assert(

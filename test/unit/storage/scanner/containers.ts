@@ -14,6 +14,7 @@ import { findLayout } from '../../../../storage/scanner/formats/layout.ts';
 import { OGG_HEADER_BYTES, parseOggPage } from '../../../../storage/scanner/formats/layout-ogg.ts';
 import { type ScannedFile, scanFile } from '../../../../storage/scanner/scan-file.ts';
 import { apev2, flac, type FixtureTags, id3v1, id3v2, m4a, mp3, ogg, oggFlac, opus, wav } from '../../../fixtures/audio.ts';
+import { seed } from '../../../fixtures/effort.ts';
 
 const folder = t.testdir({});
 let files = 0;
@@ -214,7 +215,6 @@ t.test('2.5 GB of nothing is refused by its head', async (t) => {
 });
 
 t.test('damaged, cut and random files are songs or refused, and never more', async (t) => {
-  const seed = Number(process.env['SEED'] ?? Date.now() % 1_000_000);
   t.comment(`SEED=${seed}`);
   const random = seededRandom(seed);
   const originals = await Promise.all([

@@ -28,5 +28,6 @@ export function awakeClock(clock: Clock, sinceBootMs: () => Millis = () => uptim
       return at + sleptMs;
     },
     wall: () => clock.wall(),
+    after: (ms, callback, options) => clock.after(ms, callback, options),
   };
 }

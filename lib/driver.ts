@@ -22,7 +22,7 @@ export class Driver<State, Timer, Input extends { readonly now: Millis }, Effect
   readonly #clock: Clock;
   readonly #carryOut: (effect: Exclude<Effect, Arm<Timer>>) => void;
   readonly #expired: (timer: Timer) => Untimed<Input>;
-  readonly #timers = new Map<string, NodeJS.Timeout>();
+  readonly #timers = new Map<string, () => void>();
   readonly #inputs: Untimed<Input>[] = [];
   #stepping = false;
   #quiet = false;
@@ -65,7 +65,7 @@ export class Driver<State, Timer, Input extends { readonly now: Millis }, Effect
   /** No timer fires after this, but what is under way still comes to its end. */
   quiet(): void {
     this.#quiet = true;
-    for (const timer of this.#timers.values()) clearTimeout(timer);
+    for (const cancel of this.#timers.values()) cancel();
     this.#timers.clear();
   }
 
@@ -79,18 +79,18 @@ export class Driver<State, Timer, Input extends { readonly now: Millis }, Effect
    *  one that does for one that was meant for before, and waits for ever for the other. */
   #arm({ timer, ms }: Arm<Timer>): void {
     const name = JSON.stringify(timer);
-    clearTimeout(this.#timers.get(name));
+    this.#timers.get(name)?.();
     if (this.#quiet) return;
     const dueAt = this.#clock.now() + ms;
     const wait = (leftMs: Millis): void => {
       this.#timers.set(
         name,
-        setTimeout(() => {
+        this.#clock.after(Math.ceil(leftMs), () => {
           const stillMs = dueAt - this.#clock.now();
           if (stillMs > 0) return wait(stillMs);
           this.#timers.delete(name);
           this.feed(this.#expired(timer));
-        }, Math.max(0, Math.ceil(leftMs))),
+        }),
       );
     };
     wait(ms);

@@ -13,9 +13,38 @@ export interface Clock {
   /** Monotonic. */
   now(): Millis;
   wall(): WallClock;
+  /**
+   * Calls `callback` once, after `ms`. With `ref: false` the timer doesn't keep the process alive.
+   * @returns a function that cancels the timer
+   */
+  after(ms: Millis, callback: () => void, options?: { readonly ref?: boolean }): () => void;
 }
+
+/** Node fires longer timers at once. They fire after this long instead, so their callers must check the time. */
+const TIMER_MS_MAX: Millis = 2 ** 31 - 1;
 
 export const systemClock: Clock = {
   now: () => performance.now(),
   wall: () => Date.now(),
+  after: (ms, callback, { ref = true } = {}) => {
+    const timer = setTimeout(callback, Math.min(Math.max(0, ms), TIMER_MS_MAX));
+    if (!ref) timer.unref();
+    return () => clearTimeout(timer);
+  },
 };
+
+/** Resolves after `ms` on `clock`, or rejects with the signal's reason when it aborts. */
+export function sleep(clock: Clock, ms: Millis, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    const onAbort = (): void => {
+      cancel();
+      reject(signal?.reason);
+    };
+    const cancel = clock.after(ms, () => {
+      signal?.removeEventListener('abort', onAbort);
+      resolve();
+    });
+    signal?.addEventListener('abort', onAbort, { once: true });
+  });
+}

@@ -6,6 +6,7 @@ import { formatAddress, isLoopback } from '../discovery/address.ts';
 import { InterfaceWatcher } from '../discovery/interfaces.ts';
 import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
+import { unrestricted } from '../lib/background.ts';
 import { type Network, openNetwork } from '../lib/crypto/network-key.ts';
 import { messageOf, PeerError } from '../lib/errors.ts';
 import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
@@ -61,7 +62,7 @@ export class Peer {
   }
 
   private constructor(options: PeerOptions, machine: Machine) {
-    const { data, graceMs, log, clock = systemClock } = options;
+    const { data, graceMs, log, clock = systemClock, background = unrestricted } = options;
     const { database, settings, former, plan, cacheBytes } = machine;
     const { folders } = plan;
     const cacheLocation = new CacheLocation({ data, settings, cacheBytes, log });
@@ -74,6 +75,7 @@ export class Peer {
       cloudFiles: plan.settings.cloudFiles === true,
       graceMs,
       clock,
+      background,
       log,
       session: () => current.session(),
       latest: () => this.#latest,

@@ -31,6 +31,7 @@ const all = [
   'exchange/exchange',
   'exchange/distant-start',
   'monitor',
+  'worst-cases',
   'network-speakers',
   'in-step/in-step',
   'in-step/speakers-in-step',

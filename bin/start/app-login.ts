@@ -1,6 +1,5 @@
 // How music apps log in, as `start` tells it.
-import type { Millis } from '../../lib/time.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Core } from '../../peer/core/core.ts';
 import { program } from '../program.ts';
 
@@ -22,7 +21,7 @@ export const appLogin = (peer: Pick<Core, 'open'>, password: string): string => 
 export function onAppPassword(
   peer: Pick<Core, 'appPasswords' | 'onEvent'>,
   tell: (password: string) => void,
-  alarms: Alarms = systemAlarms,
+  clock: Clock = systemClock,
 ): void {
   let told: string | undefined;
   let callOff = (): void => {};
@@ -35,7 +34,7 @@ export function onAppPassword(
   const lookSoon = (): void => {
     callOff();
     // a peer that stops has no passwords to tell
-    callOff = alarms.after(SETTLED_MS, () => void look().catch(() => undefined));
+    callOff = clock.after(SETTLED_MS, () => void look().catch(() => undefined));
   };
   peer.onEvent(({ kind }) => {
     if (kind === 'network') lookSoon();

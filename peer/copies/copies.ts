@@ -2,6 +2,7 @@
 // `music`, what it has others fetch. Puts the parts together: what happens to cache, catalog, members and role goes to whom it
 // concerns, and what holders and people ask for is answered from them.
 import type { OffsiteJson } from '../../lib/api/copies.ts';
+import type { Background } from '../../lib/background.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
@@ -44,6 +45,7 @@ import type { Trash } from './trash.ts';
 export interface CopiesOptions {
   readonly self: PeerId;
   readonly clock: Clock;
+  readonly background: Background;
   readonly log: Log;
   readonly store: Pick<OperationStore, 'registers'>;
   readonly catalog: Catalog;
@@ -114,10 +116,11 @@ export class Copies {
 
   constructor(options: CopiesOptions) {
     this.#options = options;
-    const { self, clock, log, catalog, cache, sources, payloads, edges, companions, living, favourites, ask, callService, holdsRole, trouble } = options;
+    const { self, clock, background, log, catalog, cache, sources, payloads, edges, companions, living, favourites, ask, callService, holdsRole, trouble } = options;
     const wanted = (): number => this.#wanted;
     this.machines = new Machines({
       self,
+      clock,
       lives: (peer) => options.isHere(peer),
       isDistant: options.isDistant,
       leaves: (peer) => catalog.leaves(peer),
@@ -139,6 +142,7 @@ export class Copies {
       trouble: trouble('cannot look up which other computers have the cached songs'),
     });
     this.#missingCompanions = new MissingCompanions({
+      background,
       cache,
       edges,
       companions,
@@ -150,6 +154,7 @@ export class Copies {
     this.#copying = new Copying({
       self,
       clock,
+      background,
       cache,
       catalog,
       sources,
@@ -177,6 +182,7 @@ export class Copies {
     this.#director = new Director({
       self,
       clock,
+      background,
       catalog,
       machines,
       living,

@@ -1,5 +1,6 @@
 // Fetches what the copier (copier.ts) decides on: the whole payload into the cache, then what surrounds it in one file, so that
 // the song plays here and the file can be given when its owner is gone for ever.
+import type { Background } from '../../lib/background.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
@@ -25,6 +26,7 @@ const FINAL: ReadonlySet<string | undefined> = new Set(['NOT_FOUND', 'TOO_LARGE'
 export interface CopyingOptions {
   readonly self: PeerId;
   readonly clock: Clock;
+  readonly background: Background;
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'hold' | 'keepEdges' | 'roomFor' | 'takes'>;
   readonly catalog: Pick<Catalog, 'encoding'>;
   readonly sources: Pick<Sources, 'reaches' | 'want'>;
@@ -153,7 +155,7 @@ export class Copying {
     const busyTime = (): Millis => clock.now() - this.#options.pausedMs();
     const startedAt = busyTime();
     try {
-      await this.#bring(job, signal);
+      await this.#options.background.run('copies', () => this.#bring(job, signal), signal);
       this.#lately.set(payload, clock.now());
       this.#reasons.delete(payload);
       this.#driver.feed({ kind: 'fetched', payload, tookMs: busyTime() - startedAt });

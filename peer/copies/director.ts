@@ -5,6 +5,7 @@
 // token, and a machine refuses a smaller one than it has seen, so a holder that has slept asks for nothing.
 // Each LAN has its own holder, which plans copies within that LAN (lans.ts).
 import { LRUCache } from 'lru-cache';
+import type { Background } from '../../lib/background.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX, PLACED_TARGETS_MAX } from '../../lib/limits.ts';
 import { checker } from '../../lib/check.ts';
@@ -30,6 +31,7 @@ const check = checker('BAD_MESSAGE');
 export interface DirectorOptions {
   readonly self: PeerId;
   readonly clock: Clock;
+  readonly background: Background;
   readonly catalog: Pick<Catalog, 'settled' | 'encodings'>;
   readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
@@ -115,7 +117,7 @@ export class Director {
     let left: Left = 'later';
     let walkedMs: Millis = 0;
     try {
-      ({ left, walkedMs } = await this.#look());
+      ({ left, walkedMs } = await this.#options.background.run('copy-planning', () => this.#look()));
     } catch (error) {
       // the role may have passed on in the middle
       if (this.#options.token()) this.#options.trouble(error);

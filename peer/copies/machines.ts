@@ -2,13 +2,14 @@
 // gives what it has and counts for nothing.
 import type { PeerId } from '../../lib/ids.ts';
 import { MEMBERS_MAX } from '../../lib/limits.ts';
-import type { Millis } from '../../lib/time.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 
 /** A machine that is gone counts for so long: a restart, a reboot of a small machine, a cable that is moved. */
 export const GRACE_MS: Millis = 25_000;
 
 export interface MachinesOptions {
   readonly self: PeerId;
+  readonly clock: Clock;
   /** Is this other machine here, and in this network? */
   readonly lives: (peer: PeerId) => boolean;
   /** Is it on another LAN, or was it when it was last online? */
@@ -23,10 +24,10 @@ export interface MachinesOptions {
 export class Machines {
   readonly #options: MachinesOptions;
   /** Each until its grace is over. */
-  readonly #gone = new Map<PeerId, NodeJS.Timeout>();
+  readonly #gone = new Map<PeerId, () => void>();
   readonly #graceMs: Millis;
   /** Whoever is known may be on its way, as after a power cut. */
-  #starting: NodeJS.Timeout | undefined;
+  #starting: (() => void) | undefined;
 
   constructor(options: MachinesOptions) {
     this.#options = options;
@@ -38,7 +39,7 @@ export class Machines {
       this.#starting = undefined;
       this.#options.onOver();
     };
-    this.#starting = setTimeout(over, this.#graceMs).unref();
+    this.#starting = this.#options.clock.after(this.#graceMs, over, { ref: false });
   }
 
   lives = (peer: PeerId): boolean => peer === this.#options.self || this.#options.lives(peer);
@@ -54,7 +55,7 @@ export class Machines {
   counts = (peer: PeerId): boolean => !this.#options.leaves(peer) && (this.lives(peer) || this.#gone.has(peer) || this.#starting !== undefined);
 
   came(peer: PeerId): void {
-    clearTimeout(this.#gone.get(peer));
+    this.#gone.get(peer)?.();
     this.#gone.delete(peer);
   }
 
@@ -64,12 +65,12 @@ export class Machines {
       this.#gone.delete(peer);
       this.#options.onOver();
     };
-    this.#gone.set(peer, setTimeout(over, this.#graceMs).unref());
+    this.#gone.set(peer, this.#options.clock.after(this.#graceMs, over, { ref: false }));
   }
 
   stop(): void {
-    clearTimeout(this.#starting);
-    for (const timer of this.#gone.values()) clearTimeout(timer);
+    this.#starting?.();
+    for (const cancel of this.#gone.values()) cancel();
     this.#gone.clear();
   }
 }

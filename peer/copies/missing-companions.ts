@@ -1,6 +1,7 @@
 // Completes copied songs with what is needed to restore all their files: covers and lyrics that were unavailable or
 // were added later, and the tags of further files with the same audio. Each is fetched when an owner is online.
 import { LRUCache } from 'lru-cache';
+import type { Background } from '../../lib/background.ts';
 import type { FileId, PayloadId, PeerId } from '../../lib/ids.ts';
 import { COPY_FILES_MAX, HEALS_QUEUED_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
@@ -24,6 +25,7 @@ interface Missing {
 }
 
 export interface MissingCompanionsOptions {
+  readonly background: Background;
   readonly cache: Pick<ChunkCache, 'filesOf' | 'keepEdges' | 'roomFor'>;
   readonly edges: Pick<EdgeReader, 'read'>;
   readonly companions: Pick<CompanionReader, 'bring' | 'lacks'>;
@@ -90,8 +92,10 @@ export class MissingCompanions {
     next.due = false;
     // The fetch begins a moment later: what it sets off may call this again, and has to find it under way.
     this.#work = Promise.resolve()
-      .then(() => this.#fetch(next))
-      .catch(this.#options.trouble)
+      .then(() => this.#options.background.run('copies', () => this.#fetch(next), this.#stop.signal))
+      .catch((error: unknown) => {
+        if (!this.#stop.signal.aborted) this.#options.trouble(error);
+      })
       .finally(() => {
         this.#work = undefined;
         this.#begin();

@@ -10,7 +10,6 @@ import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import { systemAlarms } from '../../lib/timers.ts';
 import { rolesShown } from '../coordination/shown.ts';
 import { Imports } from '../imports/imports.ts';
 import { PlaylistFiles } from '../library/playlist-files.ts';
@@ -151,7 +150,7 @@ export class Core {
       moreSongs,
       localDevices: () => this.house.devices.all().map(({ id }) => id),
       rank: async () => [...(await session()).living()].filter((peer) => peer < this.id).length,
-      alarms: systemAlarms,
+      clock,
       onError: (error) => log('trouble', { what: 'cannot continue a queue', why: messageOf(error) }),
     });
     this.autoBookmarks = new AutoBookmarks({
@@ -159,7 +158,7 @@ export class Core {
       devices: () => this.house.devices.all(),
       now: () => this.house.time.now(),
       ...playback,
-      alarms: systemAlarms,
+      clock,
     });
     this.onEvent(({ kind }) => {
       if (kind !== 'playing') return;
@@ -185,6 +184,7 @@ export class Core {
     this.backups = new Backups({
       data: music.caches.data,
       clock,
+      background: music.background,
       log,
       session,
       match: (entries) => this.playlistFiles.match(entries),

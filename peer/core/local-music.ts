@@ -1,5 +1,6 @@
 // The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
 // everything else of playing and sharing that outlives a change of networks.
+import type { Background } from '../../lib/background.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { Log } from '../../lib/log.ts';
 import { eachStep } from '../../lib/steps.ts';
@@ -35,6 +36,7 @@ export interface OwnMusicOptions {
   /** Time before the songs of a machine that went are copied elsewhere. Tests are quicker. */
   readonly graceMs: Millis | undefined;
   readonly clock: Clock;
+  readonly background: Background;
   readonly log: Log;
   /** Waits for a session that still starts. */
   readonly session: () => Promise<Session>;
@@ -47,7 +49,8 @@ export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
   readonly caches: NetworkCacheOptions;
-  readonly guard = new PlaybackGuard();
+  readonly guard: PlaybackGuard;
+  readonly background: Background;
   readonly stats = new ExchangeStats();
   readonly sent = new SentBytes();
   readonly graceMs: Millis | undefined;
@@ -64,6 +67,8 @@ export class OwnMusic implements MachineMusic {
     this.#options = options;
     const { folders, data, database, cacheLocation, tagEncoding, cloudFiles, clock, log, latest, onChange } = options;
     this.graceMs = options.graceMs;
+    this.guard = new PlaybackGuard(clock);
+    this.background = options.background;
     this.files = new FileStore(database);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));

@@ -1,11 +1,11 @@
 // A peer's music in one network, whole: what it shares and says of it, gives to others, fetches from them, plays, and keeps copies of.
 // Puts these together, and tells them what happens around them.
 import type { StatusJson } from '../../lib/api/status.ts';
+import type { Background } from '../../lib/background.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import { systemAlarms } from '../../lib/timers.ts';
 import type { NetworkCache, NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
 import { CompanionFiles } from '../../storage/companion-files.ts';
 import type { FileStore } from '../../storage/file-store.ts';
@@ -63,6 +63,7 @@ export interface MachineMusic {
   /** In bytes per second; undefined unless this computer keeps the off-site backup. */
   readonly offsiteRate: () => number | undefined;
   readonly guard: PlaybackGuard;
+  readonly background: Background;
   readonly stats: ExchangeStats;
   /** What goes to others now. */
   readonly sent: SentBytes;
@@ -220,6 +221,7 @@ export class Music {
         duties.admit('music', token);
       },
       graceMs: machine.graceMs,
+      background: machine.background,
       trouble,
     });
     this.#prefetch = new Prefetch({
@@ -228,7 +230,7 @@ export class Music {
         return people.queues.nextAfter(song);
       },
       fetch: (song, signal) => this.#fetch(song, signal),
-      alarms: systemAlarms,
+      clock,
       onError: trouble('cannot prefetch the next song'),
     });
   }

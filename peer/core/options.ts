@@ -3,6 +3,7 @@ import type { Address } from '../../discovery/address.ts';
 import type { InterfaceWatcher } from '../../discovery/interfaces.ts';
 import type { Unicast } from '../../discovery/unicast.ts';
 import type { ApiEventKind, UserDataChange } from '../../lib/api/events.ts';
+import type { Background } from '../../lib/background.ts';
 import type { HttpAddress } from '../../lib/http-address.ts';
 import type { Identity } from '../../lib/crypto/identity.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
@@ -48,6 +49,8 @@ export interface PeerOptions extends StartRequest {
   readonly version: string;
   readonly log: Log;
   readonly clock?: Clock;
+  /** Only tests set it. */
+  readonly background?: Background;
 }
 
 export interface SessionOptions {

@@ -1,8 +1,7 @@
 // Watches the queues, and bookmarks long recordings and audiobooks as people listen to them. Each queue is watched by the
 // peer that its first device is connected to, so there is one writer, and speakers need no open page.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { PARTY, type Profile } from '../user-data/profile.ts';
@@ -36,7 +35,7 @@ export interface AutoBookmarksOptions {
   readonly now: () => Millis;
   readonly library: () => Promise<Pick<Library, 'song'>>;
   readonly people: <T>(work: (people: People) => T | Promise<T>) => Promise<T>;
-  readonly alarms: Alarms;
+  readonly clock: Clock;
 }
 
 /** The state of a queue whose current recording is resumable. */
@@ -134,7 +133,7 @@ export class AutoBookmarks {
       this.#cancelTimer = undefined;
       return;
     }
-    this.#cancelTimer ??= this.#options.alarms.after(SAVE_EVERY_MS, () => {
+    this.#cancelTimer ??= this.#options.clock.after(SAVE_EVERY_MS, () => {
       this.#cancelTimer = undefined;
       void this.#enqueue({ isSaveDue: true });
     });

@@ -4,8 +4,7 @@
 import { checker } from '../../lib/check.ts';
 import { compare, FollowingClock, type Lead, middleOf, NEAR_MS } from '../../lib/following-clock.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { type Millis, untilNextMultiple, type WallClock } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import { type Clock, type Millis, untilNextMultiple } from '../../lib/time.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import { Resting } from './resting.ts';
 
@@ -36,9 +35,7 @@ export interface Others {
 
 export interface HouseClockOptions {
   readonly session: () => Promise<Others>;
-  readonly alarms: Alarms;
-  /** First time that the clock shows. */
-  readonly wall: WallClock;
+  readonly clock: Clock;
 }
 
 interface Compared extends Lead {
@@ -58,8 +55,8 @@ export class HouseClock {
 
   constructor(options: HouseClockOptions) {
     this.#options = options;
-    this.#clock = new FollowingClock(() => options.alarms.now(), options.wall);
-    this.#startedAt = options.alarms.now();
+    this.#clock = new FollowingClock(() => options.clock.now(), options.clock.wall());
+    this.#startedAt = options.clock.now();
   }
 
   /** Time of the house with fractions of a millisecond. It begins as the time of day, and is not corrected by it. */
@@ -74,7 +71,7 @@ export class HouseClock {
   }
 
   start(): void {
-    this.#stop = this.#options.alarms.after(0, () => void this.#keep());
+    this.#stop = this.#options.clock.after(0, () => void this.#keep());
   }
 
   stop(): void {
@@ -86,9 +83,9 @@ export class HouseClock {
     // A session that ends has no answer. The next one is asked in a moment.
     await this.#agree().catch(() => undefined);
     if (this.#stop === undefined) return;
-    const { alarms } = this.#options;
-    const pauseMs = this.#isAlone ? Math.ceil(untilNextMultiple(alarms.now(), ALONE_PAUSE_MS)) : this.#clock.pauseMs;
-    this.#stop = alarms.after(pauseMs, () => void this.#keep());
+    const { clock } = this.#options;
+    const pauseMs = this.#isAlone ? Math.ceil(untilNextMultiple(clock.now(), ALONE_PAUSE_MS)) : this.#clock.pauseMs;
+    this.#stop = clock.after(pauseMs, () => void this.#keep());
   }
 
   /** Compares this clock with some others. Machines that only started count for each other, and not for a house. */
@@ -101,7 +98,7 @@ export class HouseClock {
     const isNewcomer = !this.#isSettled && settled.length > 0;
     const counted = this.#isSettled || isNewcomer ? settled : others;
     if (counted.length > 0) this.#move(counted, isNewcomer);
-    this.#isSettled ||= counted.length > 0 || this.#options.alarms.now() - this.#startedAt > ALONE_MS;
+    this.#isSettled ||= counted.length > 0 || this.#options.clock.now() - this.#startedAt > ALONE_MS;
   }
 
   /** Moves towards the mean of the clocks that are near the latest one.
@@ -117,7 +114,7 @@ export class HouseClock {
 
   /** Takes other machines in turn. */
   #chosen(session: Others): readonly PeerId[] {
-    const now = this.#options.alarms.now();
+    const now = this.#options.clock.now();
     const others = this.#resting.without(session.living(), now);
     const count = Math.min(COMPARED, others.length);
     this.#turn += count;
@@ -137,7 +134,7 @@ export class HouseClock {
       const lead = rough ?? (await compare(() => this.now(), ask, EXACT_MS));
       return lead && { ...lead, isSettled };
     } catch (error) {
-      this.#resting.refused(peer, error, this.#options.alarms.now());
+      this.#resting.refused(peer, error, this.#options.clock.now());
       return undefined;
     }
   }

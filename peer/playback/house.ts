@@ -4,7 +4,6 @@ import { checker } from '../../lib/check.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type DeviceId, idToBytes, type PeerId, type SongId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import { systemAlarms } from '../../lib/timers.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Succession } from '../coordination/assignment.ts';
 import type { SentBytes } from '../sharing/sent-bytes.ts';
@@ -67,7 +66,7 @@ export class House {
       this.#latest = undefined;
       options.onDevices(gone);
     });
-    this.time = new HouseClock({ session: options.session, alarms: systemAlarms, wall: options.clock.wall() });
+    this.time = new HouseClock({ session: options.session, clock: options.clock });
   }
 
   /** True if sound comes out of this machine. */

@@ -4,8 +4,7 @@
 // Every computer watches every queue. The one that the queue's device is connected to acts at once, and the others
 // only if the work is still undone a few seconds later. So there is no role to hand over when a computer dies.
 import type { DeviceId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import { isParty } from '../user-data/party.ts';
 import { queueKey } from '../user-data/queues/queues.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -21,7 +20,7 @@ export interface QueueRunnerOptions {
   readonly localDevices: () => readonly DeviceId[];
   /** This computer's place among the online ones, in an order that all agree on. */
   readonly rank: () => Promise<number>;
-  readonly alarms: Alarms;
+  readonly clock: Clock;
   readonly onError: (error: unknown) => void;
 }
 
@@ -76,7 +75,7 @@ export class QueueRunner {
   }
 
   async #runTasks(): Promise<void> {
-    const { people, remote, alarms } = this.#options;
+    const { people, remote, clock } = this.#options;
     this.#isWaiting = false;
     this.#cancelAlarm?.();
     if (await people(({ queues }) => queues.isEmpty)) return;
@@ -85,12 +84,12 @@ export class QueueRunner {
     let wakeAt = Infinity;
     for (const { name, queue, inMs, run } of tasks) {
       const key = `${queueKey(queue)} ${name}`;
-      let at = alarms.now() + inMs;
+      let at = clock.now() + inMs;
       if (inMs === 0) {
         at = this.#turns.get(key) ?? at + (await this.#delayFor(queue));
-        if (at <= alarms.now() && !this.#isStopped) {
+        if (at <= clock.now() && !this.#isStopped) {
           await run().catch((error: unknown) => this.#report(error));
-          at = alarms.now() + RETRY_MS;
+          at = clock.now() + RETRY_MS;
         }
         turns.set(key, at);
       }
@@ -98,7 +97,7 @@ export class QueueRunner {
     }
     this.#turns = turns;
     if (wakeAt < Infinity && !this.#isStopped)
-      this.#cancelAlarm = alarms.after(wakeAt - alarms.now(), () => this.check());
+      this.#cancelAlarm = clock.after(wakeAt - clock.now(), () => this.check());
   }
 
   async #delayFor({ devices }: HouseQueue): Promise<Millis> {

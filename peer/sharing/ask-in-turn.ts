@@ -2,8 +2,7 @@
 // froze a moment ago delays a song by a tenth of a second.
 import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import type { ChunkLink } from '../transport/paths.ts';
 import { DISTANT_PATIENCE, NEARBY_SILENT_MS, SILENT_MS } from './provider.ts';
 import { isFinal } from './requests.ts';
@@ -20,21 +19,21 @@ export interface InTurn<T> {
   readonly links: () => readonly ChunkLink[];
   /** @param heard to be called whenever a part has come @returns undefined where the answer is wrong: that machine is asked no more */
   readonly ask: (link: ChunkLink, signal: AbortSignal, heard: () => void) => Promise<T | undefined>;
-  readonly alarms: Alarms;
+  readonly clock: Clock;
   /** How long to wait for a machine that has it, or for one to return. */
   readonly patienceMs?: Millis;
   readonly signal: AbortSignal;
 }
 
 /** @throws PeerError SONG_UNAVAILABLE when nobody gives it, CANCELLED when `signal` aborts */
-export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_MS, signal }: InTurn<T>): Promise<T> {
+export function askInTurn<T>({ links, ask, clock, patienceMs = PROVIDERS_WAIT_MS, signal }: InTurn<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const over = new AbortController();
     const stop = AbortSignal.any([signal, over.signal]);
     const restsUntil = new Map<PeerId, Millis>();
     let running = 0;
     let runningNearby = 0;
-    let heardAt = alarms.now();
+    let heardAt = clock.now();
     /** When somebody could be asked, and when a part of an answer came. */
     let askedAt = heardAt;
     let partAt = heardAt;
@@ -52,14 +51,14 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
       const failed = new AbortController();
       running += 1;
       if (!link.distant) runningNearby += 1;
-      heardAt = askedAt = alarms.now();
+      heardAt = askedAt = clock.now();
       restsUntil.set(link.peer, Number.POSITIVE_INFINITY);
       try {
-        const answer = await ask(link, AbortSignal.any([stop, failed.signal]), () => (heardAt = partAt = alarms.now()));
+        const answer = await ask(link, AbortSignal.any([stop, failed.signal]), () => (heardAt = partAt = clock.now()));
         if (answer !== undefined && !over.signal.aborted) return end(() => resolve(answer));
       } catch (error) {
         cause = error;
-        if (!isFinal(codeOf(error))) restsUntil.set(link.peer, alarms.now() + RETRY_MS);
+        if (!isFinal(codeOf(error))) restsUntil.set(link.peer, clock.now() + RETRY_MS);
       } finally {
         running -= 1;
         if (!link.distant) runningNearby -= 1;
@@ -69,7 +68,7 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
     };
     const look = (): void => {
       callOff();
-      const now = alarms.now();
+      const now = clock.now();
       if (running === 0 && (now - askedAt >= patienceMs || now - partAt >= STALL_MS)) {
         return end(() => reject(new PeerError('SONG_UNAVAILABLE', NO_MACHINE_HAS_IT, { cause })));
       }
@@ -79,7 +78,7 @@ export function askInTurn<T>({ links, ask, alarms, patienceMs = PROVIDERS_WAIT_M
       const ready = isTime ? links().filter(({ peer }) => (restsUntil.get(peer) ?? 0) <= now) : [];
       const mayLeaveLan = runningNearby === 0 || now - heardAt >= NEARBY_SILENT_MS;
       const next = ready.find(({ distant }) => !distant) ?? (mayLeaveLan ? ready[0] : undefined);
-      callOff = alarms.after(LOOK_MS, look);
+      callOff = clock.after(LOOK_MS, look);
       if (next !== undefined) void begin(next);
     };
     signal.addEventListener('abort', cancel, { once: true });

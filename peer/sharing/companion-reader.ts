@@ -7,8 +7,7 @@ import type { FileId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, REQUEST_TIMEOUT_MS, TAG_READ_BYTES_MAX } from '../../lib/limits.ts';
 import { companionsOf, isCompanion } from '../../lib/music/sidecars.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import type { Millis } from '../../lib/time.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { CompanionStore } from '../../storage/cache/companion-store.ts';
 import type { CompanionFiles } from '../../storage/companion-files.ts';
 import type { ChunkLink } from '../transport/paths.ts';
@@ -29,7 +28,7 @@ export interface CompanionReaderOptions {
   /** A peer sent something else than it was asked for. */
   readonly onLiar: (peer: PeerId, file: FileId) => void;
   readonly onSent: (bytes: number) => void;
-  readonly alarms?: Alarms;
+  readonly clock?: Clock;
 }
 
 export class CompanionReader {
@@ -80,10 +79,10 @@ export class CompanionReader {
 
   async #fetch(id: string, file: FileId, signal: AbortSignal, reach: Reach): Promise<Uint8Array> {
     if (reach.pause) await reach.pause(signal);
-    const { providers, onLiar, alarms = systemAlarms } = this.#options;
+    const { providers, onLiar, clock = systemClock } = this.#options;
     return askInTurn({
       links: () => reach.links(providers.holdersOf(file)),
-      alarms,
+      clock,
       patienceMs: PATIENCE_MS,
       signal,
       ask: async (link, stop, heard) => {

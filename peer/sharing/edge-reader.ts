@@ -6,9 +6,9 @@ import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
 import { EDGES_CACHED_BYTES, PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, PREFIX_BYTES_MAX, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
+import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Edge, LocalFiles } from '../../storage/local-files.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { askInTurn } from './ask-in-turn.ts';
 import { ANYWHERE, type Reach } from './reach.ts';
 import { EDGE_METHOD, edgeParams, type Providers } from './requests.ts';
@@ -19,7 +19,7 @@ export interface EdgeReaderOptions {
   readonly providers: Providers;
   /** A peer sent an edge that is not that file's. */
   readonly onLiar: (peer: PeerId, file: FileId) => void;
-  readonly alarms?: Alarms;
+  readonly clock?: Clock;
   /** Edges that stay in memory after they were read. */
   readonly keptBytes?: number;
 }
@@ -79,10 +79,10 @@ export class EdgeReader {
   async #fetch(file: FileDescription, edge: Edge, options: EdgeRead): Promise<Uint8Array> {
     const { signal = new AbortController().signal, reach = ANYWHERE, onDistant } = options;
     if (reach.pause) await reach.pause(signal);
-    const { providers, onLiar, alarms = systemAlarms } = this.#options;
+    const { providers, onLiar, clock = systemClock } = this.#options;
     return askInTurn({
       links: () => reach.links(providers.holdersOf(file.file)),
-      alarms,
+      clock,
       signal,
       ask: async (link, stop, heard) => {
         if (link.distant) onDistant?.();

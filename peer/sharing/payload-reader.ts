@@ -5,11 +5,10 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { CHUNK_BYTES, CONNECTIONS_MAX, READ_AHEAD_CHUNKS } from '../../lib/limits.ts';
 import { chunkCount } from '../../lib/music/content.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import { ExchangeStats, type Source } from './exchange-stats.ts';
 import { Provider } from './provider.ts';
 import type { Reach } from './reach.ts';
@@ -46,7 +45,7 @@ export interface PayloadReaderOptions {
   readonly cache: ChunkCache;
   readonly providers: Providers;
   readonly onLiar: (peer: PeerId, payload: PayloadId) => void;
-  readonly alarms?: Alarms;
+  readonly clock?: Clock;
   readonly stats?: ExchangeStats;
 }
 
@@ -70,23 +69,23 @@ export class PayloadReader {
   readonly #local: LocalFiles;
   readonly #cache: ChunkCache;
   readonly #stats: ExchangeStats;
-  readonly #alarms: Alarms;
+  readonly #clock: Clock;
   readonly #environment: FetchEnvironment;
   readonly #fetches = new Map<PayloadId, Shared>();
   readonly #providers = new LRUCache<PeerId, Provider>({ max: CONNECTIONS_MAX });
   #closed = false;
 
-  constructor({ local, cache, providers, onLiar, alarms = systemAlarms, stats = new ExchangeStats() }: PayloadReaderOptions) {
+  constructor({ local, cache, providers, onLiar, clock = systemClock, stats = new ExchangeStats() }: PayloadReaderOptions) {
     this.#local = local;
     this.#cache = cache;
     this.#stats = stats;
-    this.#alarms = alarms;
-    this.#environment = { providers, cache, alarms, onLiar, providerOf: (peer) => this.#providerOf(peer), onHedge: () => stats.hedged() };
+    this.#clock = clock;
+    this.#environment = { providers, cache, clock, onLiar, providerOf: (peer) => this.#providerOf(peer), onHedge: () => stats.hedged() };
   }
 
   /** How fast each machine delivers, of those that gave something lately. */
   *rates(): Iterable<{ readonly peer: PeerId; readonly bytesPerSecond: number }> {
-    const since = this.#alarms.now() - RATE_TOLD_MS;
+    const since = this.#clock.now() - RATE_TOLD_MS;
     for (const [peer, { bytesPerSecond, heardAt }] of this.#providers.entries()) {
       if (bytesPerSecond !== undefined && heardAt >= since) yield { peer, bytesPerSecond };
     }
@@ -235,7 +234,7 @@ export class PayloadReader {
     this.#fetches.delete(payload);
     this.#fetches.set(payload, shared);
     // A player that takes a song piece by piece is back soon, and the machine that has it may be gone by then.
-    shared.stay = this.#alarms.after(LINGER_MS, () => this.#end(payload));
+    shared.stay = this.#clock.after(LINGER_MS, () => this.#end(payload));
     const lingering = [...this.#fetches].filter(([, { users }]) => users === 0);
     if (lingering.length > LINGERING_MAX) this.#end((lingering[0] as [PayloadId, Shared])[0]);
   }

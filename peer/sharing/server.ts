@@ -3,9 +3,9 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { PIECE_BYTES_MAX } from '../../lib/limits.ts';
+import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import {
   CHUNK_METHOD,
   EDGE_METHOD,
@@ -41,7 +41,7 @@ export interface ChunkServerOptions {
   readonly onListened?: () => void;
   /** Bytes of a chunk or an edge went out. @param music who gets a chunk; undefined for edges, which are tags */
   readonly onSent?: (bytes: number, music?: { readonly to: PeerId; readonly isCopy: boolean }) => void;
-  readonly alarms?: Alarms;
+  readonly clock?: Clock;
 }
 
 /** @returns a handler for each method of requests.ts; each throws PeerErrors with the codes that are listed there */
@@ -50,9 +50,9 @@ export function chunkHandlers({
   cache,
   onListened = () => {},
   onSent = () => {},
-  alarms = systemAlarms,
+  clock = systemClock,
 }: ChunkServerOptions): ReadonlyMap<string, ByteHandler> {
-  const queue = new UploadQueue(alarms);
+  const queue = new UploadQueue(clock);
 
   const manifest: ByteHandler = async (params) => {
     const { payload, number: offset } = parsePayloadParams(params);

@@ -5,8 +5,7 @@ import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
 import { chunkCount, chunkLength, HASH_BYTES, isChunk, payloadIdOf } from '../../lib/music/content.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Evictable } from '../../storage/cache/entry.ts';
 import type { ChunkLink } from '../transport/paths.ts';
@@ -36,7 +35,7 @@ const FILL_PATIENCE = 4;
 export interface FetchEnvironment {
   readonly providers: Providers;
   readonly cache: ChunkCache;
-  readonly alarms: Alarms;
+  readonly clock: Clock;
   readonly providerOf: (peer: PeerId) => Provider;
   /** A peer sent a chunk or a manifest that is not what was asked for. */
   readonly onLiar: (peer: PeerId, payload: PayloadId) => void;
@@ -130,7 +129,7 @@ export class SongFetch {
     this.#reach = song.reach ?? ANYWHERE;
     this.#hasManifest = song.manifest !== null;
     this.#environment = environment;
-    this.#progressAt = environment.alarms.now();
+    this.#progressAt = environment.clock.now();
     this.#stopWatching = environment.providers.watch(song.payload, () => this.meet());
     this.meet();
     this.#manifest = song.manifest === null ? this.#fetchManifest() : Promise.resolve(song.manifest);
@@ -215,7 +214,7 @@ export class SongFetch {
   }
 
   get #now(): Millis {
-    return this.#environment.alarms.now();
+    return this.#environment.clock.now();
   }
 
   /** Looks who can be asked now. */
@@ -248,10 +247,10 @@ export class SongFetch {
 
   async #fetchManifest(): Promise<Uint8Array> {
     const { payload } = this.#song;
-    const { alarms, onLiar, providerOf } = this.#environment;
+    const { clock, onLiar, providerOf } = this.#environment;
     const verified = await askInTurn({
       links: () => this.#trusted,
-      alarms,
+      clock,
       signal: this.#over.signal,
       ask: async (link, signal, heard) => {
         const pieces: Uint8Array[] = [];
@@ -415,7 +414,7 @@ export class SongFetch {
 
   #lookLater(): void {
     this.#lookedAt = this.#now;
-    this.#callOff = this.#environment.alarms.after(LOOK_MS, () => this.#look());
+    this.#callOff = this.#environment.clock.after(LOOK_MS, () => this.#look());
   }
 
   #look(): void {

@@ -3,8 +3,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { UPLOADS_AT_ONCE } from '../../lib/limits.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import { URGENCIES, type Urgency } from './requests.ts';
 
 /** So long after the last chunk for a listener copies go on: a player takes one every second or so. */
@@ -17,14 +16,14 @@ interface Upload {
 }
 
 export class UploadQueue {
-  readonly #alarms: Alarms;
+  readonly #clock: Clock;
   readonly #waiting = new Set<Upload>();
   readonly #sending = new Map<PeerId, number>();
   #listenedAt: Millis = Number.NEGATIVE_INFINITY;
   #callOff: (() => void) | undefined;
 
-  constructor(alarms: Alarms) {
-    this.#alarms = alarms;
+  constructor(clock: Clock) {
+    this.#clock = clock;
   }
 
   /** Waits for its turn. @returns to be called once the chunk is with the kernel, or will not be sent @throws PeerError CANCELLED */
@@ -44,7 +43,7 @@ export class UploadQueue {
         reject(new PeerError('CANCELLED', 'the request is no longer needed'));
       };
       const upload: Upload = { peer, urgency, begin: () => resolve(leave) };
-      if (urgency !== 'background') this.#listenedAt = this.#alarms.now();
+      if (urgency !== 'background') this.#listenedAt = this.#clock.now();
       this.#waiting.add(upload);
       signal.addEventListener('abort', cancel, { once: true });
       if (signal.aborted) cancel();
@@ -61,7 +60,7 @@ export class UploadQueue {
   #start(): void {
     this.#callOff?.();
     this.#callOff = undefined;
-    const restMs = this.#listenedAt + LISTENED_MS - this.#alarms.now();
+    const restMs = this.#listenedAt + LISTENED_MS - this.#clock.now();
     for (const urgency of URGENCIES) {
       if (urgency === 'background' && restMs > 0) break;
       for (const upload of this.#waiting) {
@@ -71,6 +70,6 @@ export class UploadQueue {
         upload.begin();
       }
     }
-    if (restMs > 0 && this.#waiting.size > 0) this.#callOff = this.#alarms.after(restMs, () => this.#start());
+    if (restMs > 0 && this.#waiting.size > 0) this.#callOff = this.#clock.after(restMs, () => this.#start());
   }
 }

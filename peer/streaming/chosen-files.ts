@@ -7,9 +7,8 @@ import { PeerError } from '../../lib/errors.ts';
 import type { FileId, SongId } from '../../lib/ids.ts';
 import { CHOSEN_FILES_MAX } from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import type { Millis } from '../../lib/time.ts';
+import { type Clock, type Millis, systemClock } from '../../lib/time.ts';
 import type { Song } from '../../storage/library/song-view.ts';
-import { type Alarms, systemAlarms } from '../../lib/timers.ts';
 import type { FileReader } from '../sharing/file-reader.ts';
 import { NEARBY, type Reach } from '../sharing/reach.ts';
 import type { Sources } from '../sharing/sources.ts';
@@ -27,7 +26,7 @@ export interface Wish {
 export interface ChosenFilesOptions {
   readonly sources: Pick<Sources, 'reaches'>;
   readonly files: Pick<FileReader, 'holdsEdges' | 'bringStart'>;
-  readonly alarms?: Alarms;
+  readonly clock?: Clock;
 }
 
 /** A machine that has the first file may be gone without anybody knowing it yet: then another file is tried beside it. */
@@ -90,7 +89,7 @@ export class ChosenFiles {
 
   /** One after the other, the next when one has failed or takes long; then the others are called off. @returns undefined when none can be had */
   #soonest(files: readonly FileDescription[], gone?: AbortSignal): Promise<FileDescription | undefined> {
-    const { files: reader, alarms = systemAlarms } = this.#options;
+    const { files: reader, clock = systemClock } = this.#options;
     return new Promise((resolve) => {
       const left = [...files];
       const over = new AbortController();
@@ -105,7 +104,7 @@ export class ChosenFiles {
           return;
         }
         running++;
-        if (left.length > 0) callOff = alarms.after(HEAD_START_MS, tryNext);
+        if (left.length > 0) callOff = clock.after(HEAD_START_MS, tryNext);
         void reader.bringStart(file, stop).then((isHere) => {
           running--;
           if (over.signal.aborted) return;

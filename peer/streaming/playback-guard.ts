@@ -1,13 +1,19 @@
 // Music that plays goes before everything that can wait: scanning, reading the cache again, copying. This knows whether any is read for
 // somebody, here or elsewhere.
-import type { Millis } from '../../lib/time.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 
 /** Players read ahead and pause; shorter than this is no end. */
 export const QUIET_MS: Millis = 2_000;
 
 export class PlaybackGuard {
   readonly #listeners = new Set<(playing: boolean) => void>();
-  #quiet: NodeJS.Timeout | undefined;
+  readonly #clock: Clock;
+  /** Undefined while nothing is playing. */
+  #touchedAt: Millis | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Tells how it is now, too: whoever comes when a network is changed comes while music plays. @returns what ends it */
   onChange(listener: (playing: boolean) => void): () => void {
@@ -17,21 +23,27 @@ export class PlaybackGuard {
   }
 
   get isPlaying(): boolean {
-    return this.#quiet !== undefined;
+    return this.#touchedAt !== undefined;
   }
 
   /** Some music was read just now. */
   touch(): void {
-    if (this.#quiet) {
-      this.#quiet.refresh();
+    const wasPlaying = this.isPlaying;
+    this.#touchedAt = this.#clock.now();
+    if (wasPlaying) return;
+    this.#tell(true);
+    this.#checkQuiet();
+  }
+
+  readonly #checkQuiet = (): void => {
+    const leftMs = (this.#touchedAt ?? 0) + QUIET_MS - this.#clock.now();
+    if (leftMs > 0) {
+      this.#clock.after(leftMs, this.#checkQuiet, { ref: false });
       return;
     }
-    this.#tell(true);
-    this.#quiet = setTimeout(() => {
-      this.#quiet = undefined;
-      this.#tell(false);
-    }, QUIET_MS).unref();
-  }
+    this.#touchedAt = undefined;
+    this.#tell(false);
+  };
 
   #tell(playing: boolean): void {
     for (const listener of [...this.#listeners]) listener(playing);

@@ -2,8 +2,7 @@
 // holder is slow, or goes. Which one is next is asked late, because people change their minds.
 import type { SongId } from '../../lib/ids.ts';
 import { PREFETCHES_MAX } from '../../lib/limits.ts';
-import type { Millis } from '../../lib/time.ts';
-import type { Alarms } from '../../lib/timers.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 
 /** Before the end of a song. */
 export const PREFETCH_MS: Millis = 30_000;
@@ -13,7 +12,7 @@ export interface PrefetchOptions {
   readonly nextOf: (song: SongId) => Promise<readonly SongId[]>;
   /** Brings a song to this machine. */
   readonly fetch: (song: SongId, signal: AbortSignal) => Promise<void>;
-  readonly alarms: Alarms;
+  readonly clock: Clock;
   readonly onError: (error: unknown) => void;
 }
 
@@ -56,7 +55,7 @@ export class Prefetch {
     }
     const [oldest] = this.#waiting;
     if (oldest !== undefined && this.#waiting.size >= PREFETCHES_MAX) this.#forget(oldest);
-    const waiting: Waiting = { song, callOff: this.#options.alarms.after(Math.max(0, remainingMs - PREFETCH_MS), due), over: false };
+    const waiting: Waiting = { song, callOff: this.#options.clock.after(Math.max(0, remainingMs - PREFETCH_MS), due), over: false };
     this.#waiting.add(waiting);
     return {
       left: () => this.#forget(waiting),

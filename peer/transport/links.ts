@@ -2,7 +2,6 @@
 // Finds out where a peer is (beats, names, `--join`, what others tell, what was remembered), dials all its addresses a
 // little apart (as RFC 8305 does), and tells when a peer's process is gone for certain.
 import { EventEmitter } from 'node:events';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address } from '../../discovery/address.ts';
 import { AddressBook, type AddressSource, type AddressTuple } from '../../discovery/address-book.ts';
 import { ownAddresses } from '../../discovery/interfaces.ts';
@@ -11,7 +10,7 @@ import { LRUCache } from 'lru-cache';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import type { BootId, PeerId } from '../../lib/ids.ts';
 import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
+import { type Clock, type Millis, sleep } from '../../lib/time.ts';
 import type { Sight } from './other-versions.ts';
 import type { RemoteAddress } from './stream/channel.ts';
 import type { Connection, Handler } from './stream/connection.ts';
@@ -82,7 +81,7 @@ export class Links extends EventEmitter<LinksEvents> {
   readonly #refusals = new Refusals();
   /** Processes whose connections have all closed, while it is found out whether they live: once, however many there were. */
   readonly #reconnecting = new Map<BootId, { readonly peer: PeerId; readonly over: AbortController; readonly ended: () => void }>();
-  #tick: NodeJS.Timeout | undefined;
+  #cancelTick: (() => void) | undefined;
   #tickDueAt: Millis = Number.POSITIVE_INFINITY;
   #started = false;
   #stopped = false;
@@ -114,7 +113,7 @@ export class Links extends EventEmitter<LinksEvents> {
 
   stop(): void {
     this.#stopped = true;
-    clearTimeout(this.#tick);
+    this.#cancelTick?.();
     for (const { over } of this.#reconnecting.values()) over.abort();
     this.#options.streams.off('opened', this.#opened);
     this.#options.streams.off('closed', this.#closed);
@@ -134,7 +133,7 @@ export class Links extends EventEmitter<LinksEvents> {
     this.#rests.delete(nameOf(peer, 'control'));
     this.#maintainWithin(TICK_MS);
     if (this.#options.self < peer) this.#attempt(peer);
-    else setTimeout(() => this.#attempt(peer), YIELD_MS).unref();
+    else this.#options.clock.after(YIELD_MS, () => this.#attempt(peer), { ref: false });
   }
 
   /** This computer's addresses have changed, so what failed before may work now. */
@@ -193,8 +192,8 @@ export class Links extends EventEmitter<LinksEvents> {
     const dueAt = this.#options.clock.now() + ms;
     if (!this.#started || this.#stopped || dueAt >= this.#tickDueAt) return;
     this.#tickDueAt = dueAt;
-    clearTimeout(this.#tick);
-    this.#tick = setTimeout(() => this.#maintain(), ms);
+    this.#cancelTick?.();
+    this.#cancelTick = this.#options.clock.after(ms, () => this.#maintain());
   }
 
   /** Peers of an earlier run, and those that others speak of, may be there although nothing is heard of them. A few at a
@@ -259,7 +258,7 @@ export class Links extends EventEmitter<LinksEvents> {
       const done = (): boolean => first !== undefined;
       const attempt = async (address: Address, afterMs: Millis): Promise<void> => {
         try {
-          if (afterMs > 0) await new Promise((later) => setTimeout(later, afterMs));
+          if (afterMs > 0) await sleep(this.#options.clock, afterMs);
           if (done() || this.#stopped) return;
           const meanwhile = this.#options.streams.connectionTo(peer, purpose);
           // what is under way stays: the other side may have given its own up for it
@@ -334,7 +333,7 @@ export class Links extends EventEmitter<LinksEvents> {
     const call = (): void => {
       if (!this.#stopped) void this.#refusals.learn(boot, address);
     };
-    setTimeout(call, CALL_BACK_SPACING_MS * this.#options.streams.connections.size).unref();
+    this.#options.clock.after(CALL_BACK_SPACING_MS * this.#options.streams.connections.size, call, { ref: false });
   }
 
   #told(addresses: unknown, by: PeerId): void {
@@ -375,7 +374,7 @@ export class Links extends EventEmitter<LinksEvents> {
     };
     // both sides find the stream closed: the greater id leaves the first dial to the smaller, or there would be two streams
     const dials = RECONNECT_AFTER_MS.slice(this.#options.self < peer ? 0 : 1).map(async (ms) => {
-      await sleep(ms, undefined, { signal: over });
+      await sleep(this.#options.clock, ms, over);
       if (this.#options.streams.connectionTo(peer, 'control')) throw new PeerError('CANCELLED', 'connected meanwhile');
       try {
         await this.#options.streams.dial(address, { expect: peer, purpose: 'control', timeoutMs: DIAL_TIMEOUT_MS, signal: over });

@@ -1,6 +1,9 @@
 // What becomes true after a while is awaited by asking again. When it does not, the message has what was seen last.
 import { setTimeout as sleep } from 'node:timers/promises';
 
+/** Only there to catch hangs: two cores may be busy with other tests. */
+export const SOON_MS = 30_000;
+
 const PAUSE_MS = 150;
 const SEEN_CHARACTERS_MAX = 4000;
 

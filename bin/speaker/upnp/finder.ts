@@ -4,8 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Interface, interfaceTowards } from '../../../discovery/interfaces.ts';
 import { MulticastSocket } from '../../../discovery/multicast-socket.ts';
 import { RENDERERS_MAX, RENDERERS_PENDING_MAX, RENDERERS_PER_HOST_MAX } from '../../../lib/limits.ts';
-import type { Millis } from '../../../lib/time.ts';
-import { type Alarms, systemAlarms } from '../../../lib/timers.ts';
+import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { type Description, fetchDescription, type Source } from './description.ts';
 import { urlAt } from './http.ts';
 import type { Renderer } from './renderer.ts';
@@ -37,7 +36,7 @@ export type SsdpSocket = Pick<MulticastSocket, 'send' | 'setInterfaces' | 'close
 };
 
 export interface FinderOptions {
-  readonly alarms?: Alarms;
+  readonly clock?: Clock;
   readonly openSocket?: (interfaces: readonly Interface[]) => SsdpSocket;
 }
 
@@ -51,7 +50,7 @@ function refreshAfterMs({ description }: Entry): Millis {
 
 /** Emits `found` for a new renderer, and again whenever its address, URLs or name change. */
 export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn: string] }> {
-  readonly #alarms: Alarms;
+  readonly #clock: Clock;
   readonly #openSocket: (interfaces: readonly Interface[]) => SsdpSocket;
   #entries: Entry[] = [];
   /** The descriptions that listeners know of, by UDN. */
@@ -61,9 +60,9 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
   #cancelSearch: (() => void) | undefined;
   #isClosed = false;
 
-  constructor({ alarms = systemAlarms, openSocket = openSsdpSocket }: FinderOptions = {}) {
+  constructor({ clock = systemClock, openSocket = openSsdpSocket }: FinderOptions = {}) {
     super();
-    this.#alarms = alarms;
+    this.#clock = clock;
     this.#openSocket = openSocket;
   }
 
@@ -110,7 +109,7 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
   #search(nextInMs: Millis): void {
     this.#socket?.send(SEARCH);
     this.#scheduleSearch(nextInMs);
-    const now = this.#alarms.now();
+    const now = this.#clock.now();
     const isSilent = ({ heardAt }: Entry): boolean => now - heardAt > SILENT_AFTER_MS;
     this.#remove((entry) => isSilent(entry) && entry.description === undefined);
     for (const entry of this.#entries.filter(isSilent)) void this.#fetch(entry, { removeOnFailure: true });
@@ -118,7 +117,7 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
 
   #scheduleSearch(delayMs: Millis): void {
     this.#cancelSearch?.();
-    this.#cancelSearch = this.#alarms.after(delayMs, () => this.#search(Math.min(delayMs * 2, SEARCH_EVERY_MS)));
+    this.#cancelSearch = this.#clock.after(delayMs, () => this.#search(Math.min(delayMs * 2, SEARCH_EVERY_MS)));
   }
 
   #receive(bytes: Buffer, host: string): void {
@@ -134,7 +133,7 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
       this.#entries.find((known) => known.udn === udn && known.location === location) ??
       this.#add({ udn, location, host, localHost });
     if (entry === undefined) return;
-    entry.heardAt = this.#alarms.now();
+    entry.heardAt = this.#clock.now();
     if (entry.heardAt - entry.fetchedAt >= refreshAfterMs(entry)) void this.#fetch(entry, { removeOnFailure: false });
   }
 
@@ -144,7 +143,7 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
     const pending = this.#entries.filter(({ description }) => description === undefined);
     // Nothing is queued, so devices that hang can't keep a working one waiting.
     if (pending.length >= RENDERERS_PENDING_MAX) this.#remove((entry) => entry === pending[0]);
-    const entry = { ...source, heardAt: this.#alarms.now(), fetchedAt: -Infinity };
+    const entry = { ...source, heardAt: this.#clock.now(), fetchedAt: -Infinity };
     this.#entries.push(entry);
     return entry;
   }
@@ -162,13 +161,13 @@ export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn
       entry.isHidden = await isSonosFollower(description, signal);
       if (isNew && this.#isFull()) return;
       entry.description = description;
-      entry.heardAt = this.#alarms.now();
+      entry.heardAt = this.#clock.now();
     } catch {
       if (removeOnFailure) this.#remove((other) => other === entry);
       return;
     } finally {
       entry.fetching = undefined;
-      entry.fetchedAt = this.#alarms.now();
+      entry.fetchedAt = this.#clock.now();
     }
     if (signal.aborted) return;
     // The device may have moved, but it keeps its old location while that works: a second address isn't a change, and

@@ -2,6 +2,7 @@
 import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
+import type { Background } from '../../../lib/background.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Clock, Millis, WallClock } from '../../../lib/time.ts';
 import { makeFolder } from '../../../storage/database.ts';
@@ -25,7 +26,8 @@ function keptOf(names: readonly string[]): ReadonlySet<string> {
 
 export interface AutomaticBackupsOptions {
   readonly folder: string;
-  readonly clock: Pick<Clock, 'wall'>;
+  readonly clock: Clock;
+  readonly background: Background;
   /** Resolves to undefined if there is no user data. */
   readonly create: () => Promise<Buffer | undefined>;
   readonly onError: (error: unknown) => void;
@@ -33,7 +35,7 @@ export interface AutomaticBackupsOptions {
 
 export class AutomaticBackups {
   readonly #options: AutomaticBackupsOptions;
-  #timer: NodeJS.Timeout | undefined;
+  #cancel: (() => void) | undefined;
   #isStopped = false;
 
   constructor(options: AutomaticBackupsOptions) {
@@ -42,16 +44,21 @@ export class AutomaticBackups {
 
   start(delayMs = FIRST_MS): void {
     if (this.#isStopped) return;
-    this.#timer = setTimeout(() => {
-      this.saveToday()
-        .catch((error: unknown) => this.#isStopped || this.#options.onError(error))
-        .finally(() => this.start(CHECK_MS));
-    }, delayMs).unref();
+    const { clock, background, onError } = this.#options;
+    const save = async (): Promise<void> => {
+      try {
+        if (!this.#isStopped) await this.saveToday();
+      } catch (error) {
+        if (!this.#isStopped) onError(error);
+      }
+      this.start(CHECK_MS);
+    };
+    this.#cancel = clock.after(delayMs, () => void background.run('backups', save), { ref: false });
   }
 
   stop(): void {
     this.#isStopped = true;
-    clearTimeout(this.#timer);
+    this.#cancel?.();
   }
 
   /** Does nothing if today's backup exists. */

@@ -1,6 +1,7 @@
 // Makes and merges backups of the current network's user data.
 import { join } from 'node:path';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
+import type { Background } from '../../../lib/background.ts';
 import { messageOf } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Clock } from '../../../lib/time.ts';
@@ -19,6 +20,7 @@ interface BackupSession extends Omit<UserData, 'library'> {
 export interface BackupsOptions {
   readonly data: string;
   readonly clock: Clock;
+  readonly background: Background;
   readonly log: Log;
   readonly session: () => Promise<BackupSession>;
   readonly match: MergeOptions['match'];
@@ -36,11 +38,12 @@ export class Backups {
   #merging: Promise<unknown> = Promise.resolve();
 
   constructor(options: BackupsOptions) {
-    const { data, clock, log, session } = options;
+    const { data, clock, background, log, session } = options;
     this.#options = options;
     this.automatic = new AutomaticBackups({
       folder: join(data, 'backups'),
       clock,
+      background,
       create: async () =>
         (await userDataOf(await session())).people.profiles.all().length > 0 ? this.create() : undefined,
       onError: (error) => log('trouble', { what: 'cannot save the daily backup', why: messageOf(error) }),

@@ -50,7 +50,7 @@ interface Recorded extends Listened {
 function listen(): { readonly listening: Listening; readonly recorded: Recorded[]; pass(ms: number): void } {
   let now = 5_000;
   const recorded: Recorded[] = [];
-  const clock = { now: () => now, wall: () => 1_000_000 + now };
+  const clock = { ...systemClock, now: () => now, wall: () => 1_000_000 + now };
   const listening = new Listening({ durationMs: 3 * MINUTE, clock, record: (kind, listened) => void recorded.push({ kind, ...listened }) });
   const pass = (ms: number): void => {
     for (let left = ms; left > 0; left -= SECOND) {
@@ -94,7 +94,7 @@ t.test('only what sounds counts, as fast as it does', async (t) => {
 t.test('time in which this process was stopped is not heard', async (t) => {
   let now = 0;
   const recorded: string[] = [];
-  const listening = new Listening({ durationMs: MINUTE, clock: { now: () => now, wall: () => now }, record: (kind) => void recorded.push(kind) });
+  const listening = new Listening({ durationMs: MINUTE, clock: { ...systemClock, now: () => now, wall: () => now }, record: (kind) => void recorded.push(kind) });
   now += MINUTE;
   listening.tick();
   t.same(recorded, []);

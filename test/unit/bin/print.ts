@@ -40,7 +40,7 @@ import { describeEvent } from '../../../peer/user-data/describe-event.ts';
 import type { Names } from '../../../peer/user-data/kind.ts';
 import { encodeMark } from '../../../peer/user-data/marks.ts';
 import { ROLE_HOLDERS, SONGS, STATUS } from '../../fixtures/example-json.ts';
-import { ManualAlarms } from '../../fixtures/manual-alarms.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { NO_OFFER, NO_PULSE } from '../../sim/pulse.ts';
 
 const plain = colorsFor({ isTTY: false });
@@ -126,7 +126,7 @@ t.test('status tells how music apps log in, unless the machine has no server for
 });
 
 t.test('start tells a password for music apps once it has lasted for three seconds, and none twice', async (t) => {
-  const alarms = new ManualAlarms();
+  const clock = new ManualClock();
   let passwords: readonly string[] = [];
   let tellNetwork = (): void => {};
   const told: string[] = [];
@@ -137,19 +137,19 @@ t.test('start tells a password for music apps once it has lasted for three secon
       return () => {};
     },
   };
-  onAppPassword(peer, (password) => told.push(password), alarms);
-  await alarms.pass(3_000);
+  onAppPassword(peer, (password) => told.push(password), clock);
+  await clock.advance(3_000);
   t.same(told, [], 'the machine knows no network yet');
   for (const password of ['own', 'lasting']) {
     passwords = [password];
     tellNetwork();
-    await alarms.pass(2_900);
+    await clock.advance(2_900);
   }
   t.same(told, []);
-  await alarms.pass(100);
+  await clock.advance(100);
   t.same(told, ['lasting']);
   tellNetwork();
-  await alarms.pass(3_000);
+  await clock.advance(3_000);
   t.same(told, ['lasting']);
 });
 

@@ -49,7 +49,7 @@ t.test('a role that no computer is allowed to hold is shown with what to look at
   });
 });
 
-t.test('the insane term of a bystander does not make callers forget the greatest token that they have seen', { timeout: 20_000 }, async (t) => {
+t.test('the insane term of a bystander does not make callers forget the greatest token that they have seen', async (t) => {
   let number = 5;
   const news: string[] = [];
   const duties = started(t, { ask: async () => ['value', 1, idToBytes(COORDINATOR), number], tell: ({ kind }) => void news.push(kind) });

@@ -3,6 +3,7 @@ import t from 'tap';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { idToBytes, type PeerId } from '../../../lib/ids.ts';
 import type { FencingToken } from '../../../lib/protocol/roles.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { RoleCalls, type RoleCallsOptions } from '../../../peer/coordination/role-calls.ts';
 
 const [SELF, SLEEPER, NEXT] = ['c', 'a', 'b'].map((letter) => letter.repeat(32)) as [PeerId, PeerId, PeerId];
@@ -12,7 +13,7 @@ function callsWith(options: Partial<RoleCallsOptions>): RoleCalls {
   const never = (): never => {
     throw new Error('nobody asks for this');
   };
-  return new RoleCalls({ self: SELF, clock: { now: () => 0, wall: never }, holder: never, holds: never, serve: never, health: never, ask: never, ...options });
+  return new RoleCalls({ self: SELF, clock: { ...systemClock, now: () => 0, wall: never }, holder: never, holds: never, serve: never, health: never, ask: never, ...options });
 }
 
 t.test('an answer with a smaller token than one before is refused, and the call goes to whoever holds the role next', async (t) => {
@@ -48,7 +49,7 @@ t.test('where nobody holds the role a call is refused once it has looked for fiv
   let now = 0;
   const looks: number[] = [];
   const calls = callsWith({
-    clock: { now: () => now, wall: () => 0 as never },
+    clock: { ...systemClock, now: () => now, wall: () => 0 as never },
     holder: () => {
       looks.push(now);
       now += 2_000;

@@ -12,12 +12,12 @@ import { compareTokens, type FencingToken } from '../../../lib/protocol/roles.ts
 import { COPIES_DEFAULT, COPIES_SETTING, encodeCopies, mergeCopies } from '../../../lib/protocol/setting.ts';
 import { copyKey, decodeCopy, encodeCopy, encodeHolding, type FileDescription, holdingKey, sizeOf } from '../../../lib/music/song.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
-import { type Millis, systemClock } from '../../../lib/time.ts';
-import { BACKOFF_MS } from '../../../peer/copies/copier.ts';
+import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { Copies } from '../../../peer/copies/copies.ts';
+import { GRACE_MS } from '../../../peer/copies/machines.ts';
 import { COPY_METHOD, copyParams, decodeRefused, decodeRoom, encodeRoom, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import { UNKNOWN_MS } from '../../../peer/copies/keeping.ts';
-import { QUIET_MS } from '../../../peer/copies/rounds.ts';
+import { QUIET_MS, REST_MS_MIN } from '../../../peer/copies/rounds.ts';
 import { OwnRegisters } from '../../../peer/replication/own-registers.ts';
 import { Sources } from '../../../peer/sharing/sources.ts';
 import { Catalog } from '../../../storage/library/catalog.ts';
@@ -28,6 +28,8 @@ import { OpenFiles } from '../../../storage/open-files.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { PinStore } from '../../../storage/pin-store.ts';
 import type { Song } from '../../../storage/library/song-view.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { fillCache, type MadeSong, madeSong, tagged } from '../../fixtures/made-song.ts';
 import { operationOf } from '../../fixtures/registers.ts';
@@ -79,6 +81,7 @@ interface Machine extends OpenReplica<OperationStore> {
   says(origin: PeerId, key: string, value: Value | null): Promise<void>;
   /** So much later it is here than elsewhere. */
   aheadMs: Millis;
+  readonly background: BackgroundControl;
   /** A file of a song that nobody has described yet. */
   make(bytes?: number, options?: { readonly ogg?: boolean }): Made;
   /** This peer has this file. */
@@ -92,7 +95,7 @@ interface Machine extends OpenReplica<OperationStore> {
 
 async function machine(
   t: Test,
-  { cacheBytes = 10_000_000, graceMs, before, made: knowing = [] }: { readonly cacheBytes?: number; readonly graceMs?: Millis; readonly before?: OpenReplica<OperationStore>; readonly made?: readonly Made[] } = {},
+  { cacheBytes = 10_000_000, clock = systemClock, graceMs, before, made: knowing = [] }: { readonly cacheBytes?: number; readonly clock?: Clock; readonly graceMs?: Millis; readonly before?: OpenReplica<OperationStore>; readonly made?: readonly Made[] } = {},
 ): Promise<Machine> {
   const disk = before ?? (await openReplica(t, OperationStore));
   const { self, database, store, replica } = disk;
@@ -115,9 +118,11 @@ async function machine(
   const retagged = new Map<FileId, Made>();
   let greatest = TOKEN;
   const here = new Set([ANN, BEN]);
+  const background = new BackgroundControl();
   const copies = new Copies({
     self,
-    clock: { now: () => systemClock.now() + it.aheadMs, wall: () => systemClock.wall() },
+    clock: { now: () => clock.now() + it.aheadMs, wall: () => clock.wall(), after: (...timer) => clock.after(...timer) },
+    background,
     log: () => undefined,
     store,
     catalog,
@@ -203,6 +208,7 @@ async function machine(
     holds: false,
     placed: 0,
     aheadMs: 0,
+    background,
     async says(origin, key, value) {
       const log = logs.get(origin) ?? { epoch: randomEpochId(), seq: 0 };
       logs.set(origin, log);
@@ -454,7 +460,7 @@ t.test('what is pinned and not here is fetched when the program starts', { buffe
 });
 
 t.test('a pin whose holder is away waits, says why, keeps nothing else waiting, and is fetched when the holder comes', { buffered: true }, async (t) => {
-  const it = await machine(t);
+  const it = await machine(t, { clock: new ManualClock() });
   it.here.delete(ANN);
   const [waits, other] = [await it.has(ANN), await it.has(BEN)];
   t.equal(await it.copies.pins.pin(await songOf(it, waits)), 'coming');
@@ -470,9 +476,8 @@ t.test('a pin whose holder is away waits, says why, keeps nothing else waiting, 
   t.equal(it.copies.pins.stateOf(await songOf(it, waits), payload), 'waiting', 'who has it not is no reason to try again');
   it.here.add(ANN);
   it.copies.came(ANN);
-  const startedAt = Date.now();
+  // The clock stands still, so this is not its next try.
   await isCopied(it, waits);
-  t.ok(Date.now() - startedAt < BACKOFF_MS / 2, 'at once, and not with its next try');
   t.equal(it.copies.pins.reasonOf(await songOf(it, waits), payload), undefined);
 });
 
@@ -676,17 +681,22 @@ t.test('what a machine alone has is listed by title, and only what really is now
 });
 
 t.test('a machine that went for good lacks when its grace is over, though nothing else happens', { buffered: true }, async (t) => {
-  const it = await machine(t, { graceMs: 1_300 });
+  const clock = new ManualClock();
+  const it = await machine(t, { clock });
   const one = await it.has(ANN);
   await it.describes(BEN, one);
   it.holds = true;
   it.copies.role(TOKEN);
-  await new Promise((resolve) => setTimeout(resolve, QUIET_MS + 100));
+  await clock.advance(QUIET_MS);
+  await it.background.idle();
   it.here.delete(BEN);
   it.copies.went(BEN);
-  await new Promise((resolve) => setTimeout(resolve, 1_000));
+  await clock.advance(GRACE_MS - 1);
+  await it.background.idle();
   t.equal(it.placed, 0, 'it may be back in a moment');
-  await until('somebody is to fetch it', SOON_MS, () => it.placed, (times) => times > 0);
+  await clock.advance(1 + REST_MS_MIN);
+  await it.background.idle();
+  t.ok(it.placed > 0, 'somebody is to fetch it');
 });
 
 t.test('leaving is said, taken back, and over with the next start', { buffered: true }, async (t) => {

@@ -9,7 +9,7 @@ import { Keyring } from '../../../lib/crypto/keyring.ts';
 import { closeNetwork, type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { type BootId, hex, type PayloadId, randomId, type SongId } from '../../../lib/ids.ts';
 import { TERM_MAX } from '../../../lib/limits.ts';
-import { COPY_METHOD, copyParams } from '../../../peer/copies/messages.ts';
+import { COPY_METHOD, copyParams, decodeRoom, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { Settings } from '../../../peer/core/settings.ts';
 import type { Peer } from '../../../peer/peer.ts';
@@ -22,6 +22,7 @@ import { openDatabase } from '../../../storage/database.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { PinStore } from '../../../storage/pin-store.ts';
 import { mp3, wav } from '../../fixtures/audio.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Ended, PROGRAM, quickly, run } from '../../fixtures/command.ts';
 import { fillCache, madeSong, type MadeSong } from '../../fixtures/made-song.ts';
 import {
@@ -87,7 +88,8 @@ async function stranger(t: Test, { networkName, port }: Peer, purpose: 'bulk' | 
 t.test('a machine copies nothing while somebody at another listens to what it has, and then everything', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
   for (const i of [1, 2, 3]) await writeFile(join(one.music, `${i}.wav`), wav({ seconds: 1, frequency: 440 + 10 * i, tags: tags(`Song ${i}`) }));
-  const b = await start(t, two, { name: 'b' });
+  const background = new BackgroundControl();
+  const b = await start(t, two, { name: 'b', background });
   const { connection, streams } = await stranger(t, b, 'bulk');
   let listening = true;
   const listens = (async () => {
@@ -98,12 +100,15 @@ t.test('a machine copies nothing while somebody at another listens to what it ha
   })();
   const a = await start(t, one, { name: 'a' });
   await until('b knows the songs', SOON_MS, () => songsOf(b), ({ length }) => length === 3);
-  // longer than it takes until a song is given out
-  await new Promise((resolve) => setTimeout(resolve, 4_000));
+  const control = await stranger(t, b, 'control');
+  const room = async () => decodeRoom(await control.connection.request(ROOM_METHOD, []));
+  await until('b has been asked to copy them', SOON_MS, room, ({ payloads }) => payloads.length === 3);
+  await background.idle();
   t.equal((await b.core.status()).cache.songs, 0);
   listening = false;
   await listens;
   await streams.close();
+  await control.streams.close();
   for (const peer of [a, b]) await onMachines(peer, 3, 2);
 });
 

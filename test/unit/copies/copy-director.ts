@@ -1,25 +1,22 @@
 // The holder of the role `music` with machines that are made up: whom it asks for what, and by which token.
+import assert from 'node:assert/strict';
 import t, { type Test } from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { type FileId, idToBytes, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import type { FencingToken } from '../../../lib/protocol/roles.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { systemClock } from '../../../lib/time.ts';
 import { Director } from '../../../peer/copies/director.ts';
 import { COPIES_QUEUED_MAX, PLACED_SONGS_MAX } from '../../../lib/limits.ts';
 import { COPY_METHOD, type CopyRequest, decodeRoom, encodeRefused, encodeRoom, parseCopyParams, type Refused, type Room, ROOM_METHOD } from '../../../peer/copies/messages.ts';
-import { SOON_MS as ROUND_MS } from '../../../peer/copies/rounds.ts';
+import { LATE_MS, REST_MS_MIN, SOON_MS as ROUND_MS } from '../../../peer/copies/rounds.ts';
 import { service } from '../../../peer/services/music.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { until } from '../../lab/until.ts';
 
 const [SELF, ANN, BEN, CAT] = ['0', 'a', 'b', 'c'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId, PeerId];
-const SOON_MS = 10_000;
 const MB = 1_000_000;
-
-// each of them waits for its rounds, and none for another
-t.jobs = 8;
 
 interface Machine {
   room: Room;
@@ -38,6 +35,8 @@ interface World {
   readonly machines: Map<PeerId, Machine>;
   readonly songs: Map<SongId, Song>;
   readonly director: Director;
+  /** Advances the clock, and waits for the rounds that became due. */
+  pass(ms: number): Promise<void>;
   readonly leaving: Set<PeerId>;
   readonly distant: Set<PeerId>;
   readonly plays: Map<SongId, number>;
@@ -72,9 +71,11 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     return { unknown: [], refused: [] };
   };
   const songs = new Map<SongId, Song>();
+  const [clock, background] = [new ManualClock(), new BackgroundControl()];
   const director = new Director({
     self: SELF,
-    clock: systemClock,
+    clock,
+    background,
     catalog: {
       settled: async () => undefined,
       async *encodings(isWanted) {
@@ -109,6 +110,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     machines,
     songs,
     director,
+    pass: (ms) => clock.advance(ms).then(() => background.idle()),
     leaving: new Set(),
     distant: new Set(),
     plays: new Map(),
@@ -133,14 +135,13 @@ const look = async (it: World): Promise<void> => {
   const { rounds } = it;
   it.director.held();
   it.director.changed();
-  await until('songs were looked at', SOON_MS, () => it.rounds, (now) => now > rounds);
-  // what a round asks for it asks for at once
-  await new Promise((resolve) => setTimeout(resolve, 50));
+  await it.pass(REST_MS_MIN);
+  assert.equal(it.rounds, rounds + 1, 'songs were looked at');
 };
 
 const allGiven = (it: World): SongId[] => [...it.machines.keys()].flatMap((peer) => it.given(peer));
 
-t.test('what one machine has is given to one other, by the token of the role, and what two have to nobody', { buffered: true }, async (t) => {
+t.test('what one machine has is given to one other, by the token of the role, and what two have to nobody', async (t) => {
   const it = world(t);
   const [lone, safe, gone] = [it.song(ANN), it.song(BEN, CAT), it.song(randomId<PeerId>())];
   await look(it);
@@ -152,7 +153,7 @@ t.test('what one machine has is given to one other, by the token of the role, an
   t.ok(safe && gone, 'what nobody has who is here cannot be copied');
 });
 
-t.test('the file whose tags are shown is copied, should its owner never return', { buffered: true }, async (t) => {
+t.test('the file whose tags are shown is copied, should its owner never return', async (t) => {
   const it = world(t);
   const { id } = it.song(ANN);
   const [bare, full] = ['1', '2'].map((digit) => describeFile({ song: id, file: digit.repeat(32) as FileId, artist: digit === '1' ? '' : 'Ann' })) as [FileDescription, FileDescription];
@@ -162,7 +163,7 @@ t.test('the file whose tags are shown is copied, should its owner never return',
   t.equal(request?.songs[0]?.file, full.file);
 });
 
-t.test('what is under way already is not asked for again, by the next holder neither', { buffered: true }, async (t) => {
+t.test('what is under way already is not asked for again, by the next holder neither', async (t) => {
   const it = world(t);
   it.song(ANN);
   await look(it);
@@ -174,7 +175,7 @@ t.test('what is under way already is not asked for again, by the next holder nei
   t.same(allGiven(next), []);
 });
 
-t.test('a machine that is gone for a moment still counts, and one that leaves does not; what it alone has goes first', { buffered: true }, async (t) => {
+t.test('a machine that is gone for a moment still counts, and one that leaves does not; what it alone has goes first', async (t) => {
   const it = world(t, [ANN, BEN]);
   const away = randomId<PeerId>();
   it.away.add(away);
@@ -187,7 +188,7 @@ t.test('a machine that is gone for a moment still counts, and one that leaves do
   t.same(it.given(BEN), [], 'and nothing to whoever leaves');
 });
 
-t.test('a machine without room, of an older version, or that refused is passed over for another', { buffered: true }, async (t) => {
+t.test('a machine without room, of an older version, or that refused is passed over for another', async (t) => {
   const it = world(t);
   (it.machines.get(SELF) as Machine).room = roomOf({ roomBytes: 10 });
   (it.machines.get(BEN) as Machine).speaksOf = false;
@@ -200,7 +201,7 @@ t.test('a machine without room, of an older version, or that refused is passed o
   t.same([it.given(CAT), it.given(SELF), it.given(BEN)], [[song.id], [song.id], []]);
 });
 
-t.test('songs that nobody has room for keep no others waiting, and what leaves waits for no place in a queue', { buffered: true }, async (t) => {
+t.test('songs that nobody has room for keep no others waiting, and what leaves waits for no place in a queue', async (t) => {
   const it = world(t, [ANN, BEN]);
   (it.machines.get(SELF) as Machine).room = roomOf({ roomBytes: 90 * MB });
   (it.machines.get(BEN) as Machine).room = roomOf({ roomBytes: 0 });
@@ -216,29 +217,30 @@ t.test('songs that nobody has room for keep no others waiting, and what leaves w
   t.same(allGiven(full), [last.id]);
 });
 
-t.test('a machine that does not answer is no reason to look on and on, where nothing lacks', { buffered: true }, async (t) => {
+t.test('a machine that does not answer is no reason to look on and on, where nothing lacks', async (t) => {
   const it = world(t, [ANN]);
   it.song(SELF, ANN);
   (it.machines.get(ANN) as Machine).deaf = true;
   await look(it);
   const { rounds } = it;
-  await new Promise((resolve) => setTimeout(resolve, ROUND_MS + 500));
+  await it.pass(ROUND_MS + 500);
   t.equal(it.rounds, rounds);
 });
 
-t.test('who did not answer, or had not heard of a song yet, is asked again soon', { buffered: true }, async (t) => {
+t.test('who did not answer, or had not heard of a song yet, is asked again soon', async (t) => {
   const askAgain = async (what: 'fails' | 'forgets'): Promise<void> => {
     const it = world(t, [ANN]);
     it.song(SELF);
     (it.machines.get(ANN) as Machine)[what] = 1;
     await look(it);
-    await until('it is asked again', SOON_MS, () => it.given(ANN).length, (times) => times === 2);
+    await it.pass(ROUND_MS);
+    t.equal(it.given(ANN).length, 2, 'it is asked again');
     t.equal((it.machines.get(ANN) as Machine).room.payloads.length, 1, what);
   };
   await Promise.all([askAgain('fails'), askAgain('forgets')]);
 });
 
-t.test('as many machines fetch a song as are wanted, and for one none does', { buffered: true }, async (t) => {
+t.test('as many machines fetch a song as are wanted, and for one none does', async (t) => {
   const it = world(t);
   it.wanted = 3;
   const song = it.song(ANN);
@@ -254,27 +256,27 @@ t.test('as many machines fetch a song as are wanted, and for one none does', { b
   t.equal(allGiven(none).length, 1, 'but what leaves is fetched once');
 });
 
-t.test('without the role nobody is asked for anything', { buffered: true }, async (t) => {
+t.test('without the role nobody is asked for anything', async (t) => {
   const it = world(t);
   it.song(ANN);
   it.token = undefined;
   it.director.held();
-  await new Promise((resolve) => setTimeout(resolve, 700));
+  await it.pass(LATE_MS);
   t.equal(it.rounds, 0);
   it.director.dropped();
   it.token = { term: 3, coordinator: ANN, number: 8 };
   it.director.changed();
-  await new Promise((resolve) => setTimeout(resolve, 1_700));
+  await it.pass(LATE_MS + REST_MS_MIN);
   t.equal(it.rounds, 0);
 });
 
-t.test('the service refuses what is no page of songs', { buffered: true }, async (t) => {
+t.test('the service refuses what is no page of songs', async (t) => {
   for (const params of [null, [], [2, [[1, 2]], []], [2, [], [[1, 2, 3]]], ['2', [], []]]) t.throws(() => service.handle('place', params), { code: 'BAD_MESSAGE' });
   t.throws(() => service.handle('move', null), { code: 'UNSUPPORTED' });
   t.same(service.handle('place', [2, [[100, 1, 1]], [[50, 0, 1, false, []]]]), [[0, 0]]);
 });
 
-t.test('what machines say to each other about copies is what the other reads, and nothing else is read', { buffered: true }, async (t) => {
+t.test('what machines say to each other about copies is what the other reads, and nothing else is read', async (t) => {
   const token = { term: 5, coordinator: BEN, number: 9 };
   t.throws(() => parseCopyParams([5, idToBytes(BEN), 9]), { code: 'BAD_MESSAGE' });
   t.throws(() => parseCopyParams([5, idToBytes(BEN), 9, [[new Uint8Array(3), new Uint8Array(16)]]]), { code: 'BAD_MESSAGE' });
@@ -293,7 +295,7 @@ t.test('what machines say to each other about copies is what the other reads, an
   for (const wrong of [[1, 1, [], false, -1], [1, 1, [], false, 1, true, new Uint8Array(15)]]) t.throws(() => decodeRoom(wrong), { code: 'BAD_FRAME' });
 });
 
-t.test('copies stay within a LAN, and a copy on a laptop that is away is replaced', { buffered: true }, async (t) => {
+t.test('copies stay within a LAN, and a copy on a laptop that is away is replaced', async (t) => {
   const it = world(t);
   it.distant.add(BEN).add(CAT);
   const [ours, travelled] = [it.song(ANN), it.song(ANN)];
@@ -314,7 +316,6 @@ t.test('copies stay within a LAN, and a copy on a laptop that is away is replace
 
 t.test(
   'a distant computer that leaves is relieved once, and only if it is alone on its LAN',
-  { buffered: true },
   async (t) => {
     const it = world(t);
     it.distant.add(BEN).add(CAT);

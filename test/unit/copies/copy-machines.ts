@@ -1,38 +1,37 @@
 // Which machines count, and how songs are counted on them.
-import { mock } from 'node:test';
 import t from 'tap';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { VANISHING_SONGS_MAX } from '../../../lib/limits.ts';
 import { GRACE_MS, Machines } from '../../../peer/copies/machines.ts';
 import { type Counted, Survey } from '../../../peer/copies/survey.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { deleteSong, emptyLibrary, putSong } from '../../fixtures/library.ts';
 
 const [SELF, ANN, BEN] = ['0', 'a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId];
 
 t.test('a machine that is gone counts for a moment, and not when it leaves; to be trusted it has to be here', async (t) => {
-  mock.timers.enable({ apis: ['setTimeout'] });
-  t.teardown(() => mock.timers.reset());
+  const clock = new ManualClock();
   const here = new Set([ANN, BEN]);
   const leaving = new Set<PeerId>();
   let over = 0;
-  const machines = new Machines({ self: SELF, lives: (peer) => here.has(peer), isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1) });
+  const machines = new Machines({ self: SELF, clock, lives: (peer) => here.has(peer), isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1) });
   const shown = (peer: PeerId): string => (['lives', 'stays', 'counts'] as const).filter((how) => machines[how](peer)).join();
   t.same([SELF, ANN].map(shown), ['lives,stays,counts', 'lives,stays,counts']);
   here.delete(ANN);
   machines.went(ANN);
   t.equal(shown(ANN), 'counts');
-  mock.timers.tick(GRACE_MS - 1);
+  await clock.advance(GRACE_MS - 1);
   t.equal(shown(ANN), 'counts');
-  mock.timers.tick(1);
+  await clock.advance(1);
   t.same([shown(ANN), over], ['', 1]);
   here.delete(BEN);
   machines.went(BEN);
-  mock.timers.tick(GRACE_MS - 1);
+  await clock.advance(GRACE_MS - 1);
   here.add(BEN);
   machines.came(BEN);
-  mock.timers.tick(GRACE_MS);
+  await clock.advance(GRACE_MS);
   t.same([shown(BEN), over], ['lives,stays,counts', 1], 'one that came back in time was never gone');
   leaving.add(BEN).add(SELF);
   t.same([BEN, SELF].map(shown), ['lives', 'lives']);
@@ -44,17 +43,16 @@ t.test('a machine that is gone counts for a moment, and not when it leaves; to b
 });
 
 t.test('who is known and was not heard yet counts for a moment after the start, as after a power cut', async (t) => {
-  mock.timers.enable({ apis: ['setTimeout'] });
-  t.teardown(() => mock.timers.reset());
+  const clock = new ManualClock();
   const leaving = new Set([BEN]);
   let over = 0;
-  const machines = new Machines({ self: SELF, lives: () => false, isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1), graceMs: 1_000 });
+  const machines = new Machines({ self: SELF, clock, lives: () => false, isDistant: () => false, leaves: (peer) => leaving.has(peer), onOver: () => (over += 1), graceMs: 1_000 });
   machines.start();
   t.same([ANN, BEN].map(machines.counts), [true, false]);
   t.notOk(machines.stays(ANN), 'it is not trusted to be there');
-  mock.timers.tick(999);
+  await clock.advance(999);
   t.same([machines.counts(ANN), over], [true, 0]);
-  mock.timers.tick(1);
+  await clock.advance(1);
   t.same([machines.counts(ANN), over], [false, 1]);
 });
 

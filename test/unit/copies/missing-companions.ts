@@ -1,5 +1,6 @@
 // Covers of copied songs that are fetched later: when, how often, and of whom.
 import t, { type Test } from 'tap';
+import { unrestricted } from '../../../lib/background.ts';
 import { type FileId, type PayloadId, type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { HEALS_QUEUED_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
@@ -36,6 +37,7 @@ function world(t: Test) {
       kept.add(file);
     },
     missing: new MissingCompanions({
+      background: unrestricted,
       reachOf: () => ANYWHERE,
       cache: { filesOf: (payload) => copied.get(payload) ?? [], keepEdges: async () => true, roomFor: () => 0 },
       edges: { read: async () => new Uint8Array() },

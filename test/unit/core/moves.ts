@@ -11,7 +11,7 @@ import { Settings } from '../../../peer/core/settings.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
-import { until } from '../../lab/until.ts';
+import { SOON_MS, until } from '../../lab/until.ts';
 
 const [A, B, C] = ['a', 'b', 'c'].map(openNetwork) as [ReturnType<typeof openNetwork>, ReturnType<typeof openNetwork>, ReturnType<typeof openNetwork>];
 const hashOf = (network: typeof A): string => hex(networkHash(network));
@@ -116,7 +116,7 @@ t.test('what could not be written down is tried again of itself, until the end',
   await mkdir(join(folder, 'settings.json.new'));
   await settings.saveMoves([]);
   await rmdir(join(folder, 'settings.json.new'));
-  await until('it is written down', 5_000, () => Settings.open(folder), ({ moves }) => moves.length === 0);
+  await until('it is written down', SOON_MS, () => Settings.open(folder), ({ moves }) => moves.length === 0);
   await settings.close();
 });
 

@@ -294,9 +294,8 @@ t.test('a look at the LAN returns who serves HTTP soon after the first answer, a
   const [a, b] = [await openNames(t, port), await openNames(t, port)];
   a.publish(instance('a'));
   b.publish(instance('b', { httpPort: 0 }));
-  const startedAt = performance.now();
-  t.same((await browseOnce(5_000, { interfaces: [loopback], port })).map(({ peer }) => peer), [idOf('a')]);
-  t.ok(performance.now() - startedAt < 4_500, 'without waiting for others until the end');
+  // If it waited for others until the end of this hour, the test would time out.
+  t.same((await browseOnce(3_600_000, { interfaces: [loopback], port })).map(({ peer }) => peer), [idOf('a')]);
   t.same(await browseOnce(50, { interfaces: [loopback], port: freshPort() }), []);
 });
 

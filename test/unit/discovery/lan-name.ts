@@ -62,7 +62,7 @@ t.test('a claim names the members that resolvers may still have for the name, an
   t.same(replaced(CLAIM_KEPT_MS + 1), { kind: 'claim', name: FIRST, replaces: [] });
 });
 
-t.test('whom a claim replaces is said goodbye for in each announcement, and in no answer', { timeout: 5_000 }, async (t) => {
+t.test('whom a claim replaces is said goodbye for in each announcement, and in no answer', async (t) => {
   const mdns = new EventEmitter();
   const sent: string[][] = [];
   const respond = ({ answers }: ResponseOutgoingPacket, _: unknown, done: () => void): void => {

@@ -9,6 +9,7 @@ import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { PROBES_ALOUD_PER_SECOND_MAX, PROBES_PER_SECOND_MAX } from '../../../lib/limits.ts';
 import { encodeMessage } from '../../../lib/protocol/messages.ts';
 import { type Probe, PROBE_ANSWERS } from '../../../lib/protocol/probe-messages.ts';
+import { systemClock } from '../../../lib/time.ts';
 import type { Examination } from '../../../peer/doctor/examine.ts';
 import type { Evidence } from '../../../peer/doctor/evidence.ts';
 import type { FindingId } from '../../../peer/doctor/finding-ids.ts';
@@ -364,7 +365,7 @@ t.test('a machine that stays alone looks for the cause once, and again after it 
   const told: unknown[] = [];
   const met: unknown[] = [];
   const check = new SelfCheck({
-    clock: { now: () => now, wall: () => now },
+    clock: { ...systemClock, now: () => now, wall: () => now },
     interfaces: () => [wifi],
     isApart: () => isApart,
     examine: async (interfaces) => ((examined += 1), t.same(interfaces, [wifi]), { findings: [finding], mesh }),
@@ -400,7 +401,7 @@ t.test('a machine on its own has no fault, and looks again in another network', 
   let interfaces: readonly Interface[] = [{ ...wifi, loopback: true }];
   const nobody: Finding = { id: 'nobody-answers', cause: 'a', evidence: 'b', advice: 'c' };
   const check = new SelfCheck({
-    clock: { now: () => (now += 20_000), wall: () => now },
+    clock: { ...systemClock, now: () => (now += 20_000), wall: () => now },
     interfaces: () => interfaces,
     isApart: () => true,
     examine: async () => ({ findings: [nobody], mesh: [] }),

@@ -5,6 +5,7 @@ import { colorsFor } from '../../../bin/output/table.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { type Link, Reachability, type ReachabilityOptions } from '../../../peer/doctor/reachability.ts';
 import type { Handler } from '../../../peer/transport/stream/connection.ts';
 import { STATUS } from '../../fixtures/example-json.ts';
@@ -25,7 +26,7 @@ function abroad(other: Link, overrides: Partial<ReachabilityOptions> = {}) {
   const world = { now: 0, asked: 0, links: [ATTIC] };
   const base: ReachabilityOptions = {
     self: LAPTOP.peer,
-    clock: { now: () => world.now, wall: () => world.now },
+    clock: { ...systemClock, now: () => world.now, wall: () => world.now },
     isOpen: false,
     hasTunnel: () => true,
     links: () => world.links,

@@ -128,12 +128,10 @@ t.test(
     const [stopped, playing] = [await play(phone), await play(car)];
     const cut = closed(stopped);
     t.equal((await anna.ask('/api/users/app-remove', { user: 'Ben', app: 'Phone' })).status, 200);
-    const revokedAt = performance.now();
     stopped.resume();
     await cut;
     t.notOk(stopped.complete);
     t.equal(await ping(there, { u: 'ben', p: phone }), 40);
-    t.ok(performance.now() - revokedAt < 10_000, 'long before the song is over');
     t.notOk(playing.destroyed, 'the other app plays on');
     const last = closed(playing);
     await anna.ask('/api/users/remove', { user: 'Ben' });

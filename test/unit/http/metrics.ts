@@ -6,6 +6,7 @@ import type { StatusJson } from '../../../lib/api/status.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
 import { payloadIdOf, sha256 } from '../../../lib/music/content.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { metricsOf } from '../../../peer/http/metrics.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
@@ -152,7 +153,7 @@ t.test('a provider has a rate once it was measured, and until ten minutes after 
   };
   const link = { peer: 'cd'.repeat(16) as PeerId, requestBytes };
   const reader = new PayloadReader({
-    local, cache, onLiar: () => {}, alarms: { now: () => now, after: () => () => {} },
+    local, cache, onLiar: () => {}, clock: { ...systemClock, now: () => now, after: () => () => {} },
     providers: { holdersOf: () => [link], watch: () => () => {} },
   });
   t.same([...reader.rates()], [], 'nobody was asked');

@@ -6,6 +6,7 @@ import t from 'tap';
 import { GONE_PAGE_LIFE_MS } from '../../../lib/limits.ts';
 import { generateIdentity } from '../../../lib/crypto/identity.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { Origins } from '../../../peer/http/auth/origins.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { decodeHello, encodeHello, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
@@ -169,7 +170,7 @@ t.test('a login goes on at another machine when its own is off, and ends everywh
 t.test('the page of a machine that has gone counts for a day', (t) => {
   let now = 1;
   let gateway: string | undefined = 'spotify-peer.local';
-  const clock = { now: () => now, wall: () => now };
+  const clock = { ...systemClock, now: () => now, wall: () => now };
   const pages = new WebPages({ clock, isOpen: true, gatewayName: () => gateway });
   const { peer } = generateIdentity();
   const hello = { peer, bootId: randomId<BootId>(), name: 'kitchen', port: 17_784, httpPort: 7700, version: PROTOCOL_VERSION };

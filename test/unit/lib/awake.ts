@@ -1,12 +1,13 @@
 // The clock of leases counts sleep, which the monotonic clock does not.
 import t from 'tap';
 import { awakeClock } from '../../../lib/awake.ts';
+import { systemClock } from '../../../lib/time.ts';
 
 /** A machine: its monotonic clock stands still while it sleeps, the time since its boot does not. */
 function machine() {
   const time = { monotonic: 1_000, sinceBoot: 500_000 };
   const sinceBootMs = (): number => Math.floor(time.sinceBoot / 10) * 10;
-  const clock = awakeClock({ now: () => time.monotonic, wall: () => time.sinceBoot }, sinceBootMs);
+  const clock = awakeClock({ ...systemClock, now: () => time.monotonic, wall: () => time.sinceBoot }, sinceBootMs);
   const pass = (ms: number, { asleep = false } = {}): number => {
     if (!asleep) time.monotonic += ms;
     time.sinceBoot += ms;
@@ -31,7 +32,7 @@ t.test('awake it goes as the monotonic clock does, though the other is told in h
 
 t.test('the time since boot is read once a second, which also finds a sleep that the wall clock hides', async (t) => {
   const time = { monotonic: 0, sinceBoot: 0, reads: 0 };
-  const clock = awakeClock({ now: () => time.monotonic, wall: () => time.monotonic }, () => {
+  const clock = awakeClock({ ...systemClock, now: () => time.monotonic, wall: () => time.monotonic }, () => {
     time.reads += 1;
     return time.sinceBoot;
   });

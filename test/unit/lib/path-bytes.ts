@@ -11,6 +11,7 @@ import type { KnownFile } from '../../../storage/scanner/known-files.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../fixtures/file-store.ts';
+import { SOON_MS } from '../../lab/until.ts';
 
 t.test('every path comes back exactly, and one in UTF-8 is left as it is', (t) => {
   const piece = fc.oneof(fc.uint8Array({ maxLength: 4 }), fc.constantFrom('/', 'Björn', '\uef80', '\uefff', '\ufffd', '🎵').map((text) => Buffer.from(text)));
@@ -57,7 +58,7 @@ t.test('songs in files and folders with Latin-1 names are found, watched, read a
   t.strictSame(told.splice(0).sort(), ['Björn/inside.mp3', 'Lumière.mp3', 'plain.mp3']);
 
   const renamed = new Promise<KnownFile>((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('nobody noticed for 5 s')), 5_000);
+    const timer = setTimeout(() => reject(new Error('nobody noticed')), SOON_MS);
     tell = (file) => {
       clearTimeout(timer);
       resolve(file);

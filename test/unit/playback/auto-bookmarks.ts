@@ -6,7 +6,7 @@ import { resumePosition } from '../../../peer/playback/resume.ts';
 import { PARTY, profileNamed } from '../../../peer/user-data/profile.ts';
 import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/audiobook.ts';
 import { eventually } from '../../fixtures/listener.ts';
-import { ManualAlarms } from '../../fixtures/manual-alarms.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
@@ -18,24 +18,24 @@ const [SET, SONG, ONE, TWO] = [idOf('DJ set'), idOf('Song 1'), idOf('Chapter 1')
 
 function watcher() {
   const { people, written } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });
-  const alarms = new ManualAlarms();
+  const clock = new ManualClock();
   let queues = (): WatchedQueue[] => [];
   const auto = new AutoBookmarks({
     queues: async () => queues(),
     devices: () => [{ id: KITCHEN }],
-    now: () => alarms.now(),
+    now: () => clock.now(),
     library: async () => library,
     people: (work) => people.settled().then(() => work(people)),
-    alarms,
+    clock,
   });
   const set = (
     song: SongId,
     positionMs: number,
     { playing = true, devices = [KITCHEN] as readonly DeviceId[], who = ANNA } = {},
   ) => {
-    const since = alarms.now();
+    const since = clock.now();
     queues = () => {
-      const now = alarms.now();
+      const now = clock.now();
       const place = { index: 0, playing, positionMs: positionMs + (playing ? now - since : 0) };
       return [{ profile: who.profile, device: KITCHEN, devices, queue: { songs: [song] }, place, now }];
     };
@@ -45,47 +45,47 @@ function watcher() {
     await people.settled();
     return people.bookmarks.positionOf(ANNA.profile, song);
   };
-  return { people, written, alarms, auto, set, saved };
+  return { people, written, clock, auto, set, saved };
 }
 
 t.test('a long recording is saved every minute and on pause, with no timer while paused', async (t) => {
-  const { set, saved, alarms } = watcher();
-  t.equal(alarms.alarms, 0);
+  const { set, saved, clock } = watcher();
+  t.equal(clock.pendingTimers, 0);
   await set(SET, 0);
-  await alarms.pass(SAVE_EVERY_MS);
+  await clock.advance(SAVE_EVERY_MS);
   t.same(...(await eventually(() => saved(SET), SAVE_EVERY_MS)));
-  await alarms.pass(SAVE_EVERY_MS);
+  await clock.advance(SAVE_EVERY_MS);
   t.same(...(await eventually(() => saved(SET), 2 * SAVE_EVERY_MS)));
   await set(SET, 125_000, { playing: false });
-  t.same([await saved(SET), alarms.alarms], [125_000, 0]);
+  t.same([await saved(SET), clock.pendingTimers], [125_000, 0]);
   await set(SET, 500_000, { playing: false });
   t.equal(await saved(SET), 500_000, 'seeking while paused moves the bookmark');
 });
 
 t.test('changing the song, losing the device and stopping the peer each save the position', async (t) => {
-  const { set, saved, alarms, auto } = watcher();
+  const { set, saved, clock, auto } = watcher();
   await set(SET, 100_000);
-  await alarms.pass(20_000);
+  await clock.advance(20_000);
   await set(SONG, 0);
-  t.same([await saved(SET), alarms.alarms], [120_000, 0]);
+  t.same([await saved(SET), clock.pendingTimers], [120_000, 0]);
   await set(SET, 200_000);
   await set(SET, 205_000, { devices: [ELSEWHERE] });
-  t.same([await saved(SET), alarms.alarms], [205_000, 0]);
+  t.same([await saved(SET), clock.pendingTimers], [205_000, 0]);
   await set(SET, 300_000);
-  await alarms.pass(5_000);
+  await clock.advance(5_000);
   await auto.stop();
-  t.same([await saved(SET), alarms.alarms], [305_000, 0]);
+  t.same([await saved(SET), clock.pendingTimers], [305_000, 0]);
 });
 
 t.test('ordinary songs, the party and queues of other peers write nothing', async (t) => {
-  const { set, written, alarms } = watcher();
+  const { set, written, clock } = watcher();
   for (const [song, how] of [
     [SONG, {}],
     [SET, { who: PARTY }],
     [SET, { devices: [ELSEWHERE, KITCHEN] }],
   ] as const) {
     await set(song, 50_000, how);
-    t.equal(alarms.alarms, 0);
+    t.equal(clock.pendingTimers, 0);
     await set(song, 60_000, { ...how, playing: false });
   }
   t.same(written, []);
@@ -94,22 +94,22 @@ t.test('ordinary songs, the party and queues of other peers write nothing', asyn
 t.test('finishing removes the bookmark, but pausing in the credits keeps it', async (t) => {
   const endings = { 'next song': [SONG, 0], 'back to the start': [SET, 0], 'at the end': [SET, SET_MS] } as const;
   for (const [what, [song, positionMs]] of Object.entries(endings)) {
-    const { set, saved, alarms } = watcher();
+    const { set, saved, clock } = watcher();
     await set(SET, SET_MS - 25_000);
     await set(SET, SET_MS - 20_000, { playing: false });
     t.equal(await saved(SET), SET_MS - 20_000);
     await set(SET, SET_MS - 20_000);
-    await alarms.pass(19_000);
+    await clock.advance(19_000);
     await set(song, positionMs, { playing: false });
     t.equal(await saved(SET), undefined, what);
   }
 });
 
 t.test('an audiobook has a bookmark in the next chapter as soon as one ends', async (t) => {
-  const { set, people, alarms } = watcher();
+  const { set, people, clock } = watcher();
   await set(ONE, 0);
   await set(ONE, CHAPTER_MS - 2_000);
-  await alarms.pass(2_000);
+  await clock.advance(2_000);
   await set(TWO, 0);
   await people.settled();
   t.strictSame(
@@ -119,17 +119,17 @@ t.test('an audiobook has a bookmark in the next chapter as soon as one ends', as
 });
 
 t.test('a bookmark survives an old paused queue, a false start and a computer that slept', async (t) => {
-  const { set, saved, people, alarms } = watcher();
+  const { set, saved, people, clock } = watcher();
   await set(SET, 100_000, { playing: false });
   for (const song of [SET, ONE]) await people.bookmarks.save(ANNA, song, { positionMs: 200_000 });
   await set(SET, 100_000, { playing: false });
   for (const song of [SONG, SET, ONE, SONG]) {
     await set(song, 0);
-    await alarms.pass(3_000);
+    await clock.advance(3_000);
   }
   t.same([await saved(SET), await saved(ONE)], [200_000, 200_000]);
   await set(SET, 200_000);
-  await alarms.pass(3_600_000);
+  await clock.advance(3_600_000);
   await set(SONG, 0);
   t.equal(await saved(SET), 200_000);
 });

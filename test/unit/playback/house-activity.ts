@@ -4,6 +4,7 @@ import { decode, encode } from '../../../lib/codec.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { contentId, type DeviceId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { ROLES, type Role } from '../../../lib/protocol/roles.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { type Offerer, rolesWithout } from '../../../peer/coordination/assignment.ts';
 import { type Activity, activityValue, parseActivity } from '../../../peer/playback/activity.ts';
 import { House, type HouseSession } from '../../../peer/playback/house.ts';
@@ -75,7 +76,7 @@ t.test('the others are asked once a second at most, and an old machine once a mi
       return activityValue(ACTIVITY);
     },
   };
-  const clock = { now: () => now, wall: () => now };
+  const clock = { ...systemClock, now: () => now, wall: () => now };
   const onDevices = (): void => undefined;
   const sent = new SentBytes();
   const house = new House({ self: () => KITCHEN, session: async () => session, sent, clock, onDevices });
@@ -109,7 +110,7 @@ t.test('an open page asks a distant machine every ten seconds, while commands ge
       return activityValue(ACTIVITY);
     },
   };
-  const clock = { now: () => now, wall: () => now };
+  const clock = { ...systemClock, now: () => now, wall: () => now };
   const house = new House({
     self: () => KITCHEN,
     session: async () => session,

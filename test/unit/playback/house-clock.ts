@@ -5,6 +5,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { FollowingClock } from '../../../lib/following-clock.ts';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
 import { type Random, seededRandom } from '../../../lib/random.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { House } from '../../../peer/playback/house.ts';
 import { HouseClock } from '../../../peer/playback/house-clock.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
@@ -54,8 +55,11 @@ class Machine {
         isDistant: (peer) => world.machines.some((one) => one.id === peer && one.isAbroad !== isAbroad),
         ask: (peer, method) => world.ask(this, peer, method),
       }),
-      alarms: { now: () => world.now * rate - this.sleptMs, after: (ms, ring) => world.after(ms, ring) },
-      wall: WALL + world.now + this.aheadMs,
+      clock: {
+        now: () => world.now * rate - this.sleptMs,
+        wall: () => WALL + world.now + this.aheadMs,
+        after: (ms, ring) => world.after(ms, ring),
+      },
     });
     this.house.start();
   }
@@ -216,7 +220,7 @@ t.test('a laptop abroad is asked rarely, stays close without a jump at home, and
 
 t.test('a system clock that jumps moves nothing', async (t) => {
   let wall = WALL;
-  const clock = { now: () => 0, wall: () => wall };
+  const clock = { ...systemClock, now: () => 0, wall: () => wall };
   const house = new House({
     self: () => randomId<PeerId>(),
     session: () => Promise.reject(),

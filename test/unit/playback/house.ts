@@ -2,6 +2,7 @@
 import t from 'tap';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { type Activity, activityValue } from '../../../peer/playback/activity.ts';
 import { House } from '../../../peer/playback/house.ts';
@@ -15,7 +16,7 @@ const SONG_MS = 180_000;
 
 /** A kitchen that asks an attic. */
 function houseWith(attic: () => Activity) {
-  const clock = { ms: 0, now: () => clock.ms, wall: () => clock.ms };
+  const clock = { ...systemClock, ms: 0, now: () => clock.ms, wall: () => clock.ms };
   let questions = 0;
   const library = { song: () => ({ durationMs: SONG_MS }) } as unknown as Library;
   const session = {

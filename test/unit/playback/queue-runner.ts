@@ -22,8 +22,9 @@ function running(t: Test, { hasSpeaker = true, library = 1_000, self = 'a' } = {
     moreSongs: house.moreSongs,
     localDevices: () => (hasSpeaker ? [KITCHEN] : []),
     rank: async () => 0,
-    alarms: {
+    clock: {
       now: () => clock.now,
+      wall: () => clock.now,
       after: (ms, ring) => {
         alarm = { at: clock.now + ms, ring };
         return () => (alarm = undefined);

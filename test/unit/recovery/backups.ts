@@ -3,7 +3,9 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
+import { unrestricted } from '../../../lib/background.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { AutomaticBackups } from '../../../peer/recovery/backup/automatic.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
@@ -234,10 +236,11 @@ t.test('automatic backups can be restored, and are thinned out to a few', async 
   await t.rejects(attic.api.post('backup/restore', { automatic: '../token' }), /no such automatic backup/);
 
   let day = 0;
-  const clock = { wall: () => Date.UTC(2026, 0, 1 + day) };
+  const clock = { ...systemClock, wall: () => Date.UTC(2026, 0, 1 + day) };
   const backups = new AutomaticBackups({
     folder: t.testdir(),
     clock,
+    background: unrestricted,
     create: async () => Buffer.from('x'),
     onError: t.error,
   });

@@ -8,6 +8,7 @@ import { systemClock } from '../../../lib/time.ts';
 import type { FileRange } from '../../../peer/sharing/file-reader.ts';
 import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -262,7 +263,9 @@ t.test("a cancelled restore leaves no partial file, and another computer's tags 
   const theirs = flac({ tags: { title: 'Theirs', artist: 'A', album: 'B' } });
   await writeFile(join(first.music, 'song.flac'), flac({ tags: { title: 'Ours', artist: 'A', album: 'B' } }));
   await writeFile(join(second.music, 'song.flac'), theirs);
-  const [nas, hall] = [await computer(t, 'nas', first), await computer(t, 'hall', second)];
+  const nas = await computer(t, 'nas', first);
+  // Until its scan has found its own file, hall could be asked to copy the one on nas, tags included.
+  const hall = await computer(t, 'hall', second, { background: new BackgroundControl().hold('copies') });
   await protectedSongs(hall, 1);
   await nas.peer.stop();
   const to = beside(hall, 'out');

@@ -217,7 +217,7 @@ t.test('equal digests mean equal winners: whatever the order, the sync paths and
   );
 });
 
-t.test('of two networks that a person made one, the first beat is reason enough to pull', { timeout: 5_000 }, async (t) => {
+t.test('of two networks that a person made one, the first beat is reason enough to pull', async (t) => {
   const { self, store } = await openReplica(t, OperationStore);
   const [other, stranger] = [randomId<PeerId>(), randomId<NetworkId>()];
   const beat: ReplicaBeat = { kind: 'beat', port: 1, periodMs: 60_000, lamport: 1, root: randomBytes(8), head: null, heard: [], asks: false, network: stranger, user: true };
@@ -235,7 +235,7 @@ t.test('of two networks that a person made one, the first beat is reason enough 
   t.match(await pulled, [{ peer: other, origin: null }]);
 });
 
-t.test('a newcomer pulls as soon as it knows its network, from whom it heard of it', { timeout: 5_000 }, async (t) => {
+t.test('a newcomer pulls as soon as it knows its network, from whom it heard of it', async (t) => {
   const { self, store } = await peer(t);
   const [other, network] = [randomId<PeerId>(), randomId<NetworkId>()];
   const effects = new EventEmitter();
@@ -252,7 +252,7 @@ t.test('a newcomer pulls as soon as it knows its network, from whom it heard of 
   t.equal(replica.network, network);
 });
 
-t.test('a user\'s write is given to who is connected, also before the first beat, and to nobody of a network that is apart', { timeout: 5_000 }, async (t) => {
+t.test('a user\'s write is given to who is connected, also before the first beat, and to nobody of a network that is apart', async (t) => {
   const { self, store } = await openReplica(t, OperationStore);
   const [other, stranger] = [randomId<PeerId>(), randomId<PeerId>()];
   const asked: PeerId[] = [];
@@ -267,7 +267,7 @@ t.test('a user\'s write is given to who is connected, also before the first beat
   t.same(asked, [other]);
 });
 
-t.test('a user whose write is on this disk when the replica closes is told so', { timeout: 5_000 }, async (t) => {
+t.test('a user whose write is on this disk when the replica closes is told so', async (t) => {
   const { self, store } = await openReplica(t, OperationStore);
   const other = randomId<PeerId>();
   const effects = new EventEmitter();

@@ -113,7 +113,7 @@ t.test('a delta is what was held when its vector was taken, whatever is written 
   t.same(told(read), ['x@1', 'y@2']);
 });
 
-t.test('a delta asked for while a batch is on its way has vector and operations of one moment', { timeout: 5_000 }, async (t) => {
+t.test('a delta asked for while a batch is on its way has vector and operations of one moment', async (t) => {
   const { self, store, replica } = await open(t);
   await replica.write([{ key: 'x', value: text('1') }]);
   store.holdBack = true;
@@ -358,7 +358,7 @@ t.test('a connection that is lost in the middle of a delta leaves nothing of it'
   t.same(await ben.store.held([{ origin: ann.self, key: 'k0' }]), [undefined]);
 });
 
-t.test('the snapshot of a delta is given back when it was read, when its reader leaves and when the reader is lost', { timeout: 10_000 }, async (t) => {
+t.test('the snapshot of a delta is given back when it was read, when its reader leaves and when the reader is lost', async (t) => {
   const { ann, ben } = await connect(t);
   // more than may be under way unread, so that the other side is in the middle of it when the reader leaves
   const values = (16 * FRAME_BYTES_MAX) / VALUE_BYTES_MAX;

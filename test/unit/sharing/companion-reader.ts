@@ -11,6 +11,7 @@ import { COMPANION_METHOD } from '../../../peer/sharing/requests.ts';
 import type { ByteHandler } from '../../../peer/sharing/server.ts';
 import type { ChunkLink } from '../../../peer/transport/paths.ts';
 import { CompanionFiles } from '../../../storage/companion-files.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { served } from '../../fixtures/served.ts';
 
@@ -51,11 +52,14 @@ t.test(
     t.ok(
       cover.equals(await reader({ providers: { holdersOf: () => [old, other] } }).read(coverId(cover), file, never)),
     );
-    const began = performance.now();
-    await t.rejects(reader({ providers: { holdersOf: () => [old] } }).read(coverId(cover), file, never), {
-      code: 'SONG_UNAVAILABLE',
-    });
-    t.ok(performance.now() - began < 8_000, 'without the ten seconds of a request');
+    const clock = new ManualClock();
+    let code: string | undefined;
+    reader({ clock, providers: { holdersOf: () => [old] } })
+      .read(coverId(cover), file, never)
+      .catch((error) => (code = error.code));
+    await clock.advance(0);
+    await clock.advance(8_000);
+    t.equal(code, 'SONG_UNAVAILABLE', 'without the ten seconds of a request');
   },
 );
 

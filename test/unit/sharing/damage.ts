@@ -9,7 +9,7 @@ import { codeOf } from '../../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
 import { sha256 } from '../../../lib/music/content.ts';
-import type { Alarms } from '../../../lib/timers.ts';
+import { type Clock, systemClock } from '../../../lib/time.ts';
 import { PayloadReader } from '../../../peer/sharing/payload-reader.ts';
 import { CHUNK_METHOD, chunkParams, MANIFEST_METHOD, manifestParams } from '../../../peer/sharing/requests.ts';
 import { chunkHandlers } from '../../../peer/sharing/server.ts';
@@ -25,7 +25,8 @@ const peerId = (n: number): PeerId => String(n).padStart(32, '0') as PeerId;
 const LIAR = 7;
 /** So much faster time passes for whoever waits for a provider. On a busy machine an honest one still answers in time. */
 const HASTE = 20;
-const hasty: Alarms = {
+const hasty: Clock = {
+  ...systemClock,
   now: () => performance.now() * HASTE,
   after: (ms, ring) => {
     const timer = setTimeout(ring, ms / HASTE);
@@ -68,7 +69,7 @@ class Machine {
     const { local, files } = this;
     this.cache = await ChunkCache.open(join(this.folder, 'cache'), { bytesMax: 64 * MiB, files }, { damaged: (_, part) => this.damaged.push(part) });
     const providers = { holdersOf: () => this.links, watch: () => () => {} };
-    this.reader = new PayloadReader({ local, cache: this.cache, providers, onLiar: (peer) => this.liars.push(peer), alarms: hasty });
+    this.reader = new PayloadReader({ local, cache: this.cache, providers, onLiar: (peer) => this.liars.push(peer), clock: hasty });
   }
 
   async stop(): Promise<void> {

@@ -15,7 +15,7 @@ import {
 import { chunkCount, chunkLength, fileIdOf, payloadIdOf, sha256 } from '../../../lib/music/content.ts';
 import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { type FileDescription, sizeOf } from '../../../lib/music/song.ts';
-import type { Alarms } from '../../../lib/timers.ts';
+import { type Clock, systemClock } from '../../../lib/time.ts';
 import { PROVIDERS_WAIT_MS } from '../../../peer/sharing/ask-in-turn.ts';
 import { EdgeReader } from '../../../peer/sharing/edge-reader.ts';
 import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
@@ -36,9 +36,9 @@ import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles, type StoredFile } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { fillCache } from '../../fixtures/made-song.ts';
-import { ManualAlarms } from '../../fixtures/manual-alarms.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
 import { served } from '../../fixtures/served.ts';
-import { until } from '../../lab/until.ts';
+import { SOON_MS, until } from '../../lab/until.ts';
 
 const MiB = 1024 * 1024;
 const peerId = (n: number): PeerId => String(n).padStart(32, '0') as PeerId;
@@ -127,7 +127,7 @@ class Machine {
   readonly #handlers;
   readonly #folder: string;
 
-  private constructor(folder: string, files: OpenFiles, cache: ChunkCache, alarms: Alarms | undefined) {
+  private constructor(folder: string, files: OpenFiles, cache: ChunkCache, clock: Clock | undefined) {
     this.#folder = folder;
     this.files = files;
     this.cache = cache;
@@ -139,14 +139,14 @@ class Machine {
     this.local = new LocalFiles(index, files, (path) => this.changed.push(path));
     this.#handlers = chunkHandlers({ local: this.local, cache });
     const onLiar = (peer: PeerId): void => void this.liars.push(peer);
-    this.payloads = new PayloadReader({ local: this.local, cache, providers: this.crowd, onLiar, stats: this.stats, ...(alarms && { alarms }) });
-    this.edges = new EdgeReader({ local: this.local, cache, providers: this.crowd, onLiar, ...(alarms && { alarms }) });
+    this.payloads = new PayloadReader({ local: this.local, cache, providers: this.crowd, onLiar, stats: this.stats, ...(clock && { clock }) });
+    this.edges = new EdgeReader({ local: this.local, cache, providers: this.crowd, onLiar, ...(clock && { clock }) });
     this.reader = new FileReader({ payloads: this.payloads, edges: this.edges });
   }
 
-  static async make(t: Test, folder: string, { cacheBytes = 64 * MiB, alarms }: { cacheBytes?: number; alarms?: Alarms } = {}): Promise<Machine> {
+  static async make(t: Test, folder: string, { cacheBytes = 64 * MiB, clock }: { cacheBytes?: number; clock?: Clock } = {}): Promise<Machine> {
     const files = new OpenFiles();
-    const machine = new Machine(folder, files, await ChunkCache.open(join(folder, 'cache'), { bytesMax: cacheBytes, files }), alarms);
+    const machine = new Machine(folder, files, await ChunkCache.open(join(folder, 'cache'), { bytesMax: cacheBytes, files }), clock);
     t.teardown(async () => {
       machine.payloads.close();
       await machine.cache.close();
@@ -209,7 +209,7 @@ async function collect(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
 const rangeOf = (song: Song, start = 0, end = song.bytes.byteLength) => ({ payload: song.payload, payloadBytes: song.bytes.byteLength, start, end });
 
 /** A listener and a holder that know each other through `links`. */
-async function pair(t: Test, song: Song, options: { readonly alarms?: Alarms } = {}): Promise<{ listener: Machine; holder: Machine; root: string }> {
+async function pair(t: Test, song: Song, options: { readonly clock?: Clock } = {}): Promise<{ listener: Machine; holder: Machine; root: string }> {
   const root = t.testdir();
   const listener = await Machine.make(t, join(root, 'a'), options);
   const holder = await Machine.make(t, join(root, 'b'));
@@ -263,7 +263,7 @@ t.test('a reader of one part caches only as far ahead as it asks', async (t) => 
   await collect(listener.payloads.open({ ...range, aheadBytes: 9 * CHUNK_BYTES }));
   const cached = async (): Promise<number[]> =>
     [...Array(200).keys()].filter((index) => listener.cache.hasChunk(song.payload, index));
-  const { value } = await until('the part is cached', 30_000, cached, ({ length }) => length >= 10);
+  const { value } = await until('the part is cached', SOON_MS, cached, ({ length }) => length >= 10);
   t.same(value, [100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
   t.ok(await listener.payloads.fill(range), 'the rest can still be fetched');
 });
@@ -300,7 +300,8 @@ t.test('when all are gone and one returns, the song goes on where it was', async
 });
 
 /** @param pace so many times as fast as the world */
-const alarmsAt = (pace: number): Alarms => ({
+const clockAt = (pace: number): Clock => ({
+  ...systemClock,
   now: () => performance.now() * pace,
   after: (ms, ring) => {
     const timer = setTimeout(ring, ms / pace);
@@ -309,13 +310,13 @@ const alarmsAt = (pace: number): Alarms => ({
 });
 
 /** Not faster: on a machine that is busy a turn of the event loop takes some ms. */
-const hasty = alarmsAt(25);
+const hasty = clockAt(25);
 /** Where an answer may not be late, on such a machine neither. */
-const patient = alarmsAt(1 / 4);
+const patient = clockAt(1 / 4);
 
 t.test('with nobody to ask, a song and a file fail with SONG_UNAVAILABLE after a wait', async (t) => {
   const song = makeSong(3 * CHUNK_BYTES);
-  const listener = await Machine.make(t, t.testdir(), { alarms: hasty });
+  const listener = await Machine.make(t, t.testdir(), { clock: hasty });
   const started = hasty.now();
   await t.rejects(collect(listener.payloads.open(rangeOf(song))), { code: 'SONG_UNAVAILABLE' });
   t.ok(hasty.now() - started > PROVIDERS_WAIT_MS - 100);
@@ -375,24 +376,22 @@ t.test('a provider that hangs is relieved by another', async (t) => {
   const { listener, holder } = await pair(t, song);
   const hanging = link(1, holder, (method, params, honest, signal) => (method === 'chunk' ? never(method, params, honest, signal) : honest()));
   listener.crowd.links = [hanging, link(2, holder)];
-  const started = performance.now();
   t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes));
-  t.ok(performance.now() - started < 8_000, 'in less than the ten seconds of a request');
   t.strictSame(listener.liars, [], 'being slow is no lie');
   t.ok(listener.stats.hedges > 0, 'and what was asked twice is counted');
 });
 
 t.test('a listener whose timers always fire late still turns to another provider', async (t) => {
-  const alarms = new ManualAlarms();
+  const clock = new ManualClock();
   const song = makeSong(CHUNK_BYTES);
-  const { listener, holder } = await pair(t, song, { alarms });
+  const { listener, holder } = await pair(t, song, { clock });
   const hanging = link(1, holder, (method, params, honest, signal) => (method === 'chunk' ? never(method, params, honest, signal) : honest()));
   listener.crowd.links = [hanging, link(2, holder)];
   const reading = collect(listener.payloads.open(rangeOf(song)));
-  while (!hanging.asked.some(([method]) => method === 'chunk')) await alarms.pass(0);
-  await alarms.pass(100);
+  while (!hanging.asked.some(([method]) => method === 'chunk')) await clock.advance(0);
+  await clock.advance(100);
   t.equal(listener.stats.hedges, 0, 'after a single pause, the answer may just be waiting to be read');
-  await alarms.pass(100);
+  await clock.advance(100);
   t.equal(listener.stats.hedges, 1);
   if (listener.stats.hedges > 0) t.ok((await reading).equals(song.bytes));
 });
@@ -449,7 +448,7 @@ t.test('whoever jumps within a song finds what was known, and nothing is fetched
 t.test('what one reader has in memory is not fetched again for another who needs it sooner', async (t) => {
   const song = makeSong(24 * CHUNK_BYTES);
   const root = t.testdir();
-  const listener = await Machine.make(t, join(root, 'a'), { cacheBytes: 0, alarms: patient });
+  const listener = await Machine.make(t, join(root, 'a'), { cacheBytes: 0, clock: patient });
   const holder = await Machine.make(t, join(root, 'b'));
   await holder.share(song);
   const provider = link(1, holder);
@@ -470,9 +469,11 @@ t.test('what one reader has in memory is not fetched again for another who needs
 
 t.test('one damaged chunk ends the music of its reader, and not that of another', async (t) => {
   const song = makeSong(60 * CHUNK_BYTES);
-  // At the pace of `hasty`, a pause of a third of a second on a busy machine would exceed the limit below.
-  const alarms = alarmsAt(5);
-  const { listener, holder } = await pair(t, song, { alarms });
+  // Advances in steps, so that it stands still while a busy computer isn't running this process.
+  const clock = new ManualClock();
+  const ticking = setInterval(() => void clock.advance(50), 10);
+  t.teardown(() => clearInterval(ticking));
+  const { listener, holder } = await pair(t, song, { clock });
   let damaged = true;
   listener.crowd.links = [
     link(1, holder, async (method, params, honest) => {
@@ -482,12 +483,12 @@ t.test('one damaged chunk ends the music of its reader, and not that of another'
   ];
   const other = listener.payloads.open(rangeOf(song, 20 * CHUNK_BYTES));
   await other.next();
-  const startedAt = alarms.now();
+  const startedAt = clock.now();
   // Reads ahead of the damage, and comes to it last.
   const behind = listener.payloads.open(rangeOf(song, 2 * CHUNK_BYTES, 9 * CHUNK_BYTES));
   await behind.next();
   await t.rejects(collect(listener.payloads.open(rangeOf(song, 5 * CHUNK_BYTES))), { code: 'SONG_UNAVAILABLE' });
-  const tookMs = alarms.now() - startedAt;
+  const tookMs = clock.now() - startedAt;
   const inHandMs = (5 * CHUNK_BYTES) / 40;
   t.ok(tookMs < inHandMs + 2 * PROVIDERS_WAIT_MS, `${Math.round(tookMs)} ms`);
   damaged = false;
@@ -500,7 +501,7 @@ t.test('a consumer that stalls bounds what is asked for; one that leaves cancels
   const song = makeSong(100 * CHUNK_BYTES);
   const root = t.testdir();
   // without a cache, what is read ahead is in memory
-  const listener = await Machine.make(t, join(root, 'a'), { cacheBytes: 0, alarms: patient });
+  const listener = await Machine.make(t, join(root, 'a'), { cacheBytes: 0, clock: patient });
   const holder = await Machine.make(t, join(root, 'b'));
   await holder.share(song);
   const slowFrom = 40;
@@ -523,7 +524,7 @@ t.test('a consumer that stalls bounds what is asked for; one that leaves cancels
 
 t.test('a fill brings the whole song into the cache, shares what a reader fetches, and stops when it is told to', async (t) => {
   const song = makeSong(60 * CHUNK_BYTES + 5);
-  const { listener, holder } = await pair(t, song, { alarms: patient });
+  const { listener, holder } = await pair(t, song, { clock: patient });
   const provider = link(1, holder);
   listener.crowd.links = [provider];
   const range = { payload: song.payload, payloadBytes: song.bytes.byteLength };
@@ -691,7 +692,7 @@ t.test('a fill that nobody can serve, or no cache takes, ends by itself', async 
   const uncached = await Machine.make(t, join(root, 'c'), { cacheBytes: 0 });
   uncached.crowd.links = [link(1, holder)];
   t.equal(await uncached.payloads.fill(range), false);
-  const alone = await Machine.make(t, join(root, 'd'), { alarms: hasty });
+  const alone = await Machine.make(t, join(root, 'd'), { clock: hasty });
   t.equal(await alone.payloads.fill(range), false);
 });
 
@@ -811,7 +812,7 @@ t.test('a file is put together exactly, over every range, its prefix fetched onc
 
 t.test('a holder that is there and cannot be reached is asked again for longer than one that is gone is waited for', async (t) => {
   const song = makeSong(100);
-  const { listener, holder } = await pair(t, song, { alarms: hasty });
+  const { listener, holder } = await pair(t, song, { clock: hasty });
   const prefix = randomBytes(1000);
   const file = await holder.share(song, prefix, Buffer.alloc(0));
   const started = hasty.now();
@@ -859,20 +860,18 @@ t.test('a holder that freezes keeps nobody waiting for a prefix, and one that is
   const file = await holder.share(song, randomBytes(500_000), Buffer.alloc(0));
   const helper = link(2, holder);
   listener.crowd.links = [link(1, holder, never), helper];
-  const startedAt = performance.now();
   t.equal((await collect(listener.reader.open({ file, start: 0, end: 10 }))).byteLength, 10);
-  t.ok(performance.now() - startedAt < 8_000, 'in less than the ten seconds of a request');
   t.strictSame(listener.liars, []);
 
   // so many pieces that all of them take longer than one may
   const other = await holder.share(song, randomBytes(4_000_000), Buffer.alloc(0));
-  const time = new ManualAlarms();
+  const time = new ManualClock();
   const slow = link(3, holder, async (_, __, honest) => {
-    await time.pass(10);
+    await time.advance(10);
     return honest();
   });
   helper.asked.length = 0;
-  const waits = await Machine.make(t, join(root, 'waits'), { alarms: time });
+  const waits = await Machine.make(t, join(root, 'waits'), { clock: time });
   waits.crowd.links = [slow, helper];
   await collect(waits.reader.open({ file: other, start: 0, end: 10 }));
   t.strictSame(helper.asked, [], 'its pieces came');
@@ -916,7 +915,7 @@ t.test('whoever stops listening during the music stops the fetching of the suffi
 
 t.test('of a file that is fetched ahead, one part that nobody has stops the others', async (t) => {
   const song = makeSong(200 * CHUNK_BYTES);
-  const { listener, holder } = await pair(t, song, { alarms: hasty });
+  const { listener, holder } = await pair(t, song, { clock: hasty });
   const file = await holder.share(song, randomBytes(1_000), Buffer.alloc(0));
   const provider = link(1, holder, async (method, _, honest) => {
     if (method === 'edge') throw new PeerError('NOT_FOUND', 'not here');
@@ -1005,8 +1004,8 @@ t.test('a description whose hashes are not those of its file id is refused', asy
 t.test('on a slow line of our own no crowd of holders is asked for a prefix', async (t) => {
   const song = makeSong(100);
   // a real clock would count the time that this process waits for a busy processor as silence of the holders
-  const time = new ManualAlarms();
-  const { listener, holder } = await pair(t, song, { alarms: time });
+  const time = new ManualClock();
+  const { listener, holder } = await pair(t, song, { clock: time });
   const prefix = randomBytes(8 * PIECE_BYTES_MAX);
   const file = await holder.share(song, prefix, Buffer.alloc(0));
   /** The line is free again at this time. A piece takes 130 ms, whoever sends it. */
@@ -1021,7 +1020,7 @@ t.test('on a slow line of our own no crowd of holders is asked for a prefix', as
   listener.crowd.links = links;
   let isOver = false;
   const received = collect(listener.reader.open({ file, start: 0, end: prefix.byteLength })).finally(() => (isOver = true));
-  while (!isOver) await time.pass(10);
+  while (!isOver) await time.advance(10);
   t.ok((await received).equals(prefix));
   t.ok(links.filter(({ asked }) => asked.length > 0).length <= 2, `${links.map(({ asked }) => asked.length)}`);
 });
@@ -1097,14 +1096,14 @@ const distant = <Link extends ChunkLink>(near: Link): Link => ({ ...near, distan
 
 t.test('a distant computer is not asked while a nearby one answers, however slowly', async (t) => {
   const song = makeSong(3 * CHUNK_BYTES);
-  const alarms = new ManualAlarms();
-  const { listener, holder } = await pair(t, song, { alarms });
+  const clock = new ManualClock();
+  const { listener, holder } = await pair(t, song, { clock });
   const { promise: gate, resolve: open } = deferred();
   const [far, near] = [distant(link(1, holder)), link(2, holder, (_, __, honest) => gate.then(honest))];
   listener.crowd.links = [far, near];
   const read = collect(listener.payloads.open(rangeOf(song)));
-  await until('the nearby computer is asked', 10_000, () => near.asked.length, (count) => count > 1);
-  for (let ms = 20; ms < NEARBY_SILENT_MS; ms += 20) await alarms.pass(20);
+  await until('the nearby computer is asked', SOON_MS, () => near.asked.length, (count) => count > 1);
+  for (let ms = 20; ms < NEARBY_SILENT_MS; ms += 20) await clock.advance(20);
   open();
   t.ok((await read).equals(song.bytes));
   t.same(far.asked, []);
@@ -1128,7 +1127,7 @@ t.test('a distant computer is asked for the header and only the first chunk in o
   const far = distant(link(1, holder, (_, __, honest) => gate.then(honest)));
   listener.crowd.links = [far];
   const read = collect(listener.reader.open({ file, start: 0, end: sizeOf(file) }));
-  await until('a chunk is requested', 10_000, () => far.asked.length, (count) => count > 2);
+  await until('a chunk is requested', SOON_MS, () => far.asked.length, (count) => count > 2);
   t.same(far.asked.map(([method, [, number]]) => `${method} ${number}`), ['edge 0', 'manifest 0', 'chunk 0']);
   open();
   t.ok((await read).equals(Buffer.concat([prefix, song.bytes])));
@@ -1154,7 +1153,7 @@ t.test('a copy within the LAN never uses a distant computer, but a listener who 
   const [near, far] = [link(1, holder, lost), distant(link(2, holder))];
   listener.crowd.links = [near, far];
   const copied = listener.payloads.fill({ ...rangeOf(song), isCopy: true, reach: NEARBY });
-  await until('the copy has failed twice', 10_000, () => near.asked.length, (count) => count > 1);
+  await until('the copy has failed twice', SOON_MS, () => near.asked.length, (count) => count > 1);
   t.same(far.asked, []);
   t.ok((await collect(listener.payloads.open(rangeOf(song)))).equals(song.bytes));
   t.ok(await copied);
@@ -1169,7 +1168,7 @@ t.test('a rate limit holds a copy back, but not a listener', async (t) => {
   const stop = new AbortController();
   const reach = limit.reach([owner.peer]);
   const copied = listener.payloads.fill({ ...rangeOf(song), isCopy: true, reach, signal: stop.signal });
-  await until('the first chunks have arrived', 10_000, () => listener.cache.hasChunk(song.payload, 3), Boolean);
+  await until('the first chunks have arrived', SOON_MS, () => listener.cache.hasChunk(song.payload, 3), Boolean);
   t.ok(limit.waitMs >= 4_000, 'four chunks use up four seconds');
   t.equal(owner.asked.filter(([method]) => method === 'chunk').length, 4);
   t.same(laptop.asked, [], 'only the named distant computers are asked');

@@ -4,6 +4,7 @@ import { NO_DETAILS } from '../../../lib/music/file-details.ts';
 import { contentId, type FileId, type PayloadId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { CHOSEN_FILES_MAX } from '../../../lib/limits.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { ChosenFiles } from '../../../peer/streaming/chosen-files.ts';
 import type { Copy, Song } from '../../../storage/library/song-view.ts';
 
@@ -35,8 +36,8 @@ function room() {
     return new Promise((resolve) => brought.set(title, resolve));
   };
   let ring = (): void => {};
-  const alarms = { now: () => 0, after: (_ms: number, rings: () => void) => ((ring = rings), () => (ring = () => {})) };
-  const chosen = new ChosenFiles({ sources: { reaches: (peer) => present.has(peer) }, files: { holdsEdges: ({ file }) => edgesHere.has(file), bringStart }, alarms });
+  const clock = { ...systemClock, now: () => 0, after: (_ms: number, rings: () => void) => ((ring = rings), () => (ring = () => {})) };
+  const chosen = new ChosenFiles({ sources: { reaches: (peer) => present.has(peer) }, files: { holdsEdges: ({ file }) => edgesHere.has(file), bringStart }, clock });
   const plays = (song = both, from = 0): string => chosen.of(song, { original: false, from }).tags.title;
   const begins = (song = both, signal?: AbortSignal): Promise<string> => chosen.begin(song, { original: false, signal }).then(({ tags: { title } }) => title);
   return { present, edgesHere, chosen, plays, begins, brought, calledOff, ring: () => ring(), goesOn: (song = both, from = 1_000): string => plays(song, from) };

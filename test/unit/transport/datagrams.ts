@@ -120,7 +120,7 @@ class Stranger extends EventEmitter<{ heard: [Message]; unknown: [Uint8Array] }>
 const challenge = (): Challenge => ({ kind: 'challenge', nonce: Buffer.from(randomId(), 'hex').subarray(0, NONCE_BYTES), padding: new Uint8Array(CHALLENGE_PADDING_BYTES) });
 
 for (const way of ['unicast', 'multicast'] as const) {
-  t.test(`what a boot says by ${way} before it has proved that it lives is never delivered, what it says after is`, { timeout: 5_000 }, async (t) => {
+  t.test(`what a boot says by ${way} before it has proved that it lives is never delivered, what it says after is`, async (t) => {
     const peer = await startPeer(t);
     const stranger = await Stranger.meet(t, peer);
     const asked = stranger.hears('challenge');
@@ -142,7 +142,7 @@ for (const way of ['unicast', 'multicast'] as const) {
   });
 }
 
-t.test('a challenge is answered when it comes by unicast, and not when it comes by multicast', { timeout: 5_000 }, async (t) => {
+t.test('a challenge is answered when it comes by unicast, and not when it comes by multicast', async (t) => {
   const peer = await startPeer(t);
   const stranger = await Stranger.meet(t, peer);
   const asked = stranger.hears('challenge');
@@ -159,7 +159,7 @@ t.test('a challenge is answered when it comes by unicast, and not when it comes 
   t.same([Buffer.from(nonce), Buffer.from(publicKey)], [question.nonce, peer.identity.publicKey]);
 });
 
-t.test('a probe is answered without a proof, and makes nobody a member', { timeout: 5_000 }, async (t) => {
+t.test('a probe is answered without a proof, and makes nobody a member', async (t) => {
   const peer = await startPeer(t);
   const stranger = await Stranger.meet(t, peer);
   const probe = { kind: 'probe', run: 9, answer: 'sender', padding: new Uint8Array(300) } as const;
@@ -178,7 +178,7 @@ const senseless = [Buffer.alloc(0), Buffer.from('no CBOR at all'), encode('a tex
 const newer = [encode([4_000]), encode([4_001, 'of the future'])];
 
 for (const way of ['unicast', 'multicast'] as const) {
-  t.test(`payloads that make no sense, by ${way}, are counted and hurt nobody; those of a newer version are not among them`, { timeout: 5_000 }, async (t) => {
+  t.test(`payloads that make no sense, by ${way}, are counted and hurt nobody; those of a newer version are not among them`, async (t) => {
     const peer = await startPeer(t);
     const stranger = await Stranger.meet(t, peer);
     const asked = stranger.hears('challenge');
@@ -192,7 +192,7 @@ for (const way of ['unicast', 'multicast'] as const) {
   });
 }
 
-t.test('a member that asks for music by datagram, as commit 07184c4 does, is refused at once; nobody else is answered', { timeout: 5_000 }, async (t) => {
+t.test('a member that asks for music by datagram, as commit 07184c4 does, is refused at once; nobody else is answered', async (t) => {
   const peer = await startPeer(t);
   const stranger = await Stranger.meet(t, peer);
   const ask = (id: number): Buffer => encode([8, id, 0, 'chunk', [Buffer.alloc(16), 3, 0], Buffer.of(0xff)]);
@@ -213,7 +213,7 @@ t.test('a member that asks for music by datagram, as commit 07184c4 does, is ref
   t.equal(answers.length, 1);
 });
 
-t.test('what is not sealed with the key of the network is dropped, counted and not answered', { timeout: 5_000 }, async (t) => {
+t.test('what is not sealed with the key of the network is dropped, counted and not answered', async (t) => {
   const peer = await startPeer(t);
   const stranger = await Stranger.meet(t, peer);
   const foreign = new Sealer({ keys: new Keyring(openNetwork('elsewhere'), { wall: Date.now }), peer: stranger.identity.peer, bootId: stranger.bootId });

@@ -5,6 +5,7 @@ import t, { type Test } from 'tap';
 import { AddressBook } from '../../../discovery/address-book.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
 import { Links } from '../../../peer/transport/links.ts';
 import type { Streams } from '../../../peer/transport/stream/streams.ts';
 
@@ -28,7 +29,7 @@ function start(t: Test) {
     return seen.living;
   };
   const book = new AddressBook({ self });
-  const clock = { now: () => seen.now, wall: () => 0 };
+  const clock = { ...systemClock, now: () => seen.now, wall: () => 0 };
   const links = new Links({ self, streams, book, clock, advertised: [], living });
   links.start();
   t.teardown(() => {

@@ -11,6 +11,8 @@ import { systemClock } from '../../../lib/time.ts';
 import { Links } from '../../../peer/transport/links.ts';
 import type { Connection, Handler } from '../../../peer/transport/stream/connection.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
+import { SOON_MS, until } from '../../lab/until.ts';
 
 const NOBODYS_PORT = 17_784;
 
@@ -28,6 +30,7 @@ class Room {
   readonly links: Links;
   readonly book: AddressBook;
   readonly dials: Dial[] = [];
+  readonly clock = new ManualClock();
   #living: Connection | undefined;
   readonly #streams = Object.assign(new EventEmitter(), {
     connections: new Set<Connection>(),
@@ -38,7 +41,7 @@ class Room {
   constructor(t: Test, self = randomId<PeerId>()) {
     const streams = this.#streams as unknown as Streams;
     this.book = new AddressBook({ self });
-    this.links = new Links({ self, streams, book: this.book, clock: systemClock, advertised: [], living: () => [] });
+    this.links = new Links({ self, streams, book: this.book, clock: this.clock, advertised: [], living: () => [] });
     t.teardown(() => this.links.stop());
   }
 
@@ -123,7 +126,7 @@ async function parted(t: Test, self: PeerId, peer: PeerId, times: number): Promi
   const connections: Connection[] = [];
   for (let i = 0; i < times; i++) connections.push(await room.call(peer, '127.0.0.1', { bootId }));
   room.closed(connections);
-  await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
+  await room.clock.advance(DIALS_MS);
   return { room, unlinked, bootId };
 }
 
@@ -133,7 +136,8 @@ t.test('who was connected many times over is dialled as often as who was connect
   t.ok(once.dials.length > 0);
   t.equal(room.dials.length, once.dials.length);
   for (const { fails } of room.dials) fails(new PeerError('TIMED_OUT', 'nobody answered'));
-  await new Promise((resolve) => setTimeout(resolve, 50));
+  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await room.clock.advance(DIALS_MS);
   t.equal(unlinked.length, 1);
 });
 
@@ -156,7 +160,7 @@ t.test('each time that all connections have closed is looked into anew, whatever
   const perFault = room.dials.length;
   const again = async (): Promise<void> => {
     room.closed([await room.call(GREATEST, '127.0.0.1', { bootId, dialled: true, port: (server.address() as AddressInfo).port })]);
-    await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
+    await room.clock.advance(DIALS_MS);
   };
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -164,7 +168,8 @@ t.test('each time that all connections have closed is looked into anew, whatever
   await again();
   t.equal(room.dials.length, 2 * perFault, 'after one that was made');
   for (const { fails } of room.dials) fails(new PeerError('TIMED_OUT', 'nobody answered'));
-  await new Promise((resolve) => setTimeout(resolve, 50));
+  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await room.clock.advance(DIALS_MS);
   t.equal(unlinked.length, 1);
   await again();
   t.equal(room.dials.length, 3 * perFault, 'and after none was');
@@ -178,7 +183,7 @@ t.test('whoever calls meanwhile is dialled no more: not at a second address, nor
   several.links.candidate(GREATEST, { host: '192.0.2.2', port: 1 }, 'names');
   t.equal(several.dials.length, 1);
   const called = await several.call(GREATEST, '127.0.0.1');
-  await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
+  await several.clock.advance(DIALS_MS);
   t.equal(several.dials.length, 1);
   let closed = false;
   several.dials[0]?.answers({ ...called, close: () => (closed = true) } as unknown as Connection);
@@ -188,7 +193,7 @@ t.test('whoever calls meanwhile is dialled no more: not at a second address, nor
   patient.book.learn(LEAST, { host: '192.0.2.1', port: 1 }, 'beat');
   patient.links.ensure(LEAST);
   await patient.call(LEAST, '127.0.0.1');
-  await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
+  await patient.clock.advance(DIALS_MS);
   t.equal(patient.dials.length, 0);
 });
 
@@ -200,14 +205,15 @@ t.test('a process that ends while it is still dialled is told of at once', { buf
   const unlinked: { readonly refused: boolean }[] = [];
   room.links.on('unlinked', (news) => unlinked.push(news));
   const bootId = randomId<BootId>();
+  const knocked = new Promise((resolve) => server.once('connection', (socket) => socket.on('error', () => {}).resume().once('close', resolve)));
   room.closed([await room.call(GREATEST, '127.0.0.1', { bootId, dialled: true, port })]);
-  await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
+  await knocked;
+  await room.clock.advance(DIALS_MS);
   const called = await room.call(GREATEST, '127.0.0.1', { bootId, port });
   server.close();
   room.closed([called, called]);
-  const startedAt = performance.now();
-  while (unlinked.length === 0 && performance.now() - startedAt < 5_000) await new Promise((resolve) => setTimeout(resolve, 5));
-  await new Promise((resolve) => setTimeout(resolve, 50));
+  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await room.clock.advance(DIALS_MS);
   t.match(unlinked, [{ refused: true }], 'once, though nobody has answered the dials yet');
 });
 
@@ -217,7 +223,8 @@ t.test('whose machine refuses at once is told of at once, and not dialled any mo
   room.links.on('unlinked', (news) => unlinked.push(news));
   const peer = await room.call(GREATEST, '127.0.0.1', { dialled: true });
   room.closed([peer]);
-  await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
+  await until('it is told', SOON_MS, () => unlinked.length, Boolean);
+  await room.clock.advance(DIALS_MS);
   t.match(unlinked, [{ refused: true }]);
   t.ok(room.dials.length <= 1, 'but by the dial that began with the question');
 });
@@ -243,8 +250,7 @@ t.test('two that lose all their connections again and again are connected after 
   const [ann, ben] = people as [(typeof people)[0], (typeof people)[0]];
   const counts = (): number[] => people.map(({ streams }) => streams.connections.size);
   const settled = async (): Promise<number[]> => {
-    const startedAt = performance.now();
-    while (counts().includes(0) && performance.now() - startedAt < 5_000) await new Promise((resolve) => setTimeout(resolve, 5));
+    await until('both are connected', SOON_MS, counts, (both) => !both.includes(0));
     await new Promise((resolve) => setTimeout(resolve, DIALS_MS));
     return counts();
   };

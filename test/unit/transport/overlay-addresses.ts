@@ -136,7 +136,7 @@ t.test('a computer takes the Tailscale name of its tunnel address, and no other 
   };
   const names = new OwnNames({
     advertised: ['Music.example'],
-    clock: { now: () => now, wall: () => now },
+    clock: { ...systemClock, now: () => now, wall: () => now },
     tunnels: () => tunnels,
     resolver: { nameOf, addressesOf: async () => forward },
   }).on('change', () => (changes += 1));

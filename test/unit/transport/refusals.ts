@@ -70,7 +70,7 @@ t.test('a machine that says nothing is left in time, whatever is collected meanw
   setTimeout(() => collect(), 450);
   t.equal(await knocking, 'unknown');
   const ms = performance.now() - began;
-  t.ok(ms >= 595 && ms < 30_000, `${ms} ms`);
+  t.ok(ms >= 595, `${ms} ms`);
   await new Promise(setImmediate);
   process.off('warning', warned);
   t.same(warnings, []);

@@ -299,26 +299,6 @@ t.test('a file with too many songs or entries is refused while it is read, in ev
   }
 });
 
-t.test('ten times the songs cost ten times the work, and no hundred times', async (t) => {
-  const m3u = (i: number): string => `#EXTINF:9,Nora Feld - Boats ${i}\nC:\\Music\\Nora Feld\\${i} Boats.mp3\n`;
-  const pls = (i: number): string =>
-    `File${i}=C:\\Music\\Nora Feld\\${i} Boats.mp3\nTitle${i}=Nora Feld - Boats ${i}\n`;
-  const track = (i: number): string => `<track><location>Boats%20${i}.mp3</location><title>Boats ${i}</title></track>`;
-  const formats = { M3U: m3u, PLS: (i: number) => `${i === 0 ? '[playlist]\n' : ''}${pls(i)}`, XSPF: track };
-  for (const [format, line] of Object.entries(formats)) {
-    const cpuMs = (songs: number): number => {
-      const lines = Array.from({ length: songs }, (_, i) => line(i)).join('');
-      const bytes = Buffer.from(format === 'XSPF' ? xspf(lines) : lines);
-      const before = process.cpuUsage();
-      t.equal(entriesOf(bytes).length, songs);
-      return process.cpuUsage(before).user / 1_000;
-    };
-    cpuMs(PLAYLIST_ITEMS_MAX);
-    const [few, many] = [cpuMs(PLAYLIST_ITEMS_MAX / 10), cpuMs(PLAYLIST_ITEMS_MAX)];
-    t.ok(many < 40 * few, `${format}: ${few} and ${many} ms`);
-  }
-});
-
 // --- writing
 
 t.test('a path with control characters is written as a URL, and reads back the same', async (t) => {

@@ -188,7 +188,8 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
   });
   keepTime(true);
   await asked;
-  t.ok(Math.abs(houseNow() - houseMs() - 50) < 2, 'comparisons follow a house that has changed its time');
+  const [before, shown, after] = [houseMs(), houseNow(), houseMs()];
+  t.ok(shown > before + 48 && shown < after + 52, 'comparisons follow a house that has changed its time');
 });
 
 t.test('a slice gains what is missing, and no more than anybody hears', async (t) => {

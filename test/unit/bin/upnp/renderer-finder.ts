@@ -7,7 +7,7 @@ import { RendererFinder } from '../../../../bin/speaker/upnp/finder.ts';
 import type { Renderer } from '../../../../bin/speaker/upnp/renderer.ts';
 import { LOOPBACK } from '../../../../discovery/interfaces.ts';
 import { RENDERERS_PER_HOST_MAX } from '../../../../lib/limits.ts';
-import { ManualAlarms } from '../../../fixtures/manual-alarms.ts';
+import { ManualClock } from '../../../fixtures/clocks.ts';
 import { MockRenderer } from '../../../fixtures/renderer.ts';
 
 const TYPE = 'urn:schemas-upnp-org:device:MediaRenderer:1';
@@ -22,8 +22,8 @@ class FakeSocket extends EventEmitter {
 
 class Network {
   readonly socket = new FakeSocket();
-  readonly alarms = new ManualAlarms();
-  readonly finder = new RendererFinder({ alarms: this.alarms, openSocket: () => this.socket });
+  readonly clock = new ManualClock();
+  readonly finder = new RendererFinder({ clock: this.clock, openSocket: () => this.socket });
   readonly events: string[] = [];
   readonly #t: Test;
 
@@ -89,14 +89,14 @@ t.test('a silent renderer stays while its HTTP works, and is lost once that fail
   const network = new Network(t);
   const mock = await MockRenderer.start(t);
   await network.find(mock);
-  await network.alarms.pass(60_000);
+  await network.clock.advance(60_000);
   mock.name = 'Renamed';
   const found = once(network.finder, 'found');
-  await network.alarms.pass(30_000);
+  await network.clock.advance(30_000);
   await found;
   mock.close();
   const lost = once(network.finder, 'lost');
-  await network.alarms.pass(90_000);
+  await network.clock.advance(90_000);
   await lost;
   t.same(network.events, ['found Living room', 'found Renamed', `lost ${mock.udn}`]);
 });
@@ -121,16 +121,16 @@ t.test('a new location replaces the old one only when that has stopped working',
 t.test('searches slow down while idle, and a forgotten renderer is searched for at once', async (t) => {
   const network = new Network(t);
   const mock = await MockRenderer.start(t);
-  for (let second = 0; second < 121; second++) await network.alarms.pass(1_000);
+  for (let second = 0; second < 121; second++) await network.clock.advance(1_000);
   t.equal(network.socket.searches, 9);
   await network.find(mock);
   network.finder.forget(mock.udn);
-  await network.alarms.pass(1_000);
+  await network.clock.advance(1_000);
   t.equal(network.socket.searches, 10);
   await network.find(mock);
   network.finder.setInterfaces([]);
   t.same(network.events, ['found Living room', `lost ${mock.udn}`, 'found Living room', `lost ${mock.udn}`]);
-  t.same([network.socket.isClosed, network.alarms.alarms], [true, 0]);
+  t.same([network.socket.isClosed, network.clock.pendingTimers], [true, 0]);
 });
 
 t.test("a hanging device doesn't hold up another, and a flood causes few requests", async (t) => {
@@ -153,7 +153,7 @@ t.test('a Sonos is offered only while it is the visible coordinator of its group
     `<ZoneGroup Coordinator="RINCON_${coordinator}">${members}</ZoneGroup>`;
   const regroup = async (groups: string, event: 'found' | 'lost'): Promise<void> => {
     mock.zoneGroups = groups;
-    await network.alarms.pass(60_000);
+    await network.clock.advance(60_000);
     network.answer(mock.source);
     await t.resolves(once(network.finder, event));
   };

@@ -8,6 +8,7 @@ import fc from 'fast-check';
 import t, { type Test } from 'tap';
 import { type FileId, type PayloadId, randomId } from '../../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../../lib/limits.ts';
+import { systemClock } from '../../../../lib/time.ts';
 import { type CacheEvents, type CacheOptions, ChunkCache } from '../../../../storage/cache/chunk-cache.ts';
 import { CacheEntry, wholeDiskBytes } from '../../../../storage/cache/entry.ts';
 import { type CacheFileSystem, chunksName, edgesName } from '../../../../storage/cache/folder.ts';
@@ -95,7 +96,7 @@ t.test('what was written is read back, and survives a restart with its edges and
   const edges = withEdges(songs[0]);
   const completed: PayloadId[] = [];
   let now = 0;
-  const cache = await opened(t, folder, { clock: { now: () => now, wall: () => now++ }, listener: { completed: (payload) => completed.push(payload) } });
+  const cache = await opened(t, folder, { clock: { ...systemClock, now: () => now, wall: () => now++ }, listener: { completed: (payload) => completed.push(payload) } });
   for (const song of songs.slice(0, 3)) t.ok(await fillCache(cache, song));
   t.ok(await fillCache(cache, songs[3], [39, 7]));
   t.ok(await cache.keepEdges(songs[0].payload, edges.file, edges));
@@ -323,7 +324,7 @@ for (const code of ['ENOSPC', 'EROFS']) {
     const troubles: string[] = [];
     const [song, begun, other] = [madeSong(CHUNK_BYTES), madeSong(3 * CHUNK_BYTES), madeSong(CHUNK_BYTES)];
     const files = new OpenFiles();
-    const cache = await opened(t, folder, { files, fileSystem: disk, clock: { now: () => now, wall: () => now }, listener: { trouble: (error) => troubles.push(error.code) } });
+    const cache = await opened(t, folder, { files, fileSystem: disk, clock: { ...systemClock, now: () => now, wall: () => now }, listener: { trouble: (error) => troubles.push(error.code) } });
     await fillCache(cache, song);
     await fillCache(cache, begun, [0]);
     await files.close();

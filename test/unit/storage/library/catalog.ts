@@ -266,7 +266,7 @@ t.test('a song that was just shown is shown as it has become, whatever of it has
   t.equal(await song(), undefined, 'that it is gone');
 });
 
-t.test('a song that changes while it is read is read again the next time', { timeout: 5_000 }, async (t) => {
+t.test('a song that changes while it is read is read again the next time', async (t) => {
   const { store, catalog, holds } = await world(t);
   const file = describeFile({ title: 'before' });
   await holds(ANN, file);
@@ -343,7 +343,7 @@ t.test('a page shows a song as it has just become, before the index knows', asyn
   t.equal(await providers(), undefined, 'that it is gone');
 });
 
-t.test('a page shows a song that changed again while the index read it', { timeout: 20_000 }, async (t) => {
+t.test('a page shows a song that changed again while the index read it', async (t) => {
   const { store, catalog, holds } = await world(t);
   const file = describeFile();
   await holds(ANN, file);

@@ -174,15 +174,3 @@ t.test('any text gives a title in one line of composed characters', async (t) =>
   }
   check(t, [['Nora\u0007Feld/Bele\u0301m/01 Cafe\u0301\nNoir.mp3', 'Café Noir', 'Nora Feld', 'Belém', 1], ['Кино/Группа крови/02 Закрой за мной.mp3', 'Закрой за мной', 'Кино', 'Группа крови', 2]]);
 });
-
-t.test('no text makes the longest paths slow', async (t) => {
-  for (const unit of ['0', '1 ', ' ', '-', ' - ', '(', '[]', '(a', '_', '.', 'a', 'A1 ', '01 - ', 'CD1 ', ', ', 'feat ', '\u0301', '音', '2003 - ', 'live ', 'x-']) {
-    const name = unit.repeat(255).slice(0, 255);
-    const path = `${`${name}/`.repeat(32)}${name}!.mp3`;
-    guess(path);
-    const started = process.cpuUsage();
-    for (let i = 0; i < 10; i++) guess(path);
-    const { user, system } = process.cpuUsage(started);
-    t.ok(user + system < 1_000_000, `${JSON.stringify(unit)}: ${(user + system) / 10_000} ms`);
-  }
-});

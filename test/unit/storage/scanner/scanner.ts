@@ -17,6 +17,7 @@ import { Scanner, type ScanProgress } from '../../../../storage/scanner/scanner.
 import { flac, m4a, mp3, ogg, opus, wav } from '../../../fixtures/audio.ts';
 import { cueSheet } from '../../../fixtures/cue.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
+import { SOON_MS } from '../../../lab/until.ts';
 
 interface Told {
   readonly kind: 'found' | 'changed' | 'lost';
@@ -62,7 +63,7 @@ class Watched {
         this.#waiting.delete(check);
         resolve(told);
       };
-      const timer = setTimeout(() => reject(new Error(`${path} was never ${kind}; told: ${this.told.map((each) => `${each.kind} ${each.path}`).join(', ')}`)), 5_000);
+      const timer = setTimeout(() => reject(new Error(`${path} was never ${kind}; told: ${this.told.map((each) => `${each.kind} ${each.path}`).join(', ')}`)), SOON_MS);
       this.#waiting.add(check);
       check();
     });
@@ -441,7 +442,7 @@ t.test('one look at the music folders serves all who ask, for a few seconds; one
   let now = 0;
   let different = 0;
   const looks: ((missing: boolean | undefined) => void)[] = [];
-  const look = new RootLook({ look: () => new Promise((resolve) => looks.push(resolve)), onDifferent: () => (different += 1), clock: { now: () => now, wall: () => now }, answerMs: 20 });
+  const look = new RootLook({ look: () => new Promise((resolve) => looks.push(resolve)), onDifferent: () => (different += 1), clock: { ...systemClock, now: () => now, wall: () => now }, answerMs: 20 });
   const asked = [look.latest(), look.latest()];
   looks[0]?.(false);
   t.same(await Promise.all(asked), [false, false]);
@@ -516,7 +517,7 @@ class FullFileStore extends MemoryFileStore {
 async function becomes(condition: () => boolean): Promise<void> {
   const before = performance.now();
   while (!condition()) {
-    if (performance.now() - before > 5_000) throw new Error('waited for 5 s in vain');
+    if (performance.now() - before > SOON_MS) throw new Error('waited in vain');
     await new Promise(setImmediate);
   }
 }
@@ -532,7 +533,7 @@ t.test('files that a full disk did not take are told in one line, not read on in
     skipped += ms;
     mock.timers.tick(ms);
   };
-  const watched = new Watched(t, [folder], files, { now: () => systemClock.now() + skipped, wall: systemClock.wall });
+  const watched = new Watched(t, [folder], files, { ...systemClock, now: () => systemClock.now() + skipped });
   await watched.scanner.start();
   t.ok(files.tries < 5, `${files.tries} of 20 were read`);
   t.match(watched.scanner.progress, { scanning: false, songs: 0 });
@@ -566,7 +567,7 @@ t.test('a change that was not kept is seen again: another title, another name, a
   mock.timers.enable({ apis: ['setTimeout'] });
   t.teardown(() => mock.timers.reset());
   let skipped = 0;
-  const watched = new Watched(t, [folder], files, { now: () => systemClock.now() + skipped, wall: systemClock.wall });
+  const watched = new Watched(t, [folder], files, { ...systemClock, now: () => systemClock.now() + skipped });
   await watched.scanner.start();
   watched.told.length = 0;
   skipped += 60_000; // folders may be looked at again
@@ -608,7 +609,7 @@ t.test('however often a look at all folders is asked for, one runs and one waits
   place(join(folder, 'a.opus'), opus({ seconds: 0.1 }));
   let now = 0;
   let looks = 0;
-  const clock = { now: () => now, wall: systemClock.wall };
+  const clock = { ...systemClock, now: () => now };
   const scanner = new Scanner({ folders: [folder], files: new MemoryFileStore(), clock, onFound() {}, onChanged() {}, onLost() {} });
   t.teardown(() => scanner.close());
   await scanner.start();

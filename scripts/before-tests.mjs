@@ -1,5 +1,6 @@
 // Loaded before each test. Makes it quicker without changing what it shows, and gives `npm test` the same cases every time.
 import hooks from 'node:async_hooks';
+import childProcess from 'node:child_process';
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
@@ -11,12 +12,13 @@ const none = { enable: () => none, disable: () => none };
 hooks.createHook = () => none;
 
 // Each peer that reads music starts a thread for it. The one of the program is a single file, and loads in half the
-// time.
+// time. Unit tests run without building that bundle.
+const isUnitTest = process.env.SPOTIFY_PEER_TEST_SUITE === 'unit';
 const READER = /\/build\/storage\/scanner\/scan-worker\.js$/;
 const { Worker } = threads;
 threads.Worker = class extends Worker {
   constructor(script, options) {
-    super(READER.test(script) ? new URL('../../program/scan-worker.js', script) : script, options);
+    super(!isUnitTest && READER.test(script) ? new URL('../../program/scan-worker.js', script) : script, options);
   }
 };
 
@@ -25,6 +27,15 @@ threads.Worker = class extends Worker {
 const { scrypt } = crypto;
 crypto.scrypt = (text, salt, bytes, cost, done) =>
   scrypt(text, salt, bytes, process.env.SPOTIFY_PEER_FULL_SCRYPT ? cost : { ...cost, N: 2 ** 8 }, done);
+
+// Unit tests stay quick and steady because they start no programs.
+if (isUnitTest) {
+  const refuse = () => {
+    throw new Error('a test that starts a process belongs in test/integration');
+  };
+  childProcess.ChildProcess.prototype.spawn = refuse;
+  Object.assign(childProcess, { execFileSync: refuse, execSync: refuse, spawnSync: refuse });
+}
 
 // Songs are described at the lowest priority, which would wait here until all other tests are over.
 os.setPriority = () => {};

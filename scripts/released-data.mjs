@@ -1,5 +1,5 @@
 // Regenerates test/fixtures/released-data/COMMIT: data folders written by that release, and the music they refer to.
-// test/unit/project/released-data.ts opens them and describes their contents.
+// test/integration/project/released-data.ts opens them and describes their contents.
 //
 //   npm run build && node scripts/released-data.mjs COMMIT
 //

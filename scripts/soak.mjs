@@ -1,11 +1,18 @@
-// `npm run soak`: the lab's scenarios again and again, those of chance for minutes each, until one fails or the rounds are over.
-// What happens once in a hundred runs is found here and not by a user.
-//   npm run soak -- 50 plays faults         rounds (20), and only these scenarios
-import { spawnSync } from 'node:child_process';
+// `npm run soak [-- ROUNDS [WORD...]]` runs the long forms of the tests with a new seed each round, until one fails.
+// It finds what happens once in a hundred runs. The words select tests as they do for `npm test`.
+import { randomInt } from 'node:crypto';
+import { runNode } from './build.mjs';
 
 const [rounds = '20', ...words] = process.argv.slice(2);
+if (!/^[1-9]\d*$/.test(rounds)) {
+  console.error('Usage: npm run soak [-- ROUNDS [WORD...]]');
+  process.exit(2);
+}
+const selection = words.length > 0 ? words : ['unit', 'integration', 'browser', 'lab', 'audio'];
 for (let round = 1; round <= Number(rounds); round++) {
-  console.log(`round ${round} of ${rounds}`);
-  const { status } = spawnSync(process.execPath, ['scripts/test.mjs', '--soak', ...words], { stdio: 'inherit' });
-  if (status !== 0) process.exit(1);
+  const SEED = String(randomInt(2 ** 31));
+  console.log(`round ${round} of ${rounds}, SEED=${SEED}`);
+  if (await runNode(['scripts/test.mjs', ...selection], { SEED, SPOTIFY_PEER_LONG: '1' })) continue;
+  console.log(`To repeat this round: SEED=${SEED} SPOTIFY_PEER_LONG=1 npm test -- ${selection.join(' ')}`);
+  process.exit(1);
 }

@@ -1,67 +1,73 @@
-// Runs test files in child processes and collects their TAP output.
+// Runs the files of a suite in child processes, and passes their TAP output to the report line by line.
 //
 // The files run under plain Node. Tap's own runner would load its coverage hooks into every process that a test starts,
 // including the peers in the lab, which would then differ from the ones users run and take twice as long to start.
 import { spawn } from 'node:child_process';
-import { setPriority } from 'node:os';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-/** @import { Group, Job } from './plan.mjs' */
+/** @import { Report } from './report.mjs' */
+/** @import { Suite } from './suites.mjs' */
 
-const BEFORE_TESTS = new URL('../before-tests.mjs', import.meta.url).href;
-const SEVERAL_FILES = fileURLToPath(new URL('../test-files.mjs', import.meta.url));
-/** Several test processes already share the cores, so parallel garbage collection only adds overhead. */
-const FLAGS = ['--single-threaded-gc'];
+const PRELOAD = new URL('../before-tests.mjs', import.meta.url).href;
+const SHARED_PROCESS = fileURLToPath(new URL('shared-process.mjs', import.meta.url));
+/** The test that shared-process.mjs adds after each file. */
+const END_OF_FILE = /^ok \d+ - end of file/;
+/** For one file. It only catches hangs. */
+const TIMEOUT_SECONDS = Number(process.env['TAP_TIMEOUT'] ?? (process.env['SPOTIFY_PEER_LONG'] ? 2_400 : 600));
 /** Time for a file that timed out to report what hung, before it is killed. */
 const GRACE_SECONDS = 20;
 /** Time to read the remaining output of a process that has exited. */
 const DRAIN_MS = 2_000;
 
-/** @param {number} startedAt */
-export const secondsSince = (startedAt) => (performance.now() - startedAt) / 1000;
+/** @param {string} file */
+const compiled = (file) => `build/${file.replace(/\.ts$/, '.js')}`;
 
 /**
- * @param {string} name
- * @param {{ isClean: boolean, startedAt: number }} result
+ * Runs files in one process, one after another.
+ * @param {readonly string[]} files
+ * @param {Suite} suite
+ * @param {Report} report
+ * @returns {Promise<string[]>} the files that were not reached, because one before them ended the process
  */
-function printResult(name, { isClean, startedAt }) {
-  console.log(`${isClean ? 'ok    ' : 'FAILED'} ${secondsSince(startedAt).toFixed(1).padStart(6)} s  ${name}`);
-}
-
-/**
- * @param {Job} job
- * @param {Group} group
- * @returns {Promise<{ output: string, isClean: boolean }>}
- */
-async function runJob({ name, paths, isShared }, { priority, timeoutSeconds }) {
+async function runProcess(files, suite, report) {
+  const waiting = [...files];
+  const script = suite.sharesProcesses ? [SHARED_PROCESS] : [];
+  // Several test processes already share the cores, so parallel garbage collection only adds overhead.
   const child = spawn(
     process.execPath,
-    [...FLAGS, '--import', BEFORE_TESTS, ...(isShared ? [SEVERAL_FILES, name] : paths)],
+    ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)],
     {
-      stdio: isShared ? ['ignore', 'pipe', 'inherit', 'ipc'] : ['ignore', 'pipe', 'inherit'],
-      env: { ...process.env, TAP_TIMEOUT: String(timeoutSeconds) },
+      stdio: ['ignore', 'pipe', 'inherit'],
+      env: { ...process.env, SPOTIFY_PEER_TEST_SUITE: suite.name, TAP_TIMEOUT: String(TIMEOUT_SECONDS) },
     },
   );
-  const stdout = /** @type {import('node:stream').Readable} */ (child.stdout);
-  const deadline = setTimeout(
-    () => {
-      child.kill('SIGKILL');
-      stdout.destroy();
-    },
-    (timeoutSeconds + GRACE_SECONDS) * 1000,
-  );
+  const deadline = setTimeout(() => child.kill('SIGKILL'), (TIMEOUT_SECONDS + GRACE_SECONDS) * 1_000);
 
-  /** The file that a shared process is running. @type {string | undefined} */
-  let file;
-  let startedAt = 0;
-  child.on('message', (/** @type {{ isClean?: boolean }} */ { isClean }) => {
-    // Tap sends messages of its own, about timeouts.
-    if (isClean === undefined) return;
-    if (file !== undefined) printResult(file, { isClean, startedAt });
-    file = paths.shift();
-    startedAt = performance.now();
-    deadline.refresh();
-    child.send({ file });
+  const begin = () => {
+    const file = /** @type {string} */ (waiting.shift());
+    return { file, output: '', results: report.follow(file) };
+  };
+  let current = begin();
+  let isUnfinished = Boolean(suite.sharesProcesses);
+  /** @param {string} [problem] */
+  const finish = (problem) => {
+    const path = `build/results/${current.file.replace(/^test\/|\.ts$/g, '')}.tap`;
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, current.output);
+    current.results.end(problem);
+  };
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    if (!END_OF_FILE.test(line)) {
+      current.output += `${line}\n`;
+      current.results.line(line);
+    } else if (waiting.length > 0) {
+      finish();
+      current = begin();
+      deadline.refresh();
+    } else isUnfinished = false;
   });
 
   // A process that the test left running can hold the pipe open forever.
@@ -69,48 +75,37 @@ async function runJob({ name, paths, isShared }, { priority, timeoutSeconds }) {
   let drain;
   child.once('exit', () => {
     drain = setTimeout(() => {
-      console.log(`${name} exited but left a process running`);
-      stdout.destroy();
+      console.log(`${current.file} exited but left a process running`);
+      child.stdout.destroy();
     }, DRAIN_MS);
   });
-  try {
-    if (priority !== undefined && child.pid !== undefined) setPriority(child.pid, priority);
-  } catch {
-    // The process has already exited, or the runner itself has a lower priority.
-  }
-
-  let output = '';
-  stdout.setEncoding('utf8').on('data', (text) => (output += text));
   const [code, signal] = await new Promise((resolve) => child.once('close', (...status) => resolve(status)));
   clearTimeout(deadline);
   clearTimeout(drain);
-  if (file !== undefined) printResult(file, { isClean: false, startedAt });
-  if (signal !== null) output += `# ${file ?? name} was killed by ${signal}; its time limit is ${timeoutSeconds} s\n`;
-  return { output, isClean: code === 0 && (isShared || /^ok /m.test(output)) };
+
+  // A shared process also exits with 1 after a failure in an earlier file, which has been reported.
+  const isExplained = suite.sharesProcesses && !report.isSuccess;
+  if (signal !== null) finish(`it was killed by ${signal}; its time limit is ${TIMEOUT_SECONDS} s`);
+  else if (isUnfinished) finish(`it ended the process early, with code ${code}`);
+  else finish(code === 0 || isExplained ? undefined : `it exited with code ${code}`);
+  return waiting;
 }
 
 /**
- * @param {Group} group
- * @param {(subtest: string) => void} onFinished receives the TAP output of each job as soon as it ends
- * @param {readonly Promise<unknown>[]} extraSlots each allows one more process once it resolves
- * @returns {Promise<string>} a TAP document with one subtest for each job
+ * @param {Suite} suite
+ * @param {readonly string[]} files
+ * @param {Report} report
  */
-export async function runGroup(group, onFinished, extraSlots = []) {
-  const queue = [...group.jobs];
-  /** @type {string[]} */
-  const subtests = [];
+export async function runSuite(suite, files, report) {
+  const { processes, sharesProcesses } = suite;
+  // The largest files tend to take longest, so they start first and the run doesn't end with one of them on its own.
+  const queue = sharesProcesses
+    ? Array.from({ length: processes }, (_, share) => files.filter((_, i) => i % processes === share))
+    : files.toSorted((a, b) => statSync(b).size - statSync(a).size).map((file) => [file]);
   const work = async () => {
-    for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
-      if (job.paths.length === 0) continue;
-      const startedAt = performance.now();
-      const { output, isClean } = await runJob(job, group);
-      const verdict = `${isClean ? '' : 'not '}ok ${subtests.length + 1} - ${job.name} # time=${secondsSince(startedAt).toFixed(1)}s`;
-      const subtest = `# Subtest: ${job.name}\n${output.replace(/^(?=.)/gm, '    ')}${verdict}\n`;
-      subtests.push(subtest);
-      printResult(job.name, { isClean, startedAt });
-      onFinished(subtest);
+    for (let share = queue.shift(); share !== undefined; share = queue.shift()) {
+      while (share.length > 0) share = await runProcess(share, suite, report);
     }
   };
-  await Promise.all([...Array.from({ length: group.concurrency }, work), ...extraSlots.map((slot) => slot.then(work))]);
-  return `TAP version 14\n${subtests.join('\n')}\n1..${subtests.length}\n`;
+  await Promise.all(Array.from({ length: processes }, work));
 }

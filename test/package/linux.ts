@@ -1,13 +1,18 @@
 // The Linux x64 tarball and .deb.
-import { skip } from '../lab/world.ts'; // First, because it runs this file again in its own namespaces.
+import { scratch } from './parts/prepare.ts'; // First, because it needs the network.
+import { skip } from '../lab/world.ts'; // Before tap, because it runs this file again in its own namespaces.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync, symlinkSync } from 'node:fs';
+import { readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { fileEndingIn, pathWith, ROOT, unpackedFolder } from './downloads.ts';
-import { createLab, joinAndPlay, TEST_MS } from './join-and-play.ts';
+import { DEMO_SONGS } from '../../bin/demo/albums.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
+import { flac, mp3 } from '../fixtures/audio.ts';
+import { musicFolder } from '../lab/music.ts';
+import { until } from '../lab/until.ts';
+import { fileEndingIn, pathWith, ROOT, unpackedFolder } from './parts/downloads.ts';
+import { commandLine, createLab, joinAndPlay, PATIENCE_MS, TEST_MS } from './parts/join-and-play.ts';
 
-const scratch = process.argv[2] as string;
 const dist = join(scratch, 'dist');
 const folder = unpackedFolder(scratch, 'linux-x64');
 const launcher = join(folder, 'spotify-peer');
@@ -53,4 +58,34 @@ t.test(
 
 t.test('the tarball joins a peer and plays, with no Node on the PATH', { skip, timeout: TEST_MS }, async (t) => {
   await joinAndPlay(t, await createLab(t), { command: [launcher], env: [`PATH=${PATH}`] });
+});
+
+// Audio analysis, which waits a minute before it begins, the demo and the desktop launcher.
+t.test('the tarball starts its own processes with no Node on the PATH', { skip, timeout: TEST_MS }, async (t) => {
+  const alwaysIdle = `NODE_OPTIONS=--import=${new URL('../lab/always-idle.js', import.meta.url).href}`;
+  const download = {
+    command: [launcher],
+    env: [`PATH=${pathWith(scratch, ['dirname'])}`, `TMPDIR=${scratch}`, alwaysIdle],
+  };
+  const lab = await createLab(t);
+  const cli = commandLine(lab.host(1), download);
+  const music = musicFolder(lab.host(1));
+  writeFileSync(join(music, 'a.flac'), flac({ seconds: 3, frequency: 220, audible: true }));
+  writeFileSync(join(music, 'b.mp3'), await mp3({ seconds: 3, frequency: 330 }));
+  await cli.start(['start', music, '--json'], '"ready"');
+
+  const desktop = { ...download, command: [join(folder, 'Open spotify-peer.sh')] };
+  t.match(await commandLine(lab.host(2), desktop).run(), 'this link: http', 'the launcher starts a peer');
+
+  const demo = await commandLine(lab.host(2), download).start(['demo'], 'Press Ctrl-C');
+  t.match(demo, `found all ${DEMO_SONGS.length} songs`, 'the demo starts its three peers');
+
+  // With five peers on two cores, one of them can be too slow to answer.
+  const analysed = () =>
+    cli
+      .run('status', '--json')
+      .then((text) => (JSON.parse(text) as StatusJson).sounds?.described)
+      .catch(() => undefined);
+  await until('both songs are analysed', PATIENCE_MS, analysed, (count) => count === 2);
+  t.pass('songs are analysed with the included decoders');
 });

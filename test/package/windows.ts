@@ -1,12 +1,12 @@
 // The Windows zip, under Wine.
-import { skip } from '../lab/world.ts'; // First, because it runs this file again in its own namespaces.
+import { scratch } from './parts/prepare.ts'; // First, because it needs the network.
+import { skip } from '../lab/world.ts'; // Before tap, because it runs this file again in its own namespaces.
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { unpackedFolder } from './downloads.ts';
-import { commandLine, createLab, joinAndPlay, PATIENCE_MS, TEST_MS } from './join-and-play.ts';
+import { unpackedFolder } from './parts/downloads.ts';
+import { commandLine, createLab, joinAndPlay, PATIENCE_MS, TEST_MS } from './parts/join-and-play.ts';
 
-const scratch = process.argv[2] as string;
 const prefix = join(scratch, 'wine');
 // Windows programs get their PATH from Wine's registry, where there is no Node.
 const env = [

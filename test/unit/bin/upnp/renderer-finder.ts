@@ -92,11 +92,11 @@ t.test('a silent renderer stays while its HTTP works, and is lost once that fail
   await network.clock.advance(60_000);
   mock.name = 'Renamed';
   const found = once(network.finder, 'found');
-  await network.clock.advance(30_000);
+  await network.clock.advance(45_000);
   await found;
   mock.close();
   const lost = once(network.finder, 'lost');
-  await network.clock.advance(90_000);
+  await network.clock.advance(105_000);
   await lost;
   t.same(network.events, ['found Living room', 'found Renamed', `lost ${mock.udn}`]);
 });

@@ -12,6 +12,7 @@ import { albumIdOf, albumsOfTags, artistIdOf, plainName, sortText, splitDisc } f
 import { mergeSong, type Song } from '../../../../storage/library/song-view.ts';
 import type { Album, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import { describeFile } from '../../../fixtures/description.ts';
+import { effort } from '../../../fixtures/effort.ts';
 import { deleteSong, emptyLibrary, putSong } from '../../../fixtures/library.ts';
 
 const self = contentId<PeerId>('peer');
@@ -247,7 +248,8 @@ t.test('after any change the lists are those that are built anew', async (t) => 
     });
   const songs = new Map<SongId, Song>();
   const kept = emptyLibrary();
-  for (let change = 0; change < 2_000; change++) {
+  const changes = effort({ short: 500, long: 5_000 });
+  for (let change = 0; change < changes; change++) {
     const next = some();
     if (random() < 0.3) {
       songs.delete(next.id);

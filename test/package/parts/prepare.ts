@@ -1,15 +1,13 @@
-// `npm run package:check [-- CHECK...]` builds downloads and runs them. Each check is a tap file in this folder, which
-// is given the scratch folder that its preparation has filled.
-import { spawnSync } from 'node:child_process';
+// Importing this builds the download that the running test file checks, or ends the process with a skipped test.
+import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fetchArm64System, fetchKernel } from './debian.ts';
 import { buildDownload, requireTools, Skip } from './downloads.ts';
 
 const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   linux: (scratch) => buildDownload(scratch, 'linux-x64'),
-  background: (scratch) => buildDownload(scratch, 'linux-x64'),
   windows(scratch) {
     requireTools({ wine: 'wine and wine64', unzip: 'unzip' });
     buildDownload(scratch, 'windows-x64');
@@ -35,28 +33,24 @@ const PREPARATIONS: Readonly<Record<string, (scratch: string) => void>> = {
   },
 };
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PREPARATIONS);
-for (const name of names) {
-  const prepare = PREPARATIONS[name];
-  if (prepare === undefined) {
-    console.error(`Unknown check '${name}'. Choose from: ${Object.keys(PREPARATIONS).join(', ')}`);
-    process.exit(2);
-  }
-  console.log(`# Checking ${name}`);
-  const startedAt = performance.now();
-  const scratch = mkdtempSync(join(tmpdir(), 'spotify-peer-check-'));
+/** Passes the folder on when the lab runs the test file again in its own namespaces. */
+const PREPARED = 'SPOTIFY_PEER_DOWNLOAD_SCRATCH';
+
+function prepare(): string {
+  const name = basename(process.argv[1] ?? '', '.js');
+  const preparation = PREPARATIONS[name];
+  assert(preparation, `test/package/parts/prepare.ts has no preparation for ${name}`);
+  const folder = mkdtempSync(join(tmpdir(), 'spotify-peer-check-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   try {
     if (process.platform !== 'linux' || process.arch !== 'x64') throw new Skip('needs Linux on x64');
-    prepare(scratch);
-    const check = join(import.meta.dirname, `${name}.js`);
-    const { status } = spawnSync(process.execPath, [check, scratch], { stdio: 'inherit' });
-    if (status !== 0) process.exitCode = 1;
-    const seconds = Math.round((performance.now() - startedAt) / 1_000);
-    console.log(`# ${name} ${status === 0 ? 'finished' : 'FAILED'} after ${seconds} s`);
+    preparation(folder);
   } catch (error) {
     if (!(error instanceof Skip)) throw error;
-    console.log(`# Skipped ${name}: ${error.message}`);
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
+    console.log(`TAP version 14\nok 1 - the ${name} download # SKIP ${error.message}\n1..1`);
+    process.exit(0);
   }
+  return folder;
 }
+
+export const scratch: string = (process.env[PREPARED] ??= prepare());

@@ -1,12 +1,12 @@
 // The Linux arm64 tarball, under qemu's user-mode emulation.
-import { skip } from '../lab/world.ts'; // First, because it runs this file again in its own namespaces.
+import { scratch } from '../parts/prepare.ts'; // First, because it needs the network.
+import { skip } from '../../lab/world.ts'; // Before tap, because it runs this file again in its own namespaces.
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import t from 'tap';
-import { pathWith, unpackedFolder } from './downloads.ts';
-import { createLab, joinAndPlay, TEST_MS } from './join-and-play.ts';
+import { pathWith, unpackedFolder } from '../parts/downloads.ts';
+import { createLab, joinAndPlay, TEST_MS } from '../parts/join-and-play.ts';
 
-const scratch = process.argv[2] as string;
 const folder = unpackedFolder(scratch, 'linux-arm64');
 // The launcher, which is the same as on x64, could only start this Node if qemu were registered with the kernel.
 const emulation = ['-L', join(scratch, 'system'), join(folder, 'runtime/bin/node')];

@@ -1,9 +1,9 @@
 // Builds and unpacks downloads for the checks. This needs the network, so it happens before a check enters the lab.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const ROOT = join(import.meta.dirname, '../../..');
+export const ROOT = join(import.meta.dirname, '../../../..');
 /** scripts/package.mjs exits with this when a tool or a download is missing. */
 const EXIT_UNAVAILABLE = 3;
 
@@ -45,8 +45,7 @@ export const unpackedFolder = (scratch: string, target: string): string =>
 
 /** Returns a folder to use as the PATH, which holds these programs and therefore no Node. */
 export function pathWith(scratch: string, programs: readonly string[]): string {
-  const folder = join(scratch, 'path');
-  mkdirSync(folder);
+  const folder = mkdtempSync(join(scratch, 'path-'));
   for (const program of programs) symlinkSync(locate(program), join(folder, program));
   return folder;
 }

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tap';
-import type { SearchJson } from '../../lib/api/search.ts';
-import { type Host, Lab } from '../lab/lab.ts';
-import { generate, musicFolder, sha256 } from '../lab/music.ts';
-import { until } from '../lab/until.ts';
+import type { SearchJson } from '../../../lib/api/search.ts';
+import { type Host, Lab } from '../../lab/lab.ts';
+import { generate, musicFolder, sha256 } from '../../lab/music.ts';
+import { until } from '../../lab/until.ts';
 
 /** Emulators and busy computers are slow, and nothing here is about speed. */
 export const PATIENCE_MS = 300_000;
@@ -21,7 +21,7 @@ export interface Program {
 }
 
 const CLONE: Program = {
-  command: [process.execPath, join(import.meta.dirname, '../../program/spotify-peer.js')],
+  command: [process.execPath, join(import.meta.dirname, '../../../program/spotify-peer.js')],
   env: [],
 };
 

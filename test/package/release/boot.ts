@@ -1,15 +1,15 @@
 // The .deb under a real systemd and dpkg, in a virtual machine. The steps inside the machine are in boot.sh.
+import { scratch } from '../parts/prepare.ts'; // First, because it needs the network.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { wav } from '../fixtures/audio.ts';
-import { fileEndingIn, ROOT } from './downloads.ts';
-import { boot, createSystem } from './virtual-machine.ts';
+import { wav } from '../../fixtures/audio.ts';
+import { fileEndingIn, ROOT } from '../parts/downloads.ts';
+import { boot, createSystem } from '../parts/virtual-machine.ts';
 
 const BOOT_TIMEOUT_MS = 1_200_000;
-const scratch = process.argv[2] as string;
-const steps = readFileSync(join(ROOT, 'test/package/boot.sh'), 'utf8');
+const steps = readFileSync(join(ROOT, 'test/package/release/boot.sh'), 'utf8');
 
 /** Installs and enables the service before systemd starts, as if that had happened before the last shutdown. */
 const INIT = `#!/bin/sh

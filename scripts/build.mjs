@@ -1,0 +1,63 @@
+// The build steps that the test runner and `npm run dev` share. A step runs only if its sources are newer than its output.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const TSC = 'node_modules/typescript-7/bin/tsc';
+export const PROGRAM = 'build/program/spotify-peer.js';
+
+/** @typedef {'modules' | 'program' | 'web'} Output */
+
+const SHARED_SOURCES = ['lib', 'package.json', 'package-lock.json', 'scripts/notices.mjs'];
+export const BUNDLES = {
+  program: {
+    file: PROGRAM,
+    sources: [...SHARED_SOURCES, 'bin', 'discovery', 'peer', 'storage', 'scripts/bundle.mjs', 'scripts/external.mjs'],
+    command: ['scripts/bundle.mjs'],
+  },
+  web: {
+    file: 'build/web/index.html',
+    sources: [...SHARED_SOURCES, 'web'],
+    command: ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.ts'],
+  },
+};
+
+/**
+ * Runs a script with this Node.
+ * @param {readonly string[]} command
+ * @param {NodeJS.ProcessEnv} [env] added to the environment
+ * @returns {Promise<boolean>} whether it succeeded
+ */
+export async function runNode(command, env = {}) {
+  const child = spawn(process.execPath, command, { stdio: 'inherit', env: { ...process.env, ...env } });
+  const [code] = await once(child, 'exit');
+  return code === 0;
+}
+
+/**
+ * Folders count too, because deleting a file changes only its folder.
+ * @param {string} path
+ * @returns {number}
+ */
+function lastChangeMs(path) {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats?.mtimeMs ?? 0;
+  return Math.max(stats.mtimeMs, ...readdirSync(path).map((name) => lastChangeMs(join(path, name))));
+}
+
+/**
+ * @param {readonly Output[]} outputs `program` is bundled from `modules`, so it needs them too
+ * @param {{ checkTypes?: boolean }} [options]
+ * @returns {Promise<boolean>} whether every step succeeded
+ */
+export async function build(outputs, { checkTypes = false } = {}) {
+  // The compiler keeps track of changed files by itself.
+  if (outputs.includes('modules') && !(await runNode([TSC, '-p', '.', ...(checkTypes ? [] : ['--noCheck'])])))
+    return false;
+  const stale = Object.entries(BUNDLES).filter(
+    ([output, { file, sources }]) =>
+      outputs.includes(/** @type {Output} */ (output)) && Math.max(...sources.map(lastChangeMs)) >= lastChangeMs(file),
+  );
+  return (await Promise.all(stale.map(([, { command }]) => runNode(command)))).every(Boolean);
+}

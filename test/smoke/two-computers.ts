@@ -1,5 +1,5 @@
 // The program as users run it, on two computers: scan, search, play, like and restart.
-import { writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { wav } from '../fixtures/audio.ts';
@@ -29,7 +29,12 @@ t.test('two computers form one library, which outlives one of them and a restart
   t.match(await (await fetch(hall.http)).text(), /<script[^>]* src=/, 'the web app is served');
 
   const [{ id }] = await found('lantern');
-  const play = async () => Buffer.from(await (await fetch(`${hall.http}/api/songs/${id}/audio`)).arrayBuffer());
+  const play = async (): Promise<Buffer> => {
+    const output = join(hallHome.data, '..', 'played.wav');
+    await rm(output, { force: true });
+    t.match(await run('play', id, '--output', output, '--data', hallHome.data), { code: 0 });
+    return readFile(output);
+  };
   t.ok((await play()).equals(file), 'the song plays on the other computer');
 
   const likesOn = async ({ api }: typeof hall) =>

@@ -7,7 +7,7 @@ import { type Counted, Survey } from '../../../peer/copies/survey.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
-import { deleteSong, emptyLibrary, putSong } from '../../fixtures/library.ts';
+import { deleteSong, emptyLibrary, putSong, putSongs } from '../../fixtures/library.ts';
 
 const [SELF, ANN, BEN] = ['0', 'a', 'b'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId];
 
@@ -58,7 +58,7 @@ t.test('who is known and was not heard yet counts for a moment after the start, 
 
 function surveyOf(songs: readonly Song[], loaded: Promise<void> = Promise.resolve()) {
   const library = emptyLibrary();
-  for (const song of songs) putSong(library, song);
+  putSongs(library, songs);
   let isLoaded = false;
   const settled = loaded.then(() => void (isLoaded = true));
   const survey = new Survey({

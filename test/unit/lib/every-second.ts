@@ -30,7 +30,7 @@ t.test('a check can stop itself, and seconds that were missed are not made up fo
   const clock = new ManualClock();
   let calls = 0;
   const stop = new SecondTicker(clock).add(() => ++calls === 2 && stop());
-  await clock.advance(60_000);
+  await clock.skip(60_000);
   await clock.advance(0);
   t.equal(calls, 1);
   await clock.advance(1_000);

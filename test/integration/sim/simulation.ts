@@ -1,6 +1,6 @@
 // Whole networks of peers in virtual time: one seed of every family on each run of the tests, more in `npm run soak`. `npm run sim`
 // plays as many as there is time for.
-//   SEED=4000 node build/test/unit/sim/simulation.js     from another seed on
+//   SEED=4000 npm test -- sim/simulation   from another seed on
 import t from 'tap';
 import { effort } from '../../fixtures/effort.ts';
 import { campaign, explainFailure } from '../../sim/campaign.ts';

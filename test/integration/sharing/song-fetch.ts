@@ -389,9 +389,9 @@ t.test('a listener whose timers always fire late still turns to another provider
   listener.crowd.links = [hanging, link(2, holder)];
   const reading = collect(listener.payloads.open(rangeOf(song)));
   while (!hanging.asked.some(([method]) => method === 'chunk')) await clock.advance(0);
-  await clock.advance(100);
+  await clock.skip(100);
   t.equal(listener.stats.hedges, 0, 'after a single pause, the answer may just be waiting to be read');
-  await clock.advance(100);
+  await clock.skip(100);
   t.equal(listener.stats.hedges, 1);
   if (listener.stats.hedges > 0) t.ok((await reading).equals(song.bytes));
 });

@@ -100,6 +100,7 @@ t.test('a radio asks for more, says what was skipped, and ends with a reason whe
   t.equal(code, 1);
   t.match(stderr, /no similar songs are available/);
   t.same(shown.filter((text) => text.startsWith('playing')), Object.keys(SONGS).map((song) => `playing ${song}`));
-  t.match(asked[0], { from: ['aaaaaaaa'], profile: 'Nora', heard: [] });
+  t.match(asked[0], { from: ['aaaaaaaa'], profile: 'Nora' });
+  t.strictSame(asked[0].heard, []);
   t.ok(asked.at(-1).skipped.includes('bbbbbbbb'), 'a song that was left early');
 });

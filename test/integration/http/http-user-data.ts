@@ -34,9 +34,9 @@ t.test('what people make is read and written by name, by whoever may listen', as
   t.match(made, { id: /^[0-9a-f]{32}$/, items: [/^[0-9a-f]{16}$/], acknowledged: 'local only' });
   t.match((await ask('/api/playlists?profile=ben')).json, [{ id: made.id, name: 'New', owner: 'Ben', songs: 1 }]);
   await post(`/api/playlists/${made.id}/add`, { songs: [song], profile: 'Cleo' });
-  t.match((await ask(`/api/playlists?profile=ben&song=${song}`)).json, [
-    { songs: 2, editors: ['Cleo'], covers: [], has: true },
-  ]);
+  const [listed] = (await ask(`/api/playlists?profile=ben&song=${song}`)).json;
+  t.match(listed, { songs: 2, editors: ['Cleo'], has: true });
+  t.strictSame(listed.covers, []);
   t.match((await ask(`/api/playlists?profile=ben&song=${'0'.repeat(32)}`)).json, [{ has: false }]);
   t.same(
     (await ask(`/api/playlists/${made.id}`)).json.items.map(({ addedBy }: ItemJson) => addedBy),

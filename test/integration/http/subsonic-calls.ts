@@ -182,7 +182,8 @@ t.test('a play reported twice counts once, and a queue of 1,000 songs keeps the 
     t.equal(playQueueByIndex.entry[playQueueByIndex.currentIndex].id, b);
     t.same([playQueueByIndex.currentIndex, playQueueByIndex.entry.length], [700, 1_000], 'a long queue is kept whole');
     t.match(await app.ask(call), { status: 'ok' });
-    t.match((await app.ask('getPlayQueue')).playQueue, { username: 'Anna', entry: [] }, 'cleared');
+    const { username, entry } = (await app.ask('getPlayQueue')).playQueue;
+    t.strictSame({ username, entry }, { username: 'Anna', entry: [] }, 'cleared');
   }
 });
 

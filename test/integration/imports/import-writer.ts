@@ -170,6 +170,7 @@ t.test('imports', async (t) => {
     const created = core.imports.create(profileNamed('Eva'));
     const records: ImportRecord[] = [play(0), { type: 'playCount', song: song('Pier'), count: 2_000_000 }];
     await t.rejects(created.add('large', recordsOf('large', records)), { code: 'TOO_LARGE' });
-    t.has(created.start({ isPreview: true }), { files: [], total: 0 });
+    const { files, total } = created.start({ isPreview: true });
+    t.strictSame({ files, total }, { files: [], total: 0 });
   });
 });

@@ -21,8 +21,12 @@ t.test('a house shows its albums, in order, under ids that outlive a corrected t
   const page = await get(`/api/albums/${shown.id}`);
   t.same(page.tracks.map(({ title, codec, versions }: any) => [title, codec, versions.length]), [['First', 'flac', 1], ['Second', 'wav', 0]], 'one recording in two encodings is one row');
   const { artists: [artist] } = await get('/api/artists?q=nora');
-  t.match(await get(`/api/artists/${artist.id}`), { artist: { name: 'Nora Feld', albums: 1 }, albums: [{ id: shown.id }], appearsOn: [] });
-  t.match(await get('/api/search?q=huor&groups=true'), { albums: [{ id: shown.id }], artists: [] });
+  const artistPage = await get(`/api/artists/${artist.id}`);
+  t.match(artistPage, { artist: { name: 'Nora Feld', albums: 1 }, albums: [{ id: shown.id }] });
+  t.strictSame(artistPage.appearsOn, []);
+  const found = await get('/api/search?q=huor&groups=true');
+  t.match(found, { albums: [{ id: shown.id }] });
+  t.strictSame(found.artists, []);
   t.notOk('albums' in (await get('/api/search?q=huor')));
   t.same((await get('/api/genres')).genres, []);
   t.match(await get(`/api/albums/al-${'0'.repeat(32)}`), { error: { code: 'NOT_FOUND' } });

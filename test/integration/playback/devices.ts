@@ -114,7 +114,7 @@ t.test('a page is a device for as long as it follows the news, and hears of each
   gone.abort();
   const left = async (): Promise<any> => (await get('/api/queues'))[0];
   const { value: queue } = await until('its music waits', SOON_MS, left, ({ playing }) => !playing);
-  t.match(queue, { devices: [], index: 0 });
+  t.strictSame([queue.devices, queue.index], [[], 0]);
   t.same(await get('/api/devices'), [], 'the phone is off');
 });
 

@@ -74,7 +74,7 @@ async function house(t: Test) {
 
 const bytesOf = async (answer: Response): Promise<Buffer> => Buffer.from(await answer.arrayBuffer());
 interface Answered {
-  readonly transcodeDecision: { readonly transcodeParams: string };
+  readonly transcodeDecision: { readonly transcodeParams: string; readonly transcodeReason: readonly string[] };
   readonly openSubsonicExtensions: readonly { readonly name: string }[];
 }
 
@@ -226,7 +226,9 @@ t.test('music apps', { skip }, async (t) => {
           ),
         )
       ).transcodeDecision;
-    t.match(await ask(mp3Id), { canDirectPlay: true, transcodeReason: [], transcodeParams: 'raw' });
+    const direct = await ask(mp3Id);
+    t.match(direct, { canDirectPlay: true, transcodeParams: 'raw' });
+    t.strictSame(direct.transcodeReason, []);
     const decision = await ask(id);
     t.match(decision, {
       canDirectPlay: false,

@@ -110,14 +110,14 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
   await t.test('does not believe what was said yesterday', { skip: Lab.rawFrames() }, async (t) => {
     await Promise.all([...insiders, ...outside].map(({ process }) => process.kill('SIGKILL')));
     const restarted = await start(h1, right);
-    const view = async (): Promise<unknown> => {
+    const view = async (): Promise<Record<string, unknown>> => {
       const { members, replication, catalog } = await status(restarted);
       const alive = members.filter(({ state }) => state === 'alive').map(({ id }) => id);
       return { alive, digest: replication.digest, lamport: replication.lamport, songs: catalog.songs };
     };
     await sleep(AFTERMATH_MS); // alone, it takes all roles, and knows the other from before
     const before = await view();
-    t.match(before, { alive: [] }, 'it is alone');
+    t.strictSame(before.alive, [], 'it is alone');
     const { receivedBytes } = await lab.traffic(h1);
     const { stdout, stderr } = await h2.exec(process.execPath, [REPLAY, capture, h2.address]);
     t.ok(Number(stdout) > 20, `datagrams of the other were sent again: ${stdout}${stderr}`);

@@ -72,11 +72,14 @@ t.test('requesting a song that is waiting as filler makes it a request', async (
   await party.add(ben, [FOUR, THREE]);
   await party.add(clara, [FOUR]);
   await people.party.fill('', [THREE]);
-  t.match((await party.now()).waiting, [
-    { song: FOUR, by: 'Ben', isFiller: false, votes: [ben.profile, clara.profile] },
-    { song: THREE, by: 'Ben', isFiller: false, votes: [ben.profile] },
-    { song: TWO, by: 'Anna', isFiller: true, votes: [] },
-  ]);
+  t.strictSame(
+    (await party.now()).waiting.map(({ song, by, isFiller, votes }) => ({ song, by, isFiller, votes })),
+    [
+      { song: FOUR, by: 'Ben', isFiller: false, votes: [ben.profile, clara.profile] },
+      { song: THREE, by: 'Ben', isFiller: false, votes: [ben.profile] },
+      { song: TWO, by: 'Anna', isFiller: true, votes: [] },
+    ],
+  );
 });
 
 t.test('records stay compatible with versions that have no filler', async (t) => {

@@ -48,7 +48,8 @@ t.test('whoever takes a device pauses the music there, and it can be taken back'
   t.same(await heard(), both, "Anna's music goes on where nobody took it away");
   await remote.change({ who: ben, device: ATTIC }, { devices: [ATTIC, KITCHEN] });
   const [, annas] = (await remote.queues()).toSorted((a, b) => b.person.localeCompare(a.person));
-  t.match(annas, { person: 'Anna', devices: [], place: { positionMs: 5_000, playing: false } });
+  t.match(annas, { person: 'Anna', place: { positionMs: 5_000, playing: false } });
+  t.strictSame(annas?.devices, []);
   await remote.change({ who: anna, device: PHONE }, { playing: true, devices: [KITCHEN] });
   t.match(await heard(), { kitchen: ['Anna', 0, 5_000, true], attic: ['Ben', 0, 0, true] });
   await remote.change({ who: anna, device: PHONE }, { devices: [PHONE] });

@@ -422,7 +422,9 @@ t.test('a song whose only owner is forgotten is shown while somebody has a copy 
   await says(BEN, copyKey(ogg.payload), encodeCopy([ogg.file]));
   await says(CAT, `forget/${ANN}`, TRUE);
   t.same((await shown()).sort(), ['kept', 'ogg'], 'a copy without its file has no description, and is none');
-  t.match(await catalog.song(kept.song), { owners: [], copiers: [BEN], providers: [BEN], files: [{ owners: [], providers: [BEN] }] });
+  const copied = await catalog.song(kept.song);
+  t.match(copied, { copiers: [BEN], providers: [BEN], files: [{ providers: [BEN] }] });
+  t.strictSame([copied?.owners, copied?.files[0].owners], [[], []]);
   t.equal((await catalog.songStartingWith(kept.song.slice(0, 8)))?.id, kept.song);
   const again = new Catalog({ store, self, onError: (error) => t.fail(String(error)) });
   again.load();

@@ -70,7 +70,8 @@ t.test('MP3: a compilation, the gap that LAME left, and "AC/DC" is one artist', 
   const frames = [frame(3, 'TIT2', latin1('Song')), frame(3, 'TPE1', latin1('AC/DC')), frame(3, 'TCMP', latin1('1')), frame(3, 'TRCK', latin1('2/11')), frame(3, 'TSOP', utf16('AC DC'))];
   const { tags, details } = await scan('gap.mp3', Buffer.concat([tag(3, frames), withLameHeader(await mp3(), { delay: 576, padding: 1_234 })]));
   t.match(tags, { artist: 'AC/DC', albumArtist: 'Various Artists', track: 2 });
-  t.match(details, { compilation: true, artists: [], encoderDelay: 576, encoderPadding: 1_234, tracks: 11, samplesPerSecond: 44_100, channels: 1, sort: { artist: 'AC DC' } });
+  t.strictSame(details.artists, []);
+  t.match(details, { compilation: true, encoderDelay: 576, encoderPadding: 1_234, tracks: 11, samplesPerSecond: 44_100, channels: 1, sort: { artist: 'AC DC' } });
 });
 
 t.test('Opus: gains by R128 are told as ReplayGain, and the samples to skip as delay', async (t) => {

@@ -1,0 +1,48 @@
+// The project's own oxlint rules, enabled in .oxlintrc.json.
+
+/** tap's assertions that compare only what the pattern mentions. For them, `[]` matches every array. */
+const PARTIAL_ASSERTION =
+  /^(match|matchStrict|has|hasStrict|notMatch|notMatchStrict|notHas|notHasStrict|resolveMatch|throws|rejects)$/;
+
+/** @typedef {{type: string, [key: string]: any}} Node */
+/** @typedef {{report(problem: {node: Node, message: string}): void}} Context */
+
+/**
+ * The empty array literals that become part of a pattern's value.
+ * @param {Node | null | undefined} node
+ * @returns {Node[]}
+ */
+function emptyArrays(node) {
+  switch (node?.type) {
+    case 'ArrayExpression':
+      return node.elements.length === 0 ? [node] : node.elements.flatMap(emptyArrays);
+    case 'ObjectExpression':
+      return node.properties.flatMap(emptyArrays);
+    case 'Property':
+      return emptyArrays(node.value);
+    case 'ConditionalExpression':
+      return [node.consequent, node.alternate].flatMap(emptyArrays);
+    case 'TSAsExpression':
+    case 'TSSatisfiesExpression':
+      return emptyArrays(node.expression);
+    default:
+      return [];
+  }
+}
+
+const noEmptyArrayPattern = {
+  /** @param {Context} context */
+  create: (context) => ({
+    /** @param {Node} call */
+    CallExpression({ callee, arguments: [, pattern] }) {
+      if (callee.type !== 'MemberExpression' || !PARTIAL_ASSERTION.test(callee.property.name)) return;
+      for (const node of emptyArrays(pattern))
+        context.report({
+          node,
+          message: `In ${callee.property.name}(), [] matches any array. Check it with strictSame() instead.`,
+        });
+    },
+  }),
+};
+
+export default { meta: { name: 'tap' }, rules: { 'no-empty-array-pattern': noEmptyArrayPattern } };

@@ -1,5 +1,6 @@
 // Songs of a real catalog as rows: words as people use them, which made-up ones are not.
 import { readFileSync } from 'node:fs';
+import { externalPath } from '../test/fixtures/external-data.ts';
 
 export type Row = readonly [title: string, artist: string, album: string, albumArtist: string, track: number, disc: number];
 
@@ -16,4 +17,4 @@ export const readCatalog = (path: string): Row[] =>
   readTable(path).map(({ title = '', artist = '', album = '', albumartist = '', track, disc }) => [title, artist, album, albumartist, Number(track) || 0, Number(disc) || 0]);
 
 /** Where the catalogs lie that are too large for the repository. */
-export const CATALOG = `${process.env['SPOTIFY_PEER_SHARED'] ?? '../shared'}/catalogs/freemusi_x5_107k.csv`;
+export const CATALOG = externalPath('catalogs/freemusi_x5_107k.csv');

@@ -9,6 +9,7 @@ import { type Random, seededRandom } from '../lib/random.ts';
 import { scanFile } from '../storage/scanner/scan-file.ts';
 import { type SoundFile, SoundReader } from '../storage/sound/sound-reader.ts';
 import { quantile } from './figures.ts';
+import { externalPath } from '../test/fixtures/external-data.ts';
 
 interface Clip {
   readonly file: string;
@@ -131,7 +132,7 @@ async function measureCost(folder: string): Promise<void> {
   }
 }
 
-const clips = `${process.env['SPOTIFY_PEER_SHARED'] ?? '../shared'}/genres`;
+const clips = externalPath('genres');
 if (existsSync(clips)) await measureGenres(clips);
 else console.log(`genres are not measured: there is no ${clips}`);
 

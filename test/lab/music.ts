@@ -2,7 +2,8 @@
 // repository where there is one. What a test compares with is read from these files and never from the program.
 import { createCipheriv, createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
+import { externalMissing, externalPath } from '../fixtures/external-data.ts';
 import type { Host } from './lab.ts';
 
 export interface Track {
@@ -89,19 +90,9 @@ export function generate(hosts: readonly Host[], options: { readonly each: numbe
   );
 }
 
-function repositoryRoot(): string {
-  let folder = import.meta.dirname;
-  while (!existsSync(join(folder, 'package.json'))) folder = dirname(folder);
-  return folder;
-}
-
-const shared = (folder: string): string => join(process.env['SPOTIFY_PEER_SHARED'] ?? join(repositoryRoot(), '../shared'), folder);
-
-const collection = (): string => shared('music');
-
 /** So many tracks as people have them, from a catalog of free music where it lies beside the repository, else made up. */
 export function tracks(count: number): Track[] {
-  const file = join(shared('catalogs'), 'freemusi_tracks.csv');
+  const file = externalPath('catalogs/freemusi_tracks.csv');
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(1, count + 1) : [];
   return Array.from({ length: count }, (_, index) => {
     const fields = [...(lines[index] ?? '').matchAll(/("(?:[^"]|"")*"|[^,]*)(?:,|$)/g)];
@@ -119,17 +110,16 @@ export function fill(hosts: readonly Host[], each: number): void {
 }
 
 /** Why the collection cannot be used, in the form of tap's `skip` option; false where it is there. */
-export const collectionMissing = (): false | string =>
-  existsSync(join(collection(), 'index.json')) ? false : `no music collection at ${collection()}`;
+export const collectionMissing = (): false | string => externalMissing('music/index.json');
 
 /** Deals the collection out to the hosts: each file to one of them. */
 export function deal(hosts: readonly Host[]): Original[] {
-  const { files } = JSON.parse(readFileSync(join(collection(), 'index.json'), 'utf8')) as {
+  const { files } = JSON.parse(readFileSync(externalPath('music/index.json'), 'utf8')) as {
     readonly files: readonly { readonly file: string; readonly sha256: string; readonly playable: boolean }[];
   };
   return files.map(({ file, sha256, playable }, index) => {
     const host = hosts[index % hosts.length] as Host;
-    copyFileSync(join(collection(), file), join(musicFolder(host), basename(file)));
+    copyFileSync(externalPath(`music/${file}`), join(musicFolder(host), basename(file)));
     return { name: file, sha256, playable };
   });
 }

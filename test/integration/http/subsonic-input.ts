@@ -2,18 +2,13 @@
 // much too long. The peer always answers with an error of the protocol, quickly, and goes on.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import { seededRandom } from '../../../lib/random.ts';
+import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
+import { Parameters } from '../../../peer/http/subsonic/parameters.ts';
 import { mp3 } from '../../fixtures/audio.ts';
-import {
-  MusicApp,
-  noSpecification,
-  type SpecifiedCall,
-  specifiedCalls,
-  type SpecifiedParameter,
-  type Values,
-} from '../../fixtures/music-app.ts';
+import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { seed } from '../../fixtures/effort.ts';
 
@@ -53,7 +48,40 @@ async function faultOf({ title, send }: Attempt): Promise<string | undefined> {
     : `${title}: ${response.status} after ${ms} ms: ${text.slice(0, 300)}`;
 }
 
-t.test('bad input is refused in the words of the protocol, whatever it is', { skip: noSpecification }, async (t) => {
+interface Call {
+  readonly name: string;
+  /** A valid value for each parameter. */
+  readonly values: Record<string, string>;
+}
+
+/** Calls that only read some parameters if another one has a certain value. */
+const VARIANTS: readonly Call[] = [
+  ...['byYear', 'byGenre'].map((type) => ({ name: 'getAlbumList2', values: { type } })),
+  ...['add', 'skip', 'setGain'].map((action) => ({ name: 'jukeboxControl', values: { action } })),
+  { name: 'getTranscodeStream', values: { transcodeParams: 'raw' } },
+];
+
+/** Finds each call's parameters by watching which ones the peer reads, so that new ones are tested without a list. */
+async function callsOf(t: Test, app: MusicApp, validValueOf: (parameter: string) => string): Promise<Call[]> {
+  const readers = (['has', 'maybeText', 'texts'] as const).map((method) =>
+    t.capture(Parameters.prototype, method, Parameters.prototype[method]),
+  );
+  const calls: Call[] = [...Object.keys(ENDPOINTS).map((name) => ({ name, values: {} })), ...VARIANTS];
+  for (const { name, values } of calls) {
+    // A call stops at the first missing parameter, so each round may reveal more.
+    let added: string[];
+    do {
+      await (await app.send(name, values)).arrayBuffer();
+      const read = readers.flatMap((reads) => reads().map(({ args }) => String(args[0])));
+      added = read.filter((parameter) => !(parameter in values));
+      for (const parameter of added) values[parameter] = validValueOf(parameter);
+    } while (added.length > 0);
+  }
+  for (const { restore } of readers) restore();
+  return calls;
+}
+
+t.test('bad input is refused in the words of the protocol, whatever it is', async (t) => {
   const { music, data } = await home(t);
   await writeFile(join(music, 'song.mp3'), await mp3({ tags: tags('Song') }));
   const peer = await startPeerOf(t, { music, data });
@@ -62,6 +90,20 @@ t.test('bad input is refused in the words of the protocol, whatever it is', { sk
   const { playlist } = await app.ask('createPlaylist', { name: 'Kept', songId: song.id });
   const deleted = (await app.ask('createPlaylist', { name: 'Deleted', songId: song.id })).playlist;
   await app.ask('deletePlaylist', { id: deleted.id });
+
+  const known: Record<string, string> = {
+    playlistId: playlist.id,
+    type: 'random',
+    action: 'get',
+    mediaType: 'song',
+    state: 'playing',
+  };
+  const calls = await callsOf(t, app, (name) => known[name] ?? (/id$/i.test(name) ? song.id : '0'));
+  t.has(
+    calls.find(({ name }) => name === 'search3')?.values,
+    { query: '0', songOffset: '0' },
+    'the parameters were found',
+  );
 
   const random = seededRandom(seed);
   const bad = [
@@ -74,18 +116,8 @@ t.test('bad input is refused in the words of the protocol, whatever it is', { sk
     song.id.toUpperCase(),
     song.id.slice(0, -1),
   ];
-  /** What makes a call work, but for the parameter that is tried. */
-  const rightOf = ({ name, schema }: SpecifiedParameter): string => {
-    if (name === 'playlistId') return playlist.id;
-    if (/id$/i.test(name)) return song.id;
-    return schema.enum?.[0] ?? { integer: '0', boolean: 'false' }[schema.type ?? ''] ?? 'x';
-  };
-  const attemptsAt = (
-    call: SpecifiedCall,
-    { name }: SpecifiedParameter,
-    { isLong }: { readonly isLong: boolean },
-  ): Attempt[] => {
-    const right: Values = Object.fromEntries(call.parameters.map((parameter) => [parameter.name, rightOf(parameter)]));
+  const attemptsAt = (call: Call, name: string, { isLong }: { readonly isLong: boolean }): Attempt[] => {
+    const right = call.values;
     const others = { ...right, [name]: undefined };
     const drawn = Array.from({ length: DRAWN }, () => bad[Math.floor(random() * bad.length)]);
     const attempts: Record<string, Attempt['send']> = {
@@ -103,9 +135,10 @@ t.test('bad input is refused in the words of the protocol, whatever it is', { sk
   };
 
   // Reading a megabyte takes 20 ms, so one parameter of each call is that long, another one in each run.
-  const attempts = specifiedCalls().flatMap((call) => {
-    const longest = Math.floor(random() * call.parameters.length);
-    return call.parameters.flatMap((parameter, i) => attemptsAt(call, parameter, { isLong: i === longest }));
+  const attempts = calls.flatMap((call) => {
+    const names = Object.keys(call.values);
+    const longest = Math.floor(random() * names.length);
+    return names.flatMap((name, i) => attemptsAt(call, name, { isLong: i === longest }));
   });
   t.comment(`${attempts.length} attempts, SEED=${seed}`);
   const faults: (string | undefined)[] = [];

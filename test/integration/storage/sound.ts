@@ -11,9 +11,9 @@ import { scanFile } from '../../../storage/scanner/scan-file.ts';
 import { type SoundAnswer, type SoundFile, SoundReader } from '../../../storage/sound/sound-reader.ts';
 import { flac, id3v2, mp3, ogg, wav } from '../../fixtures/audio.ts';
 import { until } from '../../lab/until.ts';
+import { externalMissing, externalPath } from '../../fixtures/external-data.ts';
 
 const SOON_MS = 10_000;
-const shared = process.env['SPOTIFY_PEER_SHARED'] ?? '../shared';
 const hasFfmpeg = await promisify(execFile)('ffmpeg', ['-version']).then(
   () => true,
   () => false,
@@ -218,8 +218,8 @@ t.test('ffmpeg and our decoders hear the same', { skip: !hasFfmpeg && 'no ffmpeg
   }
 });
 
-const reference = `${shared}/genres/013f4f5b84.mp3`;
-const noReference = !existsSync(reference) && `there is no ${reference}`;
+const reference = externalPath('genres/013f4f5b84.mp3');
+const noReference = externalMissing('genres');
 t.test('the numbers are those that the constants were made for', { skip: noReference }, async (t) => {
   const sound = numbersIn(await reader.describe({ ...(await scanFile(reference)).description, path: reference }));
   for (const [i, value] of [3348, -13_739, 11_608, 20_743, 2330, 4203].entries()) {

@@ -2,7 +2,6 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, unlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { mock } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import t, { type Test } from 'tap';
 import { PeerError } from '../../../../lib/errors.ts';
 import { NO_DETAILS } from '../../../../lib/music/file-details.ts';
@@ -18,6 +17,7 @@ import { flac, m4a, mp3, ogg, opus, wav } from '../../../fixtures/audio.ts';
 import { cueSheet } from '../../../fixtures/cue.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { SOON_MS } from '../../../lab/until.ts';
+import { externalMissing, externalPath } from '../../../fixtures/external-data.ts';
 
 interface Told {
   readonly kind: 'found' | 'changed' | 'lost';
@@ -669,8 +669,7 @@ t.test('while music plays scanning still ends', async (t) => {
 
 // --- the shared collection of odd files
 
-const SHARED = process.env['SPOTIFY_PEER_SHARED'] ?? fileURLToPath(new URL('../../../../../../shared', import.meta.url));
-const INDEX = join(SHARED, 'music', 'index.json');
+const INDEX = 'music/index.json';
 
 interface Entry {
   readonly file: string;
@@ -702,11 +701,11 @@ const EXCEPTIONS: Record<string, { readonly shown: readonly [string, string, str
   },
 };
 
-t.test('the shared collection shows the expected titles, artists and albums', { skip: existsSync(INDEX) ? false : `no collection of files at ${INDEX}` }, async (t) => {
-  const { files } = JSON.parse(readFileSync(INDEX, 'utf8')) as { files: Entry[] };
+t.test('the shared collection shows the expected titles, artists and albums', { skip: externalMissing(INDEX) }, async (t) => {
+  const { files } = JSON.parse(readFileSync(externalPath(INDEX), 'utf8')) as { files: Entry[] };
   const wanted = { must: 0, fallback: 0 };
   for (const { file, requirement, expected } of files) {
-    const scanned = await scanFile(join(SHARED, 'music', file)).catch((error: unknown) => {
+    const scanned = await scanFile(externalPath(`music/${file}`)).catch((error: unknown) => {
       t.ok(['BAD_FILE', 'NOT_AUDIO'].includes((error as { code: string }).code), `${file} is refused: ${(error as Error).message}`);
       return undefined;
     });

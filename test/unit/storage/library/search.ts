@@ -1,5 +1,5 @@
 // The search index against a naive one that looks at every song, and by examples that people would expect.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import t from 'tap';
 import { contentId, type SongId } from '../../../../lib/ids.ts';
@@ -14,6 +14,7 @@ import { SortedNumbers } from '../../../../storage/library/search/sorted-numbers
 import { lettersMissing, lettersOf, signatureOf, TypoPattern, typosAllowed } from '../../../../storage/library/search/typos.ts';
 import { type Words, wordsOf } from '../../../../storage/library/search/words.ts';
 import { seed } from '../../../fixtures/effort.ts';
+import { externalMissing, externalPath } from '../../../fixtures/external-data.ts';
 
 const idOf = (name: string | number): SongId => contentId<SongId>(`song ${name}`);
 
@@ -504,12 +505,10 @@ t.test('the parts agree with plain sets: lists, the sorted sequence and the tabl
 
 // --- a real catalog
 
-const shared = process.env['SPOTIFY_PEER_SHARED'] ?? '../shared';
-const catalog = `${shared}/catalogs/freemusi_tracks.csv`;
-const noCatalog = existsSync(catalog) ? false : `there is no ${catalog}`;
-t.test('of a real catalog, songs are among the first when title and artist are typed, and with a typing error', { skip: noCatalog }, async (t) => {
+const CATALOG = 'catalogs/freemusi_tracks.csv';
+t.test('of a real catalog, songs are among the first when title and artist are typed, and with a typing error', { skip: externalMissing(CATALOG) }, async (t) => {
   const index = new SongIndex();
-  const songs = readFileSync(catalog, 'utf8').split('\n').slice(1).filter((line) => line !== '' && !line.includes('"')).map((line, i) => {
+  const songs = readFileSync(externalPath(CATALOG), 'utf8').split('\n').slice(1).filter((line) => line !== '' && !line.includes('"')).map((line, i) => {
     const [title = '', artist = '', album = '', albumArtist = '', , track] = line.split(',');
     return { id: idOf(i), title, artist, album, albumArtist, track: Number(track) || 0, disc: 1 };
   });

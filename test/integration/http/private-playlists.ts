@@ -1,0 +1,123 @@
+// Who can see and edit a playlist, and what becomes of private data when an account or the private network ends.
+import t from 'tap';
+import type { RouteName } from '../../../lib/api/request.ts';
+import { PASSWORD } from '../../fixtures/closed-house.ts';
+import type { Values } from '../../fixtures/music-app.ts';
+import { Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
+
+t.setTimeout(300_000);
+
+const { peer, songs, as, apps } = await privateHouse(t);
+const [song] = songs;
+
+async function create(body: object): Promise<string> {
+  const { status, text, json } = await as.Anna.ask('POST /api/playlists', { body: { profile: 'Anna', ...body } });
+  if (status !== 200) throw new Error(text);
+  return json.id;
+}
+
+const statusFor = async (caller: Caller, id: string): Promise<number> =>
+  (await caller.ask('GET /api/playlists/:id', { params: { id } })).status;
+
+type Editor = 'Anna' | 'Ben' | 'Gil' | 'Nora';
+
+/** Tries every kind of edit on a new playlist of Anna's. @returns the edits that changed it */
+async function editsThatWork(visibility: string, editor: Editor): Promise<string[]> {
+  const name = `${visibility} ${editor}`;
+  const id = await create({ name, visibility, songs: [...songs, ...songs] });
+  const params = { id };
+  const read = () => as.Anna.ask('GET /api/playlists/:id', { params });
+  const { items } = (await read()).json;
+  const api = (route: RouteName, body: object) => () => as[editor].ask(route, { params, body });
+  const app = (call: string, values: Values) => () => apps[editor].ask(call, { playlistId: `pl-${id}`, ...values });
+  const edits = {
+    add: api('POST /api/playlists/:id/add', { songs: [song] }),
+    move: api('POST /api/playlists/:id/move', { item: items[2].id, to: 0 }),
+    remove: api('POST /api/playlists/:id/remove', { items: [items[1].id] }),
+    rename: api('POST /api/playlists/:id/rename', { name: `${name} 2` }),
+    comment: api('POST /api/playlists/:id/comment', { comment: 'Edited' }),
+    'update in an app': app('updatePlaylist', { songIdToAdd: `so-${song}` }),
+    'replace in an app': app('createPlaylist', { songId: `so-${song}` }),
+    'delete in an app': app('deletePlaylist', { id: `pl-${id}` }),
+  };
+  const worked: string[] = [];
+  let before = (await read()).text;
+  for (const [edit, send] of Object.entries(edits)) {
+    await send();
+    const after = (await read()).text;
+    if (after !== before) worked.push(edit);
+    before = after;
+  }
+  return worked;
+}
+
+t.test('only its owner can edit a private or visible playlist, and guests can edit none', async (t) => {
+  const all = await editsThatWork('private', 'Anna');
+  t.equal(all.length, 8, 'every edit works for the owner');
+  t.strictSame(await editsThatWork('collaborative', 'Ben'), all);
+  t.strictSame(await editsThatWork('collaborative', 'Gil'), []);
+  for (const visibility of ['private', 'visible'])
+    for (const editor of ['Ben', 'Nora'] as const)
+      t.strictSame(await editsThatWork(visibility, editor), [], `${editor} and a ${visibility} playlist`);
+});
+
+t.test("a smart playlist is hidden from those who can't see the listening in its rules or its order", async (t) => {
+  const byTitle = { field: 'title', op: 'contains', value: 'o' };
+  const ids: Record<string, string> = {};
+  const fields = [
+    'plays',
+    'albumPlays',
+    'artistPlays',
+    'skips',
+    'heard',
+    'albumHeard',
+    'artistHeard',
+    'rating',
+    'starred',
+    'starredAt',
+  ];
+  for (const by of fields) ids[by] = await create({ name: by, rules: { all: [byTitle], order: [{ by }] } });
+  const nested = { all: [byTitle, { any: [{ field: 'rating', op: 'atLeast', value: 4 }] }] };
+  ids['nested'] = await create({ name: 'nested', rules: nested });
+  ids['title'] = await create({ name: 'title', rules: { all: [byTitle] } });
+  const seenBy = async (caller: Caller): Promise<string[]> => {
+    const seen: string[] = [];
+    for (const [name, id] of Object.entries(ids)) if ((await statusFor(caller, id)) === 200) seen.push(name);
+    return seen;
+  };
+  const setPrivate = (privateListening: boolean) =>
+    as.Anna.ask('POST /api/privacy', { body: { profile: 'Anna', privateListening } });
+
+  await setPrivate(false);
+  t.strictSame(await seenBy(as.Nora), Object.keys(ids));
+  t.strictSame(await seenBy(as.Gil), ['title']);
+  await setPrivate(true);
+  t.strictSame(await seenBy(as.Nora), ['title']);
+});
+
+/** What a caller sees of Anna's private playlist and private likes. */
+async function annasSecretsFor(caller: Caller): Promise<{ playlist: boolean; likes: boolean }> {
+  const query = { profile: 'Anna' };
+  const has = async (route: RouteName, text: string): Promise<boolean> =>
+    (await caller.ask(route, { query })).text.includes(text);
+  return { playlist: await has('GET /api/playlists', SECRET.name), likes: await has('GET /api/stars', song) };
+}
+
+t.test("a removed account's data stays private, and goes to a new account with the same name", async (t) => {
+  await as.Anna.ask('POST /api/stars', { body: { profile: 'Anna', songs: [song], starred: true } });
+  t.equal((await as.Nora.ask('POST /api/users/remove', { body: { user: 'Anna' } })).status, 200);
+  for (const name of ['Anna', 'Nora', 'Ben'] as const)
+    t.strictSame(await annasSecretsFor(as[name]), { playlist: false, likes: false }, name);
+
+  const login = { name: 'Anna', password: PASSWORD };
+  await as.Nora.ask('POST /api/users/add', { body: login });
+  const { pass } = (await as.nobody.ask('POST /api/login', { body: login })).json;
+  t.strictSame(await annasSecretsFor(new Caller(peer, pass)), { playlist: true, likes: true });
+  t.strictSame(await annasSecretsFor(as.Anna), { playlist: false, likes: false }, 'the old login stays invalid');
+});
+
+t.test('opening the network makes private data visible', async (t) => {
+  t.strictSame(await annasSecretsFor(as.nobody), { playlist: false, likes: false });
+  await peer.core.network.open();
+  t.strictSame(await annasSecretsFor(as.nobody), { playlist: true, likes: true });
+});

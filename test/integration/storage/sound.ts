@@ -212,7 +212,7 @@ t.test('ffmpeg and our decoders hear the same', { skip: !hasFfmpeg && 'no ffmpeg
   const options = { opus: ['-c:a', 'libopus', '-f', 'opus'], m4a: ['-c:a', 'aac', '-f', 'ipod'] };
   for (const [format, encode] of Object.entries(options)) {
     const path = join(t.testdirName, format);
-    await promisify(execFile)('ffmpeg', ['-v', 'error', '-i', song.path, ...encode, path]);
+    await promisify(execFile)('ffmpeg', ['-v', 'error', '-y', '-i', song.path, ...encode, path]);
     const like = likeness(ours, numbersIn(await reader.describe({ ...(await scanFile(path)).description, path })));
     t.ok(like > 0.95, `${format}: ${like}`);
   }

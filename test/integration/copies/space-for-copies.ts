@@ -143,7 +143,8 @@ t.test('a full copy on a chosen disk follows the library, and survives that disk
   await t.rejects(readdir(join(laptop.data, 'cache')), { code: 'ENOENT' }, 'the earlier copies have moved');
   await addSong(nas.music, 'I');
   t.same(...(await eventually(() => heldBy(laptop), 'ABCDEFGHI')));
-  t.match((await laptop.run('storage')).stdout, /full copy +complete, 9 songs/);
+  // A copy only counts once its tags have followed the audio.
+  await eventually(async () => /full copy +complete, 9 songs/.test((await laptop.run('storage')).stdout), true);
 
   await laptop.peer.stop();
   await rename(disk, `${disk}-unplugged`);

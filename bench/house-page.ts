@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CDPSession } from 'playwright-core';
 import { type NetworkId, randomId } from '../lib/ids.ts';
-import { findChromium } from '../test/browser/chromium.ts';
+import { findChromium } from '../test/fixtures/chromium.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';
 import { CATALOG, readCatalog } from './catalog-rows.ts';
 import { foreignLogs, writeForeignLogs } from './foreign-songs.ts';

@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import { prepare } from '../lib/api/request.ts';
 import type { StatusJson } from '../lib/api/status.ts';
 import { type NetworkId, randomId } from '../lib/ids.ts';
-import { findChromium } from '../test/browser/chromium.ts';
+import { findChromium } from '../test/fixtures/chromium.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';
 import { CATALOG, readCatalog } from './catalog-rows.ts';
 import { summary } from './figures.ts';

@@ -23,7 +23,7 @@ import { songIdShown } from '../peer/http/subsonic/ids.ts';
 import { encodePlay, playKey } from '../peer/user-data/play.ts';
 import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/profile.ts';
 import { visit } from '../test/browser/app-parts/visitor.ts';
-import { findShell } from '../test/browser/chromium.ts';
+import { findShell } from '../test/fixtures/chromium.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';
 import { MusicApp } from '../test/fixtures/music-app.ts';
 import { releasedProgram, SECOND } from '../test/fixtures/released.ts';

@@ -10,7 +10,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import sharp from 'sharp';
-import { findChromium } from '../build/test/browser/chromium.js';
+import { findChromium } from '../build/test/fixtures/chromium.js';
 
 const PROGRAM = fileURLToPath(new URL('../build/program/spotify-peer.js', import.meta.url));
 const BYTES_MAX = 120_000;

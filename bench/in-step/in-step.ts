@@ -12,7 +12,7 @@ import { writeFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { findChromium } from '../../test/browser/chromium.ts';
+import { findChromium } from '../../test/fixtures/chromium.ts';
 import { Lab } from '../../test/lab/lab.ts';
 import { musicFolder, wavOf } from '../../test/lab/music.ts';
 import { startNodes } from '../exchange/exchange-lab.ts';

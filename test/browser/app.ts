@@ -16,7 +16,7 @@ import { testRecordings } from './app-parts/recordings.ts';
 import { testRecovery } from './app-parts/recovery.ts';
 import { testSettings } from './app-parts/settings.ts';
 import { Watch } from './app-parts/visitor.ts';
-import { findShell } from './chromium.ts';
+import { findShell } from '../fixtures/chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
 import { isLong } from '../fixtures/effort.ts';
 

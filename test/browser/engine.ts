@@ -2,7 +2,7 @@
 // sample. SPOTIFY_PEER_LONG=1 also kills real peers 20 times in one song.
 import t from 'tap';
 import { wav } from '../fixtures/audio.ts';
-import { findShell } from './chromium.ts';
+import { findShell } from '../fixtures/chromium.ts';
 import { EngineBrowser } from './engine-parts/browser.ts';
 import { testDyingMachines } from './engine-parts/dying-machines.ts';
 import {

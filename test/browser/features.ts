@@ -10,7 +10,7 @@ import { testPlaylistDetails } from './app-parts/playlist-details.ts';
 import { testRemote } from './app-parts/remote.ts';
 import { testSongLists } from './app-parts/song-lists.ts';
 import { Watch } from './app-parts/visitor.ts';
-import { findShell } from './chromium.ts';
+import { findShell } from '../fixtures/chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
 
 const path = await findShell();

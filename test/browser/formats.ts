@@ -4,7 +4,7 @@ import { join, parse } from 'node:path';
 import t, { type Test } from 'tap';
 import { findProgram } from '../../lib/programs.ts';
 import { decoded, writeNoise } from '../fixtures/images.ts';
-import { findShell } from './chromium.ts';
+import { findShell } from '../fixtures/chromium.ts';
 import { callIn, EngineBrowser, openBrowser } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';

@@ -6,7 +6,7 @@ import t, { type Test } from 'tap';
 import { writeNoise } from '../fixtures/images.ts';
 import { until } from '../lab/until.ts';
 import { secondOf, visit, Watch } from './app-parts/visitor.ts';
-import { findShell } from './chromium.ts';
+import { findShell } from '../fixtures/chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';

@@ -11,7 +11,7 @@ import { home, SOON_MS, startPeerOf } from '../fixtures/whole-peer.ts';
 import { until } from '../lab/until.ts';
 import { knowsSongs, machineWith, SALT, WINDOW } from './app-parts/house.ts';
 import { heardTo, shows, visit, Watch } from './app-parts/visitor.ts';
-import { findShell } from './chromium.ts';
+import { findShell } from '../fixtures/chromium.ts';
 import { openBrowser } from './engine-parts/browser.ts';
 import { Listener } from '../fixtures/listener.ts';
 

@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import type { Test } from 'tap';
 import type { DeviceJson, QueueJson } from '../../lib/api/playback.ts';
 import { findProgram } from '../../lib/programs.ts';
-import { findChromium } from '../browser/chromium.ts';
+import { findChromium } from '../fixtures/chromium.ts';
 import { wav } from '../fixtures/audio.ts';
 import { Api } from './api.ts';
 import { openBrowser, openPage, takeHeard } from './browser.ts';

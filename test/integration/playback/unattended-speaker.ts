@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { QueuePageJson } from '../../../lib/api/playback.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
-import { findShell } from '../../browser/chromium.ts';
+import { findShell } from '../../fixtures/chromium.ts';
 import { openBrowser } from '../../browser/engine-parts/browser.ts';
 import { Computer, mpvMissing } from '../../fixtures/computers.ts';
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';

@@ -5,7 +5,7 @@ import t from 'tap';
 import type { FindingId } from '../../../peer/doctor/finding-ids.ts';
 import type { Finding } from '../../../peer/doctor/findings.ts';
 import type { MeshJson } from '../../../peer/doctor/mesh.ts';
-import { findChromium } from '../../browser/chromium.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { OffJson } from '../../../lib/api/house.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { findChromium } from '../../browser/chromium.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { openBrowser, openPage } from '../browser.ts';

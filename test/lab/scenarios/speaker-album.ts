@@ -4,7 +4,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import type { DeviceJson } from '../../../lib/api/playback.ts';
-import { findChromium } from '../../browser/chromium.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { describe, jumpsOf, type Passage, songsOf, writeCodedAlbum } from '../coded-album.ts';
 import { musicFolder } from '../music.ts';

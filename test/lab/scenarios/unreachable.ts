@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import type { Examination } from '../../../peer/doctor/examine.ts';
-import { findChromium } from '../../browser/chromium.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder } from '../music.ts';

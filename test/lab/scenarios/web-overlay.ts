@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import t, { type Test } from 'tap';
-import { findChromium } from '../../browser/chromium.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { isLoud, openBrowser, openPage, takeHeard } from '../browser.ts';
 import { curl } from '../curl.ts';

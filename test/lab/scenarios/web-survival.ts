@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import { integerBetween } from '../../../lib/random.ts';
-import { findChromium } from '../../browser/chromium.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
 import { flac, wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { openBrowser, openPage, takeHeard } from '../browser.ts';

@@ -16,6 +16,7 @@ import { seek, soundOn, toggle } from '../player/player.ts';
 import { playHere } from '../player/play-there.ts';
 import {
   isHere,
+  isMine,
   isSame,
   isSameName,
   queues,
@@ -91,7 +92,9 @@ export function GoOn() {
   const then = useSignal<readonly SongJson[]>([]);
   /** Music that begins later must not push the page down under the finger that began it. */
   const isShown = useRef(current.peek() !== undefined);
-  if (elsewhere !== undefined) isShown.current = true;
+  // A page with nothing to play switches to the listener's queue on another device, which is then no longer `elsewhere`.
+  const isFromElsewhere = shown.value.id !== device && isMine(shown.value);
+  if (elsewhere !== undefined || isFromElsewhere) isShown.current = true;
   useEffect(() => {
     if (elsewhere) followingOf(elsewhere).then((songs) => (then.value = songs), console.warn);
   }, [elsewhere?.savedAtMs]);

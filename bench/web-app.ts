@@ -1,5 +1,5 @@
-// The web app with a large catalog, in a real browser: how long results take to show after each key, and how much memory
-// the page takes once somebody has looked at everything.
+// The web app with a large catalog, in a real browser: how long results take to show after each key, how much memory
+// the page takes once somebody has looked at everything, and whether it slows down when it stays open.
 //   node build/bench/web-app.js
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -101,6 +101,29 @@ async function scrollSongs(page: Page): Promise<void> {
   );
 }
 
+/** Time to go to the albums and back to the house page, at first and after an hour on a clock that runs fast. */
+async function stayOpen(page: Page): Promise<void> {
+  await page.clock.install();
+  await page.goto(new URL('/house', page.url()).href);
+  const turn = async (when: string): Promise<void> => {
+    const times: number[] = [];
+    for (let i = 0; i < 9; i++) {
+      const since = performance.now();
+      await page.locator('.side a[href="/albums"]').click();
+      await page.locator('.tile').first().waitFor();
+      await page.locator('.side a[href="/house"]').click();
+      await page.locator('.window').first().waitFor();
+      times.push(performance.now() - since);
+    }
+    console.log(`to another page and back, ${when}, ms: ${summary(times)}`);
+  };
+  await turn('at first');
+  let polls = 0;
+  page.on('response', (response) => (polls += Number(response.url().endsWith('/api/house'))));
+  while (polls < 3_600) await page.clock.runFor(1_000);
+  await turn('after an hour');
+}
+
 const chromium = await findChromium();
 if (chromium === undefined) throw new Error('this benchmark needs Chromium');
 const folder = mkdtempSync(join(tmpdir(), 'bench-web-app-'));
@@ -118,6 +141,7 @@ try {
   await typeWords(page, 'later');
   await scrollSongs(page);
   await lookAtAll(page);
+  await stayOpen(page);
 } finally {
   await browser.close();
   await peer.stop();

@@ -1,11 +1,11 @@
 // Every format that the library reads plays and seeks in Chromium and in Firefox, from a real peer.
 import { mkdir } from 'node:fs/promises';
 import { join, parse } from 'node:path';
+import type { Browser } from 'playwright-core';
 import t, { type Test } from 'tap';
 import { findProgram } from '../../lib/programs.ts';
 import { decoded, writeNoise } from '../fixtures/images.ts';
-import { findShell } from '../fixtures/chromium.ts';
-import { callIn, EngineBrowser, openBrowser } from './engine-parts/browser.ts';
+import { callIn, EngineBrowser, openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';
 import { openInFirefox } from './formats-parts/firefox.ts';
@@ -18,16 +18,17 @@ const IPHONE = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_3 like Mac OS X) AppleWebK
 const SEEKS = [SECONDS / 2 + 2, 2];
 const TOLERANCE_HZ = 12;
 
-const chromium = await findShell();
 const firefox = (await findProgram('firefox-esr')) ?? (await findProgram('firefox'));
-const noChromium = !chromium && 'no Chromium (apt-get install chromium-headless-shell)';
 const withFirefox = {
   skip:
     !(firefox && (await findProgram('pulseaudio')) && (await findProgram('pactl'))) &&
     'no Firefox or no PulseAudio (apt-get install firefox-esr pulseaudio pulseaudio-utils)',
 };
 
-t.setTimeout(600_000);
+let chromium: Promise<Browser> | undefined;
+
+t.setTimeout(900_000);
+t.teardown(async () => (await chromium)?.close());
 
 async function songsOf(peer: KilledPeer, count: number): Promise<readonly ListedSong[]> {
   type Found = { readonly songs: readonly ListedSong[] };
@@ -36,13 +37,13 @@ async function songsOf(peer: KilledPeer, count: number): Promise<readonly Listed
 
 async function playInChromium(t: Test, options: TestServerOptions, userAgent?: string): Promise<readonly Result[]> {
   const { url, results } = await startTestServer(t, options);
-  const browser = await openBrowser(chromium as string);
-  t.teardown(() => browser.close());
-  await (await browser.newPage({ ...(userAgent && { userAgent }) })).goto(url);
+  const page = await (await (chromium ??= openBrowser(shell as string))).newPage({ ...(userAgent && { userAgent }) });
+  t.teardown(() => page.close());
+  await page.goto(url);
   return results;
 }
 
-t.test('every format plays and seeks', { ...withFfmpeg, jobs: 3, timeout: 500_000 }, async (t) => {
+t.test('every format plays and seeks', { ...withFfmpeg, jobs: 5 }, async (t) => {
   const folder = t.testdir({ music: {} });
   const samples = SAMPLES.filter(({ skip }) => !skip);
   for (const sample of samples) await sample.write(join(folder, 'music'), folder);
@@ -67,9 +68,9 @@ t.test('every format plays and seeks', { ...withFfmpeg, jobs: 3, timeout: 500_00
     check(t, await results);
   });
 
-  void t.test('in Chromium', { skip: noChromium }, async (t) => check(t, await playInChromium(t, plan)));
+  void t.test('in Chromium', { ...withChromium }, async (t) => check(t, await playInChromium(t, plan)));
 
-  void t.test('converted, in the audio element that iPhones use', { skip: noChromium }, async (t) => {
+  void t.test('converted, in the audio element that iPhones use', { ...withChromium }, async (t) => {
     const results = await playInChromium(t, { ...plan, songs: titled('WMA', 'AC-3 in MKA') }, IPHONE);
     check(
       t,
@@ -79,24 +80,24 @@ t.test('every format plays and seeks', { ...withFfmpeg, jobs: 3, timeout: 500_00
   });
 
   const slow = { ...plan, songs: titled('AAC in MP4'), seeks: [] };
-  void t.test('a song with a large cover starts on a slow link', { skip: noChromium }, async (t) => {
+  void t.test('a song with a large cover starts on a slow link', { ...withChromium }, async (t) => {
     // The cover alone takes several times as long as the element tolerates silence.
     const [result] = await playInChromium(t, { ...slow, bytesPerSecond: 100_000 }, IPHONE);
     t.match(result, { tones: [Number], error: undefined });
   });
 
-  void t.test('if nothing arrives, the connection is blamed', { skip: noChromium }, async (t) => {
+  void t.test('if nothing arrives, the connection is blamed', { ...withChromium }, async (t) => {
     t.match(await playInChromium(t, { ...slow, bytesPerSecond: 0 }, IPHONE), [{ error: 'SLOW_CONNECTION' }]);
   });
 });
 
-t.test('any computer with ffmpeg converts', { skip: withFfmpeg.skip || noChromium }, async (t) => {
+t.test('any computer with ffmpeg converts', { skip: withFfmpeg.skip || withChromium.skip }, async (t) => {
   const folder = t.testdir({ bare: { music: {} } });
   const file = join(folder, 'bare', 'music', 'noise.wv');
   await writeNoise(file, { samples: 2 * 44_100, options: ['-sample_fmt', 's16p'] });
   const bare = await new KilledPeer(t, join(folder, 'bare'), { PATH: '' }).start();
   const [song] = (await songsOf(bare, 1)) as [ListedSong];
-  const browser = await EngineBrowser.open(t, chromium as string);
+  const browser = await EngineBrowser.open(t);
   const play = async (): Promise<string[]> =>
     callIn(await browser.peerPage(t, bare.url))('eventsOf', [{ ...song, gainDb: 0 }]);
   t.same(await play(), ['loading', 'NEEDS_FFMPEG', 'idle', 'ended'], 'without one, the page asks for ffmpeg');

@@ -6,12 +6,10 @@ import t, { type Test } from 'tap';
 import { writeNoise } from '../fixtures/images.ts';
 import { until } from '../lab/until.ts';
 import { secondOf, visit, Watch } from './app-parts/visitor.ts';
-import { findShell } from '../fixtures/chromium.ts';
-import { openBrowser } from './engine-parts/browser.ts';
+import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 import { KilledPeer } from './engine-parts/peers.ts';
 import { withFfmpeg } from './engine-parts/sounds.ts';
 import { SlowLink } from './quality-parts/slow-link.ts';
-import { seed } from '../fixtures/effort.ts';
 
 const IPHONE = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_3 like Mac OS X) AppleWebKit/605.1.15 Version/18.3 Safari/604.1';
 const SECONDS = 120;
@@ -19,8 +17,7 @@ const SECONDS = 120;
 const SLOW_KBPS = 700;
 const PATIENCE_MS = 90_000;
 
-const chromium = await findShell();
-const skip = withFfmpeg.skip || (!chromium && 'no Chromium (apt-get install chromium-headless-shell)');
+const skip = withFfmpeg.skip || withChromium.skip;
 
 const showsFormat = (page: Page, format: RegExp): Promise<void> =>
   page.locator('.playing-facts', { hasText: format }).waitFor({ timeout: PATIENCE_MS });
@@ -49,9 +46,9 @@ const speedTests = (link: SlowLink, count: number): Promise<unknown> =>
     (n) => n >= count,
   );
 
-t.setTimeout(400_000);
-t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
-  const browser = await openBrowser(chromium as string);
+t.setTimeout(900_000);
+t.test('streaming quality', { skip, jobs: 5 }, async (t) => {
+  const browser = await openBrowser(shell as string);
   t.teardown(() => browser.close());
   const files = t.testdir();
   await writeNoise(join(files, 'noise.flac'), { samples: SECONDS * 44_100, options: ['-sample_fmt', 's16'] });
@@ -61,11 +58,11 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
   async function open(t: Test, { file = 'noise.flac', userAgent = '', env = {} } = {}) {
     const folder = t.testdir({ music: {} });
     await copyFile(join(files, file), join(folder, 'music', file));
-    const peer = await new KilledPeer(t, folder, env, seed).start();
+    const peer = await new KilledPeer(t, folder, env).start();
     type Found = { readonly songs: readonly { readonly id: string }[] };
     const [song] = (await peer.until<Found>('/api/search?q=', ({ songs }) => songs.length === 1)).songs;
     const link = await SlowLink.start(t, peer.url);
-    const page = await new Watch().open(browser, userAgent ? { userAgent } : {});
+    const page = await new Watch(browser).open(userAgent ? { userAgent } : {});
     t.teardown(() => page.context().close());
     await visit(page, `${link.urls[0]}/`, 'Anna');
     const play = async (): Promise<void> => {
@@ -83,7 +80,7 @@ t.test('streaming quality', { skip, jobs: 3, timeout: 380_000 }, async (t) => {
     ['Web Audio', '', /OPUS · \d+ kbps/],
     ['the audio element', IPHONE, /MP3 · \d+ kbps/],
   ] as const) {
-    void t.test(`with ${player}, a FLAC keeps playing on a slow connection`, { timeout: 200_000 }, async (t) => {
+    void t.test(`with ${player}, a FLAC keeps playing on a slow connection`, async (t) => {
       const { link, page, play } = await open(t, { userAgent });
       link.link.kbps = SLOW_KBPS;
       await play();

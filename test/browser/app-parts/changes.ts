@@ -1,16 +1,17 @@
 // An open page misses no change, and fetches only what a change affects.
-import type { Page, Route } from 'playwright-core';
-import type { Test } from 'tap';
+import type { Route } from 'playwright-core';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
 import { machineWith, SALT } from './house.ts';
 import { visit } from './visitor.ts';
 
 const USER_DATA = /^\/api\/(stars|hidden|playlists|charts|profiles)/;
 
-export async function testChanges(t: Test, page: Page): Promise<void> {
+appTest('an open page follows changes', async (t, watch) => {
+  const page = await watch.open();
   const peer = await machineWith(t, [SALT]);
   const { core } = peer;
   const [nora, ben] = [profileNamed('Nóra'), profileNamed('Ben')];
@@ -55,6 +56,7 @@ export async function testChanges(t: Test, page: Page): Promise<void> {
   });
 
   await t.test('an older computer, which names no changes and lists no ids, still refreshes the page', async (t) => {
+    watch.expect(/status of 404.*stars\/ids/);
     const error = { code: 'NOT_FOUND', message: 'there is nothing here' };
     await page.route('**/api/stars/ids?*', (route) => route.fulfill({ status: 404, json: { error } }));
     const emit = core.emit.bind(core);
@@ -66,7 +68,4 @@ export async function testChanges(t: Test, page: Page): Promise<void> {
     await page.getByRole('heading', { name: 'Renamed' }).waitFor();
     t.ok(asked.has('/api/stars'));
   });
-  page.off('request', note);
-  await page.goto('about:blank');
-  await page.unrouteAll();
-}
+});

@@ -27,14 +27,14 @@ export const WINDOW: MadeAlbum = {
   name: 'Kitchen Window',
   artist: 'The Paper Lanterns',
   genre: 'Folk',
-  songs: { Kettle: 120, 'Blue Plates': 121, 'Seven Spoons': 22 },
+  songs: { Kettle: 120, 'Blue Plates': 121, 'Seven Spoons': 122 },
   words: '[00:00.00]The kettle sings\n[00:30.00]and then it stops\n',
 };
 export const SALT: MadeAlbum = {
   name: 'Salt Hours',
   artist: 'Marta Quill',
   genre: 'Ambient',
-  songs: { 'Low Tide': 23, 'Harbour Light': 24, Driftwood: 25 },
+  songs: { 'Low Tide': 123, 'Harbour Light': 124, Driftwood: 125 },
 };
 
 /** Text of a tag or a person that would be markup, if a page took it for that. */

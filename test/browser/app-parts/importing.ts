@@ -1,11 +1,10 @@
 // Someone brings a Spotify export to the import page.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import type { Test } from 'tap';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, SALT } from './house.ts';
-import { visit, Watch } from './visitor.ts';
+import { visit } from './visitor.ts';
 
 const ADDRESS = '203.0.113.77';
 
@@ -29,12 +28,12 @@ const history = [
   },
 ];
 
-export async function testImporting(t: Test, browser: Browser): Promise<void> {
+appTest('a Spotify export is previewed and imported, without its IP addresses', async (t, watch) => {
   const where = await home(t);
   await addAlbums(where, [SALT]);
   const peer = await startPeerOf(t, where);
   await knowsSongs(peer, 3);
-  const page = await new Watch().open(browser);
+  const page = await watch.open();
   const files = [fileOf('Playlist1.json', playlists), fileOf('History.json', history)];
   const choose = (some: typeof files): Promise<void> => page.locator('input[type=file]').setInputFiles(some);
   const cells = (name: string): Promise<string[]> =>
@@ -75,4 +74,4 @@ export async function testImporting(t: Test, browser: Browser): Promise<void> {
     (await Promise.all(stored)).some((bytes) => bytes.includes(ADDRESS)),
     'the IP address is nowhere on the disk',
   );
-}
+});

@@ -1,15 +1,15 @@
 // Liked Songs, Recently played, the listening history, genres in search, and albums without covers.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
-import type { Test } from 'tap';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { addAlbums, knowsSongs, SALT, WINDOW } from './house.ts';
 import { shows, visit } from './visitor.ts';
 
-export async function testLikedAndHistory(t: Test, page: Page): Promise<void> {
+appTest('Liked Songs and listening history', async (t, watch) => {
+  const page = await watch.open();
   const where = await home(t);
   await addAlbums(where, [WINDOW, SALT]);
   await rm(join(where.music, 'album 1', 'cover.png'));
@@ -83,5 +83,4 @@ export async function testLikedAndHistory(t: Test, page: Page): Promise<void> {
     t.ok(await tabs.evaluateAll((all) => all.every((tab) => tab.getBoundingClientRect().right <= 360)));
     if (size) await page.setViewportSize(size);
   });
-  await page.goto('about:blank');
-}
+});

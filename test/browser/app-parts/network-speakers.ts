@@ -1,18 +1,16 @@
 // Network speakers in the device list, the player and Settings. They are only listed here; test/lab has real ones.
-import type { Browser } from 'playwright-core';
-import type { Test } from 'tap';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { machineWith, SALT } from './house.ts';
-import { visit, Watch } from './visitor.ts';
+import { visit } from './visitor.ts';
 
-export async function testNetworkSpeakers(t: Test, browser: Browser): Promise<void> {
+appTest('network speakers are chosen, muted and hidden', async (t, watch) => {
   const peer = await machineWith(t, [SALT], { name: 'kitchen' });
   const amplifier = new ListedSpeaker(peer, 'Amplifier', { isDriven: true });
   new ListedSpeaker(peer, 'Bedroom TV', { volume: undefined });
-  const watch = new Watch();
-  const page = await watch.open(browser);
+  const page = await watch.open();
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const player = page.locator('.player');
   const sheet = page.getByRole('dialog');
@@ -59,6 +57,4 @@ export async function testNetworkSpeakers(t: Test, browser: Browser): Promise<vo
   await page.getByRole('switch', { name: 'Look for network speakers', checked: true }).click();
   const isOn = (): Promise<boolean> => peer.core.people(({ devices }) => devices.findsNetworkSpeakers());
   await until('discovery is off', SOON_MS, isOn, (on) => !on);
-  t.same(watch.errors, []);
-  await page.context().close();
-}
+});

@@ -1,95 +1,90 @@
 // What to hear next: a radio that goes on and learns, mixes with their reasons, and who is learned from.
-import type { Page } from 'playwright-core';
-import type { Test } from 'tap';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { machineWith, type MadeAlbum } from './house.ts';
 import { heardTo, shows, visit } from './visitor.ts';
 import type { SongId } from '../../../lib/ids.ts';
 
 const numbered = (name: string): Record<string, number> =>
-  Object.fromEntries(Array.from({ length: 6 }, (_, i) => [`${name} ${i + 1}`, 20]));
+  Object.fromEntries(Array.from({ length: 6 }, (_, i) => [`${name} ${i + 1}`, 60]));
 /** Smaller houses have no mixes. */
 const ALBUMS: readonly MadeAlbum[] = [
   { name: 'Hums', artist: 'Ada Reed', genre: 'Folk', songs: numbered('Hum') },
   { name: 'Drones', artist: 'Bo Tarn', genre: 'Folk', songs: numbered('Drone') },
 ];
 
-export async function testNext(t: Test, page: Page): Promise<void> {
-  await t.test('a radio goes on and learns, and mixes say what they were made from', async (t) => {
-    const peer = await machineWith(t, ALBUMS, { name: 'cellar' });
-    const rows = page.locator('.radio-song');
-    const current = page.locator('.radio-song[aria-current]');
-    const titles = (): Promise<string[]> => rows.locator('b').allTextContents();
-    const next = (): Promise<void> => page.keyboard.press('Shift+ArrowRight');
+appTest('a radio goes on and learns, and mixes say what they were made from', async (t, watch) => {
+  const page = await watch.open();
+  const peer = await machineWith(t, ALBUMS, { name: 'cellar' });
+  const rows = page.locator('.radio-song');
+  const current = page.locator('.radio-song[aria-current]');
+  const titles = (): Promise<string[]> => rows.locator('b').allTextContents();
+  const next = (): Promise<void> => page.keyboard.press('Shift+ArrowRight');
 
-    await visit(page, `${peer.httpUrl}/songs`, 'Dora');
-    await page.getByRole('button', { name: 'More options for Hum 3' }).click();
-    await page.getByRole('menuitem', { name: 'Start radio' }).click();
-    await current.getByText('Your starting point').waitFor();
-    await shows(page, 'Hum 3');
-    const { value: first } = await until('songs wait', SOON_MS, titles, ({ length }) => length > 4);
-    await next();
-    await shows(page, first[1] as string);
-    t.match(await current.locator('.why').textContent(), /\S/, 'each song says why it is there');
-    await heardTo(page, 2);
-    await next();
-    await rows
-      .filter({ hasText: first[1] as string })
-      .getByText('Skipped, so')
-      .waitFor();
-    for (let at = 2; at <= first.length; at += 1) {
-      await current.locator('+ .radio-song').waitFor();
-      await next();
-    }
-    const { value: later } = await until('more songs wait', SOON_MS, titles, ({ length }) => length > 7);
-    t.ok(
-      later.some((title) => !first.includes(title)),
-      'it plays on past its first songs',
-    );
-    // The page runs ahead of the peer, which chooses new songs after each skip. The pause arrives after all of them.
-    await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
-    const queues = () => peer.core.remote.queues();
-    await until('the radio is paused', SOON_MS, queues, ([queue]) => queue?.place.playing === false);
-    const paused = await current.locator('b').textContent();
-    const notice = page.getByRole('status').getByText('New for you today');
-    /** Opens the page again as if the last visit was long ago. */
-    const comeBack = async (noticesOff: readonly string[]): Promise<void> => {
-      const kept = { 'mixes told': { Dora: '2000-01-01' }, 'notices off': { Dora: noticesOff } };
-      for (const [name, value] of Object.entries(kept))
-        await page.evaluate(`localStorage.setItem('${name}', '${JSON.stringify(value)}')`);
-      await page.reload();
-      const told = (): Promise<string> => page.evaluate("localStorage.getItem('mixes told')");
-      await until('the page has looked for mixes', SOON_MS, told, (days) => !days.includes('2000'));
-    };
-    await comeBack(['mixes']);
-    t.equal(await notice.count(), 0, 'no notice of new mixes, if it is switched off');
-    await comeBack([]);
-    await notice.waitFor();
+  await visit(page, `${peer.httpUrl}/songs`, 'Dora');
+  await page.getByRole('button', { name: 'More options for Hum 3' }).click();
+  await page.getByRole('menuitem', { name: 'Start radio' }).click();
+  await current.getByText('Your starting point').waitFor();
+  await shows(page, 'Hum 3');
+  const { value: first } = await until('songs wait', SOON_MS, titles, ({ length }) => length > 4);
+  await next();
+  await shows(page, first[1] as string);
+  t.match(await current.locator('.why').textContent(), /\S/, 'each song says why it is there');
+  await heardTo(page, 2);
+  await next();
+  await rows
+    .filter({ hasText: first[1] as string })
+    .getByText('Skipped, so')
+    .waitFor();
+  for (let at = 2; at <= first.length; at += 1) {
     await current.locator('+ .radio-song').waitFor();
-    t.equal(await current.locator('b').textContent(), paused, 'the radio is there after a reload');
+    await next();
+  }
+  const { value: later } = await until('more songs wait', SOON_MS, titles, ({ length }) => length > 7);
+  t.ok(
+    later.some((title) => !first.includes(title)),
+    'it plays on past its first songs',
+  );
+  // The page runs ahead of the peer, which chooses new songs after each skip. The pause arrives after all of them.
+  await page.locator('.player').getByRole('button', { name: 'Pause', exact: true }).click();
+  const queues = () => peer.core.remote.queues();
+  await until('the radio is paused', SOON_MS, queues, ([queue]) => queue?.place.playing === false);
+  const paused = await current.locator('b').textContent();
+  const notice = page.getByRole('status').getByText('New for you today');
+  /** Opens the page again as if the last visit was long ago. */
+  const comeBack = async (noticesOff: readonly string[]): Promise<void> => {
+    const kept = { 'mixes told': { Dora: '2000-01-01' }, 'notices off': { Dora: noticesOff } };
+    for (const [name, value] of Object.entries(kept))
+      await page.evaluate(`localStorage.setItem('${name}', '${JSON.stringify(value)}')`);
+    await page.reload();
+    const told = (): Promise<string> => page.evaluate("localStorage.getItem('mixes told')");
+    await until('the page has looked for mixes', SOON_MS, told, (days) => !days.includes('2000'));
+  };
+  await comeBack(['mixes']);
+  t.equal(await notice.count(), 0, 'no notice of new mixes, if it is switched off');
+  await comeBack([]);
+  await notice.waitFor();
+  await current.locator('+ .radio-song').waitFor();
+  t.equal(await current.locator('b').textContent(), paused, 'the radio is there after a reload');
 
-    await page.getByRole('link', { name: 'Home', exact: true }).click();
-    await page.locator('.arched-tile').first().click();
-    await page.getByRole('heading', { name: 'About this mix' }).waitFor();
-    const reasons = await page.locator('.because .why').allTextContents();
-    t.ok(reasons.length >= 8 && reasons.every((reason) => reason !== ''), 'each song of a mix has its reason');
-    const [title = ''] = await page.locator('.because .song-title').allTextContents();
-    await page.locator('main').getByRole('button', { name: 'Play', exact: true }).click();
-    await shows(page, title);
+  await page.getByRole('link', { name: 'Home', exact: true }).click();
+  await page.locator('.arched-tile').first().click();
+  await page.getByRole('heading', { name: 'About this mix' }).waitFor();
+  const reasons = await page.locator('.because .why').allTextContents();
+  t.ok(reasons.length >= 8 && reasons.every((reason) => reason !== ''), 'each song of a mix has its reason');
+  const [title = ''] = await page.locator('.because .song-title').allTextContents();
+  await page.locator('main').getByRole('button', { name: 'Play', exact: true }).click();
+  await shows(page, title);
 
-    const historyIs = (what: string, isSo: (history: any) => boolean): Promise<unknown> =>
-      until(what, SOON_MS, async () => (await fetch(`${peer.httpUrl}/api/history?profile=Dora`)).json(), isSo);
-    await page.getByRole('switch', { name: 'Use my history for recommendations' }).click();
-    await historyIs('nothing more is learned from Dora', ({ counts }) => !counts);
-    const [song] = await songsOf(peer);
-    await peer.core.people(({ plays }) =>
-      plays.played(profileNamed('Dora'), song!.id as SongId, { listenedMs: 20_000 }),
-    );
-    await page.getByRole('button', { name: 'Clear listening history' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Clear listening history' }).click();
-    await historyIs('her history is cleared', ({ plays }) => plays === 0);
-    await page.goto('about:blank');
-  });
-}
+  const historyIs = (what: string, isSo: (history: any) => boolean): Promise<unknown> =>
+    until(what, SOON_MS, async () => (await fetch(`${peer.httpUrl}/api/history?profile=Dora`)).json(), isSo);
+  await page.getByRole('switch', { name: 'Use my history for recommendations' }).click();
+  await historyIs('nothing more is learned from Dora', ({ counts }) => !counts);
+  const [song] = await songsOf(peer);
+  await peer.core.people(({ plays }) => plays.played(profileNamed('Dora'), song!.id as SongId, { listenedMs: 20_000 }));
+  await page.getByRole('button', { name: 'Clear listening history' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Clear listening history' }).click();
+  await historyIs('her history is cleared', ({ plays }) => plays === 0);
+});

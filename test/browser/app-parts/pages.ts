@@ -1,17 +1,17 @@
 // Every page of the app in a closed house: who may enter, what guests see, and whether everybody can use it.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { AxeResults } from 'axe-core';
-import type { Browser, Cookie, Page } from 'playwright-core';
-import type { Test } from 'tap';
+import type { Page } from 'playwright-core';
 import type { Peer } from '../../../peer/peer.ts';
-import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
+import { asMachine } from '../../fixtures/closed-house.ts';
+import { isLong } from '../../fixtures/effort.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
-import { MARKUP, ODD, SALT, WINDOW } from './house.ts';
-import { heardTo, visit, type Watch } from './visitor.ts';
-import { isLong } from '../../fixtures/effort.ts';
+import { appTest } from './app-test.ts';
+import { machineWith, MARKUP, ODD, SALT, WINDOW } from './house.ts';
+import { logIn, makePrivate } from './login.ts';
+import { drawn, heardTo, REFUSED } from './visitor.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Of a fault. */
@@ -21,17 +21,11 @@ const THUMB_PIXELS = 40;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const LAPTOP = { viewport: { width: 1440, height: 900 } } as const;
 
-interface House {
-  readonly browser: Browser;
-  readonly watch: Watch;
-  /** A window of a laptop. */
-  readonly laptop: Page;
-  /** A machine with music on which Nora is an owner, and Gast a guest. */
-  readonly peer: Peer;
-}
+const idOf = (things: readonly any[], name: string): string => things.find((one) => one.name === name).id;
 
-export async function testPages(t: Test, { browser, watch, laptop, peer }: House): Promise<void> {
-  const url = peer.httpUrl;
+/** Makes the network private, and gives Nora a playlist. @returns what the addresses of the pages are made of */
+async function privateLibrary(peer: Peer) {
+  await makePrivate(peer);
   const ask = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
   const { id: playlist } = await ask('/api/playlists', { profile: 'Nora', name: MARKUP });
   const { songs } = await ask('/api/search?q=');
@@ -39,167 +33,184 @@ export async function testPages(t: Test, { browser, watch, laptop, peer }: House
   const { albums } = await ask('/api/albums');
   const { artists } = await ask('/api/artists');
   const { genres } = await ask('/api/genres');
-  const idOf = (things: readonly any[], name: string): string => things.find((one) => one.name === name).id;
-  const album = idOf(albums, WINDOW.name);
+  return { ask, playlist, songs, albums, artists, genres, album: idOf(albums, WINDOW.name) };
+}
 
-  const logIn = async (page: Page, name: string, password = PASSWORD): Promise<void> => {
-    await page.locator('[type=password]').waitFor();
-    if (await page.locator('[name=name]').isVisible()) await page.locator('[name=name]').fill(name);
-    await page.locator('[type=password]').fill(password);
-    await page.keyboard.press('Enter');
-  };
-  /** Goes to a page without loading the app again. */
-  const go = async (page: Page, path: string): Promise<void> => {
-    await page.evaluate(`history.pushState(null, '', ${JSON.stringify(path)})`);
-    await page.evaluate("dispatchEvent(new PopStateEvent('popstate'))");
-    await page.locator('main h1, main h2').first().waitFor();
-    await page.locator('main :is([aria-busy=true], .waiting)').first().waitFor({ state: 'detached' });
-  };
-  /** Nora's login, for more than one window. */
-  let cookies: Cookie[] = [];
-  const faultsOf = async (page: Page): Promise<string[]> => {
-    if (!(await page.evaluate('"axe" in window'))) await page.evaluate(AXE);
-    // The frame is the same around all pages but the first.
-    const isFirst = new URL(page.url()).pathname === '/';
-    const exclude = isFirst ? [] : ['.side', '.player'];
-    const options = { resultTypes: ['violations'], preload: false };
-    const call = `axe.run(${JSON.stringify({ exclude })}, ${JSON.stringify(options)})`;
-    const { violations } = await page.evaluate<AxeResults>(call);
-    const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html, target }) => `${id}: ${target} ${html}`));
-    return found.map((fault) => fault.slice(0, CHARACTERS_MAX));
-  };
+/** Goes to a page without loading the app again. */
+const go = async (page: Page, path: string): Promise<void> => {
+  await page.evaluate(`history.pushState(null, '', ${JSON.stringify(path)})`);
+  await page.evaluate("dispatchEvent(new PopStateEvent('popstate'))");
+  await page.locator('main h1, main h2').first().waitFor();
+  await page.locator('main :is([aria-busy=true], .waiting)').first().waitFor({ state: 'detached' });
+};
 
-  const page = laptop;
-  await t.test('an open page shows the door when the house is closed, and a guest changes nothing', async (t) => {
-    await page.getByRole('heading', { name: 'Log in' }).waitFor();
-    watch.errors.length = 0;
-    await logIn(page, 'Gast', 'wrong boats');
-    await page.getByRole('alert').getByText('Incorrect name or password').waitFor();
-    t.match(watch.errors.splice(0), [/40[13].*\/api\/login/], 'only the browser says more about it');
-    await logIn(page, 'Gast');
-    await page.getByRole('link', { name: 'Gast: profile and settings' }).waitFor();
-    t.notMatch(page.url(), /boats|Gast/);
-    const CHANGES = /\blike\b|playlist|edit info|hide song|rename|delete|remove from|^new$|add songs|smart/i;
-    for (const path of ['/', `/albums/${album}`, '/songs', '/playlists', `/playlists/${playlist}`]) {
-      await go(page, path);
-      const controls = page.locator('button, [contenteditable]');
-      const names = await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent ?? ''));
-      t.same(names.filter((name) => CHANGES.test(name)), [], `nothing changes anything on ${path}`);
-    }
-    await go(page, `/albums/${album}`);
-    await page.getByRole('button', { name: 'More options for Kettle' }).click();
-    const items = await page.getByRole('menuitem').allTextContents();
-    const PLAYS = ['Play nextN', 'Add to queue', 'Start radio', 'Similar songs'];
-    t.same(items, [...PLAYS, 'Go to album', 'Go to artist', 'Details', 'Download']);
-    await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Play Kettle' }).click();
-    await heardTo(page, 1);
-    await go(page, '/settings');
-    await page.getByRole('button', { name: 'Log out' }).click();
-    await page.getByRole('radio', { name: 'Gast' }).waitFor();
-    await page.getByText('Someone else').click();
-    // Nobody goes on where another person stopped, also when the house takes its time and lets them change nothing.
-    const queues = '**/api/queues/*/*';
-    const isChange = (asked: { method(): string }): boolean => asked.method() === 'POST';
-    await page.route(queues, async (route) => {
-      if (!isChange(route.request())) return route.continue();
-      await sleep(1_000);
-      return route.fulfill({ status: 403, json: { error: { code: 'FORBIDDEN', message: 'only for owners' } } });
-    });
-    let isRefused = false;
-    page.on('response', (answer) => (isRefused ||= /queues/.test(answer.url()) && isChange(answer.request())));
-    await logIn(page, 'Nora');
-    await page.getByRole('link', { name: 'Nora: profile and settings' }).waitFor();
-    // If logging in takes long, the house pauses the queue first, and the page has nothing to ask for.
-    const isOver = async (): Promise<boolean> => isRefused || !(await ask('/api/queues')).some(({ playing }: any) => playing);
-    await until('the page or the house has tried to pause the queue', SOON_MS, isOver, Boolean);
-    await page.unrouteAll({ behavior: 'wait' });
-    await sleep(500);
-    t.ok(await page.getByText('Nothing is playing').isVisible());
-    // What the page had just asked for is refused.
-    watch.errors.length = 0;
+const faultsOf = async (page: Page): Promise<string[]> => {
+  if (!(await page.evaluate('"axe" in window'))) await page.evaluate(AXE);
+  // The frame is the same around all pages but the first.
+  const isFirst = new URL(page.url()).pathname === '/';
+  const exclude = isFirst ? [] : ['.side', '.player'];
+  const options = { resultTypes: ['violations'], preload: false };
+  const call = `axe.run(${JSON.stringify({ exclude })}, ${JSON.stringify(options)})`;
+  const { violations } = await page.evaluate<AxeResults>(call);
+  const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html, target }) => `${id}: ${target} ${html}`));
+  return found.map((fault) => fault.slice(0, CHARACTERS_MAX));
+};
+
+appTest('an open page shows the door when the house is closed, and a guest changes nothing', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW, SALT]);
+  const page = await watch.open();
+  await page.goto(peer.httpUrl);
+  await page.locator('main h2').first().waitFor();
+  // Requests are refused when the network becomes private, and after logging out.
+  watch.expect(REFUSED);
+  const { ask, playlist, album } = await privateLibrary(peer);
+  await page.getByRole('heading', { name: 'Log in' }).waitFor();
+  const refusal = page.waitForResponse('**/api/login');
+  await logIn(page, 'Gast', 'wrong boats');
+  await page.getByRole('alert').getByText('Incorrect name or password').waitFor();
+  t.match(String((await refusal).status()), /40[13]/);
+  await logIn(page, 'Gast');
+  await page.getByRole('link', { name: 'Gast: profile and settings' }).waitFor();
+  t.notMatch(page.url(), /boats|Gast/);
+  const CHANGES = /\blike\b|playlist|edit info|hide song|rename|delete|remove from|^new$|add songs|smart/i;
+  for (const path of ['/', `/albums/${album}`, '/songs', '/playlists', `/playlists/${playlist}`]) {
+    await go(page, path);
+    const controls = page.locator('button, [contenteditable]');
+    const names = await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent ?? ''));
+    t.same(
+      names.filter((name) => CHANGES.test(name)),
+      [],
+      `nothing changes anything on ${path}`,
+    );
+  }
+  await go(page, `/albums/${album}`);
+  await page.getByRole('button', { name: 'More options for Kettle' }).click();
+  const items = await page.getByRole('menuitem').allTextContents();
+  const PLAYS = ['Play nextN', 'Add to queue', 'Start radio', 'Similar songs'];
+  t.same(items, [...PLAYS, 'Go to album', 'Go to artist', 'Details', 'Download']);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Play Kettle' }).click();
+  await heardTo(page, 1);
+  await go(page, '/settings');
+  await page.getByRole('button', { name: 'Log out' }).click();
+  await page.getByRole('radio', { name: 'Gast' }).waitFor();
+  await page.getByText('Someone else').click();
+  // Nobody goes on where another person stopped, also when the house takes its time and lets them change nothing.
+  const queues = '**/api/queues/*/*';
+  const isChange = (asked: { method(): string }): boolean => asked.method() === 'POST';
+  let refuse = (): void => undefined;
+  const isLoggedIn = new Promise<void>((resolve) => (refuse = resolve));
+  await page.route(queues, async (route) => {
+    if (!isChange(route.request())) return route.continue();
+    await isLoggedIn;
+    return route.fulfill({ status: 403, json: { error: { code: 'FORBIDDEN', message: 'only for owners' } } });
   });
+  let isRefused = false;
+  page.on('response', (answer) => (isRefused ||= /queues/.test(answer.url()) && isChange(answer.request())));
+  await logIn(page, 'Nora');
+  await page.getByRole('link', { name: 'Nora: profile and settings' }).waitFor();
+  // The page polls this route once a second, by when it has also fetched the queues.
+  const nextPoll = (): Promise<unknown> => page.waitForResponse('**/api/house');
+  await nextPoll();
+  refuse();
+  // If logging in takes long, the house pauses the queue first, and the page has nothing to ask for.
+  const isOver = async (): Promise<boolean> =>
+    isRefused || !(await ask('/api/queues')).some(({ playing }: any) => playing);
+  await until('the page or the house has tried to pause the queue', SOON_MS, isOver, Boolean);
+  await nextPoll();
+  await nextPoll();
+  await drawn(page);
+  t.ok(await page.getByText('Nothing is playing').isVisible());
+});
 
-  await t.test('texts of tags and people stay texts', async (t) => {
-    await visit(page, url);
+appTest('texts of tags and people stay texts', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW, ODD]);
+  const { playlist, albums, artists } = await privateLibrary(peer);
+  const page = await watch.open();
+  await page.goto(peer.httpUrl);
+  await logIn(page, 'Nora');
+  await page.locator('main h2').first().waitFor();
+  const [album, artist] = [idOf(albums, ODD.name), idOf(artists, ODD.artist)];
+  for (const path of [`/albums/${album}`, `/artists/${artist}`, `/playlists/${playlist}`]) {
+    await go(page, path);
+    await page.locator('main h1', { hasText: MARKUP }).waitFor();
+  }
+  await page.getByRole('button', { name: `Play ${MARKUP}` }).click();
+  await until(
+    'the tab is named after the song',
+    SOON_MS,
+    () => page.title(),
+    (title) => title.startsWith(MARKUP),
+  );
+  await go(page, `/search?q=${encodeURIComponent(MARKUP)}`);
+  await page.locator('main .song-title', { hasText: MARKUP }).waitFor();
+  t.equal(await page.locator('[src=x]').count(), 0);
+});
+
+const looks = [
+  { name: 'a laptop by day', ...LAPTOP, colorScheme: 'light', locale: 'en' },
+  { name: 'a phone by night, in Spanish', ...PHONE, colorScheme: 'dark', locale: 'es' },
+  { name: 'a laptop by night', ...LAPTOP, colorScheme: 'dark', locale: 'en' },
+  { name: 'a phone by day', ...PHONE, colorScheme: 'light', locale: 'en' },
+] as const;
+for (const { name, ...look } of isLong ? looks : looks.slice(0, 2)) {
+  appTest(`everybody can use each page on ${name}`, async (t, watch) => {
+    const peer = await machineWith(t, [WINDOW, SALT, ODD]);
+    const { playlist, songs, artists, genres, album } = await privateLibrary(peer);
+    const pages = [
+      [
+        '/',
+        `/albums/${album}`,
+        '/albums',
+        `/artists/${idOf(artists, SALT.artist)}`,
+        '/artists',
+        '/songs',
+        '/search?q=k',
+      ],
+      [`/like/${songs[0].id}`, `/radio/${songs[0].id}?name=Kettle`, '/charts', '/liked', '/history', '/history/top'],
+      ['/genres', `/genres/${idOf(genres, 'Folk')}`, '/playlists', `/playlists/${playlist}`, '/playlists/smart'],
+      ['/playing', '/party', '/house', '/log', '/settings', '/import', '/nowhere'],
+    ].flat();
+    /** Pages that differ most on a phone. */
+    const phonePages = ['/', `/albums/${album}`, '/songs', '/playing'];
+    const isPhone = 'isMobile' in look;
+    const page = await watch.open(look);
+    const check = async (what: string): Promise<void> => {
+      if (isLong || !isPhone) t.same(await faultsOf(page), [], `axe finds nothing: ${what}`);
+      if (!isPhone) return;
+      const beyond = await page.evaluate('document.documentElement.scrollWidth - innerWidth');
+      t.equal(beyond, 0, `${what} does not scroll sideways`);
+      const small = await page.locator('button, a.button, select').evaluateAll((all, least) => {
+        const seen = all.filter((one) => one.checkVisibility());
+        return seen.filter((one) => Math.max(one.clientWidth, one.clientHeight) < least).map((one) => one.outerHTML);
+      }, THUMB_PIXELS);
+      t.same(small, [], `${what} has nothing that is too small for a thumb`);
+    };
+    await page.goto(peer.httpUrl);
+    const question = look.locale === 'es' ? 'Iniciar sesión' : 'Log in';
+    await page.getByRole('heading', { name: question }).waitFor();
+    await check('login');
     await logIn(page, 'Nora');
     await page.locator('main h2').first().waitFor();
-    cookies = await page.context().cookies();
-    const [album, artist] = [idOf(albums, ODD.name), idOf(artists, ODD.artist)];
-    for (const path of [`/albums/${album}`, `/artists/${artist}`, `/playlists/${playlist}`]) {
+    await go(page, `/albums/${album}`);
+    await page.locator('.song-play').first().click();
+    await heardTo(page, 1);
+    await page.keyboard.press(' ');
+    for (const path of isPhone && !isLong ? phonePages : pages) {
       await go(page, path);
-      await page.locator('main h1', { hasText: MARKUP }).waitFor();
+      await check(path);
     }
-    await page.getByRole('button', { name: `Play ${MARKUP}` }).click();
-    await until(
-      'the tab is named after the song',
-      SOON_MS,
-      () => page.title(),
-      (title) => title.startsWith(MARKUP),
-    );
-    await go(page, `/search?q=${encodeURIComponent(MARKUP)}`);
-    await page.locator('main .song-title', { hasText: MARKUP }).waitFor();
-    t.equal(await page.locator('[src=x]').count(), 0);
-  });
-
-  const pages = [
-    ['/', `/albums/${album}`, '/albums', `/artists/${idOf(artists, SALT.artist)}`, '/artists', '/songs', '/search?q=k'],
-    [`/like/${songs[0].id}`, `/radio/${songs[0].id}?name=Kettle`, '/charts', '/liked', '/history', '/history/top'],
-    ['/genres', `/genres/${idOf(genres, 'Folk')}`, '/playlists', `/playlists/${playlist}`, '/playlists/smart'],
-    ['/playing', '/party', '/house', '/log', '/settings', '/import', '/nowhere'],
-  ].flat();
-  /** Pages that differ most on a phone. */
-  const phonePages = ['/', `/albums/${album}`, '/songs', '/playing'];
-  const looks = [
-    { name: 'a laptop by day', ...LAPTOP, colorScheme: 'light', locale: 'en' },
-    { name: 'a phone by night, in Spanish', ...PHONE, colorScheme: 'dark', locale: 'es' },
-    { name: 'a laptop by night', ...LAPTOP, colorScheme: 'dark', locale: 'en' },
-    { name: 'a phone by day', ...PHONE, colorScheme: 'light', locale: 'en' },
-  ] as const;
-  for (const { name, ...look } of isLong ? looks : looks.slice(0, 2)) {
-    await t.test(`everybody can use each page on ${name}`, async (t) => {
-      const isPhone = 'isMobile' in look;
-      const page = name === looks[0].name ? laptop : await watch.open(browser, look);
-      const check = async (what: string): Promise<void> => {
-        if (isLong || !isPhone) t.same(await faultsOf(page), [], `axe finds nothing: ${what}`);
-        if (!isPhone) return;
-        const beyond = await page.evaluate('document.documentElement.scrollWidth - innerWidth');
-        t.equal(beyond, 0, `${what} does not scroll sideways`);
-        const small = await page.locator('button, a.button, select').evaluateAll((all, least) => {
-          const seen = all.filter((one) => one.checkVisibility());
-          return seen.filter((one) => Math.max(one.clientWidth, one.clientHeight) < least).map((one) => one.outerHTML);
-        }, THUMB_PIXELS);
-        t.same(small, [], `${what} has nothing that is too small for a thumb`);
-      };
-      await visit(page, url);
-      const question = look.locale === 'es' ? 'Iniciar sesión' : 'Log in';
-      await page.getByRole('heading', { name: question }).waitFor();
-      await check('login');
-      await page.context().addCookies(cookies);
-      await page.reload();
-      await page.locator('main h2').first().waitFor();
-      await go(page, `/albums/${album}`);
-      await page.locator('.song-play').first().click();
-      await heardTo(page, 1);
-      await page.keyboard.press(' ');
-      for (const path of isPhone && !isLong ? phonePages : pages) {
-        await go(page, path);
-        await check(path);
-      }
-      await go(page, `/albums/${album}`);
-      await page.locator('.song [aria-haspopup]').first().click();
-      await check('a menu');
+    await go(page, `/albums/${album}`);
+    await page.locator('.song [aria-haspopup]').first().click();
+    await check('a menu');
+    await page.keyboard.press('Escape');
+    for (const key of ['a', 'e', '?']) {
+      await page.locator('.song-play').first().focus();
+      await page.keyboard.press(key);
+      await page.getByRole('dialog').waitFor();
+      await check(`the dialog of ${key}`);
       await page.keyboard.press('Escape');
-      for (const key of ['a', 'e', '?']) {
-        await page.locator('.song-play').first().focus();
-        await page.keyboard.press(key);
-        await page.getByRole('dialog').waitFor();
-        await check(`the dialog of ${key}`);
-        await page.keyboard.press('Escape');
-        await page.getByRole('dialog').waitFor({ state: 'detached' });
-      }
-      // An open page goes on asking when the house has ended.
-      if (page !== laptop) await page.context().close();
-    });
-  }
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+    }
+  });
 }

@@ -1,73 +1,65 @@
 // Parties on a private and on an open network, as the person who starts one and a guest with a phone see them.
-import type { Browser, Page } from 'playwright-core';
-import type { Test } from 'tap';
+import type { Page } from 'playwright-core';
 import { contentId } from '../../../lib/ids.ts';
-import type { Peer } from '../../../peer/peer.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
-import { machineWith, type MadeAlbum, SALT } from './house.ts';
-import { heardTo, shows, visit, Watch } from './visitor.ts';
+import { appTest } from './app-test.ts';
+import { machineWith, type MadeAlbum, SALT, WINDOW } from './house.ts';
+import { logIn, makePrivate } from './login.ts';
+import { heardTo, PHONE, REFUSED, shows, visit } from './visitor.ts';
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, userAgent: 'Mobile' } as const;
+appTest('a guest comes to the party by a link, adds a song, and it is heard next', async (t, watch) => {
+  const peer = await machineWith(t, [WINDOW, SALT]);
+  await makePrivate(peer);
+  const laptop = await watch.open();
+  await laptop.goto(`${peer.httpUrl}/albums`);
+  await logIn(laptop, 'Nora');
+  await laptop.getByRole('button', { name: 'Play Kitchen Window' }).click();
+  await heardTo(laptop, 1);
+  await laptop.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
+  await laptop.getByRole('link', { name: 'Start a party' }).click();
+  await laptop.getByRole('button', { name: 'Start a party' }).click();
+  await laptop.getByRole('heading', { name: 'Up next' }).waitFor();
+  await shows(laptop, 'Kettle');
 
-interface House {
-  readonly browser: Browser;
-  readonly watch: Watch;
-  /** Page of Nora, who is logged in. */
-  readonly laptop: Page;
-  readonly peer: Peer;
-}
+  const { link } = (await asMachine(peer, '/api/party')).json;
+  const phone = await watch.open(PHONE);
+  // The page first tries whether it is already let in.
+  watch.expect(/status of 403.*\/api\/party$/);
+  await phone.goto(`${peer.httpUrl}/party#${link}`);
+  await phone.getByRole('textbox', { name: 'Your name' }).fill('Mia');
+  await phone.getByRole('button', { name: 'Join' }).click();
+  await phone.getByRole('searchbox', { name: 'Add a song' }).fill('drift');
+  await phone.getByRole('button', { name: 'Add Driftwood' }).click();
+  await phone.getByRole('button', { name: 'Vote for Driftwood' }).click();
+  t.equal(await phone.getByRole('button', { name: 'End party' }).count(), 0, 'a guest cannot end the party');
+  const waiting = laptop.locator('.party-song');
+  await waiting.filter({ hasText: 'Driftwood' }).filter({ hasText: 'Added by Mia' }).waitFor();
+  await laptop.getByRole('button', { name: 'Vote for Driftwood' }).getByText('1').waitFor();
+  t.match(await waiting.first().textContent(), /Driftwood/, 'votes come first');
+  await laptop.getByRole('button', { name: 'Next', exact: true }).click();
+  await shows(laptop, 'Driftwood');
+  await heardTo(laptop, 1);
+  await phone.getByRole('region', { name: 'Now playing' }).getByText('Driftwood').waitFor();
 
-export async function testParty(t: Test, { browser, watch, laptop, peer }: House): Promise<void> {
-  await t.test('a guest comes to the party by a link, adds a song, and it is heard next', async (t) => {
-    await laptop.goto(`${peer.httpUrl}/albums`);
-    await laptop.getByRole('button', { name: 'Play Kitchen Window' }).click();
-    await heardTo(laptop, 1);
-    await laptop.locator('.player').getByRole('button', { name: 'Connect to a device' }).click();
-    await laptop.getByRole('link', { name: 'Start a party' }).click();
-    await laptop.getByRole('button', { name: 'Start a party' }).click();
-    await laptop.getByRole('heading', { name: 'Up next' }).waitFor();
-    await shows(laptop, 'Kettle');
+  await laptop.keyboard.press('w');
+  await laptop.getByRole('button', { name: 'Move Blue Plates', exact: true }).press('Alt+ArrowDown');
+  await laptop.getByText('votes decide the order').waitFor();
+  await laptop.goBack();
+  await waiting.filter({ hasText: 'Blue Plates' }).waitFor();
 
-    const { link } = (await asMachine(peer, '/api/party')).json;
-    const phone = await watch.open(browser, PHONE);
-    t.teardown(() => phone.context().close());
-    await phone.goto(`${peer.httpUrl}/party#${link}`);
-    await phone.getByRole('textbox', { name: 'Your name' }).fill('Mia');
-    await phone.getByRole('button', { name: 'Join' }).click();
-    await phone.getByRole('searchbox', { name: 'Add a song' }).fill('drift');
-    await phone.getByRole('button', { name: 'Add Driftwood' }).click();
-    await phone.getByRole('button', { name: 'Vote for Driftwood' }).click();
-    t.equal(await phone.getByRole('button', { name: 'End party' }).count(), 0, 'a guest cannot end the party');
-    const waiting = laptop.locator('.party-song');
-    await waiting.filter({ hasText: 'Driftwood' }).filter({ hasText: 'Added by Mia' }).waitFor();
-    await laptop.getByRole('button', { name: 'Vote for Driftwood' }).getByText('1').waitFor();
-    t.match(await waiting.first().textContent(), /Driftwood/, 'votes come first');
-    await laptop.getByRole('button', { name: 'Next', exact: true }).click();
-    await shows(laptop, 'Driftwood');
-    await heardTo(laptop, 1);
-    await phone.getByRole('region', { name: 'Now playing' }).getByText('Driftwood').waitFor();
-
-    await laptop.keyboard.press('w');
-    await laptop.getByRole('button', { name: 'Move Blue Plates', exact: true }).press('Alt+ArrowDown');
-    await laptop.getByText('votes decide the order').waitFor();
-    await laptop.goBack();
-    await waiting.filter({ hasText: 'Blue Plates' }).waitFor();
-
-    await laptop.getByRole('link', { name: 'Big screen' }).click();
-    await laptop.getByRole('heading', { name: 'Driftwood' }).waitFor();
-    await laptop.goBack();
-    await laptop.getByRole('button', { name: 'Remove Mia' }).click();
-    await phone.getByRole('heading', { name: 'This invite has expired' }).waitFor();
-    await laptop.getByRole('button', { name: 'End party' }).click();
-    await laptop.getByRole('dialog').getByRole('button', { name: 'End party' }).click();
-    await laptop.getByText('The party keeps going').waitFor();
-    // The phone has asked for more, and was refused.
-    watch.errors.length = 0;
-  });
-  await t.test('a party on an open network', (t) => testOpenParty(t, browser));
-}
+  await laptop.getByRole('link', { name: 'Big screen' }).click();
+  await laptop.getByRole('heading', { name: 'Driftwood' }).waitFor();
+  await laptop.goBack();
+  // The phone asks for more, and is refused.
+  watch.expect(REFUSED);
+  await laptop.getByRole('button', { name: 'Remove Mia' }).click();
+  await phone.getByRole('heading', { name: 'This invite has expired' }).waitFor();
+  await laptop.getByRole('button', { name: 'End party' }).click();
+  await laptop.getByRole('dialog').getByRole('button', { name: 'End party' }).click();
+  await laptop.getByText('The party keeps going').waitFor();
+});
 
 const LONG: MadeAlbum = {
   name: 'Long Night',
@@ -76,7 +68,7 @@ const LONG: MadeAlbum = {
 };
 const SPEAKER = contentId('party speaker');
 
-async function testOpenParty(t: Test, browser: Browser): Promise<void> {
+appTest('a party on an open network', async (t, watch) => {
   const peer = await machineWith(t, [LONG, SALT], { name: 'hall' });
   const ask = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
   const partyIs = (playing: boolean): Promise<unknown> =>
@@ -92,9 +84,7 @@ async function testOpenParty(t: Test, browser: Browser): Promise<void> {
   t.teardown(() => speaker.body?.cancel().catch(() => undefined));
   // The page shows no QR code at 127.0.0.1, but it does at this name for the same address.
   const url = peer.httpUrl.replace('127.0.0.1', 'hall.localhost');
-  const watch = new Watch();
-  const [host, phone] = [await watch.open(browser), await watch.open(browser, PHONE)];
-  t.teardown(() => Promise.all([host, phone].map((page) => page.context().close())));
+  const [host, phone] = [await watch.open(), await watch.open(PHONE)];
   const button = (page: Page, name: string) => page.locator('main').getByRole('button', { name, exact: true });
 
   await t.test('the player of the person who started it controls the party on a speaker', async () => {
@@ -184,5 +174,4 @@ async function testOpenParty(t: Test, browser: Browser): Promise<void> {
     await heardTo(phone, 3);
     t.equal((await ask('/api/party')).isPaused, false);
   });
-  t.same(watch.errors, [], 'no page has an error in its console');
-}
+});

@@ -1,11 +1,12 @@
 // A new phone on an open network: its profile, the Back button, lyrics and the home-screen icon. Also many windows at once.
-import type { Browser, Locator, Page, Request } from 'playwright-core';
+import type { Locator, Page, Request } from 'playwright-core';
 import type { Test } from 'tap';
 import { asMachine } from '../../fixtures/closed-house.ts';
-import { SOON_MS } from '../../fixtures/whole-peer.ts';
+import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { shows, visit, Watch } from './visitor.ts';
+import { shows, visit } from './visitor.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const WINDOWS = 8;
@@ -13,7 +14,8 @@ const WINDOWS = 8;
 const button = (within: Locator | Page, name: RegExp | string): Locator =>
   within.getByRole('button', { name, exact: true }).first();
 
-export async function testPhones(t: Test, browser: Browser): Promise<void> {
+/** A computer on which Anna has liked a song. */
+async function annasComputer(t: Test) {
   const peer = await machineWith(t, [WINDOW, SALT], { name: 'hall' });
   const url = peer.httpUrl;
   const api = async (path: string, body?: object): Promise<any> => (await asMachine(peer, path, body)).json;
@@ -22,137 +24,143 @@ export async function testPhones(t: Test, browser: Browser): Promise<void> {
   const likesOf = async (name: string): Promise<string[]> =>
     (await api(`/api/stars?profile=${name}`)).stars.map((star: any) => star.song.title);
   await api('/api/stars', { profile: 'Anna', songs: [song('Low Tide').id], starred: true });
+  return { url, api, song, likesOf, album: `${url}/albums/${song('Kettle').albumId}` };
+}
 
-  const watch = new Watch();
-  const phone = await watch.open(browser, PHONE);
-  t.teardown(() => phone.context().close());
+appTest('a new browser is asked who is listening, and takes only its own things from Guest', async (t, watch) => {
+  const { url, api, song, likesOf, album } = await annasComputer(t);
+  const phone = await watch.open(PHONE);
   const banner = phone.getByRole('group', { name: 'Who’s listening?' });
   const dialog = phone.getByRole('dialog');
-  const album = `${url}/albums/${song('Kettle').albumId}`;
+  await visit(phone, `${url}/playlists`);
+  await button(banner, 'Anna').waitFor();
+  await button(phone, 'Guest: profile and settings').waitFor();
+  await api('/api/stars', { profile: 'Guest', songs: [song('Driftwood').id], starred: true });
+  await button(phone, 'Create playlist').click();
+  await dialog.getByRole('textbox').first().fill('Road trip');
+  await phone.keyboard.press('Enter');
+  await phone.waitForURL(/playlists\/\w+/);
+  await api(`/api${new URL(phone.url()).pathname}/add`, { songs: [song('Kettle').id] });
 
-  await t.test('a new browser is asked who is listening, and takes only its own things from Guest', async (t) => {
-    await visit(phone, `${url}/playlists`);
-    await button(banner, 'Anna').waitFor();
-    await button(phone, 'Guest: profile and settings').waitFor();
-    await api('/api/stars', { profile: 'Guest', songs: [song('Driftwood').id], starred: true });
-    await button(phone, 'Create playlist').click();
-    await dialog.getByRole('textbox').first().fill('Road trip');
-    await phone.keyboard.press('Enter');
-    await phone.waitForURL(/playlists\/\w+/);
-    await api(`/api${new URL(phone.url()).pathname}/add`, { songs: [song('Kettle').id] });
+  await phone.goto(album);
+  await button(phone.locator('main'), 'Play').click();
+  await shows(phone, 'Kettle');
+  await phone.keyboard.press('l');
+  await until(
+    'Guest has both likes',
+    SOON_MS,
+    () => likesOf('Guest'),
+    ({ length }) => length === 2,
+  );
+  await button(banner, 'Enter your name').click();
+  await dialog.getByRole('textbox', { name: 'Your name' }).fill('Ben');
+  await phone.keyboard.press('Enter');
+  await phone.getByText('Moved what you saved as Guest to Ben').waitFor();
+  t.same([await likesOf('Ben'), await likesOf('Guest')], [['Kettle'], ['Driftwood']]);
+  t.same(
+    (await api('/api/playlists')).map(({ name, owner, songs }: any) => [name, owner, songs]),
+    [['Road trip', 'Ben', 1]],
+  );
+  t.equal(await banner.count(), 0);
 
-    await phone.goto(album);
-    await button(phone.locator('main'), 'Play').click();
-    await shows(phone, 'Kettle');
-    await phone.keyboard.press('l');
-    await until(
-      'Guest has both likes',
-      SOON_MS,
-      () => likesOf('Guest'),
-      ({ length }) => length === 2,
-    );
-    await button(banner, 'Enter your name').click();
-    await dialog.getByRole('textbox', { name: 'Your name' }).fill('Ben');
-    await phone.keyboard.press('Enter');
-    await phone.getByText('Moved what you saved as Guest to Ben').waitFor();
-    t.same([await likesOf('Ben'), await likesOf('Guest')], [['Kettle'], ['Driftwood']]);
+  await button(phone, 'Ben: profile and settings').click();
+  await button(dialog, 'Anna').click();
+  await button(phone, 'Anna: profile and settings').waitFor();
+  t.same(await likesOf('Anna'), ['Low Tide'], 'switching moves nothing');
+});
+
+appTest('Back closes lyrics, menus and dialogs, and otherwise leaves the page in one step', async (t, watch) => {
+  const { url, album } = await annasComputer(t);
+  const phone = await watch.open(PHONE);
+  const dialog = phone.getByRole('dialog');
+  await visit(phone, album, 'Anna');
+  await button(phone.locator('main'), 'Play').click();
+  await phone.locator('.playing-song strong').click();
+  await button(phone, 'Show lyrics').click();
+  await button(dialog, 'The kettle sings').waitFor();
+  t.ok(((await dialog.boundingBox())?.height ?? 0) > 700, 'lyrics fill the screen');
+  await phone.goBack();
+  await dialog.waitFor({ state: 'detached' });
+  const more = phone.locator('.playing-disc [aria-haspopup=menu]');
+  await more.click();
+  await phone.goBack();
+  await phone.getByRole('menu').waitFor({ state: 'detached' });
+  await more.click();
+  await phone.getByRole('menuitem', { name: /Add to playlist/ }).click();
+  await dialog.waitFor();
+  await phone.goBack();
+  await dialog.waitFor({ state: 'detached' });
+  t.equal(phone.url(), `${url}/playing`);
+
+  await more.click();
+  await phone.getByRole('menu').press('Escape');
+  await phone.goBack();
+  await phone.waitForURL(album);
+
+  await button(phone, /profile and settings/).click();
+  await dialog.getByRole('link', { name: 'Settings' }).click();
+  await phone.getByRole('heading', { name: 'Settings', exact: true }).waitFor();
+  await phone.goBack();
+  await phone.waitForURL(album);
+});
+
+appTest('“Not now” is remembered, and Guest is translated', async (t, watch) => {
+  const { url, album } = await annasComputer(t);
+  const page = await watch.open({ locale: 'es' });
+  await page.goto(url);
+  await button(page, 'Ahora no').click();
+  await page.goto(album);
+  await button(page, 'Invitado: perfil y ajustes').waitFor();
+  t.equal(await page.locator('.whos-listening').count(), 0);
+});
+
+appTest('the manifest and its icons are served', async (t, watch) => {
+  const { httpUrl: url } = await startPeerOf(t, await home(t));
+  const phone = await watch.open(PHONE);
+  await phone.goto(url);
+  const linked = async (rel: string): Promise<string> =>
+    (await phone.locator(`link[rel=${rel}]`).getAttribute('href')) ?? '';
+  const manifest = await fetch(url + (await linked('manifest')));
+  t.equal(manifest.headers.get('content-type')?.split(';')[0], 'application/manifest+json');
+  const { icons } = (await manifest.json()) as { icons: { src: string; sizes: string }[] };
+  for (const { src, sizes } of [...icons, { src: await linked('apple-touch-icon'), sizes: '180x180' }]) {
+    const response = await fetch(url + src);
+    const png = Buffer.from(await response.arrayBuffer());
     t.same(
-      (await api('/api/playlists')).map(({ name, owner, songs }: any) => [name, owner, songs]),
-      [['Road trip', 'Ben', 1]],
+      [response.headers.get('content-type'), `${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`],
+      ['image/png', sizes],
     );
-    t.equal(await banner.count(), 0);
+  }
+});
 
-    await button(phone, 'Ben: profile and settings').click();
-    await button(dialog, 'Anna').click();
-    await button(phone, 'Anna: profile and settings').waitFor();
-    t.same(await likesOf('Anna'), ['Low Tide'], 'switching moves nothing');
-  });
-
-  await t.test('Back closes lyrics, menus and dialogs, and otherwise leaves the page in one step', async (t) => {
-    await phone.locator('.playing-song strong').click();
-    await button(phone, 'Show lyrics').click();
-    await button(dialog, 'The kettle sings').waitFor();
-    t.ok(((await dialog.boundingBox())?.height ?? 0) > 700, 'lyrics fill the screen');
-    await phone.goBack();
-    await dialog.waitFor({ state: 'detached' });
-    const more = phone.locator('.playing-disc [aria-haspopup=menu]');
-    await more.click();
-    await phone.goBack();
-    await phone.getByRole('menu').waitFor({ state: 'detached' });
-    await more.click();
-    await phone.getByRole('menuitem', { name: /Add to playlist/ }).click();
-    await dialog.waitFor();
-    await phone.goBack();
-    await dialog.waitFor({ state: 'detached' });
-    t.equal(phone.url(), `${url}/playing`);
-
-    await more.click();
-    await phone.getByRole('menu').press('Escape');
-    await phone.goBack();
-    await phone.waitForURL(album);
-
-    await button(phone, /profile and settings/).click();
-    await dialog.getByRole('link', { name: 'Settings' }).click();
-    await phone.getByRole('heading', { name: 'Settings', exact: true }).waitFor();
-    await phone.goBack();
-    await phone.waitForURL(album);
-  });
-
-  await t.test('“Not now” is remembered, and Guest is translated', async (t) => {
-    const page = await watch.open(browser, { locale: 'es' });
-    await page.goto(url);
-    await button(page, 'Ahora no').click();
-    await page.goto(album);
-    await button(page, 'Invitado: perfil y ajustes').waitFor();
-    t.equal(await page.locator('.whos-listening').count(), 0);
-    await page.context().close();
-  });
-
-  await t.test('the manifest and its icons are served', async (t) => {
-    const linked = async (rel: string): Promise<string> =>
-      (await phone.locator(`link[rel=${rel}]`).getAttribute('href')) ?? '';
-    const manifest = await fetch(url + (await linked('manifest')));
-    t.equal(manifest.headers.get('content-type')?.split(';')[0], 'application/manifest+json');
-    const { icons } = (await manifest.json()) as { icons: { src: string; sizes: string }[] };
-    for (const { src, sizes } of [...icons, { src: await linked('apple-touch-icon'), sizes: '180x180' }]) {
-      const response = await fetch(url + src);
-      const png = Buffer.from(await response.arrayBuffer());
-      t.same(
-        [response.headers.get('content-type'), `${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`],
-        ['image/png', sizes],
-      );
-    }
-  });
-
-  await t.test('eight visible windows share one event stream, also after its holder closes', async (t) => {
-    const first = await watch.open(browser, { viewport: { width: 1200, height: 500 } });
-    const context = first.context();
-    t.teardown(() => context.close());
-    const streams = new Map<Request, Page>();
-    context.on(
-      'request',
-      (request) => request.url().includes('/api/events') && streams.set(request, request.frame().page()),
+appTest('eight visible windows share one event stream, also after its holder closes', async (t, watch) => {
+  const { url, api } = await annasComputer(t);
+  await api('/api/playlists', { profile: 'Anna', name: 'Road trip' });
+  const first = await watch.open({ viewport: { width: 1200, height: 500 } });
+  const context = first.context();
+  const streams = new Map<Request, Page>();
+  context.on(
+    'request',
+    (request) => request.url().includes('/api/events') && streams.set(request, request.frame().page()),
+  );
+  context.on('requestfailed', (request) => streams.delete(request));
+  context.on('requestfinished', (request) => streams.delete(request));
+  const holders = (): Page[] => [...streams.values()].filter((page) => !page.isClosed());
+  for (let i = 0; i < WINDOWS; i++) {
+    const page = i === 0 ? first : await context.newPage();
+    await page.goto(`${url}/playlists`);
+    await page.locator('main').getByText('Road trip').first().waitFor();
+    t.notOk(await page.evaluate('document.hidden'));
+  }
+  for (const name of ['Before', 'After']) {
+    await until(
+      'one stream is open',
+      SOON_MS,
+      async () => holders().length,
+      (count) => count === 1,
     );
-    context.on('requestfailed', (request) => streams.delete(request));
-    context.on('requestfinished', (request) => streams.delete(request));
-    const holders = (): Page[] => [...streams.values()].filter((page) => !page.isClosed());
-    for (let i = 0; i < WINDOWS; i++) {
-      const page = i === 0 ? first : await context.newPage();
-      await page.goto(`${url}/playlists`);
-      await page.locator('main').getByText('Road trip').first().waitFor();
-      t.notOk(await page.evaluate('document.hidden'));
-    }
-    for (const name of ['Before', 'After']) {
-      await until(
-        'one stream is open',
-        SOON_MS,
-        async () => holders().length,
-        (count) => count === 1,
-      );
-      await api('/api/playlists', { profile: 'Anna', name });
-      for (const page of context.pages()) await page.locator('main').getByText(name, { exact: true }).first().waitFor();
-      await holders()[0]?.close();
-    }
-  });
-  t.same(watch.errors, []);
-}
+    await api('/api/playlists', { profile: 'Anna', name });
+    for (const page of context.pages()) await page.locator('main').getByText(name, { exact: true }).first().waitFor();
+    await holders()[0]?.close();
+  }
+});

@@ -1,12 +1,11 @@
 // The volume levelling setting, and the element that gives Android its lock-screen controls.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import type { Test } from 'tap';
 import { flac } from '../../fixtures/audio.ts';
 import { eventually, Listener } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
-import { heardTo, secondOf, visit, Watch } from './visitor.ts';
+import { appTest } from './app-test.ts';
+import { heardTo, secondOf, visit } from './visitor.ts';
 
 const ANDROID = 'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/140.0.0.0 Mobile Safari/537.36';
 
@@ -18,7 +17,7 @@ const SPY = `{
   AudioBufferSourceNode.prototype.connect = function (to) { window.level = to.gain; return connect.call(this, to); };
 }`;
 
-export async function testPlayback(t: Test, browser: Browser): Promise<void> {
+appTest('volume levelling is a setting, and an element keeps the lock screen in step', async (t, watch) => {
   const where = await home(t);
   const tags = {
     title: 'Loud',
@@ -29,8 +28,7 @@ export async function testPlayback(t: Test, browser: Browser): Promise<void> {
   await writeFile(join(where.music, 'loud.flac'), flac({ seconds: 150, audible: true, tags }));
   const peer = await startPeerOf(t, where);
   const [song] = await new Listener(peer.httpUrl, where).album('Tide', 1);
-  const page = await new Watch().open(browser, { userAgent: ANDROID });
-  t.teardown(() => page.context().close());
+  const page = await watch.open({ userAgent: ANDROID });
   await page.addInitScript(SPY);
   const becomes = async (expression: string, wanted: unknown, claim: string): Promise<void> => {
     const [found] = await eventually(() => page.evaluate(expression), wanted);
@@ -57,4 +55,4 @@ export async function testPlayback(t: Test, browser: Browser): Promise<void> {
 
   await page.reload();
   t.notOk(await levelling.isChecked(), 'the browser remembers the setting');
-}
+});

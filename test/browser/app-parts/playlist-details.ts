@@ -3,16 +3,15 @@ import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { AxeResults } from 'axe-core';
-import type { Browser } from 'playwright-core';
-import type { Test } from 'tap';
 import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { asMachine, closedPeer, joined, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { COVER } from './house.ts';
-import { shows, Watch } from './visitor.ts';
+import { shows, UNREACHABLE } from './visitor.ts';
 
-export async function testPlaylistDetails(t: Test, browser: Browser): Promise<void> {
+appTest('a playlist is sorted, filtered and described, and a song is rated and downloaded', async (t, watch) => {
   const folders = await home(t);
   await writeAlbum(folders.music, { ...STANDARD, format: 'mp3' });
   const lossless = await writeAlbum(folders.music, { ...STANDARD, titles: ['String', 'Gust'] });
@@ -38,8 +37,7 @@ export async function testPlaylistDetails(t: Test, browser: Browser): Promise<vo
   const stored = async (): Promise<unknown[]> =>
     (await ask(`playlists/${id}`)).items.map(({ song, addedAtMs }: any) => [song.title, addedAtMs]);
 
-  const page = await new Watch().open(browser);
-  t.teardown(() => page.context().close());
+  const page = await watch.open();
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const rows = (titles: readonly string[]): Promise<unknown> =>
     eventually(`the rows are ${titles}`, () => page.locator('main .song-title').allTextContents(), titles);
@@ -123,6 +121,7 @@ export async function testPlaylistDetails(t: Test, browser: Browser): Promise<vo
   await button('4 stars').click();
   await eventually('the rating is removed', ratings, []);
 
+  watch.expect(UNREACHABLE);
   await hall.stop();
   await downloads(() => button('Download').first().click(), 'another computer serves the download after failover');
-}
+});

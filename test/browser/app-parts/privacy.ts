@@ -1,58 +1,56 @@
 // Privacy in the web app: a private playlist, private listening, and the warnings that go with them.
-import type { Page } from 'playwright-core';
-import type { Test } from 'tap';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
+import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';
 
-export async function testPrivacy(t: Test, page: Page): Promise<void> {
-  await t.test('an owner makes a playlist and her listening private, and is warned about the limits', async (t) => {
-    const peer = await closedPeer(t, { Ida: 'owner', Bo: 'member' });
-    await peer.core.people(({ accounts }) => accounts.remove(accounts.all()[1]!.id));
-    await page.route('**/api/privacy?*', async (route) => {
-      const response = await route.fetch();
-      const olderComputers = [{ id: '0'.repeat(32), name: 'attic' }];
-      await route.fulfill({ response, json: { ...(await response.json()), olderComputers } });
-    });
-    const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
-    const dialog = page.getByRole('dialog');
-    await visit(page, `${peer.httpUrl}/playlists`);
-    // People take their time to log in. A request that the page makes meanwhile is refused, which fails the whole test.
-    await page.locator('[name=name]').pressSequentially('Ida', { delay: 500 });
-    await page.locator('[type=password]').fill(PASSWORD);
-    await page.keyboard.press('Enter');
-
-    await press('New');
-    await dialog.getByLabel('Playlist name').fill('Presents');
-    await dialog.getByLabel('Visibility').selectOption('private');
-    await dialog.getByText(/still store private data/).waitFor();
-    await dialog.getByRole('alert').getByText(/attic/).waitFor();
-    await dialog.getByLabel('Playlist name').press('Enter');
-    await page.getByText('Your playlist · Private').waitFor();
-
-    await press('More options for Presents');
-    await page.getByRole('menuitem', { name: 'Edit details' }).click();
-    await dialog.getByLabel('Description').fill('For December');
-    await dialog.getByLabel('Visibility').selectOption('visible');
-    await press('Save');
-    await page.getByText('For December').waitFor();
-    t.match(await peer.core.people(({ playlists }) => playlists.all()), [
-      { visibility: 'visible', comment: 'For December' },
-    ]);
-
-    await page.getByRole('link', { name: /profile and settings/ }).click();
-    const saved = page.waitForResponse((response) => response.url().endsWith('/api/privacy'));
-    await page.getByLabel('Keep my listening private').click();
-    await saved;
-    t.ok(await peer.core.people(({ privacy }) => privacy.isListeningPrivate(profileNamed('Ida').profile)));
-
-    await press('Add person');
-    await dialog.getByLabel('Name').fill('bo');
-    await dialog
-      .getByRole('alert')
-      .getByText(/Bo had an account before/)
-      .waitFor();
-    await page.unrouteAll({ behavior: 'wait' });
-    await page.goto('about:blank');
+appTest('an owner makes a playlist and her listening private, and is warned about the limits', async (t, watch) => {
+  const page = await watch.open();
+  const peer = await closedPeer(t, { Ida: 'owner', Bo: 'member' });
+  await peer.core.people(({ accounts }) => accounts.remove(accounts.all()[1]!.id));
+  await page.route('**/api/privacy?*', async (route) => {
+    const response = await route.fetch();
+    const olderComputers = [{ id: '0'.repeat(32), name: 'attic' }];
+    await route.fulfill({ response, json: { ...(await response.json()), olderComputers } });
   });
-}
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+  const dialog = page.getByRole('dialog');
+  await page.clock.install();
+  await visit(page, `${peer.httpUrl}/playlists`);
+  // People take their time to log in. A request that the page makes meanwhile is refused, which fails the whole test.
+  await page.locator('[name=name]').fill('Ida');
+  await page.clock.runFor(5_000);
+  await page.locator('[type=password]').fill(PASSWORD);
+  await page.keyboard.press('Enter');
+
+  await press('New');
+  await dialog.getByLabel('Playlist name').fill('Presents');
+  await dialog.getByLabel('Visibility').selectOption('private');
+  await dialog.getByText(/still store private data/).waitFor();
+  await dialog.getByRole('alert').getByText(/attic/).waitFor();
+  await dialog.getByLabel('Playlist name').press('Enter');
+  await page.getByText('Your playlist · Private').waitFor();
+
+  await press('More options for Presents');
+  await page.getByRole('menuitem', { name: 'Edit details' }).click();
+  await dialog.getByLabel('Description').fill('For December');
+  await dialog.getByLabel('Visibility').selectOption('visible');
+  await press('Save');
+  await page.getByText('For December').waitFor();
+  t.match(await peer.core.people(({ playlists }) => playlists.all()), [
+    { visibility: 'visible', comment: 'For December' },
+  ]);
+
+  await page.getByRole('link', { name: /profile and settings/ }).click();
+  const saved = page.waitForResponse((response) => response.url().endsWith('/api/privacy'));
+  await page.getByLabel('Keep my listening private').click();
+  await saved;
+  t.ok(await peer.core.people(({ privacy }) => privacy.isListeningPrivate(profileNamed('Ida').profile)));
+
+  await press('Add person');
+  await dialog.getByLabel('Name').fill('bo');
+  await dialog
+    .getByRole('alert')
+    .getByText(/Bo had an account before/)
+    .waitFor();
+});

@@ -2,11 +2,11 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import type { Test } from 'tap';
 import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';
 
 async function logIn(page: Page, { peer }: Computer, path: string): Promise<void> {
@@ -15,79 +15,73 @@ async function logIn(page: Page, { peer }: Computer, path: string): Promise<void
   await page.goto(peer.httpUrl + path);
 }
 
-export async function testRecovery(t: Test, page: Page): Promise<void> {
-  await t.test('a shortfall is fixed in Settings, and a deleted album and playlist are restored', async (t) => {
-    const folders = await home(t);
-    const album = await writeAlbum(folders.music, DELUXE);
-    const hashes = Object.values(await hashesIn(album)).sort();
-    const [attic, hall] = [
-      await computer(t, 'attic', folders),
-      await computer(t, 'hall', undefined, { cacheBytes: 0 }),
-    ];
-    const songs = await hall.api.album(DELUXE.album, 5);
-    const button = (name: string) => page.getByRole('button', { name, exact: true });
+appTest('a shortfall is fixed in Settings, and a deleted album and playlist are restored', async (t, watch) => {
+  const page = await watch.open();
+  const folders = await home(t);
+  const album = await writeAlbum(folders.music, DELUXE);
+  const hashes = Object.values(await hashesIn(album)).sort();
+  const [attic, hall] = [await computer(t, 'attic', folders), await computer(t, 'hall', undefined, { cacheBytes: 0 })];
+  const songs = await hall.api.album(DELUXE.album, 5);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
 
-    await visit(page, `${attic.peer.httpUrl}/house`, 'Ben');
-    await page.locator('.what-if').getByText('5 songs can’t be copied').waitFor();
-    await page.locator('.cellar').getByText('On hall, raise the limit for copies').waitFor();
-    await page.goto(`${attic.peer.httpUrl}/recovery`);
-    await page.getByText('log in on the computer that you want to restore to').waitFor();
-    t.equal(await page.getByRole('link', { name: 'Download backup' }).count(), 0);
+  await visit(page, `${attic.peer.httpUrl}/house`, 'Ben');
+  await page.locator('.what-if').getByText('5 songs can’t be copied').waitFor();
+  await page.locator('.cellar').getByText('On hall, raise the limit for copies').waitFor();
+  await page.goto(`${attic.peer.httpUrl}/recovery`);
+  await page.getByText('log in on the computer that you want to restore to').waitFor();
+  t.equal(await page.getByRole('link', { name: 'Download backup' }).count(), 0);
 
-    await logIn(page, hall, '/settings');
-    await page.getByText('5 songs can’t be copied').waitFor();
-    await page.getByRole('switch', { name: 'Keep a full copy' }).click();
-    await page.getByText('The full copy is complete').waitFor();
-    await page.getByText('5 of 5 songs protected').waitFor();
-    await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
-    // The menu has this item once the page knows what is pinned.
-    const keep = page.getByRole('menuitem', { name: 'Keep on hall' });
-    const openMenu = async (): Promise<number> => {
-      await page.keyboard.press('Escape');
-      await page.locator('.actions [aria-haspopup=menu]').click();
-      await page.getByRole('menu').waitFor();
-      return keep.count();
-    };
-    await until('the menu offers to keep the album', SOON_MS, openMenu, (count) => count > 0);
-    await keep.click();
-    await page.getByText('Downloading to hall').waitFor();
-    await protectedSongs(attic, 5);
+  await logIn(page, hall, '/settings');
+  await page.getByText('5 songs can’t be copied').waitFor();
+  await page.getByRole('switch', { name: 'Keep a full copy' }).click();
+  await page.getByText('The full copy is complete').waitFor();
+  await page.getByText('5 of 5 songs protected').waitFor();
+  await page.goto(`${hall.peer.httpUrl}/albums/${songs[0]?.albumId}`);
+  // The menu has this item once the page knows what is pinned.
+  const keep = page.getByRole('menuitem', { name: 'Keep on hall' });
+  const openMenu = async (): Promise<number> => {
+    await page.keyboard.press('Escape');
+    await page.locator('.actions [aria-haspopup=menu]').click();
+    await page.getByRole('menu').waitFor();
+    return keep.count();
+  };
+  await until('the menu offers to keep the album', SOON_MS, openMenu, (count) => count > 0);
+  await keep.click();
+  await page.getByText('Downloading to hall').waitFor();
+  await protectedSongs(attic, 5);
 
-    const { id } = await attic.api.act('playlists', { name: 'Kites', songs: songs.map((song) => song.id) });
-    await logIn(page, attic, `/playlists/${id}`);
-    await page
-      .getByRole('button', { name: /More.*Kites/ })
-      .first()
-      .click();
-    await page.getByRole('menuitem', { name: /^Delete/ }).click();
-    await page.getByText('This playlist belongs to Anna').waitFor();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: /^Delete/ })
-      .click();
-    await page.getByText(/Anna · 5 songs · Deleted .* by ben/i).waitFor();
-    await button('Restore Kites').click();
-    await page.locator('.song', { hasText: 'Spare Reel' }).waitFor();
+  const { id } = await attic.api.act('playlists', { name: 'Kites', songs: songs.map((song) => song.id) });
+  await logIn(page, attic, `/playlists/${id}`);
+  await page
+    .getByRole('button', { name: /More.*Kites/ })
+    .first()
+    .click();
+  await page.getByRole('menuitem', { name: /^Delete/ }).click();
+  await page.getByText('This playlist belongs to Anna').waitFor();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Delete/ })
+    .click();
+  await page.getByText(/Anna · 5 songs · Deleted .* by ben/i).waitFor();
+  await button('Restore Kites').click();
+  await page.locator('.song', { hasText: 'Spare Reel' }).waitFor();
 
-    await rm(album, { recursive: true });
-    await page.getByRole('link', { name: 'Review and restore' }).click();
-    await button(`Restore ${DELUXE.album}`).click();
-    await page.locator(`datalist option`).waitFor({ state: 'attached' });
-    await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
-    await page.getByText('Restored 5 of 5 songs').waitFor();
-    await page.getByText('There are no recently deleted songs').waitFor();
-    t.strictSame(Object.values(await hashesIn(folders.music)).sort(), hashes);
+  await rm(album, { recursive: true });
+  await page.getByRole('link', { name: 'Review and restore' }).click();
+  await button(`Restore ${DELUXE.album}`).click();
+  await page.locator(`datalist option`).waitFor({ state: 'attached' });
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
+  await page.getByText('Restored 5 of 5 songs').waitFor();
+  await page.getByText('There are no recently deleted songs').waitFor();
+  t.strictSame(Object.values(await hashesIn(folders.music)).sort(), hashes);
 
-    const backup = join(t.testdir(), 'backup');
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('link', { name: 'Download backup' }).click(),
-    ]);
-    await download.saveAs(backup);
-    await page.locator('input[type=file]').setInputFiles(backup);
-    await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
-    await page.getByText('already has everything in that backup').waitFor();
-    // The page would log errors once its peer has stopped.
-    await page.goto('about:blank');
-  });
-}
+  const backup = join(t.testdir(), 'backup');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('link', { name: 'Download backup' }).click(),
+  ]);
+  await download.saveAs(backup);
+  await page.locator('input[type=file]').setInputFiles(backup);
+  await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
+  await page.getByText('already has everything in that backup').waitFor();
+});

@@ -1,17 +1,15 @@
 // A phone as the remote control of a speaker. The speaker is only listed here; test/lab has real ones.
-import type { Browser } from 'playwright-core';
-import type { Test } from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { following, heardTo, shows, visit, Watch } from './visitor.ts';
+import { drawn, following, heardTo, PHONE, shows, visit } from './visitor.ts';
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, userAgent: 'Mobile' } as const;
 const SPEAKER = contentId<DeviceId>('device', 'speaker');
 
-export async function testRemote(t: Test, browser: Browser): Promise<void> {
+appTest('a phone as a remote control', async (t, watch) => {
   const peer = await machineWith(t, [WINDOW, SALT], { name: 'kitchen' });
   const { remote, party, house } = peer.core;
   house.devices.open({ id: SPEAKER, type: 'speaker', person: '', isHere: true });
@@ -25,8 +23,7 @@ export async function testRemote(t: Test, browser: Browser): Promise<void> {
   const becomes = (what: string, isDone: (queue: Awaited<ReturnType<typeof onSpeaker>>) => unknown) =>
     until(what, SOON_MS, onSpeaker, (queue) => Boolean(isDone(queue)));
 
-  const watch = new Watch();
-  const phone = await watch.open(browser, PHONE);
+  const phone = await watch.open(PHONE);
   const player = phone.locator('.player');
   const press = (name: string): Promise<void> => phone.getByRole('button', { name, exact: true }).first().click();
   const controlsSpeaker = (): Promise<void> => phone.locator('.new-source', { hasText: 'on kitchen' }).waitFor();
@@ -121,7 +118,6 @@ export async function testRemote(t: Test, browser: Browser): Promise<void> {
     t.has(await onSpeaker(), { place: { playing: true } });
     await party.end();
   });
-  t.same(watch.errors, []);
 
   await t.test('a pause holds while unplayable songs are being skipped', async (t) => {
     await visit(phone, albumOf('Low Tide'), 'Clara');
@@ -133,12 +129,14 @@ export async function testRemote(t: Test, browser: Browser): Promise<void> {
     });
     await phone.getByRole('button', { name: 'Play Low Tide' }).click();
     await player.getByRole('button', { name: 'Pause' }).click();
+    watch.expect(/status of 404/);
+    const skipped = phone.waitForResponse(`**/api/songs/${idOf('Harbour Light')}/audio*`);
     fail();
     await shows(phone, 'Harbour Light');
-    await phone.waitForTimeout(500);
+    await skipped;
+    await drawn(phone);
     t.ok(await player.getByRole('button', { name: 'Play', exact: true }).isVisible());
     await player.getByRole('button', { name: 'Play', exact: true }).click();
     await heardTo(phone, 1);
   });
-  await phone.context().close();
-}
+});

@@ -1,10 +1,10 @@
 // The settings: a house is closed on the page, and its people and their music apps come in.
 import type { Page } from 'playwright-core';
-import type { Test } from 'tap';
 import { encode } from 'uqr';
 import { asMachine, PASSWORD } from '../../fixtures/closed-house.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
-import { visit, type Watch } from './visitor.ts';
+import { appTest } from './app-test.ts';
+import { REFUSED, visit } from './visitor.ts';
 
 /** Dark modules of the QR code on the page, as 'column row'. */
 const modulesOn = async (page: Page): Promise<string[]> => {
@@ -14,83 +14,75 @@ const modulesOn = async (page: Page): Promise<string[]> => {
 const modulesOf = (text: string): string[] =>
   encode(text, { border: 4 }).data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`${x} ${y}`] : [])));
 
-export async function testSettings(
-  t: Test,
-  { page, watch }: { readonly page: Page; readonly watch: Watch },
-): Promise<void> {
-  await t.test('an owner closes the house in the settings, and lets a person and a music app in', async (t) => {
-    const peer = await startPeerOf(t, await home(t), { name: 'porch' });
-    // The name of a house belongs to machines at the usual port.
-    await page.route('**/api/status', async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, json: { ...(await response.json()), gatewayName: 'porch.local' } });
-    });
-    const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
-    const dialog = page.getByRole('dialog');
-    const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
-    const introduce = async (name: string): Promise<void> => {
-      await dialog.getByLabel('Name').fill(name);
-      await dialog.getByLabel('Password').fill(PASSWORD);
-    };
-
-    const { url } = (await asMachine(peer, '/api/login-link', {})).json;
-    await visit(page, peer.httpUrl + url);
-    await page.getByRole('button', { name: /profile and settings/ }).click();
-    await dialog.getByRole('link', { name: 'Settings' }).click();
-    await press('Make private');
-    await agree('Make private');
-    await introduce('Ida');
-    await agree('Create account');
-    await press('Add person');
-    t.equal(peer.core.open, false);
-    await introduce('Bo');
-    await agree('Add person');
-    await page.getByRole('button', { name: 'More options: Bo' }).waitFor();
-
-    await page.getByLabel('App or device name').fill('Car');
-    await press('Create password');
-    const password = (await page.locator('.app-password').textContent()) as string;
-    const isIn = async (): Promise<boolean> => {
-      const login = new URLSearchParams({ u: 'Ida', p: password, v: '1.16.1', c: 'test', f: 'json' });
-      const answer: any = await (await fetch(`${peer.httpUrl}/rest/ping?${login}`)).json();
-      return answer['subsonic-response'].status === 'ok';
-    };
-    t.ok(await isIn(), 'the app comes in with its password');
-    const link = `/music-app#${new URLSearchParams({ name: 'Ida', password, house: 'porch.local' })}`;
-    t.same(await modulesOn(page), modulesOf(`http://porch.local:7700${link}`), 'its QR code holds the login');
-    await press('Revoke: Car');
-    await agree('Revoke');
-    await dialog.waitFor({ state: 'detached' });
-    // A refusal comes a second late.
-    const afterwards = isIn();
-
-    t.same(watch.errors, [], 'no step has an error in its console');
-    await press('Log out');
-    await page.locator('[type=password]').waitFor();
-    // What the page had just asked for is refused.
-    watch.errors.length = 0;
-    await page.goto(peer.httpUrl + link);
-    await page.getByText(password).waitFor();
-    t.notMatch(page.url(), password, 'a phone sees the login without one of its own, and not in the address');
-    await visit(page, `${peer.httpUrl}/settings`);
-    await page.locator('[name=name]').fill('Bo');
-    await page.locator('[type=password]').fill(PASSWORD);
-    await page.keyboard.press('Enter');
-    await page.getByLabel('App or device name').waitFor();
-    t.notOk(await afterwards, 'the app is out when its password was taken back');
-    t.equal(await page.getByText('Ida').count(), 0, 'a member sees nobody else');
-    t.equal(await page.getByRole('button', { name: /Add person|Make open/ }).count(), 0, 'and manages nothing');
-
-    await page.getByRole('radio', { name: 'Español' }).click();
-    await page.getByRole('heading', { name: 'Ajustes' }).waitFor();
-    t.equal(await page.locator('html').getAttribute('lang'), 'es', 'the language setting overrides the browser');
-    await press('Cerrar sesión');
-    await page.locator('[type=password]').fill('not the password');
-    await page.keyboard.press('Enter');
-    await page.getByRole('alert').getByText('El nombre o la contraseña son incorrectos').waitFor();
-    t.pass('it outlasts logging out, and server errors are translated');
-    watch.errors.length = 0;
-    await page.unrouteAll({ behavior: 'wait' });
-    await page.goto('about:blank');
+appTest('an owner closes the house in the settings, and lets a person and a music app in', async (t, watch) => {
+  const page = await watch.open();
+  const peer = await startPeerOf(t, await home(t), { name: 'porch' });
+  // The name of a house belongs to machines at the usual port.
+  await page.route('**/api/status', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), gatewayName: 'porch.local' } });
   });
-}
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+  const dialog = page.getByRole('dialog');
+  const agree = (name: string): Promise<void> => dialog.getByRole('button', { name, exact: true }).click();
+  const introduce = async (name: string): Promise<void> => {
+    await dialog.getByLabel('Name').fill(name);
+    await dialog.getByLabel('Password').fill(PASSWORD);
+  };
+
+  const { url } = (await asMachine(peer, '/api/login-link', {})).json;
+  await visit(page, peer.httpUrl + url);
+  await page.getByRole('button', { name: /profile and settings/ }).click();
+  await dialog.getByRole('link', { name: 'Settings' }).click();
+  await press('Make private');
+  await agree('Make private');
+  await introduce('Ida');
+  await agree('Create account');
+  await press('Add person');
+  t.equal(peer.core.open, false);
+  await introduce('Bo');
+  await agree('Add person');
+  await page.getByRole('button', { name: 'More options: Bo' }).waitFor();
+
+  await page.getByLabel('App or device name').fill('Car');
+  await press('Create password');
+  const password = (await page.locator('.app-password').textContent()) as string;
+  const isIn = async (): Promise<boolean> => {
+    const login = new URLSearchParams({ u: 'Ida', p: password, v: '1.16.1', c: 'test', f: 'json' });
+    const answer: any = await (await fetch(`${peer.httpUrl}/rest/ping?${login}`)).json();
+    return answer['subsonic-response'].status === 'ok';
+  };
+  t.ok(await isIn(), 'the app comes in with its password');
+  const link = `/music-app#${new URLSearchParams({ name: 'Ida', password, house: 'porch.local' })}`;
+  t.same(await modulesOn(page), modulesOf(`http://porch.local:7700${link}`), 'its QR code holds the login');
+  await press('Revoke: Car');
+  await agree('Revoke');
+  await dialog.waitFor({ state: 'detached' });
+  // A refusal comes a second late.
+  const afterwards = isIn();
+
+  // What the page has just asked for is refused, and so is the wrong password below.
+  watch.expect(REFUSED);
+  await press('Log out');
+  await page.locator('[type=password]').waitFor();
+  await page.goto(peer.httpUrl + link);
+  await page.getByText(password).waitFor();
+  t.notMatch(page.url(), password, 'a phone sees the login without one of its own, and not in the address');
+  await visit(page, `${peer.httpUrl}/settings`);
+  await page.locator('[name=name]').fill('Bo');
+  await page.locator('[type=password]').fill(PASSWORD);
+  await page.keyboard.press('Enter');
+  await page.getByLabel('App or device name').waitFor();
+  t.notOk(await afterwards, 'the app is out when its password was taken back');
+  t.equal(await page.getByText('Ida').count(), 0, 'a member sees nobody else');
+  t.equal(await page.getByRole('button', { name: /Add person|Make open/ }).count(), 0, 'and manages nothing');
+
+  await page.getByRole('radio', { name: 'Español' }).click();
+  await page.getByRole('heading', { name: 'Ajustes' }).waitFor();
+  t.equal(await page.locator('html').getAttribute('lang'), 'es', 'the language setting overrides the browser');
+  await press('Cerrar sesión');
+  await page.locator('[type=password]').fill('not the password');
+  await page.keyboard.press('Enter');
+  await page.getByRole('alert').getByText('El nombre o la contraseña son incorrectos').waitFor();
+  t.pass('it outlasts logging out, and server errors are translated');
+});

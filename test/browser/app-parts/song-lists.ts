@@ -1,16 +1,15 @@
 // Every list of songs reacts in the same way to a mouse, a keyboard and a finger.
-import type { Browser, Locator, Page } from 'playwright-core';
-import type { Test } from 'tap';
+import type { Locator, Page } from 'playwright-core';
 import type { SongId } from '../../../lib/ids.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
 import { machineWith } from './house.ts';
-import { following, heardTo, shows, visit, Watch } from './visitor.ts';
+import { following, heardTo, PHONE, shows, visit } from './visitor.ts';
 
 const TITLES = ['Tide A', 'Tide B', 'Tide C', 'Tide D', 'Tide E'];
 const ALBUM = { name: 'Shore', artist: 'Marta Quill', songs: Object.fromEntries(TITLES.map((title) => [title, 60])) };
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, userAgent: 'Mobile' } as const;
 
 async function dragTo(page: Page, from: Locator, to: Locator): Promise<void> {
   await from.hover();
@@ -20,7 +19,7 @@ async function dragTo(page: Page, from: Locator, to: Locator): Promise<void> {
   await page.mouse.up();
 }
 
-export async function testSongLists(t: Test, browser: Browser): Promise<void> {
+appTest('song lists', async (t, watch) => {
   const peer = await machineWith(t, [ALBUM]);
   const songs = (await songsOf(peer)).toSorted((a, b) => a.title.localeCompare(b.title));
   const create = (name: string, some: typeof songs) =>
@@ -29,8 +28,7 @@ export async function testSongLists(t: Test, browser: Browser): Promise<void> {
     );
   const [full, empty] = [await create('Full', songs), await create('Empty', [])];
   const album = `${peer.httpUrl}/albums/${songs[0]?.albumId}`;
-  const watch = new Watch();
-  const page = await watch.open(browser, { viewport: { width: 1440, height: 900 } });
+  const page = await watch.open({ viewport: { width: 1440, height: 900 } });
   const lamp = (label: string): Promise<void> => page.locator(`.player .lamp[aria-label=${label}]`).waitFor();
   const becomes = (read: () => Promise<string[]>, titles: string): Promise<unknown> =>
     until(`the songs are ${titles}`, SOON_MS, read, (now) => now.map((title) => title.at(-1)).join('') === titles);
@@ -129,7 +127,7 @@ export async function testSongLists(t: Test, browser: Browser): Promise<void> {
   await t.test(
     'on a phone a tap plays, a long press selects, and ratings and playlists are close at hand',
     async () => {
-      const phone = await watch.open(browser, PHONE);
+      const phone = await watch.open(PHONE);
       await visit(phone, album, 'Ben');
       const title = (text: string): Locator => phone.locator('.song-title', { hasText: text });
       await title('Tide B').tap();
@@ -150,8 +148,6 @@ export async function testSongLists(t: Test, browser: Browser): Promise<void> {
       await phone.goto(peer.httpUrl);
       await phone.locator('main').getByRole('link', { name: 'Full' }).tap();
       await phone.getByRole('heading', { name: 'Full' }).waitFor();
-      await phone.context().close();
     },
   );
-  t.same(watch.errors, []);
-}
+});

@@ -1,5 +1,5 @@
 // People with a browser. Notes what no page may do: ask anybody outside the house, or fail in silence.
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Page, Request } from 'playwright-core';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -9,29 +9,78 @@ const ORDINARY = /\/(lyrics|events)(\?|$)/;
 /** Without a graphics card, everything that moves costs much. */
 const LAPTOP = { viewport: { width: 1440, height: 700 }, reducedMotion: 'reduce' } as const;
 
-/** What all pages of a browser did. */
-export class Watch {
-  /** Errors in the consoles. */
-  readonly errors: string[] = [];
-  /** Machines that were asked for anything. */
-  readonly asked = new Set<string>();
+export const PHONE = {
+  viewport: { width: 390, height: 844 },
+  hasTouch: true,
+  isMobile: true,
+  userAgent: 'Mobile',
+} as const;
 
-  /** Opens a window. Most visitors take it in turns, since a new one costs more than all that they do. */
-  async open(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {
-    const context = await browser.newContext({ ...LAPTOP, ...options });
+/** Errors that the browser logs for a request without the necessary login, and for one to a computer that is offline. */
+export const REFUSED = /Failed to load resource.* status of 40[13]/;
+export const UNREACHABLE = /Failed to load resource: net::ERR_/;
+
+/** Opens the windows of one test, and records what their pages do. */
+export class Watch {
+  /** Unexpected errors in the consoles. */
+  readonly errors: string[] = [];
+  /** Hosts that were sent a request. */
+  readonly asked = new Set<string>();
+  readonly #browser: Browser;
+  readonly #contexts: BrowserContext[] = [];
+  readonly #expected = [ORDINARY];
+
+  constructor(browser: Browser) {
+    this.#browser = browser;
+  }
+
+  /** Opens a window with its own cookies and storage. */
+  async open(options: BrowserContextOptions = {}): Promise<Page> {
+    const context = await this.#browser.newContext({ ...LAPTOP, ...options });
+    this.#contexts.push(context);
     context.setDefaultTimeout(SOON_MS);
     context.on('request', (request) => {
       const { protocol, host } = new URL(request.url());
       if (protocol !== 'blob:' && protocol !== 'data:') this.asked.add(host);
     });
     context.on('console', (message) => {
-      const { url } = message.location();
-      if (message.type() === 'error' && !ORDINARY.test(url)) this.errors.push(`${message.text()} ${url}`);
+      if (message.type() === 'error') this.#record(`${message.text()} ${message.location().url}`);
     });
-    context.on('weberror', (error) => this.errors.push(`${error.error().message} ${error.error().stack}`));
+    context.on('weberror', (error) => this.#record(`${error.error().message} ${error.error().stack}`));
     return context.newPage();
   }
+
+  /** From now on, errors that match this pattern don't fail the test. */
+  expect(pattern: RegExp): void {
+    this.#expected.push(pattern);
+  }
+
+  async close(): Promise<void> {
+    for (const context of this.#contexts) {
+      for (const page of context.pages()) await page.unrouteAll({ behavior: 'ignoreErrors' });
+      await context.close();
+    }
+  }
+
+  #record(error: string): void {
+    if (!this.#expected.some((pattern) => pattern.test(error))) this.errors.push(error);
+  }
 }
+
+/** Holds back the matching requests of a page. @returns a function that lets them and all later ones through */
+export async function hold(page: Page, url: string, isHeld = (_: Request) => true): Promise<() => void> {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(url, async (route) => {
+    if (isHeld(route.request())) await released;
+    await route.continue();
+  });
+  return release;
+}
+
+/** Waits until the page has drawn its current state and run the effects of that, which follow a frame later. */
+export const drawn = (page: Page): Promise<unknown> =>
+  page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))');
 
 /** Somebody comes to a page, in a browser that knows nothing but perhaps a name. */
 export async function visit(page: Page, url: string, name?: string): Promise<void> {
@@ -50,12 +99,19 @@ export const secondOf = async (page: Page): Promise<number> =>
 /** The second that the player shows, and what its button would do, for a test that fails. */
 export const playerOf = async (page: Page): Promise<{ readonly now: number; readonly buttons: readonly string[] }> => ({
   now: await secondOf(page),
-  buttons: await page.locator('.player button').evaluateAll((all) => all.map((one) => (one as { ariaLabel?: string }).ariaLabel ?? '')),
+  buttons: await page
+    .locator('.player button')
+    .evaluateAll((all) => all.map((one) => (one as { ariaLabel?: string }).ariaLabel ?? '')),
 });
 
 /** Waits until the song has come to this second. */
 export const heardTo = (page: Page, second: number): Promise<unknown> =>
-  until(`the song comes to second ${second}`, SOON_MS, () => playerOf(page), ({ now }) => now >= second);
+  until(
+    `the song comes to second ${second}`,
+    SOON_MS,
+    () => playerOf(page),
+    ({ now }) => now >= second,
+  );
 
 /** Waits until the player shows this song. */
 export const shows = (page: Page, title: string): Promise<void> =>
@@ -63,3 +119,6 @@ export const shows = (page: Page, title: string): Promise<void> =>
 
 /** Titles that follow, on the page of what is playing. */
 export const following = (page: Page): Promise<string[]> => page.locator('.queue-next .song-title').allTextContents();
+
+export const titlesBecome = (read: () => Promise<string[]>, titles: readonly string[]): Promise<unknown> =>
+  until(`the songs are ${titles.join()}`, SOON_MS, read, (now) => now.join() === titles.join());

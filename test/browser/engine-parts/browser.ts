@@ -2,6 +2,7 @@
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import { rolldown } from 'rolldown';
 import type { Test } from 'tap';
+import { findShell } from '../../fixtures/chromium.ts';
 import { MusicServer } from './server.ts';
 
 const FLAGS = [
@@ -11,6 +12,11 @@ const FLAGS = [
   '--autoplay-policy=no-user-gesture-required',
   '--mute-audio',
 ];
+
+export const shell = await findShell();
+export const withChromium = {
+  skip: shell === undefined && 'no Chromium on this machine (apt-get install chromium-headless-shell)',
+};
 
 export const openBrowser = (executablePath: string): Promise<Browser> =>
   chromium.launch({ executablePath, args: FLAGS });
@@ -41,8 +47,8 @@ export class EngineBrowser {
     this.#script = script;
   }
 
-  static async open(t: Test, executablePath: string): Promise<EngineBrowser> {
-    const browser = await openBrowser(executablePath);
+  static async open(t: Test): Promise<EngineBrowser> {
+    const browser = await openBrowser(shell as string);
     t.teardown(() => browser.close());
     return new EngineBrowser(browser, await browser.newContext(), await pageScript());
   }

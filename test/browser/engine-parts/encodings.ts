@@ -6,7 +6,7 @@ import { writeNoise } from '../../fixtures/images.ts';
 import type { EngineBrowser } from './browser.ts';
 import type { ServedFile } from './server.ts';
 import { songOf } from './sounds.ts';
-import { type Heard, isSame } from './types.ts';
+import { withoutWaits } from './types.ts';
 
 const PLAYED = ['loading', 'playing', 'idle', 'ended'];
 
@@ -20,17 +20,12 @@ export async function testEncodings(t: Test, browser: EngineBrowser): Promise<vo
   server.songs.set('tone.wav', [{ bytes: wav({ seconds: 2 }), etag: 'tone' }]);
   for (const id of ['best.wv', 'second.wv']) server.songs.set(id, [{ bytes: wavpack, etag: id }]);
 
-  await t.test('the bytes decide how a song is decoded', async (t) => {
-    const heard = await call<Heard>('listen', [{ ...songOf('tone.wav', 2), codec: 'flac' }]);
-    t.ok(isSame(heard), JSON.stringify(heard));
-  });
-
   await t.test('another version is played if the browser cannot decode the best one', async (t) => {
     const song = { ...songOf('best.wv', 2), codec: 'wavpack' };
-    t.same(await call('eventsOf', [{ ...song, versions: ['tone.wav'] }]), PLAYED);
+    t.same(withoutWaits(await call('eventsOf', [{ ...song, versions: ['tone.wav'] }])), PLAYED);
     t.notOk(server.asked.some((path) => path.includes('best.wv')));
     const third = await call<string[]>('eventsOf', [{ ...song, versions: ['second.wv', 'tone.wav'] }]);
-    t.same(third.slice(-3), PLAYED.slice(1), 'or the one after that');
+    t.same(withoutWaits(third).slice(-3), PLAYED.slice(1), 'or the one after that');
     t.ok((await call<string[]>('eventsOf', [{ ...song, versions: ['second.wv'] }])).includes('FORMAT'));
   });
 

@@ -7,7 +7,7 @@ import { writeNoise } from '../../fixtures/images.ts';
 import { callIn, type EngineBrowser } from './browser.ts';
 import { KilledPeer, twoPeers } from './peers.ts';
 import { writeLargeTone } from './sounds.ts';
-import { type Heard, isSame, type TestSong } from './types.ts';
+import { type Heard, isSame, type TestSong, withoutWaits } from './types.ts';
 
 export async function testKilledPeer(t: Test, browser: EngineBrowser): Promise<void> {
   const { peers, songs } = await twoPeers(t, { folder: t.testdir(), songs: 3 }, async (music) => {
@@ -61,9 +61,11 @@ export async function testKilledFlacOwner(t: Test, browser: EngineBrowser): Prom
   await call('start', { ...songs[0], gainDb: 0 });
   await page.waitForFunction('tests.position() > 0');
   await owner.kill();
-  await call('seek', 115);
+  await call('seek', 117);
   await page.waitForFunction("tests.happened().includes('ended')", undefined, { timeout: 60_000 });
-  t.same(await call('happened'), ['loading', 'playing', 'waiting', 'playing', 'idle', 'ended']);
+  const events = await call<string[]>('happened');
+  t.strictSame(withoutWaits(events), ['loading', 'playing', 'idle', 'ended']);
+  t.strictSame(events.slice(-4), ['waiting', 'playing', 'idle', 'ended']);
   t.equal(await call('elementsPlayed'), 0);
 }
 

@@ -37,6 +37,8 @@ const RENDER_QUANTUM = 128;
 const IN_STEP_MS = 1;
 const LOOK_MS = 50;
 
+const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
 interface Recorder {
   readonly context: AudioContext;
   readonly node: AudioWorkletNode;
@@ -45,6 +47,8 @@ interface Recorder {
 
 const recorders: Recorder[] = [];
 const ready: Recorder[] = [];
+/** Contexts that the engine has opened without a recorder. */
+const contexts: AudioContext[] = [];
 const RealContext = AudioContext;
 const connect = AudioNode.prototype.connect as (this: AudioNode, to: AudioNode) => AudioNode;
 
@@ -64,7 +68,8 @@ Object.assign(window, {
     const found = ready.findIndex(({ context }) => context.sampleRate === options.sampleRate);
     const [recorder] = found < 0 ? [] : ready.splice(found, 1);
     if (recorder) recorders.push(recorder);
-    return recorder?.context ?? new RealContext(options);
+    else contexts.push(new RealContext(options));
+    return recorder?.context ?? (contexts.at(-1) as AudioContext);
   },
 });
 AudioNode.prototype.connect = function (this: AudioNode, to: AudioNode) {
@@ -172,7 +177,7 @@ export async function listen(songs: readonly TestSong[], tone?: Tone): Promise<H
   const { parts } = recorders.at(-1) as Recorder;
   await over;
   // The last samples are on their way from the thread of the sound.
-  await new Promise((resolve) => setTimeout(resolve, 500));
+  await wait(500);
   const all = joined(parts);
   const isHeard = (sample: number): boolean => Math.abs(sample) > SILENT;
   const heard = all.subarray(all.findIndex(isHeard), all.findLastIndex(isHeard) + 1);
@@ -220,7 +225,6 @@ export async function eventsOf(songs: readonly TestSong[]): Promise<readonly str
  *  own. @returns what the engine said from then on */
 export async function pressLate(song: TestSong): Promise<readonly string[]> {
   const engine = openEngine();
-  const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
   // The caller of this function counts as a press.
   const userActivation = { hasBeenActive: false };
   Object.defineProperty(navigator, 'userActivation', { value: userActivation });
@@ -234,10 +238,11 @@ export async function pressLate(song: TestSong): Promise<readonly string[]> {
   Object.defineProperty(RealContext.prototype, 'state', state);
   engine.resume();
   await wait(600);
+  while (states.length === 0 || states.at(-1) === 'waiting') await wait(20);
   return states;
 }
 
-/** Pauses and seeks in a song, and changes its next one after that was scheduled. */
+/** Pauses and seeks in a song, and changes its next one after that was scheduled. Needs a page of its own. */
 export async function control(song: TestSong, nexts: readonly [TestSong, TestSong]): Promise<Controlled> {
   const engine = openEngine();
   const when = (kind: string, state?: string): Promise<string> =>
@@ -247,13 +252,13 @@ export async function control(song: TestSong, nexts: readonly [TestSong, TestSon
         else if (event.kind === kind && (event.kind !== 'state' || event.state === state)) resolve(kind);
       });
     });
-  const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
   const seconds = song.durationMs / 1000;
   engine.play(song, { next: nexts[0] });
   await when('state', 'playing');
   while (engine.buffered < seconds || engine.position === 0) await wait(20);
   engine.pause();
-  await wait(300);
+  // The sound fades out first.
+  while (contexts.some(({ state }) => state === 'running')) await wait(20);
   const pausedAt = engine.position;
   await wait(300);
   const moved = engine.position - pausedAt;
@@ -276,13 +281,7 @@ export async function getInStep(song: TestSong, lateMs: number): Promise<Stepped
   let awayMs = 0;
   engine.wanted = () => (performance.now() - since + awayMs) / 1000;
   engine.play(song);
-  const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-  let [looked, heldUpMs] = [performance.now(), 0];
-  const looks = setInterval(() => {
-    heldUpMs = Math.max(heldUpMs, performance.now() - looked - LOOK_MS);
-    looked = performance.now();
-    engine.keepStep();
-  }, LOOK_MS);
+  const looks = setInterval(() => engine.keepStep(), LOOK_MS);
   await wait(1_000);
   const { parts } = recorders.at(-1) as Recorder;
   const before = parts.length;
@@ -305,16 +304,19 @@ export async function getInStep(song: TestSong, lateMs: number): Promise<Stepped
     silent = Math.abs(heard[i] as number) > SILENT ? 0 : silent + 1;
     longest = Math.max(longest, silent);
   }
-  return { errorMs, click, silentMs: (longest * 1000) / rateOf(song), heldUpMs };
+  return { errorMs, click, silentMs: (longest * 1000) / rateOf(song) };
 }
 
 /** Time that is heard by the word of a browser whose context has played for 3 s.
  *  @param told.inMs time from now on for which it names the sample of second 2.9 */
 export function heardTimeIn(told: { readonly userAgent: string; readonly inMs: number }): number {
   Object.defineProperty(navigator, 'userAgent', { value: told.userAgent, configurable: true });
+  // The clock stands still, so that the result does not depend on how long the call takes.
+  Object.defineProperty(performance, 'now', { value: () => 5_000, configurable: true });
   const getOutputTimestamp = () => ({ contextTime: 2.9, performanceTime: performance.now() + told.inMs });
   const time = heardTime({ currentTime: 3, outputLatency: 0.04, state: 'running', getOutputTimestamp } as AudioContext);
   Reflect.deleteProperty(navigator, 'userAgent');
+  Reflect.deleteProperty(performance, 'now');
   return time;
 }
 

@@ -12,16 +12,25 @@ const PROGRAM = fileURLToPath(new URL('peer.js', import.meta.url));
 /** Generous, since the machine may be busy with other tests. */
 const SOON_MS = 60_000;
 
+const networks = new WeakMap<Test, string>();
+let count = 0;
+
+/** Only the peers of one test find each other. */
+function networkOf(t: Test): string {
+  const network = networks.get(t) ?? `engine-${process.pid}-${(count += 1)}`;
+  networks.set(t, network);
+  return network;
+}
+
 export class KilledPeer {
   readonly #folder: string;
   readonly #env: NodeJS.ProcessEnv;
-  readonly #network: number;
+  readonly #network: string;
   #child: ChildProcess | undefined;
   url = '';
 
-  /** @param network peers with the same number find each other */
-  constructor(t: Test, folder: string, env: NodeJS.ProcessEnv = {}, network = process.pid) {
-    this.#network = network;
+  constructor(t: Test, folder: string, env: NodeJS.ProcessEnv = {}) {
+    this.#network = networkOf(t);
     this.#env = { ...process.env, ...env };
     this.#folder = folder;
     t.teardown(() => this.kill());
@@ -30,8 +39,7 @@ export class KilledPeer {
   /** Starts, or comes back at the same address. */
   async start(): Promise<this> {
     const port = this.url === '' ? '0' : new URL(this.url).port;
-    // Other runs of this test have networks of their own.
-    const child = spawn(process.execPath, [PROGRAM, this.#folder, String(this.#network), port], {
+    const child = spawn(process.execPath, [PROGRAM, this.#folder, this.#network, port], {
       env: this.#env,
       stdio: ['pipe', 'pipe', 'inherit'],
     });

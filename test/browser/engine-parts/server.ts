@@ -50,7 +50,7 @@ export class MusicServer {
     await closed;
   }
 
-  /** Resolves when a song was sent up to this byte. */
+  /** Resolves when a song was sent up to this byte, and before any later byte is. */
   sent(byte: number): Promise<void> {
     return new Promise((resolve) => (this.#awaited = { byte, resolve }));
   }
@@ -109,8 +109,9 @@ export class MusicServer {
     const timer = setInterval(() => {
       if (this.isSilent || response.writableNeedDrain) return;
       const due = Math.min(bytes.length, from + Math.ceil(((performance.now() - startedAt) / 1000) * bytesPerSecond));
-      response.write(bytes.subarray(at, due));
-      at = due;
+      const end = this.#awaited && at < this.#awaited.byte ? Math.min(due, Math.ceil(this.#awaited.byte)) : due;
+      response.write(bytes.subarray(at, end));
+      at = end;
       if (this.#awaited && at >= this.#awaited.byte) this.#awaited.resolve();
       if (at === bytes.length) response.end();
     }, STEP_MS);

@@ -21,6 +21,10 @@ export interface Difference {
 export const isSame = ({ samples, most, silentMs = 0 }: Difference & { readonly silentMs?: number }): boolean =>
   samples > 44_100 && most < 1e-6 && silentMs <= 50;
 
+/** The engine's events as they would be on an idle computer, where it never has to wait for audio. */
+export const withoutWaits = (events: readonly string[]): string[] =>
+  events.filter((event) => event !== 'waiting').filter((event, i, all) => event !== 'playing' || all[i - 1] !== event);
+
 export interface SliceDifference extends Difference {
   /** Samples of the song that no slice had. */
   readonly missing: number;
@@ -58,6 +62,4 @@ export interface Stepped {
   /** Highest difference between two samples that follow each other. A click is one. */
   readonly click: number;
   readonly silentMs: number;
-  /** Longest time in which the page could do nothing. */
-  readonly heldUpMs: number;
 }

@@ -1,0 +1,171 @@
+// Setting up a computer without a terminal: the first run, folders, its name, joining, and moving to another address.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import type { Page } from 'playwright-core';
+import type { Peer } from '../../../peer/peer.ts';
+import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
+import { wav } from '../../fixtures/audio.ts';
+import { Listener } from '../../fixtures/listener.ts';
+import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+import { appTest } from './app-test.ts';
+import { knowsSongs, machineWith, SALT, WINDOW } from './house.ts';
+import { heardTo, REFUSED, shows, UNREACHABLE, visit } from './visitor.ts';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+const hasSongs = (peer: Peer, songs: number) =>
+  until(
+    `${songs} songs`,
+    SOON_MS,
+    () => peer.core.status(),
+    ({ catalog }) => catalog.songs === songs,
+  );
+
+const knowsOf = (page: Page, { httpPort }: Peer) =>
+  until(
+    'the page knows the other computer',
+    SOON_MS,
+    () => page.evaluate("sessionStorage.getItem('machines')"),
+    (machines) => String(machines).includes(`:${httpPort}`),
+  );
+
+/** A peer that only listens on loopback is not offered to pages as a fallback. */
+const http = { port: 0 };
+
+appTest('from an empty peer to a playing song, then a second folder comes and goes', async (t, watch) => {
+  const [page, other] = [await watch.open(), await watch.open()];
+  const folders = await home(t);
+  const [first, second] = [folders.music, join(dirname(folders.music), 'More <b>music')];
+  await mkdir(second);
+  await writeFile(join(first, 'Morning.wav'), wav({ seconds: 30, frequency: 330 }));
+  await writeFile(join(second, 'Evening.wav'), wav({ seconds: 1, frequency: 550 }));
+  const peer = await startPeerOf(t, folders, { folders: [], name: 'hall' });
+  const path = page.getByRole('textbox', { name: 'Folder path' });
+
+  const link = peer.loginLink();
+  await page.goto(link);
+  await button(page, 'Add folder').click();
+  await page.getByRole('list', { name: 'Folders' }).waitFor();
+  await path.fill(homedir());
+  await button(page, 'Add this folder').dblclick();
+  await page.getByText('This includes your whole home folder').waitFor();
+  t.same(peer.core.folders.paths, [], 'a home folder is not shared without a warning');
+  await path.fill(dirname(first));
+  await button(page, 'Go').click();
+  await button(page, basename(first)).click();
+  await page.getByText('1 audio file here').waitFor();
+  await button(page, 'Add this folder').click();
+  await page.getByText('1 song in your library').waitFor();
+
+  await page.reload();
+  await page.getByRole('textbox', { name: 'Your name' }).fill('Anna');
+  await button(page, 'Play my music').click();
+  await page.getByText('Hello, Anna').waitFor();
+  await shows(page, 'Morning');
+  await heardTo(page, 1);
+  await page.getByText('Add another computer').waitFor();
+  await button(page, 'Go to my library').click();
+  await page.getByRole('heading', { name: 'Recently added' }).waitFor();
+
+  await page.goto(`${peer.httpUrl}/settings`);
+  await button(page, 'Add folder').click();
+  await page.getByRole('list', { name: 'Folders' }).waitFor();
+  watch.expect(/status of 4\d\d.*\/api\/folders/);
+  await path.fill(`${second} typo`);
+  await button(page, 'Add this folder').click();
+  await page.getByText('There’s no folder at that path').waitFor();
+  await path.fill(second);
+  await button(page, 'Add this folder').click();
+  await page.getByText('Sharing 2 songs').waitFor();
+  await button(page, /^Remove .*More <b>music$/).click();
+  await button(page, 'Remove').click();
+  await page.getByText('Sharing 1 song').waitFor();
+  await hasSongs(peer, 1);
+
+  await page.getByRole('textbox', { name: 'Computer name' }).fill('Living room');
+  await button(page, 'Rename').click();
+  await page.getByText('On Living room, the computer').waitFor();
+
+  watch.expect(REFUSED);
+  await visit(other, link, 'Ben');
+  await other.getByText('That link has expired or was already used').waitFor();
+  await other.goto(`${peer.httpUrl}/settings`);
+  await other.getByText('Sharing 1 song').waitFor();
+  t.equal(await button(other, 'Add folder').count(), 0);
+  t.notMatch(await other.locator('main').textContent(), first);
+  const statuses = await other.evaluate(`Promise.all([
+      fetch('/api/folders'),
+      fetch('/api/folders/browse', { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{}' }),
+    ]).then((responses) => responses.map(({ status }) => status))`);
+  t.same(statuses, [403, 403], 'another browser can neither list nor browse the folders');
+
+  await new Listener(peer.httpUrl, folders).act('playlists', { name: 'Mornings' });
+  const next = await startPeerOf(t, await home(t), { folders: [], name: 'attic' });
+  await hasSongs(next, 1);
+  await visit(other, next.loginLink());
+  await other.getByText('Where is your music?').waitFor();
+  t.pass('the next computer gets the welcome page too, although the house has songs and a listener');
+});
+
+appTest('a new computer offers to join the private network that it finds', async (t, watch) => {
+  const [page, other] = [await watch.open(), await watch.open()];
+  const kitchen = await machineWith(t, [SALT], { name: 'kitchen', http });
+  const { code } = await kitchen.core.network.close({ newKey: false });
+  await addPeople(kitchen, { Nora: 'owner' });
+  const attic = await startPeerOf(t, await home(t), { name: 'attic', http });
+  await page.goto(attic.loginLink());
+  await page.getByText('We found a private network (kitchen)').waitFor();
+  await button(page, 'Enter join code').click();
+  await page.getByRole('textbox', { name: 'Join code or passphrase' }).fill(code ?? '');
+  await button(page, 'Join').click();
+  await page.getByText(/songs? in your library/).waitFor();
+
+  await visit(other, kitchen.httpUrl);
+  await other.getByRole('textbox', { name: 'Name' }).fill('Nora');
+  await other.getByLabel('Password').fill(PASSWORD);
+  await button(other, 'Log in').click();
+  await knowsOf(other, attic);
+  const cookie = (await other.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
+  const session = () =>
+    fetch(`${attic.httpUrl}/api/session`, { headers: { cookie } }).then((response) => response.text());
+  await until('attic accepts the login', SOON_MS, session, (text) => text.includes('Nora'));
+  watch.expect(UNREACHABLE);
+  await kitchen.stop();
+  // Cookies are shared between ports, and these computers differ in nothing else.
+  await other.context().clearCookies();
+  await button(other, 'Open it on attic').click();
+  await other.waitForURL((url) => url.port === String(attic.httpPort) && url.pathname === '/');
+  t.match(await other.evaluate("fetch('/api/session').then((response) => response.json())"), {
+    user: { name: 'Nora' },
+  });
+});
+
+appTest(
+  'when the computer of a page goes off, a link leads to another with the same name and queue',
+  async (t, watch) => {
+    const page = await watch.open();
+    const attic = await machineWith(t, [WINDOW], { name: 'attic', http });
+    const kitchen = await startPeerOf(t, await home(t), { name: 'kitchen', http });
+    await knowsSongs(kitchen, Object.keys(WINDOW.songs).length);
+    await visit(page, `${kitchen.httpUrl}/albums`, 'Carla');
+    await page.getByRole('link', { name: WINDOW.name }).first().click();
+    await page.locator('.song-play').first().click();
+    const [title = ''] = Object.keys(WINDOW.songs);
+    await shows(page, title);
+    await heardTo(page, 1);
+    await page.locator('.player').getByRole('button', { name: 'Pause' }).first().click();
+    await knowsOf(page, attic);
+    const queues = () => fetch(`${attic.httpUrl}/api/queues`).then((response) => response.text());
+    await until('attic has the queue', SOON_MS, queues, (text) => text.includes(title));
+    watch.expect(UNREACHABLE);
+    await kitchen.stop();
+    await button(page, 'Open it on attic').click();
+    await page.waitForURL((url) => url.port === String(attic.httpPort) && url.hash === '');
+    await shows(page, title);
+    await page.reload();
+    await shows(page, title);
+    t.equal(await page.evaluate("localStorage.getItem('profile')"), 'Carla');
+  },
+);

@@ -1,0 +1,7 @@
+// Song lists, playlists and the listening history in the web app. Each part also runs on its own.
+import './app-parts/song-lists.ts';
+import './app-parts/long-house.ts';
+import './app-parts/liked-and-history.ts';
+import './app-parts/recordings.ts';
+import './app-parts/playlist-editing.ts';
+import './app-parts/playlist-details.ts';

@@ -1,0 +1,4 @@
+// The web app on a private network: accounts, privacy, and the accessibility of every page. Each part also runs on its own.
+import './app-parts/pages.ts';
+import './app-parts/settings.ts';
+import './app-parts/privacy.ts';

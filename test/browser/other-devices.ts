@@ -1,0 +1,5 @@
+// Music on several devices and speakers, and at parties. Each part also runs on its own.
+import './app-parts/devices.ts';
+import './app-parts/remote.ts';
+import './app-parts/network-speakers.ts';
+import './app-parts/party.ts';

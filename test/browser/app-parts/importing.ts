@@ -41,6 +41,7 @@ appTest('a Spotify export is previewed and imported, without its IP addresses', 
 
   await visit(page, `${peer.httpUrl}/playlists`, 'Anna');
   await page.getByRole('link', { name: 'Import' }).click();
+  watch.expect(/status of 400.*name=Cut\+off/);
   await choose([...files, fileOf('Cut off.json', JSON.stringify(playlists).slice(0, -20))]);
   await page.getByRole('heading', { name: 'Ready to import for Anna' }).waitFor();
   t.match(await page.getByRole('alert').textContent(), /Cut off\.json/);

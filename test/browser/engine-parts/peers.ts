@@ -44,7 +44,8 @@ export class KilledPeer {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     this.#child = child;
-    const [line] = (await once(child.stdout, 'data')) as [Buffer];
+    const [line] = await Promise.race([once(child.stdout, 'data'), once(child, 'exit')]);
+    if (!Buffer.isBuffer(line)) throw new Error(`the peer exited with ${line} before it had started`);
     this.url = line.toString().trim();
     return this;
   }

@@ -9,7 +9,7 @@ import { type Heard, isSame, type Stepped } from '../browser/engine-parts/types.
 import { wav } from '../fixtures/audio.ts';
 import { effort, isLong } from '../fixtures/effort.ts';
 
-t.setTimeout(effort({ short: 300_000, long: 1_200_000 }));
+t.setTimeout(effort({ short: 300_000, long: 1_800_000 }));
 
 t.test('the sound of the audio engine', withChromium, async (t) => {
   const browser = await EngineBrowser.open(t);

@@ -70,8 +70,8 @@ export async function testKilledFlacOwner(t: Test, browser: EngineBrowser): Prom
 }
 
 const KILLS = 20;
-/** A killed machine is missed only when the buffers of the system are empty. So 20 kills take up to six minutes. */
-const LONG_SECONDS = 440;
+/** A killed machine is missed only when the system's buffers are empty, which takes up to half a minute each time. */
+const LONG_SECONDS = KILLS * 36;
 
 export async function testTwentyKills(t: Test, browser: EngineBrowser): Promise<void> {
   const folder = t.testdir();

@@ -4,14 +4,10 @@ import t from 'tap';
 import { asMachine } from '../fixtures/closed-house.ts';
 import { SOON_MS } from '../fixtures/whole-peer.ts';
 import { machineWith, WINDOW } from './app-parts/house.ts';
-import { findShell } from './chromium.ts';
-import { openBrowser } from './engine-parts/browser.ts';
-
-const shell = await findShell();
-const skip = shell === undefined && 'no Chromium on this machine (apt-get install chromium-headless-shell)';
+import { openBrowser, shell, withChromium } from './engine-parts/browser.ts';
 
 t.setTimeout(400_000);
-t.test("other guests' plays and a playlist whose name is taken stay with Guest", { skip }, async (t) => {
+t.test("other guests' plays and a playlist whose name is taken stay with Guest", { ...withChromium }, async (t) => {
   const peer = await machineWith(t, [WINDOW], { name: 'hall' });
   const browser = await openBrowser(shell as string);
   t.teardown(() => browser.close());

@@ -8,10 +8,9 @@ import type { StarsJson } from '../../lib/api/stars.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { openDoor } from './door.ts';
 import type { Host } from './lab.ts';
+import { PATIENCE_MS } from './patience.ts';
 
 const HTTP_PORT = 7700;
-/** Longer than any answer takes, but for one of a peer that has died. */
-const ANSWER_MS = 5_000;
 const PAGE = 1_000;
 
 /** The peer has answered, and refused. Any other error means that nobody knows whether it has done what was asked. */
@@ -159,7 +158,7 @@ export class Api {
     const headers = { ...this.#headers, ...(body !== undefined && { 'content-type': 'application/json' }) };
     return new Promise((resolve, reject) => {
       const fail = (error: Error): void => reject(new Error(`${what}: ${error.message}`, { cause: error }));
-      const asked = request({ socketPath: this.socket, method, path, headers, agent: false, timeout: ANSWER_MS }, (answer) => {
+      const asked = request({ socketPath: this.socket, method, path, headers, agent: false, timeout: PATIENCE_MS }, (answer) => {
         const parts: Buffer[] = [];
         answer.on('data', (part: Buffer) => parts.push(part));
         answer.on('error', fail);

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import type { Host } from './lab.ts';
+import { PATIENCE_MS } from './patience.ts';
 
 const FLAGS = [
   '--no-sandbox',
@@ -19,7 +20,7 @@ export function openBrowser(host: Host, program: string, loudspeaker?: NodeJS.Pr
     mode: 0o755,
   });
   const sound = loudspeaker && { env: loudspeaker as Record<string, string>, ignoreDefaultArgs: ['--mute-audio'] };
-  return chromium.launch({ executablePath, args: FLAGS, ...sound });
+  return chromium.launch({ executablePath, args: FLAGS, timeout: PATIENCE_MS, ...sound });
 }
 
 export interface Heard {
@@ -77,6 +78,7 @@ const EAR = `{
 export async function openPage(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {
   // Moving pictures take most of the time of a machine without a graphics card.
   const page = await browser.newPage({ reducedMotion: 'reduce', ...options });
+  page.setDefaultTimeout(PATIENCE_MS);
   await page.addInitScript(EAR);
   return page;
 }

@@ -1,5 +1,6 @@
 // HTTP requests from one lab host to another, as a phone or a stranger would send them.
 import type { Host } from './lab.ts';
+import { PATIENCE_MS } from './patience.ts';
 
 export interface Fetched {
   /** 0 if there was no response. */
@@ -14,7 +15,7 @@ export async function curl(from: Host, url: string, ...options: readonly string[
     '--include',
     '--globoff',
     '--max-time',
-    '5',
+    String(PATIENCE_MS / 1_000),
     ...options,
     url,
   ]);

@@ -2,8 +2,7 @@
 // both see, on to the port. No switch is passed, so no loss and no cut cable is in the way.
 import { join } from 'node:path';
 import type { Host } from './lab.ts';
-
-const DOOR_MS = 10_000;
+import { PATIENCE_MS } from './patience.ts';
 
 const DOOR = `
   const net = require('node:net');
@@ -18,6 +17,6 @@ const DOOR = `
 export async function openDoor(host: Host, { port, name }: { readonly port: number; readonly name: string }): Promise<string> {
   const socket = join(host.directory, name);
   const door = host.spawn(process.execPath, ['-e', DOOR, socket, String(port)], { name });
-  await door.line((line) => line === 'open', { what: name, timeoutMs: DOOR_MS });
+  await door.line((line) => line === 'open', { what: name, timeoutMs: PATIENCE_MS });
   return socket;
 }

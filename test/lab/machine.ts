@@ -4,6 +4,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { PATIENCE_MS } from './patience.ts';
 import { Running } from './running.ts';
 
 export interface Result {
@@ -13,7 +14,6 @@ export interface Result {
   readonly stderr: string;
 }
 
-const EXEC_MS = 30_000;
 const OUTPUT_BYTES_MAX = 64 << 20;
 const READY = 'ready';
 
@@ -57,7 +57,7 @@ export class Machine {
     options: { readonly timeoutMs?: number; readonly env?: NodeJS.ProcessEnv; readonly input?: string } = {},
   ): Promise<Result> {
     const [enter, ...rest] = this.#enter(program, argv);
-    const { timeoutMs = EXEC_MS, input = '' } = options;
+    const { timeoutMs = PATIENCE_MS, input = '' } = options;
     return new Promise((resolve) => {
       const settings = { env: this.#environment(options.env), timeout: timeoutMs, killSignal: 'SIGKILL', maxBuffer: OUTPUT_BYTES_MAX } as const;
       const child = execFile(enter, rest, settings, (error, stdout, stderr) => {

@@ -1,10 +1,11 @@
 // What it means that some peers are one network: they see each other, find the same songs, and play each other's. The same
-// question is asked under each fault, with its own patience.
+// question is asked under each fault.
 import { join } from 'node:path';
 import type { Test } from 'tap';
 import type { Song } from './api.ts';
 import type { Host } from './lab.ts';
 import { musicFolder, type Original, sha256, type Track } from './music.ts';
+import { PATIENCE_MS } from './patience.ts';
 import { apiOf, fetchOriginal, NO_COPIES, type Peer, search, startPeer, status } from './peers.ts';
 import { until } from './until.ts';
 
@@ -126,17 +127,16 @@ export async function claimWhole(
   t: Test,
   peers: readonly Peer[],
   originals: readonly Original[],
-  { withinMs, playMs }: { readonly withinMs: number; readonly playMs: number },
 ): Promise<void> {
   const start = performance.now();
   const passed = (): number => Math.round(performance.now() - start);
-  t.comment(`met after ${await meet(peers, withinMs)} ms`);
-  const { songs } = await agree(peers, originals.filter(({ playable }) => playable).length, Math.max(0, withinMs - passed()));
+  t.comment(`met after ${await meet(peers, PATIENCE_MS)} ms`);
+  const { songs } = await agree(peers, originals.filter(({ playable }) => playable).length, PATIENCE_MS);
   t.comment(`found the same after ${passed()} ms`);
   for (const { name, track } of originals) {
     if (track !== undefined) t.ok(songs.some((song) => isOf(song, track)), `the catalog shows the tags of ${name}`);
   }
-  const played = await playAll(peers, songs, originals, playMs);
+  const played = await playAll(peers, songs, originals, PATIENCE_MS);
   const times = played.map(({ ms }) => ms).sort((a, b) => a - b);
   t.comment(`played ${played.length} files after ${passed()} ms, each in ${times[times.length >> 1]} ms (median) to ${times.at(-1)} ms`);
   const outputs = new Set(played.map(({ sha256 }) => sha256));

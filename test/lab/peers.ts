@@ -5,11 +5,10 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { Api, type Audio, type Song } from './api.ts';
 import type { Host } from './lab.ts';
 import type { Result } from './machine.ts';
+import { PATIENCE_MS } from './patience.ts';
 import type { Json, Running } from './running.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../program/spotify-peer.js');
-const READY_MS = 20_000;
-const COMMAND_MS = 20_000;
 
 export interface Peer {
   readonly host: Host;
@@ -45,12 +44,12 @@ export async function startPeer(host: Host, options: StartOptions): Promise<Peer
   const { folders, args = [], data = dataOf(host), name = host.name, program = PROGRAM } = options;
   const argv = [program, 'start', ...folders, '--data', data, '--name', name, '--json', ...args];
   const process = host.spawn(globalThis.process.execPath, argv, { name: 'peer', ...(options.env !== undefined && { env: options.env }) });
-  const ready = (await process.event('ready', READY_MS)) as Json & { peer: string; name: string; port: number; http: string };
+  const ready = (await process.event('ready', PATIENCE_MS)) as Json & { peer: string; name: string; port: number; http: string };
   return { host, data, id: ready.peer, name: ready.name, port: ready.port, http: ready.http, process };
 }
 
 /** Runs a command beside a peer, on its host. */
-export const command = (peer: Peer, argv: readonly string[], timeoutMs = COMMAND_MS): Promise<Result> =>
+export const command = (peer: Peer, argv: readonly string[], timeoutMs = PATIENCE_MS): Promise<Result> =>
   peer.host.exec(process.execPath, [PROGRAM, ...argv, '--data', peer.data], { timeoutMs });
 
 export const apiOf = async (peer: Peer): Promise<Api> =>

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Passage, Transcript, WINDOW_BYTES } from './coded-album.ts';
 import { curl } from './curl.ts';
 import type { Host } from './lab.ts';
+import { PATIENCE_MS } from './patience.ts';
 import type { Running } from './running.ts';
 import { SoundCard } from './sound-card.ts';
 import { until } from './until.ts';
@@ -13,7 +14,6 @@ export const RENDERER_KINDS = ['gmediarender', 'rygel'] as const;
 export type RendererKind = (typeof RENDERER_KINDS)[number];
 
 export const RENDERER_PORT = 49_494;
-export const PATIENCE_MS = 60_000;
 /** A renderer counts as silent after this long without sound. */
 const SILENT_MS = 1_500;
 

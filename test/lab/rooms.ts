@@ -13,13 +13,13 @@ import { Api } from './api.ts';
 import { openBrowser, openPage, takeHeard } from './browser.ts';
 import { type Host, Lab } from './lab.ts';
 import { musicFolder } from './music.ts';
+import { PATIENCE_MS } from './patience.ts';
 import { type Peer, startPeer } from './peers.ts';
 import { hurry, RATE, type Recording, SoundCard } from './sound-card.ts';
 import { until } from './until.ts';
 import { installed } from './world.ts';
 
 export const SILENT_MS = 500;
-export const PATIENCE_MS = 30_000;
 /** Time that a room gets to find its step before it is listened to. */
 export const SETTLE_MS = 3_000;
 /** Time to hear whether anybody misses a machine that died. A page or a loudspeaker has up to 20 s in advance. */

@@ -13,6 +13,18 @@ export type Json = { readonly [name: string]: unknown };
 const LINES_MAX = 20_000;
 const TAIL_LINES = 25;
 
+/** The latest process of each log file, whether it still runs or not. */
+const latest = new Map<string, Running>();
+
+/** Prints the end of each process's log, to explain a wait that timed out. */
+export function printLogs(): void {
+  for (const running of latest.values()) {
+    const { what, ended } = running;
+    const state = ended === undefined ? 'running' : `ended with ${ended.signal ?? ended.code}`;
+    if (running.lines().length > 1 || ended !== undefined) console.error(`--- ${what} (${state})\n${running.tail()}`);
+  }
+}
+
 interface Waiter {
   readonly accept: (line: string) => boolean;
   readonly give: (line: string) => void;
@@ -47,6 +59,7 @@ export class Running {
     const [program, ...argv] = options.command;
     this.what = options.what;
     this.logFile = options.logFile;
+    latest.set(this.logFile, this);
     appendFileSync(this.logFile, `$ ${options.what}\n`);
     // A group of its own, so that a signal for the test at the terminal is not one for the peer.
     this.#child = spawn(program, argv, { env: options.env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
@@ -100,7 +113,10 @@ export class Running {
           resolve(line);
         },
       };
-      const timer = setTimeout(() => fail(`within ${options.timeoutMs} ms`), options.timeoutMs);
+      const timer = setTimeout(() => {
+        printLogs();
+        fail(`within ${options.timeoutMs} ms`);
+      }, options.timeoutMs);
       this.#waiters.add(waiter);
       void this.exit.then(({ code, signal }) => {
         if (this.#waiters.has(waiter)) fail(`before it ended with ${signal ?? code}`);

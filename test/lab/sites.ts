@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { type Host, Lab } from './lab.ts';
+import { PATIENCE_MS } from './patience.ts';
 import { until } from './until.ts';
 import { installed, skip } from './world.ts';
 
@@ -20,7 +21,6 @@ const ROUTER = 254;
 const FIRST_HOST = 11;
 const FIRST_VISITOR = 100;
 const CONTROL_SOCKETS = '/run/wireguard';
-const START_MS = 20_000;
 
 /** Exits with 0 if every address answers. A refused connection proves a round trip, and `ping` may not be installed. */
 const PING_PROGRAM = `
@@ -151,7 +151,7 @@ export class Sites {
   }
 
   /** Whether all of `others` answer the host through the tunnel. */
-  async ping(host: Host, others: readonly Host[], timeoutMs = START_MS): Promise<boolean> {
+  async ping(host: Host, others: readonly Host[], timeoutMs = PATIENCE_MS): Promise<boolean> {
     const addresses = others.map((other) => this.tunnelAddress(other));
     return (await host.exec('python3', ['-c', PING_PROGRAM, String(timeoutMs / 1000), ...addresses])).code === 0;
   }
@@ -237,7 +237,7 @@ export class Sites {
     const settings = `[Interface]\nPrivateKey = ${keys.privateKey}\nListenPort = ${portOf(host)}\n`;
     await until(
       `WireGuard starts on ${host.name}`,
-      START_MS,
+      PATIENCE_MS,
       () => host.exec('sh', ['-c', `cat | wg setconf ${TUNNEL} /dev/stdin`], { input: settings }),
       ({ code }) => code === 0,
     );

@@ -7,8 +7,9 @@ import { type CodedSong, writeCodedAlbum } from './coded-album.ts';
 import { type Host, Lab } from './lab.ts';
 import { musicFolder } from './music.ts';
 import { agree, meet } from './network.ts';
+import { PATIENCE_MS } from './patience.ts';
 import { apiOf, type Peer, startPeer } from './peers.ts';
-import { LabRenderer, PATIENCE_MS, type RendererKind } from './renderers.ts';
+import { LabRenderer, type RendererKind } from './renderers.ts';
 import { until } from './until.ts';
 
 export const ALBUM = 'Coded';

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Passage } from './coded-album.ts';
 import { meet } from './network.ts';
+import { PATIENCE_MS } from './patience.ts';
 import type { Peer } from './peers.ts';
-import { PATIENCE_MS } from './renderers.ts';
 import type { Speaker, SpeakerHouse } from './speaker-house.ts';
 import { until } from './until.ts';
 

@@ -1,5 +1,6 @@
 // What becomes true after a while is awaited by asking again. When it does not, the message has what was seen last.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { printLogs } from './running.ts';
 
 /** Only there to catch hangs: two cores may be busy with other tests. */
 export const SOON_MS = 30_000;
@@ -24,6 +25,7 @@ export async function until<T>(
     if (holds(value)) return { value, ms: Math.round(performance.now() - start) };
     if (asked >= withinMs) {
       const seen = typeof value === 'string' ? value : JSON.stringify(value);
+      printLogs();
       throw new Error(`not within ${withinMs} ms (${readings} readings): ${claim}; last seen: ${String(seen).slice(0, SEEN_CHARACTERS_MAX)}`);
     }
     await sleep(Math.max(0, Math.min(PAUSE_MS, withinMs - asked)));

@@ -8,6 +8,7 @@ import { Api, Refusal } from '../api.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -18,8 +19,6 @@ interface User {
 }
 
 const HOSTS = effort({ short: 3, long: 10 });
-const PATIENCE_MS = 30_000;
-const TEST_MS = 120_000;
 const PASSWORD = 'seven red boats';
 
 t.setTimeout(TEST_MS);

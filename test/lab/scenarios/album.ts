@@ -11,6 +11,7 @@ import { wav } from '../../fixtures/audio.ts';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
@@ -19,8 +20,6 @@ const TRACKS = ['Morning', 'Noon', 'Evening', 'Night'];
 const SECONDS = 5;
 /** A photograph, as people lay it beside an album. */
 const COVER_BYTES = 3_000_000;
-const PATIENCE_MS = 30_000;
-const TEST_MS = 120_000;
 
 /** Stand-in for mpv: takes a song as slowly as somebody listens, and says what it got. */
 const PLAYER = `#!${process.execPath}

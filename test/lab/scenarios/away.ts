@@ -9,11 +9,10 @@ import { curl } from '../curl.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-const PATIENCE_MS = 30_000;
-const TEST_MS = 240_000;
 /** Several heartbeats and mDNS queries. Before this feature, a stranger had joined by then. */
 const VISIT_MS = 4_000;
 const SECRET = 'Songs for Grandma';

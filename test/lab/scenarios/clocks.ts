@@ -8,6 +8,7 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest } from '../views.ts';
@@ -18,10 +19,8 @@ const OFFSETS = ['+0', '+1d', '-1d'] as const;
 const JUMPS = effort({ short: 12, long: 200 });
 const JUMP_TO = ['+0', '+1d', '-1d', '+3650d', '-3650d', '+90s', '-90s', '+2s', '-2s'] as const;
 const DAY_MS = 86_400_000;
-const PATIENCE_MS = 20_000;
 /** A clock is set and read in less. */
 const SLACK_MS = 60_000;
-const TEST_MS = effort({ short: 90_000, long: 600_000 });
 
 t.setTimeout(TEST_MS);
 t.test('three hosts whose clocks are a day apart', { skip: skip || programMissing() || clocksMissing(), timeout: TEST_MS }, async (t) => {

@@ -9,13 +9,12 @@ import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest } from '../views.ts';
 
 const MUSIC = { each: 2, soundBytes: 2_000 };
-const PATIENCE_MS = 20_000;
-const TEST_MS = 120_000;
 
 const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)], args: NO_COPIES });
 
@@ -127,7 +126,7 @@ t.test('a data folder is copied', { skip: skip || programMissing(), timeout: TES
       // the copy has none of the music
       const holders = (song: string): Promise<number> => a2.get<Song>(`/api/songs/${song}`).then(({ providers }) => providers.length, () => 0);
       const each = (): Promise<number[]> => Promise.all(songs.map(holders));
-      const { ms } = await until('each song has the one holder that has it', 2 * PATIENCE_MS, each, (counts) => counts.every((count) => count === 1));
+      const { ms } = await until('each song has the one holder that has it', PATIENCE_MS, each, (counts) => counts.every((count) => count === 1));
       t.pass(`the copy of a data folder is no copy of the music, and ${ms} ms later that is known`);
       t.same(events(second, 'member').slice(membersBefore).filter(({ state }) => state === 'dead'), [], 'and meanwhile nobody took a machine that lives for dead');
     }

@@ -9,14 +9,12 @@ import { readCapture } from '../../../bin/monitor/captured.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, wav } from '../music.ts';
 import { agree, meet, playAll } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
 const REPLAY = join(import.meta.dirname, `../replay${extname(import.meta.filename)}`);
 const SOUND_BYTES = 200_000;
-const MEET_MS = 10_000;
-const PLAY_MS = 20_000;
-const TEST_MS = 90_000;
 /** Beats, of two that beat more than three times a second. */
 const HEARD = 10;
 /** Long enough for a replayed beat to be believed, and for everything that follows from it. */
@@ -50,9 +48,9 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
   ]);
 
   await t.test('is whole in itself', async (t) => {
-    await meet(insiders, MEET_MS);
-    const { songs } = await agree(insiders, 4, MEET_MS);
-    const played = await playAll(insiders, songs, originals, PLAY_MS);
+    await meet(insiders, PATIENCE_MS);
+    const { songs } = await agree(insiders, 4, PATIENCE_MS);
+    const played = await playAll(insiders, songs, originals, PATIENCE_MS);
     t.same(played.flatMap(({ failure }) => failure ?? []), [], 'its songs play');
     t.equal(played.length, 4);
     t.same(songs.map(({ title }) => title).sort(), titles.filter((title) => /h[12]$/.test(title)).sort(), 'and nobody else\'s are there');
@@ -61,11 +59,11 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
 
   await t.test('is seen by nobody else and sees nobody else', async (t) => {
     for (const peer of outside) {
-      const { value } = await until(`${peer.name} has heard them, and called them in vain`, MEET_MS, () => status(peer), ({ network: { dropped } }) =>
+      const { value } = await until(`${peer.name} has heard them, and called them in vain`, PATIENCE_MS, () => status(peer), ({ network: { dropped } }) =>
         (dropped?.['foreign'] ?? 0) >= HEARD && (dropped?.['handshakesFailed'] ?? 0) > 0,
       );
       t.same(value.members, [], `${peer.name} sees nobody, though it was told where to look`);
-      const { songs } = await agree([peer], 2, MEET_MS);
+      const { songs } = await agree([peer], 2, PATIENCE_MS);
       t.same(songs.map(({ title }) => title).sort(), titles.filter((title) => title.endsWith(peer.name)).sort(), `${peer.name} finds its own songs only`);
     }
     for (const peer of insiders) {
@@ -88,9 +86,9 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
     const file = join(musicFolder(h2), 'passing.wav');
     writeFileSync(file, wav(track, 'passing', SOUND_BYTES));
     const found = async (): Promise<number> => (await search(first, [track.title])).length;
-    t.comment(`it came after ${(await until('a new file of h2 shows on h1', MEET_MS, found, (count) => count === 1)).ms} ms`);
+    t.comment(`it came after ${(await until('a new file of h2 shows on h1', PATIENCE_MS, found, (count) => count === 1)).ms} ms`);
     rmSync(file);
-    t.comment(`it went after ${(await until('a deleted file of h2 is gone from h1', MEET_MS, found, (count) => count === 0)).ms} ms`);
+    t.comment(`it went after ${(await until('a deleted file of h2 is gone from h1', PATIENCE_MS, found, (count) => count === 0)).ms} ms`);
     t.equal((await status(first)).replication.digest, (await status(second)).replication.digest, 'both have the same state');
   });
 

@@ -9,12 +9,11 @@ import { Api } from '../api.ts';
 import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { skip } from '../world.ts';
 
 const ROUNDS = effort({ short: 4, long: 200 });
-const TEST_MS = effort({ short: 120_000, long: 3_600_000 });
-const PATIENCE_MS = 20_000;
 /** Each look asks all hosts, which costs them more than their own work. */
 const LOOK_EVERY_MS = effort({ short: 50, long: 10 });
 /** In a few rounds each of the three ways comes up. */

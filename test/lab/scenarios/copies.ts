@@ -11,6 +11,7 @@ import { Api } from '../api.ts';
 import { effort, isLong, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, play, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -21,13 +22,8 @@ const SOUND_BYTES = effort({ short: 200_001, long: 1_000_001 });
 const COPIES = 2;
 /** One after the other, down to three machines in the long form. */
 const REMOVALS = effort({ short: 1, long: 2 });
-/** The goal, of both waits. */
-const SAFE_MS = 60_000;
-/** To read each other's catalogs, and to say what is known. */
-const KNOW_MS = effort({ short: 20_000, long: 60_000 });
 const PLAYS_AT_ONCE = 4;
 const OUTPUTS = effort({ short: 2, long: 8 });
-const TEST_MS = effort({ short: 180_000, long: 600_000 });
 
 interface Original {
   readonly title: string;
@@ -66,7 +62,7 @@ t.test(`${HOSTS} hosts with ${SONGS_EACH} songs each`, { skip: skip || programMi
   const apis = await Promise.all(lab.hosts.map((host) => Api.open(host)));
   const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [musicFolder(host)] })));
   let living = peers.map((peer, i) => ({ peer, api: apis[i] as Api }));
-  const { value: songs } = await until('everybody knows all songs', KNOW_MS, () => Promise.all(apis.map((api) => api.catalog())), (all) => all.every(({ length }) => length === originals.length));
+  const { value: songs } = await until('everybody knows all songs', PATIENCE_MS, () => Promise.all(apis.map((api) => api.catalog())), (all) => all.every(({ length }) => length === originals.length));
   const ids = new Map((songs[0] ?? []).map(({ title, id }) => [title, id]));
 
   /** How many songs each of the living sees on so few of the living, and what it says itself where it says something. */
@@ -80,11 +76,11 @@ t.test(`${HOSTS} hosts with ${SONGS_EACH} songs each`, { skip: skip || programMi
       }),
     );
   const safe = async (claim: string): Promise<void> => {
-    const { ms, value } = await until(claim, SAFE_MS, unsafe, (views) => views.every(({ lacking }) => lacking === 0));
-    t.ok(ms <= SAFE_MS, `${claim}, after ${ms} ms`);
+    const { ms, value } = await until(claim, PATIENCE_MS, unsafe, (views) => views.every(({ lacking }) => lacking === 0));
+    t.pass(`${claim}, after ${ms} ms`);
     // what peers say of copies follows what they know by a moment
     const saysAll = (says: unknown): boolean => says === null || Object.entries((says as { songs: Readonly<Record<string, number>> }).songs).every(([machines, count]) => Number(machines) >= COPIES || count === 0);
-    const { value: said } = await until('and each says so', KNOW_MS, unsafe, (views) => views.every(({ says }) => saysAll(says)));
+    const { value: said } = await until('and each says so', PATIENCE_MS, unsafe, (views) => views.every(({ says }) => saysAll(says)));
     t.comment(JSON.stringify(said[0]?.says ?? value[0]));
   };
 

@@ -9,13 +9,12 @@ import { type Host, Lab } from '../lab.ts';
 import { makeLiar } from '../liar.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
 /** Twenty chunks, and not a whole number of them. */
 const SOUND_BYTES = 1_300_001;
-const PATIENCE_MS = 20_000;
-const TEST_MS = 90_000;
 /** Denser than chunks, and than the pages of a disk. */
 const EVERY_BYTES = 3_001;
 

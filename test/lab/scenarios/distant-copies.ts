@@ -10,6 +10,7 @@ import { startPrivatePeer } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, command, fetchOriginal, type Peer, programMissing, search, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
@@ -19,8 +20,6 @@ const SONG_BYTES = 600_000;
 const LIMIT = { text: '2Mbit', bytesPerSecond: 250_000 };
 /** The limit is an average, and the last request of four chunks is not followed by a pause. */
 const BURST_BYTES = 4 * 65_536;
-const PATIENCE_MS = 60_000;
-const TEST_MS = 300_000;
 
 t.setTimeout(TEST_MS);
 const options = { skip: skip || programMissing() || Sites.missing(), timeout: TEST_MS };

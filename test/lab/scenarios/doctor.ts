@@ -10,17 +10,15 @@ import { openBrowser, openPage } from '../browser.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, dataOf, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-const TEST_MS = 600_000;
-const PATIENCE_MS = 30_000;
 /** The short form shares the computer with other tests. */
 const QUICK_MS = isLong ? 5_000 : 15_000;
 const HEALTHY_RUNS = isLong ? 50 : 5;
 /** Longer than the switch of the lab remembers a group. */
 const FORGOTTEN_MS = 15_000;
-const LONG_LOOK_MS = 60_000;
 
 const chromium = await findChromium();
 
@@ -34,7 +32,7 @@ async function examine(
   ...options: readonly string[]
 ): Promise<Said & { readonly code: number | null; readonly ms: number }> {
   const start = performance.now();
-  const { code, stdout, stderr } = await command(peer, ['doctor', '--json', ...options], LONG_LOOK_MS);
+  const { code, stdout, stderr } = await command(peer, ['doctor', '--json', ...options], PATIENCE_MS);
   const ms = Math.round(performance.now() - start);
   if (stdout === '') throw new Error(`doctor said nothing: ${stderr}`);
   return { ...(JSON.parse(stdout) as Said), code, ms };

@@ -6,11 +6,10 @@ import t from 'tap';
 import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
-const TEST_MS = 90_000;
-const PATIENCE_MS = 15_000;
 /** In this time what follows a wrong verdict is over: the verdict, an election, grants. */
 const AFTER_MS = 3_000;
 /** A bystander that sleeps for longer than a second knows of no coordinator when it wakes. */

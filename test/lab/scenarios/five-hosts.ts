@@ -5,10 +5,10 @@ import t from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { Song } from '../api.ts';
 import { avahiMissing, browse, startAvahi } from '../avahi.ts';
-import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { generate, type Original, sha256 } from '../music.ts';
 import { claimWhole, killAll, startAll } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, play, programMissing, status } from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
@@ -16,11 +16,6 @@ import { skip } from '../world.ts';
 const HOSTS = 5;
 /** Several chunks, and not a whole number of them. */
 const MUSIC = { each: 2, soundBytes: 300_001 };
-/** The soak holds the peers to five seconds. The short form must also pass on a busy CI machine. */
-const GOOD_LAN = { withinMs: effort({ short: 20_000, long: 5_000 }), playMs: 20_000 };
-const NO_MULTICAST = { withinMs: effort({ short: 30_000, long: 15_000 }), playMs: 20_000 };
-/** Only what hangs is stopped by it. */
-const TEST_MS = 120_000;
 
 t.setTimeout(TEST_MS);
 t.test('five hosts, each with songs of its own', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
@@ -35,7 +30,7 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
   await t.test('become one library', { timeout: TEST_MS }, async (t) => {
     const peers = await startAll(hosts, 'data');
     t.teardown(() => killAll(peers));
-    await claimWhole(t, peers, music, GOOD_LAN);
+    await claimWhole(t, peers, music);
     t.equal((await status(peers[0] as Peer)).network.mode, 'multicast');
 
     await t.test('for a command as for everybody else', { timeout: TEST_MS }, async (t) => {
@@ -61,7 +56,7 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
       for (const machine of avahi) {
         const { value } = await until(
           `avahi-browse on ${machine.name} resolves ${expected}`,
-          GOOD_LAN.withinMs,
+          PATIENCE_MS,
           () => browse(machine, '_spotify-peer._tcp'),
           (found) => JSON.stringify(found.map(({ address, port }) => `${address}:${port}`).sort()) === JSON.stringify(expected),
         );
@@ -76,7 +71,7 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
   await t.test('become one library with multicast blocked, when four are told of the fifth', { timeout: TEST_MS }, async (t) => {
     await lab.block('multicast', 'all');
     const peers = await startAll(hosts, 'data-blocked', { argsOf: ({ number }) => (number === 1 ? [] : ['--join', lab.host(1).address]) });
-    await claimWhole(t, peers, music, NO_MULTICAST);
+    await claimWhole(t, peers, music);
     for (const peer of peers) t.equal((await status(peer)).network.mode, 'unicast', `${peer.name} says how it works`);
   });
 });

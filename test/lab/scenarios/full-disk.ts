@@ -9,6 +9,7 @@ import { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { generate, musicFolder, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, play, programMissing, search, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -17,8 +18,6 @@ const DISK_BYTES = 8_000_000;
 /** Of other programs. Of the rest a tenth of the disk is left to the database. */
 const OTHERS_BYTES = 6_000_000;
 const DATA = '/run/small-disk';
-const PATIENCE_MS = 20_000;
-const TEST_MS = 90_000;
 
 t.setTimeout(TEST_MS);
 t.test('a full disk stops the caching with one line, and not the playing', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {

@@ -8,6 +8,7 @@ import { avahiMissing, startAvahi } from '../avahi.ts';
 import { NamePoll, type Opened } from '../by-name.ts';
 import { effort, isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
@@ -16,8 +17,6 @@ const NAME = 'spotify-peer.local';
 const ROUNDS = effort({ short: 1, long: 10 });
 /** Of two addresses Avahi gives the one or the other first: a name has to pass both ways between two machines. */
 const KILLS = effort({ short: 2, long: 10 });
-const PATIENCE_MS = 15_000;
-const TEST_MS = effort({ short: 120_000, long: 600_000 });
 /** What Avahi was told to forget it keeps for a second (RFC 6762, 10.2); then some polls to see that it has. */
 const AFTER_MS = 1_500;
 

@@ -4,14 +4,13 @@ import { extname, join } from 'node:path';
 import t from 'tap';
 import { readCapture } from '../../../bin/monitor/captured.ts';
 import { type Host, Lab } from '../lab.ts';
+import { TEST_MS } from '../patience.ts';
 import type { Running } from '../running.ts';
 import { until } from '../until.ts';
 
 const REPLAY = join(import.meta.dirname, `../replay${extname(import.meta.filename)}`);
 const GROUP = '239.255.1.1';
 const PORT = 5000;
-/** Only what hangs is stopped by it. */
-const TEST_MS = 60_000;
 
 /** Prints each datagram that arrives, and answers those that were not sent to the group. */
 const LISTEN = `

@@ -9,13 +9,12 @@ import { Api } from '../api.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { sameDigest, type View, viewOf } from '../views.ts';
 
 const PROFILES = ['ana', 'ben'];
-const MEET_MS = 30_000;
-const TEST_MS = 180_000;
 
 t.setTimeout(TEST_MS);
 t.test('a house closes and opens its network', { skip: skip || programMissing() || releasedMissing(), timeout: TEST_MS }, async (t) => {
@@ -38,12 +37,12 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
   /** The machine is left behind by the first one, and says where that one is. */
   const tellsOfMove = async (t: Test, peer: Peer, { open }: { readonly open: boolean }): Promise<void> => {
     const isIt = (line: string): boolean => line.includes('"event":"moved"') && line.includes(`"open":${open}`);
-    const line = await peer.process.line(isIt, { what: 'word of the move', timeoutMs: MEET_MS });
+    const line = await peer.process.line(isIt, { what: 'word of the move', timeoutMs: PATIENCE_MS });
     t.match(JSON.parse(line), { peer: peers[0].id, name: peers[0].name });
   };
   const everywhere = async (t: Test): Promise<View> => {
-    await meet(peers, MEET_MS);
-    await sameDigest(apis, MEET_MS);
+    await meet(peers, PATIENCE_MS);
+    await sameDigest(apis, PATIENCE_MS);
     const [view, ...others] = await Promise.all(apis.map((api) => viewOf(api, PROFILES))) as [View, View, View];
     for (const other of others) t.same(other, view, 'all show the same');
     return view;
@@ -51,8 +50,8 @@ t.test('a house closes and opens its network', { skip: skip || programMissing() 
   const make = (api: Api, profile: string, name: string): Promise<{ readonly id: string }> =>
     api.post('/api/playlists', { profile, name, songs: [] });
 
-  await meet(peers, MEET_MS);
-  const { value: songs } = await until('all songs are known', MEET_MS, () => first.songs(), ({ length }) => length === 6);
+  await meet(peers, PATIENCE_MS);
+  const { value: songs } = await until('all songs are known', PATIENCE_MS, () => first.songs(), ({ length }) => length === 6);
   const list = await first.post<{ readonly id: string }>('/api/playlists', { profile: 'ana', name: 'Evening', songs });
   await make(old, 'ben', 'Morning');
   const regretted = await make(old, 'ben', 'Regretted');

@@ -11,12 +11,11 @@ import { Api } from '../api.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
 
-const PATIENCE_MS = 30_000;
-const TEST_MS = 120_000;
 /** Songs that only one machine has. */
 const LONELY = 3;
 

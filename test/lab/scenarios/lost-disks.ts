@@ -9,14 +9,13 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { agree, meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest, viewOf } from '../views.ts';
 
 const ROUNDS = effort({ short: 2, long: 50 });
 const MUSIC = { each: 2, soundBytes: 2_000 };
-const PATIENCE_MS = 20_000;
-const TEST_MS = effort({ short: 120_000, long: 600_000 });
 
 const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)] });
 

@@ -6,12 +6,11 @@ import t from 'tap';
 import { readCapture } from '../../../bin/monitor/captured.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 import { installed } from '../world.ts';
 
-const TEST_MS = 60_000;
-const PATIENCE_MS = 15_000;
 const PROGRAM = join(import.meta.dirname, '../../../program/spotify-peer.js');
 
 t.setTimeout(TEST_MS);

@@ -11,12 +11,11 @@ import { Api } from '../api.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
 const SONGS = 6;
-const PATIENCE_MS = 30_000;
-const TEST_MS = effort({ short: 120_000, long: 900_000 });
 const SALT = 'c19b2d';
 
 type Parameters = Readonly<Record<string, string | readonly string[]>>;

@@ -7,12 +7,11 @@ import { Api } from '../api.ts';
 import { curl } from '../curl.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
 const NAME = 'music.example.org';
-const PATIENCE_MS = 20_000;
-const TEST_MS = 90_000;
 
 const guide = readFileSync(join(import.meta.dirname, '../../../../docs/guide/reverse-proxy.md'), 'utf8');
 const recipe = (language: string) => guide.split(`\`\`\`${language}\n`)[1]?.split('```')[0] as string;
@@ -32,7 +31,7 @@ const PROXIES = {
   },
 };
 
-t.setTimeout(2 * TEST_MS);
+t.setTimeout(TEST_MS);
 for (const [proxy, configure] of Object.entries(PROXIES)) {
   const absent = [proxy, 'curl', 'openssl'].find((program) => !installed(program));
   const missing = skip || programMissing() || (absent !== undefined && `${absent} is not installed`);

@@ -8,17 +8,17 @@ import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, command, dataOf, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
 const SONGS = effort({ short: 300, long: 2_000 });
-const PATIENCE_MS = effort({ short: 90_000, long: 600_000 });
-const OPTIONS = { skip: skip || programMissing(), timeout: 3 * PATIENCE_MS };
+const OPTIONS = { skip: skip || programMissing(), timeout: TEST_MS };
 
 const start = (host: Host, args: readonly string[] = []): Promise<Peer> =>
   startPeer(host, { folders: [musicFolder(host)], args });
 
-t.setTimeout(6 * PATIENCE_MS);
+t.setTimeout(TEST_MS);
 
 t.test(
   `one command restores the ${SONGS} songs of a wiped computer, though another is killed meanwhile`,

@@ -5,15 +5,13 @@ import t from 'tap';
 import { avahiMissing, browse, startAvahi } from '../avahi.ts';
 import { NamePoll, type Opened } from '../by-name.ts';
 import { type Host, Lab } from '../lab.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import type { Running } from '../running.ts';
 import { until } from '../until.ts';
 
 const HOLDER = join(import.meta.dirname, `../name-holder${extname(import.meta.filename)}`);
 const NAME = 'spotify-peer.local';
 const GATEWAYS = '_gateway._sub._spotify-peer._tcp';
-const START_MS = 10_000;
-/** Only what hangs is stopped by it. */
-const TEST_MS = 60_000;
 
 /** avahi-resolve would wait five seconds. */
 const NO_ANSWER_MS = 1_000;
@@ -34,7 +32,7 @@ t.test('the name of a role', { skip: skip || avahiMissing(), timeout: TEST_MS },
   const [a, b, stranger, observer] = lab.hosts as [Host, Host, Host, Host];
   const start = async (host: Host, id: string, members: readonly Host[], network = 'home'): Promise<Running> => {
     const holder = host.spawn(process.execPath, [HOLDER, network, id, members.map(({ address }) => address).join(',')], { name: `holder-${id}` });
-    await holder.event('ready', START_MS);
+    await holder.event('ready', PATIENCE_MS);
     return holder;
   };
   await startAvahi(observer);

@@ -4,11 +4,12 @@ import { extname, join } from 'node:path';
 import t from 'tap';
 import { avahiMissing, startAvahi } from '../avahi.ts';
 import { type Host, Lab } from '../lab.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 
 const beside = (name: string): string => join(import.meta.dirname, `../${name}${extname(import.meta.filename)}`);
-const ANSWER_MS = 5_000;
 const MDNS = '224.0.0.251';
 
+t.setTimeout(TEST_MS);
 t.test('a phone finds a peer by name at the address of its own link, and the host by its own responder', { skip: skip || avahiMissing() }, async (t) => {
   const lab = await Lab.create({ name: 'simple-resolver', hosts: 2 });
   t.teardown(() => lab.close());
@@ -16,9 +17,9 @@ t.test('a phone finds a peer by name at the address of its own link, and the hos
   await house.run('ip', ['-batch', '-'], 'link add docker0 type veth peer name container\naddress add 172.17.0.1/16 dev docker0\nlink set docker0 up\nlink set container up\n');
   await startAvahi(house);
   const holder = house.spawn(process.execPath, [beside('name-holder'), 'home', 'a', ''], { name: 'holder' });
-  await holder.event('ready', ANSWER_MS);
+  await holder.event('ready', PATIENCE_MS);
   const ask = async (name: string, address: string): Promise<unknown> =>
-    JSON.parse((await phone.exec(process.execPath, [beside('ask-plainly'), name, address], { timeoutMs: ANSWER_MS })).stdout || 'null');
+    JSON.parse((await phone.exec(process.execPath, [beside('ask-plainly'), name, address], { timeoutMs: PATIENCE_MS })).stdout || 'null');
   const answer = (name: string, address: string): object => ({ id: 4711, questions: [{ name, type: 'A', class: 'IN' }], answers: [{ name, type: 'A', ttl: 10, class: 'IN', flush: false, data: address }] });
   t.same(await ask('sp-aaaaaaaa.local', MDNS), answer('sp-aaaaaaaa.local', house.address), 'a peer');
   const { stdout } = await house.exec('uname', ['-n']);

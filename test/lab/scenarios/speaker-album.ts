@@ -8,12 +8,12 @@ import { findChromium } from '../../fixtures/chromium.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import { describe, jumpsOf, type Passage, songsOf, writeCodedAlbum } from '../coded-album.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, type Peer, programMissing } from '../peers.ts';
-import { PATIENCE_MS, RENDERER_KINDS, rendererMissing } from '../renderers.ts';
+import { RENDERER_KINDS, rendererMissing } from '../renderers.ts';
 import { ALBUM, PASSWORD, type Speaker, SpeakerHouse } from '../speaker-house.ts';
 import { until } from '../until.ts';
 
-const TEST_MS = 300_000;
 const SHORT_SECONDS = 8;
 /** No renderer is sent 24-bit AIFF, so song 3 has to be converted. */
 const SONGS = [
@@ -43,7 +43,6 @@ async function startInBrowser(house: SpeakerHouse, { person, renderer }: Speaker
   const browser = await openBrowser(house.spareHost, chromium as string);
   try {
     const page = await openPage(browser);
-    page.setDefaultTimeout(PATIENCE_MS);
     await page.goto(`http://${(house.peers[0] as Peer).host.address}:7700`);
     await page.locator('[name=name]').fill(person);
     await page.locator('[type=password]').fill(PASSWORD);

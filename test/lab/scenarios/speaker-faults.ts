@@ -3,12 +3,12 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import t, { type Test } from 'tap';
 import { describe, jumpsOf, songsOf } from '../coded-album.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, programMissing } from '../peers.ts';
-import { PATIENCE_MS, RENDERER_PORT, rendererMissing } from '../renderers.ts';
+import { RENDERER_PORT, rendererMissing } from '../renderers.ts';
 import { type Speaker, SpeakerHouse } from '../speaker-house.ts';
 import { until } from '../until.ts';
 
-const TEST_MS = 300_000;
 const SONGS = [1, 2].map((number) => ({ number, seconds: 150 }));
 const BROKEN_RENDERER = `
   require('node:http')

@@ -15,6 +15,7 @@ import { Api } from '../api.ts';
 import { effort } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
@@ -22,9 +23,6 @@ import { skip } from '../world.ts';
 const SONGS = effort({ short: 100, long: 200 });
 /** Songs in progress on one machine: one for each process that describes. */
 const IN_PROGRESS = 2;
-const DESCRIBED_MS = 240_000;
-const PATIENCE_MS = 30_000;
-const TEST_MS = 600_000;
 const ALWAYS_IDLE = { NODE_OPTIONS: `--import=${new URL('../always-idle.js', import.meta.url).href}` };
 
 /** The machine that described each song, and the numbers, as a machine that has ended knows it. */
@@ -68,7 +66,7 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
   await t.test('each song once, though a machine is killed', async (t) => {
     const { value: soFar } = await until(
       'some are described',
-      DESCRIBED_MS,
+      PATIENCE_MS,
       () => described(first),
       (count) => count > SONGS / 10,
     );
@@ -77,7 +75,7 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
     t.ok(soFar < SONGS, `one was killed after ${soFar} songs`);
     await until(
       'all are described',
-      DESCRIBED_MS,
+      PATIENCE_MS,
       () => described(first),
       (count) => count === SONGS,
     );
@@ -150,7 +148,7 @@ t.test('a house that describes its songs', { skip: skip || programMissing(), tim
     for (const [host, peer] of peers) if (house.includes(host)) await peer.process.kill();
     await until(
       'one machine has described all',
-      DESCRIBED_MS,
+      PATIENCE_MS,
       () => described(alone),
       (count) => count === SONGS,
     );

@@ -8,6 +8,7 @@ import { holdersAmong, nameLeadsTo, namesOf } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, fetchOriginal, type Peer, programMissing, search, startPeer, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
@@ -16,8 +17,6 @@ const PASSPHRASE = ['a', 'suitcase', 'full', 'of', 'long', 'playing', 'records']
 /** Takes over three seconds to cross the link, so that a provider can fail in the middle. */
 const SONG_BYTES = 4_000_000;
 const UNDER_WAY_BYTES = 500_000;
-const PATIENCE_MS = 90_000;
-const TEST_MS = 600_000;
 
 const FAILURES = [
   [0, 'killed'],

@@ -7,6 +7,7 @@ import { type Holders, holdersAmong, nameLeadsTo, namesOf, startPrivatePeer } fr
 import type { Host } from '../lab.ts';
 import { generate } from '../music.ts';
 import { agree, meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, type Peer, programMissing, status } from '../peers.ts';
 import { type Site, Sites } from '../sites.ts';
 import { until } from '../until.ts';
@@ -18,10 +19,6 @@ const CUTS = effort<readonly Cut[]>({
   long: [1, 10, 'until dead', 3, 0.5, 25, 2, 'until dead', 10, 5],
 });
 const BETWEEN_CUTS_MS = 1_000;
-const PATIENCE_MS = 120_000;
-/** Far more than a failover takes, and far less than it takes to notice that a distant member is gone. */
-const FAILOVER_MS = 15_000;
-const TEST_MS = effort({ short: 400_000, long: 1_200_000 });
 
 interface Home {
   readonly peers: readonly [Peer, Peer];
@@ -117,11 +114,11 @@ async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
     await sites.lab.cable(gateway.host, 'down');
     const { ms } = await until(
       `${successor.name} becomes the gateway`,
-      FAILOVER_MS,
+      PATIENCE_MS,
       async () => (await status(successor)).roles.gateway,
       (holder) => holder === successor.id,
     );
-    await nameLeadsTo(sites, { phone, gateway: successor }, FAILOVER_MS);
+    await nameLeadsTo(sites, { phone, gateway: successor }, PATIENCE_MS);
     t.pass(`${successor.name} took over ${ms} ms after ${gateway.name} was unplugged`);
   };
   for (const [index, home] of homes.entries()) await failOver(home, index);

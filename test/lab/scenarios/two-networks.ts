@@ -7,15 +7,14 @@ import { isLong } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder } from '../music.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 import { claimSameView, sameDigest, viewOf } from '../views.ts';
 
 const MUSIC = { each: 2, soundBytes: 2_000 };
-const MEET_MS = 20_000;
 /** Several beats of everybody, and a pull if there were one. */
 const BEATS = 3;
-const TEST_MS = 120_000;
 
 interface Side {
   readonly peers: readonly Peer[];
@@ -25,15 +24,15 @@ interface Side {
 /** Without copies, which would go on changing what is compared. */
 const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)], args: ['--cache', '0'] });
 const songsOf = async (api: Api): Promise<string[]> =>
-  (await until(`${api.host.name} finds the songs of its side`, MEET_MS, () => api.songs(), (songs) => songs.length >= MUSIC.each * 2)).value;
+  (await until(`${api.host.name} finds the songs of its side`, PATIENCE_MS, () => api.songs(), (songs) => songs.length >= MUSIC.each * 2)).value;
 
 async function begin(hosts: readonly [Host, Host]): Promise<Side> {
   const [first, second] = hosts;
   const peers = await Promise.all([start(first), start(second)]);
-  await meet(peers, MEET_MS);
+  await meet(peers, PATIENCE_MS);
   const apis = [await Api.open(first), await Api.open(second)] as const;
   // each grant is an event of the log, which would change what is compared
-  await until('every role has a holder', MEET_MS, () => apis[0].status(), ({ leases }) => Object.values(leases).every((lease) => lease !== null));
+  await until('every role has a holder', PATIENCE_MS, () => apis[0].status(), ({ leases }) => Object.values(leases).every((lease) => lease !== null));
   return { peers, apis };
 }
 
@@ -53,7 +52,7 @@ const beatsPass = (peers: readonly Api[]): Promise<unknown> =>
   Promise.all(
     peers.map(async (peer) => {
       const heard = new Map<string, { readonly agoMs: number; readonly beats: number }>();
-      await until(`${peer.host.name} hears ${BEATS} beats of each`, MEET_MS, async () => {
+      await until(`${peer.host.name} hears ${BEATS} beats of each`, PATIENCE_MS, async () => {
         for (const { id, lastHeardMs: agoMs } of (await peer.status()).members) {
           const last = heard.get(id);
           heard.set(id, { agoMs, beats: (last?.beats ?? 0) + (last !== undefined && agoMs < last.agoMs ? 1 : 0) });
@@ -81,7 +80,7 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
   const peers = [...left.peers, ...right.peers];
   const idOf = async (api: Api): Promise<string> => (await api.status()).network.id;
   const [leftMade, rightMade] = [await live(left.apis[0], 'Evening'), await live(right.apis[1], 'Evening')];
-  await Promise.all([left, right].map(({ apis }) => sameDigest(apis, MEET_MS)));
+  await Promise.all([left, right].map(({ apis }) => sameDigest(apis, PATIENCE_MS)));
   const [leftId, rightId] = [await idOf(left.apis[0]), await idOf(right.apis[0])];
   t.not(leftId, rightId, 'they have begun apart');
 
@@ -89,9 +88,9 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
     const before = await Promise.all(all.map((api) => viewOf(api, ['ana'])));
     const digests = await Promise.all(all.map((api) => api.digest()));
     await lab.heal();
-    await meet(peers, MEET_MS);
+    await meet(peers, PATIENCE_MS);
     for (const [i, peer] of peers.entries()) {
-      const { network } = await peer.process.event('apart', MEET_MS);
+      const { network } = await peer.process.event('apart', PATIENCE_MS);
       t.equal(network, i < 2 ? rightId : leftId, `${peer.name} tells of the other network`);
     }
     await beatsPass(all);
@@ -101,7 +100,7 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
 
   await t.test('what is written meanwhile stays on its side', { timeout: TEST_MS }, async (t) => {
     await left.apis[0].post(`/api/playlists/${leftMade.id}/rename`, { name: 'Left evening' });
-    await sameDigest(left.apis, MEET_MS);
+    await sameDigest(left.apis, PATIENCE_MS);
     t.same((await right.apis[0].playlists()).map(({ name }) => name), ['Evening']);
   });
 
@@ -110,9 +109,9 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
       const [first] = peers as [Peer];
       await first.process.kill('SIGKILL');
       peers[0] = await start(h1);
-      await peers[0].process.event('apart', MEET_MS);
+      await peers[0].process.event('apart', PATIENCE_MS);
       t.pass('on the side of who has started');
-      await meet(peers, MEET_MS);
+      await meet(peers, PATIENCE_MS);
     });
   }
 
@@ -125,7 +124,7 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
     const joined = await command(second, ['network', 'join', id8 as string]);
     t.equal(joined.code, 0, `${joined.stdout}${joined.stderr}`);
     t.comment(`it answers:\n${joined.stdout}`);
-    await sameDigest(all, MEET_MS);
+    await sameDigest(all, PATIENCE_MS);
     t.comment(`one ${Math.round(performance.now() - began)} ms after the command was typed`);
     const view = await claimSameView(t, all, ['ana']);
     const lists = view.playlists.map(({ id, items }) => [id, items.map((item) => item.id)]);
@@ -141,9 +140,9 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
     await t.test('they are one for whoever starts again, and for whoever writes', { timeout: TEST_MS }, async (t) => {
       await Promise.all([peers[1], peers[2]].map((peer) => peer?.process.kill('SIGKILL')));
       [peers[1], peers[2]] = await Promise.all([start(h2), start(h3)]);
-      await meet(peers, MEET_MS);
+      await meet(peers, PATIENCE_MS);
       await all[1].post('/api/stars', { profile: 'ana', songs: [leftMade.star], starred: false });
-      await sameDigest(all, MEET_MS);
+      await sameDigest(all, PATIENCE_MS);
       const view = await claimSameView(t, all, ['ana']);
       t.same(view.stars['ana'], [rightMade.star]);
     });
@@ -152,17 +151,17 @@ t.test('two networks of one name meet', { skip: skip || programMissing(), timeou
   await t.test('a third one without anything that people made becomes part of it by itself', { timeout: TEST_MS }, async (t) => {
     await lab.partition([h5, h6], [h1, h2, h3, h4]);
     const third = await begin([h5, h6]);
-    await sameDigest(third.apis, MEET_MS);
+    await sameDigest(third.apis, PATIENCE_MS);
     for (const api of third.apis) await songsOf(api);
     const own = await idOf(third.apis[0]);
     const united = await idOf(all[0]);
     t.equal(await idOf(third.apis[1]), own, 'two machines with songs, of one network');
     await lab.heal();
     const everybody = [...all, ...third.apis] as [Api, ...Api[]];
-    t.comment(`met ${await meet([...peers, ...third.peers], MEET_MS)} ms after the networks did`);
-    t.comment(`one digest after ${await sameDigest(everybody, MEET_MS)} ms more`);
+    t.comment(`met ${await meet([...peers, ...third.peers], PATIENCE_MS)} ms after the networks did`);
+    t.comment(`one digest after ${await sameDigest(everybody, PATIENCE_MS)} ms more`);
     t.same(await Promise.all(everybody.map(idOf)), everybody.map(() => united), 'it has given way');
-    for (const { name, process } of third.peers) t.ok(await process.event('adopted', MEET_MS), `${name} says so`);
+    for (const { name, process } of third.peers) t.ok(await process.event('adopted', PATIENCE_MS), `${name} says so`);
     for (const api of everybody) t.equal((await api.songs()).length, 12, `${api.host.name} finds the songs of all`);
     await claimSameView(t, everybody, ['ana']);
     t.notOk(peers.some(({ process }) => process.lines().some((line) => line.includes('"event":"adopted"'))), 'nobody else has given way');

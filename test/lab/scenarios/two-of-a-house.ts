@@ -7,11 +7,10 @@ import { ROLES } from '../../../lib/protocol/roles.ts';
 import { Api } from '../api.ts';
 import { Lab } from '../lab.ts';
 import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { type Peer, programMissing, startPeer } from '../peers.ts';
 import { until } from '../until.ts';
 
-const TEST_MS = 120_000;
-const PATIENCE_MS = 20_000;
 /** Until the survivor takes itself for alone: three seconds of silence, and its questions. */
 const ALONE_MS = 5_000;
 

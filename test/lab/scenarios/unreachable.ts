@@ -8,12 +8,10 @@ import { findChromium } from '../../fixtures/chromium.ts';
 import { openBrowser, openPage } from '../browser.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { command, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { Sites } from '../sites.ts';
 import { until } from '../until.ts';
-
-const PATIENCE_MS = 40_000;
-const TEST_MS = 150_000;
 
 const chromium = await findChromium();
 

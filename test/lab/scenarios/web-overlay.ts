@@ -12,6 +12,7 @@ import { curl } from '../curl.ts';
 import { boundKernelBuffers } from '../ear.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder } from '../music.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { Sites } from '../sites.ts';
 import { until } from '../until.ts';
@@ -21,8 +22,6 @@ const SONG_SECONDS = 150;
 const SILENT_MS = 50;
 /** A few times what the music needs (0.7 Mbit/s), so that the song is still loading when its source is killed. */
 const SLOW = '2mbit';
-const PATIENCE_MS = 40_000;
-const TEST_MS = 300_000;
 const PASSWORD = 'seven red boats';
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 
@@ -154,7 +153,7 @@ t.test(
       await resumed;
       // By then the page has played more than it can have loaded before the kill.
       const end = 3 * (await positionSeconds()) + 3;
-      await until('it keeps playing', 2 * PATIENCE_MS, positionSeconds, (seconds) => seconds >= end);
+      await until('it keeps playing', PATIENCE_MS, positionSeconds, (seconds) => seconds >= end);
       const { silentMs } = await takeHeard(page);
       t.ok(silentMs <= SILENT_MS, `${silentMs.toFixed(1)} ms of silence`);
       await sites.lab.rate(phone, 'off');

@@ -1,17 +1,17 @@
 // Music in several rooms: two browsers and two loudspeakers play in step, while the machines that serve them are killed
 // one after the other. Then the music moves from room to room. All of it is listened to.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { isLoud } from '../browser.ts';
-import { effort } from '../../fixtures/effort.ts';
-import { programMissing } from '../peers.ts';
-import { openRooms, PATIENCE_MS, roomsMissing, SETTLE_MS, SILENT, SILENT_MS } from '../rooms.ts';
-import { RATE } from '../sound-card.ts';
-import { until } from '../until.ts';
+import { isLoud } from '../lab/browser.ts';
+import { effort } from '../fixtures/effort.ts';
+import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
+import { programMissing } from '../lab/peers.ts';
+import { openRooms, roomsMissing, SETTLE_MS, SILENT, SILENT_MS } from '../lab/rooms.ts';
+import { RATE } from '../lab/sound-card.ts';
+import { until } from '../lab/until.ts';
 
 const ROUNDS = effort({ short: 1, long: 5 });
-const TEST_MS = effort({ short: 180_000, long: 900_000 });
 
 t.setTimeout(TEST_MS);
 t.test('music in four rooms', { skip: skip || programMissing() || roomsMissing, timeout: TEST_MS }, async (t: Test) => {

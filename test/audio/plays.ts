@@ -6,20 +6,21 @@
 // In the long form the players' clocks run five times faster than the world's: ten seconds of buffer are two here, the second and a half with which a song
 // begins is 0.3, and a provider's silence is as long as ever. Ten times faster that is 0.15 s, in which a frozen machine cannot be told from one that has
 // much to do, where six processes share two cores. What the kernel would buffer of a song is bounded, or it would be whole before anything can fail.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { integerBetween, type Random, seededRandom } from '../../../lib/random.ts';
-import { mp3 } from '../../fixtures/audio.ts';
-import { Api } from '../api.ts';
-import { boundKernelBuffers, type Heard, listen, type Manner } from '../ear.ts';
-import { effort, isLong, oneOf, seeded } from '../../fixtures/effort.ts';
-import { type Host, Lab } from '../lab.ts';
-import { musicFolder, wav } from '../music.ts';
-import { NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
-import { until } from '../until.ts';
+import { integerBetween, type Random, seededRandom } from '../../lib/random.ts';
+import { mp3 } from '../fixtures/audio.ts';
+import { Api } from '../lab/api.ts';
+import { boundKernelBuffers, type Heard, listen, type Manner } from '../lab/ear.ts';
+import { effort, isLong, oneOf, seeded } from '../fixtures/effort.ts';
+import { type Host, Lab } from '../lab/lab.ts';
+import { musicFolder, wav } from '../lab/music.ts';
+import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
+import { NO_COPIES, type Peer, programMissing, startPeer } from '../lab/peers.ts';
+import { until } from '../lab/until.ts';
 
 /** Three of them fail, one after the other. */
 const HOSTS = effort({ short: 4, long: 5 });
@@ -56,8 +57,6 @@ const PAUSE_MS = effort({ short: { least: 0, most: 300 }, long: { least: 0, most
 /** Who sent most in the meantime is the provider of now. */
 const WATCH_MS = 150;
 const PROVIDER_SHARE = 0.7;
-const PATIENCE_MS = 20_000;
-const TEST_MS = effort({ short: 120_000, long: 1_500_000 });
 
 interface Recording {
   readonly title: string;

@@ -1,21 +1,22 @@
 // The web app outlives its server: somebody plays an album in a real browser, and the machine that the page uses is
 // killed in mid-song, again and again. The sound itself is listened to.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
-import { integerBetween } from '../../../lib/random.ts';
-import { findChromium } from '../../fixtures/chromium.ts';
-import { flac, wav } from '../../fixtures/audio.ts';
-import { Api } from '../api.ts';
-import { openBrowser, openPage, takeHeard } from '../browser.ts';
-import { boundKernelBuffers } from '../ear.ts';
-import { effort, isLong, seeded } from '../../fixtures/effort.ts';
-import { type Host, Lab } from '../lab.ts';
-import { musicFolder } from '../music.ts';
-import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
-import { until } from '../until.ts';
+import { integerBetween } from '../../lib/random.ts';
+import { findChromium } from '../fixtures/chromium.ts';
+import { flac, wav } from '../fixtures/audio.ts';
+import { Api } from '../lab/api.ts';
+import { openBrowser, openPage, takeHeard } from '../lab/browser.ts';
+import { boundKernelBuffers } from '../lab/ear.ts';
+import { effort, isLong, seeded } from '../fixtures/effort.ts';
+import { type Host, Lab } from '../lab/lab.ts';
+import { musicFolder } from '../lab/music.ts';
+import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
+import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../lab/peers.ts';
+import { until } from '../lab/until.ts';
 
 /** On an open network. One more follows on a closed one. */
 const KILLS = effort({ short: 1, long: 20 });
@@ -29,8 +30,6 @@ const SLOW = '1200kbit';
 const USUAL = '8mbit';
 /** Time that a killed machine is off for. */
 const AWAY_MS = effort({ short: { least: 0, most: 500 }, long: { least: 0, most: 5_000 } });
-const PATIENCE_MS = 30_000;
-const TEST_MS = effort({ short: 180_000, long: 1_200_000 });
 const PASSWORD = 'seven red boats';
 const PICTURE = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
@@ -239,7 +238,7 @@ t.test(
         // What the page had is over.
         await until(
           'it falls silent',
-          PATIENCE_MS * 2,
+          PATIENCE_MS,
           () => takeHeard(page),
           ({ silentMs }) => silentMs > 500,
         );

@@ -1,17 +1,17 @@
 // An album on a real renderer continues while the computer that drives it is killed, unplugged, stopped or cut off from
 // the others. bench/network-speakers.ts measures the silence.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
-import { describe, jumpsOf, type Passage } from '../coded-album.ts';
-import { effort } from '../../fixtures/effort.ts';
-import { programMissing } from '../peers.ts';
-import { PATIENCE_MS, RENDERER_KINDS, rendererMissing } from '../renderers.ts';
-import { type Speaker, SpeakerHouse } from '../speaker-house.ts';
-import { type Fault, loseDriver } from '../takeovers.ts';
-import { until } from '../until.ts';
+import { describe, jumpsOf, type Passage } from '../lab/coded-album.ts';
+import { effort } from '../fixtures/effort.ts';
+import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
+import { programMissing } from '../lab/peers.ts';
+import { RENDERER_KINDS, rendererMissing } from '../lab/renderers.ts';
+import { type Speaker, SpeakerHouse } from '../lab/speaker-house.ts';
+import { type Fault, loseDriver } from '../lab/takeovers.ts';
+import { until } from '../lab/until.ts';
 
 const ROUNDS = effort({ short: 2, long: 10 });
-const TEST_MS = effort({ short: 300_000, long: 1_200_000 });
 const SONG_SECONDS = 40;
 const SONGS = [1, 2, 3, 4].map((number) => ({ number, seconds: SONG_SECONDS }));
 const ALBUM_SECONDS = SONGS.length * SONG_SECONDS;

@@ -26,6 +26,8 @@ const SYSTEM: LanSystem = { subnets: listSubnets, tables: readRouterTables, prob
 const ROUTER_POLL_MS: Millis = HAS_PROC ? 0 : 30_000;
 /** After a gap this long between polls, the computer has probably slept, and may have woken up somewhere else. */
 const SLEEP_GAP_MS: Millis = 3_000;
+/** Leaving one LAN and getting an address on another takes longer, so a list of subnets this young has missed no move. */
+const FRESH_MS: Millis = 250;
 /** The waits for a router that is not in the ARP cache. They add up to more than ARP's own retry of one second. */
 const PROBE_WAITS_MS: readonly Millis[] = [10, 40, 150, 400, 900];
 
@@ -47,6 +49,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
   #move = 0;
   #identifiedMove = -1;
   #polledAt: WallClock;
+  #listedAt: WallClock = 0;
   #identifiedAt: WallClock = 0;
   #identifying: Promise<void> | undefined;
   #stopPolling: (() => void) | undefined;
@@ -65,8 +68,16 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
 
   /** False while the computer may be somewhere other than `lans` says. */
   get isCurrent(): boolean {
-    if (this.#hasSleptBy(this.#system.wall())) this.poll();
+    const wall = this.#system.wall();
+    if (this.#hasSleptBy(wall)) this.poll();
+    else if (Math.abs(wall - this.#listedAt) > FRESH_MS) this.checkSubnets();
     return this.#identifiedMove === this.#move;
+  }
+
+  /** Notices a move that has happened since the last poll. It is cheaper than `poll`, which also reads the routers. */
+  checkSubnets(): void {
+    this.#listedAt = this.#system.wall();
+    if (signatureOf(this.#system.subnets()) !== signatureOf(this.#subnets)) this.poll();
   }
 
   #hasSleptBy(wall: WallClock): boolean {
@@ -93,6 +104,7 @@ export class LanWatcher extends EventEmitter<{ change: [] }> {
     const wall = this.#system.wall();
     const hasSlept = this.#hasSleptBy(wall);
     this.#polledAt = wall;
+    this.#listedAt = wall;
     const subnets = this.#system.subnets();
     if (hasSlept || signatureOf(subnets) !== signatureOf(this.#subnets)) {
       const hasStayed = (lan: Lan): boolean => !hasSlept && subnets.some((subnet) => isSameSubnet(subnet, lan));

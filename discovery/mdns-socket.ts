@@ -13,13 +13,24 @@ export const MDNS_PORT = 5353;
 /** Where multicast-dns is to send what is for one link only; `send` below understands it, for a machine's address too. */
 export const onLinkOf = (address: string): string => `${MDNS_ADDRESS}%${address}`;
 
+export interface MdnsOptions {
+  readonly interfaces: readonly Interface[];
+  /** 5353, but for tests. */
+  readonly port?: number;
+  readonly udp?: Udp;
+  /** Nothing is sent while this is false, because the interfaces may lead to another LAN than they were chosen for. */
+  readonly maySend?: () => boolean;
+}
+
 export class MdnsSocket extends EventEmitter {
   readonly #socket: MulticastSocket;
   readonly #port: number;
+  readonly #maySend: () => boolean;
 
-  constructor({ interfaces, port = MDNS_PORT, udp }: { readonly interfaces: readonly Interface[]; readonly port?: number; readonly udp?: Udp }) {
+  constructor({ interfaces, port = MDNS_PORT, udp, maySend = () => true }: MdnsOptions) {
     super();
     this.#port = port;
+    this.#maySend = maySend;
     // Every mDNS packet comes from port 5353 (RFC 6762, 6); a TTL of 255 proves that it crossed no router (section 11). Unicast to
     // that port is for Avahi and its like: we ask for none.
     this.#socket = new MulticastSocket({
@@ -75,6 +86,7 @@ export class MdnsSocket extends EventEmitter {
   }
 
   send(bytes: Uint8Array, offset: number, length: number, port: number, address: string, sent: (error: Error | null) => void): void {
+    if (!this.#maySend()) return process.nextTick(sent, null);
     const message = bytes.subarray(offset, offset + length);
     const [host = '', via = ''] = address.split('%', 2);
     if (host !== MDNS_ADDRESS) this.#socket.sendTo(message, { port, host, via });

@@ -14,17 +14,12 @@ import { GatewayName } from './gateway-name.ts';
 import { type Candidate, candidateOf, type Instance, instanceOf, PeerService, SERVICE_NAME, SERVICE_TYPE } from './instance.ts';
 import type { Interface } from './interfaces.ts';
 import type { Named } from './lan-name.ts';
-import { MDNS_PORT, MdnsSocket } from './mdns-socket.ts';
-import type { TrafficCounters, Udp } from './multicast-socket.ts';
+import { MDNS_PORT, type MdnsOptions, MdnsSocket } from './mdns-socket.ts';
+import type { TrafficCounters } from './multicast-socket.ts';
 import { answerFromRegistry, type RecordServer } from './registry-answers.ts';
 import { RoleRecords } from './role-records.ts';
 
-export interface NamesOptions {
-  readonly interfaces: readonly Interface[];
-  /** 5353, but for tests. */
-  readonly port?: number;
-  readonly udp?: Udp;
-}
+export type NamesOptions = MdnsOptions;
 
 /** A browser asks once by itself. With these, five peers find each other within 1.4 s at 30% loss. */
 const ASK_AFTER_MS: readonly Millis[] = [0, 1_000, 3_000, 9_000];
@@ -60,11 +55,12 @@ export class Names extends EventEmitter<NamesEvents> {
   #asking: NodeJS.Timeout | undefined;
   #lastAskedAt: Millis = Number.NEGATIVE_INFINITY;
 
-  constructor({ interfaces, port, udp }: NamesOptions) {
+  constructor(mdnsOptions: NamesOptions) {
     super();
+    const { interfaces, port } = mdnsOptions;
     this.#interfaces = interfaces;
     this.#port = port ?? MDNS_PORT;
-    this.#socket = new MdnsSocket({ interfaces, ...(port !== undefined && { port }), ...(udp && { udp }) });
+    this.#socket = new MdnsSocket(mdnsOptions);
     const failed = (error: unknown): void => {
       this.counters.errors += 1;
       this.counters.lastError = messageOf(error);

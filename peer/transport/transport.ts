@@ -171,7 +171,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     this.datagrams = new Datagrams({ gate, identity, bootId, keys, group, interfaces, unicast, clock });
     // at once, not when it listens: others would hear of it meanwhile
     this.datagrams.isDeaf = this.#lacksItsInterfaces;
-    this.names = new Names({ interfaces });
+    this.names = new Names({ interfaces, maySend: () => gate.isCurrent });
     this.webPages = new WebPages({
       clock,
       isOpen: keys.current.network.open,

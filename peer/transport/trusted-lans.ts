@@ -131,15 +131,20 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     if (isIP(host) === 0) return 'internet';
     if (isLoopback(host) || host === local) return 'here';
     this.#noticeAddress(local);
+    const { watcher } = this.#options;
+    const onLink = watcher.lans.filter((lan) => lan.contains(host));
+    // A host outside every known subnet may be a neighbour on a LAN that the computer has only just joined.
+    if (onLink.length === 0 && local === undefined) watcher.checkSubnets();
     if (!this.isCurrent) return 'untrusted';
     if (this.#lanWith(host)) return 'here';
-    const onLink = this.#options.watcher.lans.filter((lan) => lan.contains(host));
     if (onLink.length > 0) return onLink.every((lan) => this.#trusts(lan)) ? 'trusted' : 'untrusted';
     if (!isPrivate(host)) return 'internet';
     // The host is behind a router or in a VPN, so it gets the trust of the interface through which it came.
     const via = local ? this.#lanWith(local) : undefined;
     if (via && !this.#inside.has(via.interface)) return this.#trusts(via) ? 'trusted' : 'untrusted';
-    const isUnknownInterface = local !== undefined && via === undefined && this.#stored !== undefined;
+    const isUnlisted = local === undefined ? watcher.lans.length === 0 : via === undefined;
+    // Where the system lists no interfaces at all, as on Android, no LAN has ever been stored.
+    const isUnknownInterface = isUnlisted && this.#stored !== undefined;
     return this.isAway || isUnknownInterface ? 'untrusted' : 'trusted';
   }
 

@@ -272,6 +272,26 @@ t.test('peers on one machine find each other by name, never themselves, and hear
   t.equal(await down, idOf('b'));
 });
 
+t.test('nothing is announced while it is unclear which LAN this is', async (t) => {
+  const port = freshPort();
+  const lan = { isKnown: false, asked: new EventEmitter() };
+  const maySend = (): boolean => (lan.asked.emit('asked'), lan.isKnown);
+  const [a, b] = [await openNames(t, port), new Names({ interfaces: [loopback], port, maySend })];
+  t.teardown(() => b.stop());
+  await b.ready;
+  const heard: string[] = [];
+  a.on('candidate', ({ name }) => heard.push(name));
+  a.browse();
+  const asked = once(lan.asked, 'asked');
+  b.publish(instance('b', { name: 'early' }));
+  await asked;
+  lan.isKnown = true;
+  const found = until<Candidate>(a, 'candidate', ({ name }) => name === 'late');
+  b.publish(instance('b', { name: 'late' }));
+  await found;
+  t.notOk(heard.includes('early'));
+});
+
 t.test('a peer that publishes anew, with another port, is found with it at once', async (t) => {
   const port = freshPort();
   const [a, b] = [await openNames(t, port), await openNames(t, port)];

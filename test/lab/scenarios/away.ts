@@ -34,8 +34,6 @@ function packetsFrom(file: string, address: string): Buffer[] {
 const playlistsOf = async ({ host }: Peer) => (await (await Api.open(host)).playlists()).map(({ name }) => name).sort();
 const addPlaylist = async ({ host }: Peer, name: string) =>
   (await Api.open(host)).post('/api/playlists', { profile: 'ana', name });
-const onlineAt = async (peer: Peer) =>
-  (await status(peer)).members.filter(({ state }) => state === 'alive').map(({ name }) => name);
 const becomes = (peer: Peer, where: 'away' | 'home') =>
   until(
     `${peer.name} is ${where}`,
@@ -88,13 +86,13 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     await t.test(cafe, async (t) => {
       await lab.move(otherRouter, { lan: 'cafe', address: `${subnet}.1/24` });
       await goTo(otherHost, 'cafe', `${subnet}.10`);
-      const stranger = await start(otherHost, 'stranger', subnet);
       const file = join(lab.directory, `${subnet}.pcap`);
       // The lid is closed at home and opened in the café.
       process.kill(laptop.process.pid, 'SIGSTOP');
       await goTo(laptopHost, 'cafe', `${subnet}.20`);
       const endCapture = await lab.capture(laptopHost, file);
-      await sleep(VISIT_MS);
+      // The stranger's heartbeats and mDNS queries are waiting in the laptop's sockets when it wakes up.
+      const [stranger] = await Promise.all([start(otherHost, 'stranger', subnet), sleep(VISIT_MS)]);
       process.kill(laptop.process.pid, 'SIGCONT');
       await addPlaylist(laptop, `Written in ${subnet}`);
       await becomes(laptop, 'away');
@@ -157,9 +155,17 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
       );
     await hasName(friend, 'spotify-peer.local');
     const linesBefore = friend.process.lines().length;
+    // The laptop knows of no LAN when the friend's first heartbeats reach it.
+    await lab.cable(laptopHost, 'down');
+    await until(
+      'the laptop is offline',
+      PATIENCE_MS,
+      () => status(laptop),
+      ({ network }) => network.lans?.length === 0,
+    );
     await goTo(laptopHost, 'friend', '10.7.0.20');
-    await sleep(VISIT_MS);
-    t.same(await onlineAt(friend), [], 'the laptop keeps to itself');
+    await Promise.all([becomes(laptop, 'away'), sleep(VISIT_MS)]);
+    t.strictSame((await status(friend)).members, [], 'the laptop keeps to itself');
     t.ok((await status(laptop)).network.away, "and doesn't take the friend's word for the LAN");
 
     t.equal((await command(laptop, ['network', 'trust'])).code, 0);
@@ -174,17 +180,12 @@ t.test('an open network stays at home', { skip: missing, timeout: TEST_MS }, asy
     t.notMatch(changes.join(), /"event":"(gateway-name|coordinator|role)"/, 'the friend never lost its name or a role');
     t.same(await playlistsOf(friend), ['Not yours']);
 
-    const events = curl(
-      otherHost,
-      'http://10.7.0.20:7700/api/events',
-      '--max-time',
-      '25',
-      '--write-out',
-      '%{exitcode}',
-    );
-    await sleep(500);
+    const events = otherHost.spawn('curl', ['--silent', '--no-buffer', 'http://10.7.0.20:7700/api/events'], {
+      name: 'events',
+    });
+    await events.line((line) => line.startsWith('retry:'), { what: 'event stream', timeoutMs: PATIENCE_MS });
     t.equal((await command(laptop, ['network', 'untrust'])).code, 0);
-    t.notMatch((await events).body, /28$/, 'untrust ends running responses before they time out');
+    await until('untrust ends running responses', PATIENCE_MS, () => events.ended, Boolean);
     t.equal((await curl(otherHost, 'http://10.7.0.20:7700/api/playlists')).status, 403);
     await friend.process.kill('SIGKILL');
   });

@@ -61,6 +61,35 @@ t.test('after sleep, nothing is trusted until the router has been checked', asyn
   t.same([lans.isAway, lans.locate('192.168.1.5'), lans.locate('127.0.0.1')], [true, 'untrusted', 'here']);
 });
 
+for (const [origin, addresses] of [
+  ['from home', { eth0: '192.168.1.20' }],
+  ['after a time without a network', {}],
+  ['with only a VPN before', { wg0: '10.8.0.2' }],
+] as const) {
+  t.test(`a neighbour on a LAN that was joined ${origin} is not trusted before the next poll`, async (t) => {
+    const { lans, world, change } = await computer(t, { eth0: '192.168.1.20' });
+    await change({ addresses });
+    world.addresses = { ...addresses, eth0: '10.7.0.20' };
+    t.equal(lans.locate('10.7.0.10'), 'untrusted');
+    await lans.settled();
+    t.strictSame([lans.isAway, lans.locate('10.7.0.10')], [true, 'untrusted']);
+  });
+}
+
+t.test('a move to a LAN with the same subnet as home is noticed before the next poll', async (t) => {
+  const { lans, world } = await computer(t, { eth0: '192.168.1.20' });
+  Object.assign(world, { wall: 300, addresses: { eth0: '192.168.1.57' }, router: CAFE });
+  t.equal(lans.locate('192.168.1.5'), 'untrusted');
+});
+
+t.test('without a network nobody is trusted, unless the system never lists its interfaces', async (t) => {
+  const { lans, change } = await computer(t, { eth0: '192.168.1.20' });
+  t.equal(lans.locate('10.7.0.10'), 'trusted', 'at home, another private subnet is');
+  await change({ addresses: {} });
+  t.equal(lans.locate('10.7.0.10'), 'untrusted');
+  t.equal((await computer(t, {})).lans.locate('10.7.0.10'), 'trusted');
+});
+
 t.test('a router that stops answering is still home, but only while the computer stays connected', async (t) => {
   const { lans, change } = await computer(t, { eth0: '192.168.1.20' });
   await change({ router: undefined, addresses: { eth0: '192.168.1.21' } });

@@ -6,23 +6,27 @@ import { describe, jumpsOf, type Passage } from '../lab/coded-album.ts';
 import { effort } from '../fixtures/effort.ts';
 import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
 import { programMissing } from '../lab/peers.ts';
-import { RENDERER_KINDS, rendererMissing } from '../lab/renderers.ts';
+import { RENDERER_KINDS, type RendererKind, rendererMissing } from '../lab/renderers.ts';
 import { type Speaker, SpeakerHouse } from '../lab/speaker-house.ts';
 import { type Fault, loseDriver } from '../lab/takeovers.ts';
 import { until } from '../lab/until.ts';
 
-const ROUNDS = effort({ short: 2, long: 10 });
 const SONG_SECONDS = 40;
 const SONGS = [1, 2, 3, 4].map((number) => ({ number, seconds: SONG_SECONDS }));
 const ALBUM_SECONDS = SONGS.length * SONG_SECONDS;
 /** A renderer may report whole seconds, and the driver tolerates a small difference from the queue. */
 const TOLERANCE_SECONDS = 3;
 const VOLUME = 75;
-const FAULTS: readonly Fault[] = [
-  ...Array.from({ length: ROUNDS }, (): Fault[] => ['kill', 'cable']).flat(),
+const ALL_FAULTS: readonly Fault[] = [
+  ...Array.from({ length: 10 }, (): Fault[] => ['kill', 'cable']).flat(),
   'stop',
   'partition',
 ];
+/** The short form tries each fault on one of the renderers. */
+const FAULTS = effort<Readonly<Record<RendererKind, readonly Fault[]>>>({
+  short: { gmediarender: ['kill', 'partition'], rygel: ['cable', 'stop'] },
+  long: { gmediarender: ALL_FAULTS, rygel: ALL_FAULTS },
+});
 
 /** Whether the album went on where it was. Music may be left out for as long as the silence lasted. */
 function follows(before: Passage, next: Passage): boolean {
@@ -41,7 +45,7 @@ for (const kind of RENDERER_KINDS) {
     await speaker.renderer.setVolume(VOLUME);
     await speaker.play(1, { repeat: 'all' });
 
-    for (const fault of FAULTS) {
+    for (const fault of FAULTS[kind]) {
       // A song's last seconds are a case of their own, which bench/network-speakers.ts measures.
       const position = (): number => speaker.renderer.transcript.passages().at(-1)?.toSeconds ?? 0;
       await until('it is in mid-song', PATIENCE_MS, position, (seconds) => seconds > 3 && seconds < SONG_SECONDS - 10);

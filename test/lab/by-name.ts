@@ -1,7 +1,9 @@
 // What somebody sees who opens a name again and again, on a host without a peer.
 import { extname, join } from 'node:path';
 import type { Host } from './lab.ts';
+import { PATIENCE_MS } from './patience.ts';
 import type { Running } from './running.ts';
+import { until } from './until.ts';
 
 const POLL = join(import.meta.dirname, `name-poll${extname(import.meta.filename)}`);
 
@@ -27,6 +29,11 @@ export class NamePoll {
   since(at: number): Opened[] {
     const all = this.#process.lines().filter((line) => line.startsWith('{')).map((line) => JSON.parse(line) as Opened);
     return all.filter(({ from }) => from >= at);
+  }
+
+  /** Waits until an attempt that began at that time or later has ended. */
+  async reach(at: number): Promise<void> {
+    await until('the name is opened again', PATIENCE_MS, () => this.since(at), (all) => all.length > 0);
   }
 
   async stop(): Promise<void> {

@@ -10,7 +10,8 @@ import { until } from './until.ts';
 const ASK_PLAINLY = join(import.meta.dirname, `ask-plainly${extname(import.meta.filename)}`);
 const NAME = 'spotify-peer.local';
 const MDNS = '224.0.0.251';
-const ANSWER_MS = 2_000;
+/** A query that nobody answers is repeated after this. */
+const ANSWER_MS = 5_000;
 const PASSPHRASE = 'two homes and one record shelf';
 
 export interface Holders {

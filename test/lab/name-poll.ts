@@ -1,4 +1,4 @@
-// A program for lab hosts with Avahi: every 50 ms it looks a name up and opens the page there, as somebody's browser would, whatever
+// A program for lab hosts with Avahi: again and again it looks a name up and opens the page there, as somebody's browser would, whatever
 // became of the times before. Prints what each got, and from when to when it took.
 //   node name-poll.js NAME WAY
 // WAY is `avahi-resolve`, that program, or `nss`, the socket by which nss-mdns asks for every program that resolves names.
@@ -7,11 +7,12 @@ import { get } from 'node:http';
 import { connect } from 'node:net';
 import { HTTP_PORT_DEFAULT } from '../../lib/http-address.ts';
 
-const EVERY_MS = 50;
-/** Longer than a page takes on a machine that has ten times too much to do. */
-const PAGE_MS = 3_000;
+/** Starting a program costs far more than asking the socket. */
+const EVERY_MS = { nss: 50, 'avahi-resolve': 200 };
+/** Ends requests to a host that is unplugged. */
+const PAGE_MS = 30_000;
 
-const [name, way] = process.argv.slice(2) as [string, string];
+const [name, way] = process.argv.slice(2) as [string, keyof typeof EVERY_MS];
 
 const byProgram = (): Promise<string | null> =>
   new Promise((resolve) => execFile('avahi-resolve', ['-4', '-n', name], (_, stdout) => resolve(stdout.trim().split('\t')[1] ?? null)));
@@ -50,4 +51,4 @@ setInterval(async () => {
   const address = await (way === 'nss' ? bySocket() : byProgram());
   const { page, why } = address === null ? { page: null, why: 'no address' } : await open(address);
   console.log(JSON.stringify({ from, to: Date.now(), address, page, why }));
-}, EVERY_MS);
+}, EVERY_MS[way]);

@@ -57,6 +57,15 @@ export const apiOf = async (peer: Peer): Promise<Api> =>
 
 export const status = async (peer: Peer): Promise<StatusJson> => (await apiOf(peer)).status();
 
+/** Why the peer has declared a member dead or gone. */
+export const departuresSeenBy = (peer: Peer, member: Peer): string[] =>
+  peer.process
+    .lines()
+    .filter((line) => line.startsWith('{"event":"member"'))
+    .map((line) => JSON.parse(line) as { readonly peer: string; readonly state: string; readonly reason: string })
+    .filter(({ peer: id, state }) => id === member.id && (state === 'dead' || state === 'left'))
+    .map(({ reason }) => reason);
+
 /** @param words none for everything */
 export const search = async (peer: Peer, words: readonly string[] = []): Promise<Song[]> => (await apiOf(peer)).search(words.join(' '));
 

@@ -89,7 +89,8 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
     t.comment(`it came after ${(await until('a new file of h2 shows on h1', PATIENCE_MS, found, (count) => count === 1)).ms} ms`);
     rmSync(file);
     t.comment(`it went after ${(await until('a deleted file of h2 is gone from h1', PATIENCE_MS, found, (count) => count === 0)).ms} ms`);
-    t.equal((await status(first)).replication.digest, (await status(second)).replication.digest, 'both have the same state');
+    const digests = (): Promise<string[]> => Promise.all([first, second].map(async (peer) => (await status(peer)).replication.digest));
+    await t.resolves(until('one digest', PATIENCE_MS, digests, ([one, other]) => one === other), 'both have the same state');
   });
 
   await t.test('shows no title to who records the traffic', { skip: Lab.rawFrames() }, async (t) => {
@@ -108,14 +109,15 @@ t.test('a closed network of two, a wrong key and an open peer', { skip: skip || 
   await t.test('does not believe what was said yesterday', { skip: Lab.rawFrames() }, async (t) => {
     await Promise.all([...insiders, ...outside].map(({ process }) => process.kill('SIGKILL')));
     const restarted = await start(h1, right);
-    const view = async (): Promise<Record<string, unknown>> => {
+    const view = async (): Promise<Readonly<Record<string, unknown>>> => {
       const { members, replication, catalog } = await status(restarted);
       const alive = members.filter(({ state }) => state === 'alive').map(({ id }) => id);
       return { alive, digest: replication.digest, lamport: replication.lamport, songs: catalog.songs };
     };
-    await sleep(AFTERMATH_MS); // alone, it takes all roles, and knows the other from before
+    await until('alone, it takes all roles', PATIENCE_MS, () => status(restarted), ({ leases, catalog }) => !catalog.scanning && Object.values(leases).every((lease) => lease !== null));
+    await sleep(AFTERMATH_MS); // for what the roles write when they start
     const before = await view();
-    t.strictSame(before.alive, [], 'it is alone');
+    t.strictSame(before['alive'], [], 'it is alone');
     const { receivedBytes } = await lab.traffic(h1);
     const { stdout, stderr } = await h2.exec(process.execPath, [REPLAY, capture, h2.address]);
     t.ok(Number(stdout) > 20, `datagrams of the other were sent again: ${stdout}${stderr}`);

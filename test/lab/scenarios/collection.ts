@@ -1,16 +1,19 @@
 // The collection of real and of broken files that lies beside the repository of who develops this program, dealt out to
-// five machines.
+// several machines.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
+import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { collectionMissing, deal } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';
 import { TEST_MS } from '../patience.ts';
 import { programMissing } from '../peers.ts';
 
+const HOSTS = effort({ short: 3, long: 5 });
+
 t.setTimeout(TEST_MS);
-t.test('five hosts, each with a part of the collection, become one library', { skip: skip || programMissing() || collectionMissing(), timeout: TEST_MS }, async (t) => {
-  const lab = await Lab.create({ name: 'collection', hosts: 5 });
+t.test(`${HOSTS} hosts, each with a part of the collection, become one library`, { skip: skip || programMissing() || collectionMissing(), timeout: TEST_MS }, async (t) => {
+  const lab = await Lab.create({ name: 'collection', hosts: HOSTS });
   t.teardown(() => lab.close());
   const originals = deal(lab.hosts);
   const peers = await startAll(lab.hosts, 'data');

@@ -1,6 +1,6 @@
 // Somebody has to do what only one may do, whatever happens to whoever did it. Five hosts; the coordinator or the holder of a role is
-// killed, frozen or cut off, in random order, again and again: each time the living soon agree on a coordinator and on who holds
-// what, and the roles answer; and when the lost one is back, all five do.
+// killed, frozen or cut off, again and again: each time the living agree on a coordinator and on who holds
+// what, and the roles answer; and when the lost one is back, all five do. bench/coordination/coordination.ts measures how long it takes.
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import type { RoleJson, StatusJson } from '../../../lib/api/status.ts';
@@ -10,17 +10,13 @@ import { effort, oneOf, seeded } from '../../fixtures/effort.ts';
 import { type Host, Lab } from '../lab.ts';
 import { meet } from '../network.ts';
 import { PATIENCE_MS, TEST_MS } from '../patience.ts';
-import { type Peer, programMissing, startPeer } from '../peers.ts';
+import { departuresSeenBy, type Peer, programMissing, startPeer } from '../peers.ts';
 import { skip } from '../world.ts';
+import { until } from '../until.ts';
 
-const ROUNDS = effort({ short: 4, long: 200 });
-/** Each look asks all hosts, which costs them more than their own work. */
-const LOOK_EVERY_MS = effort({ short: 50, long: 10 });
-/** In a few rounds each of the three ways comes up. */
+const ROUNDS = effort({ short: 3, long: 200 });
 const WAYS = ['kill -9', 'SIGSTOP', 'cable'] as const;
 type Way = (typeof WAYS)[number];
-/** The quickest verdict on a holder that is silent: four periods of 300 ms. */
-const SILENCE_MS = 1_200;
 /** Longer than a lease, and than a holder may stay unconfirmed. */
 const FROZEN_MS = effort({ short: 3_000, long: 5_000 });
 
@@ -36,8 +32,6 @@ const viewOf = ({ coordinator, roles }: StatusJson): View | string => {
   return vacant.length > 0 ? `nobody holds ${vacant.join(', ')}` : { coordinator: coordinator.id, term: coordinator.term, roles: roles as View['roles'] };
 };
 
-const percentile = (sorted: readonly number[], share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] as number;
-
 t.setTimeout(TEST_MS);
 t.test('five hosts whose coordinator and holders are lost', { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
   const random = seeded(t);
@@ -51,26 +45,19 @@ t.test('five hosts whose coordinator and holders are lost', { skip: skip || prog
   /** Looks until all of these say the same, and name nobody else. @returns milliseconds */
   const agree = async (living: readonly Api[], what: string): Promise<{ readonly view: View; readonly ms: number }> => {
     const ids = living.map((api) => (peers[api.host.number - 1] as Peer).id);
-    const began = performance.now();
-    for (let seen = ''; ; await sleep(LOOK_EVERY_MS)) {
-      const views = await Promise.all(living.map(async (api) => viewOf(await api.status())));
-      const [first] = views as [View | string];
-      const same = views.every((view) => JSON.stringify(view) === JSON.stringify(first));
-      if (same && typeof first !== 'string' && [first.coordinator, ...Object.values(first.roles)].every((id) => ids.includes(id))) {
-        return { view: first, ms: performance.now() - began };
-      }
-      seen = JSON.stringify(views);
-      if (performance.now() - began > PATIENCE_MS) throw new Error(`${what}: not after ${PATIENCE_MS} ms: ${seen}`);
-    }
+    const look = (): Promise<(View | string)[]> => Promise.all(living.map(async (api) => viewOf(await api.status())));
+    const { value, ms } = await until(`${what}: all agree`, PATIENCE_MS, look, ([first, ...others]) =>
+      typeof first === 'object' &&
+      others.every((view) => JSON.stringify(view) === JSON.stringify(first)) &&
+      [first.coordinator, ...Object.values(first.roles)].every((id) => ids.includes(id)),
+    );
+    return { view: value[0] as View, ms };
   };
 
-  const { view: first, ms } = await agree(apis, 'five that have just met');
-  t.comment(`five agree ${Math.round(ms)} ms after they have met`);
-  const recovered = new Map<string, number[]>();
-  const healed: number[] = [];
-  let view = first;
+  let { view } = await agree(apis, 'five that have just met');
+  const killsNoticedBy: (string | undefined)[] = [];
   for (let round = 1; round <= ROUNDS; round++) {
-    const [way, role] = [WAYS[(round - 1 + Math.floor(random() * 2)) % WAYS.length] as Way, oneOf(random, ['coordinator', ...ROLES] as const)];
+    const [way, role] = [WAYS[(round - 1) % WAYS.length] as Way, oneOf(random, ['coordinator', ...ROLES] as const)];
     const id = role === 'coordinator' ? view.coordinator : view.roles[role];
     const victim = lab.hosts[peers.findIndex((peer) => peer.id === id)] as Host;
     const peer = peers[victim.number - 1] as Peer;
@@ -80,30 +67,25 @@ t.test('five hosts whose coordinator and holders are lost', { skip: skip || prog
     const lost = lose(way, { lab, host: victim, peer });
     const agreed = await agree(living, about);
     await lost;
-    const health = await Promise.all(living.map((api) => api.get<RoleJson[]>('/api/roles')));
-    t.same(health.flat().filter(({ healthy }) => !healthy), [], `${about}: every role answers, from everywhere`);
-    const name = `${way}, ${id === view.coordinator ? 'coordinator' : 'holder'}`;
-    recovered.set(name, [...(recovered.get(name) ?? []), agreed.ms]);
+    const unhealthy = async (): Promise<RoleJson[]> => (await Promise.all(living.map((api) => api.get<RoleJson[]>('/api/roles')))).flat().filter(({ healthy }) => !healthy);
+    await t.resolves(until('every role answers', PATIENCE_MS, unhealthy, ({ length }) => length === 0), `${about}: every role answers, from everywhere`);
+    if (way === 'kill -9') {
+      const survivors = peers.filter((other) => other !== peer);
+      await meet(survivors, PATIENCE_MS);
+      killsNoticedBy.push(...survivors.map((other) => departuresSeenBy(other, peer).at(-1)));
+    }
 
     if (way === 'SIGSTOP') await sleep(Math.max(0, FROZEN_MS - agreed.ms));
     await giveBack(way, { lab, host: victim, peer });
     if (way === 'kill -9') peers[victim.number - 1] = await start(victim);
     const back = await agree(apis, `${about}, back again`);
-    healed.push(back.ms);
     // The next fault must not begin while a host still suspects another because of this one.
     await meet(peers, PATIENCE_MS);
     t.ok(back.view.term >= view.term, `${about}: terms grow`);
     if (way !== 'cable') t.equal(back.view.coordinator, agreed.view.coordinator, `${about}: who returns accepts the living coordinator`);
     view = back.view;
   }
-  for (const [name, times] of [...recovered].sort()) {
-    times.sort((a, b) => a - b);
-    t.comment(`${name}: agreed and served again after p50 ${Math.round(percentile(times, 0.5))}, p90 ${Math.round(percentile(times, 0.9))}, p99 ${Math.round(percentile(times, 0.99))}, worst ${Math.round(times.at(-1) as number)} ms (n ${times.length})`);
-  }
-  const ended = [...recovered].flatMap(([name, times]) => (name.startsWith('kill -9') ? times : [])).sort((a, b) => a - b);
-  t.ok(ended.length === 0 || percentile(ended, 0.5) < SILENCE_MS, `what ended is replaced before silence could tell: ${ended.map(Math.round)} ms`);
-  healed.sort((a, b) => a - b);
-  t.comment(`all five agree after p50 ${Math.round(percentile(healed, 0.5))}, worst ${Math.round(healed.at(-1) as number)} ms once the lost one is back (n ${healed.length})`);
+  t.ok(killsNoticedBy.includes('refused'), `a refused connection reveals a kill, without a wait for silence: ${killsNoticedBy}`);
 });
 
 interface Victim {

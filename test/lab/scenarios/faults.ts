@@ -91,6 +91,7 @@ t.test('three hosts of one network', { skip: skip || programMissing(), timeout: 
     t.equal(renamed.value?.id, added.value?.id, 'and is the same song');
     rmSync(after);
     const deleted = await until('h3 no longer finds a file that was deleted', PATIENCE_MS, () => find('Secondhand'), (song) => song === undefined);
+    t.notMatch(p2.process.lines().join('\n'), 'cannot watch', 'by watching the folder, not by scanning it every minute');
     t.pass(`added after ${added.ms} ms, retagged after ${retagged.ms} ms, deleted after ${deleted.ms} ms`);
   });
 

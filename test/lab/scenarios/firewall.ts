@@ -43,8 +43,8 @@ t.test('three hosts, of which one rejects all connections to its port', { skip: 
     process.kill(-third.process.pid, 'SIGSTOP');
     await sleep(SLEEP_MS);
     process.kill(-third.process.pid, 'SIGCONT');
+    await until('it notices that it has slept', PATIENCE_MS, () => third.process.lines().slice(marks[2]), (lines) => lines.some((line) => line.includes('"event":"slept"')));
     await sleep(AFTER_MS);
-    t.ok(third.process.lines().slice(marks[2]).some((line) => line.includes('"event":"slept"')), 'it noticed that it had slept');
     t.same(await seen(), before);
     t.same([first, second].map((peer, i) => newsOf(peer, marks[i] as number)), [[], []], 'nor for a moment');
   });

@@ -5,6 +5,7 @@ import t from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { Song } from '../api.ts';
 import { avahiMissing, browse, startAvahi } from '../avahi.ts';
+import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { generate, type Original, sha256 } from '../music.ts';
 import { claimWhole, killAll, startAll } from '../network.ts';
@@ -14,6 +15,10 @@ import { until } from '../until.ts';
 import { skip } from '../world.ts';
 
 const HOSTS = 5;
+/** On how many of them the commands are tried. */
+const COMMAND_HOSTS = effort({ short: 1, long: HOSTS });
+/** Three are enough for two of them to learn of each other from the first. */
+const BLOCKED_HOSTS = effort({ short: 3, long: HOSTS });
 /** Several chunks, and not a whole number of them. */
 const MUSIC = { each: 2, soundBytes: 300_001 };
 
@@ -34,7 +39,7 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
     t.equal((await status(peers[0] as Peer)).network.mode, 'multicast');
 
     await t.test('for a command as for everybody else', { timeout: TEST_MS }, async (t) => {
-      for (const [i, peer] of peers.entries()) {
+      for (const [i, peer] of peers.slice(0, COMMAND_HOSTS).entries()) {
         const say = async (...argv: readonly string[]): Promise<any> => {
           const { code, stdout, stderr } = await command(peer, [...argv, '--json']);
           t.equal(code, 0, `${peer.name}: ${argv.join(' ')}${stderr}`);
@@ -68,10 +73,10 @@ t.test('five hosts, each with songs of its own', { skip: skip || programMissing(
     });
   });
 
-  await t.test('become one library with multicast blocked, when four are told of the fifth', { timeout: TEST_MS }, async (t) => {
+  await t.test('become one library with multicast blocked, when the others are told of the first', { timeout: TEST_MS }, async (t) => {
     await lab.block('multicast', 'all');
-    const peers = await startAll(hosts, 'data-blocked', { argsOf: ({ number }) => (number === 1 ? [] : ['--join', lab.host(1).address]) });
-    await claimWhole(t, peers, music);
+    const peers = await startAll(hosts.slice(0, BLOCKED_HOSTS), 'data-blocked', { argsOf: ({ number }) => (number === 1 ? [] : ['--join', lab.host(1).address]) });
+    await claimWhole(t, peers, music.slice(0, BLOCKED_HOSTS * MUSIC.each));
     for (const peer of peers) t.equal((await status(peer)).network.mode, 'unicast', `${peer.name} says how it works`);
   });
 });

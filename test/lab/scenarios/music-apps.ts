@@ -83,7 +83,7 @@ function call({ socket }: Api, password: string, name: string, parameters: Param
   const query = new URLSearchParams({ u: 'anna', t: md5(password + SALT), s: SALT, v: '1.15.0', c: 'test', f: 'json' });
   for (const [key, values] of Object.entries(parameters)) for (const value of [values].flat()) query.append(key, value);
   return new Promise((resolve, reject) => {
-    const asked = request({ socketPath: socket, path: `/rest/${name}.view?${query}`, headers, agent: false, timeout: 5_000 }, (answer) => {
+    const asked = request({ socketPath: socket, path: `/rest/${name}.view?${query}`, headers, agent: false, timeout: PATIENCE_MS }, (answer) => {
       const parts: Buffer[] = [];
       answer.on('data', (part: Buffer) => parts.push(part)).on('error', reject);
       answer.on('end', () => resolve({ status: answer.statusCode ?? 0, type: answer.headers['content-type'] ?? '', bytes: Buffer.concat(parts) }));

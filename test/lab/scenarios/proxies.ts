@@ -80,7 +80,16 @@ for (const [proxy, configure] of Object.entries(PROXIES)) {
     const login = ['--cookie', /: ([^;]+)/.exec(cookies[0] ?? '')?.[1] ?? ''];
     t.equal((await post('/api/playlists', { profile: 'Anna', name: 'Remote' }, ...login)).status, 200);
     t.match((await fetch('/api/machines', ...login)).body, `"url":"https://${NAME}"`);
-    t.match((await fetch('/api/events', ...login, '--max-time', '2')).body, 'retry:', 'events are not held back');
+    const events = visitor.spawn(
+      'curl',
+      ['--silent', '--no-buffer', ...route, ...login, `https://${NAME}/api/events`],
+      { name: 'events' },
+    );
+    const firstEvent = events.line((line) => line.startsWith('retry:'), {
+      what: 'event stream',
+      timeoutMs: PATIENCE_MS,
+    });
+    await t.resolves(firstEvent, 'events are not held back');
     const { value: songs } = await until(
       'a song',
       PATIENCE_MS,

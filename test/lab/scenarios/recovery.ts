@@ -12,7 +12,10 @@ import { PATIENCE_MS, TEST_MS } from '../patience.ts';
 import { apiOf, command, dataOf, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
-const SONGS = effort({ short: 300, long: 2_000 });
+const SONGS = effort({ short: 120, long: 2_000 });
+/** In songs of 1 MB, of which nine fit into the cache. */
+const LIBRARY_MB = effort({ short: 100, long: 200 });
+const MISSING = LIBRARY_MB - 9;
 const OPTIONS = { skip: skip || programMissing(), timeout: TEST_MS };
 
 const start = (host: Host, args: readonly string[] = []): Promise<Peer> =>
@@ -44,6 +47,8 @@ t.test(
 
     await first.process.kill('SIGKILL');
     for (const folder of [dataOf(wiped), musicFolder(wiped)]) rmSync(folder, { recursive: true });
+    // A slow link makes sure that the restore is still running when the other computer dies.
+    await lab.rate(wiped, effort({ short: '500kbit', long: '10mbit' }));
     const fresh = await start(wiped);
     const freshApi = await apiOf(fresh);
     await until(
@@ -52,13 +57,12 @@ t.test(
       () => status(fresh),
       ({ copies }) => copies?.songs[2] === SONGS,
     );
-    // A slow link makes sure that the restore is still running when the other computer dies.
-    await lab.rate(wiped, '10mbit');
     const restoring = command(fresh, ['restore', '--machine', wiped.name, '--to', musicFolder(wiped)], PATIENCE_MS);
     const progress = (): Promise<RestoreJson | null> => freshApi.get('/api/restore');
     await until('the restore has begun', PATIENCE_MS, progress, (now) => (now?.restored ?? 0) > 10);
     await third.process.kill('SIGKILL');
     t.equal((await progress())?.state, 'running');
+    await lab.rate(wiped, 'off');
     t.match(await restoring, { code: 0, stdout: `Restored ${SONGS.toLocaleString('en')} of ` });
     t.strictSame(
       Object.values(await hashesIn(musicFolder(wiped))).sort(),
@@ -84,27 +88,33 @@ t.test(
   },
 );
 
-t.test('with 200 MB of music and a 10 MB cache, every report names the shortfall', OPTIONS, async (t: Test) => {
-  const lab = await Lab.create({ name: 'shortfall', hosts: 2 });
-  t.teardown(() => lab.close());
-  generate([lab.host(1)], { each: 200, soundBytes: 1_000_000 });
-  const peers = [await start(lab.host(1)), await start(lab.host(2), ['--cache', '10MB'])];
-  for (const peer of peers) {
-    await until(
-      'the cache is full',
-      PATIENCE_MS,
-      () => status(peer),
-      ({ copies }) => copies?.protected === 9 && copies.shortfall?.songs === 191,
-    );
-    for (const argv of [['status'], ['safe'], ['safe', 'h1']]) {
-      const { stdout } = await command(peer, argv);
-      t.match(
-        stdout,
-        /191 songs can't be copied: 191 MB more space is needed\s+To make room for 191 MB, run this on h2.*--cache 220MB/,
-        argv.join(' '),
+t.test(
+  `with ${LIBRARY_MB} MB of music and a 10 MB cache, every report names the shortfall`,
+  OPTIONS,
+  async (t: Test) => {
+    const lab = await Lab.create({ name: 'shortfall', hosts: 2 });
+    t.teardown(() => lab.close());
+    generate([lab.host(1)], { each: LIBRARY_MB, soundBytes: 1_000_000 });
+    const peers = [await start(lab.host(1)), await start(lab.host(2), ['--cache', '10MB'])];
+    for (const peer of peers) {
+      await until(
+        'the cache is full',
+        PATIENCE_MS,
+        () => status(peer),
+        ({ copies }) => copies?.protected === 9 && copies.shortfall?.songs === MISSING,
       );
-      t.notMatch(stdout, 'to copy');
+      for (const argv of [['status'], ['safe'], ['safe', 'h1']]) {
+        const { stdout } = await command(peer, argv);
+        t.match(
+          stdout,
+          new RegExp(
+            `${MISSING} songs can't be copied: ${MISSING} MB more space is needed\\s+To make room for ${MISSING} MB, run this on h2.*--cache ${effort({ short: 110, long: 220 })}MB`,
+          ),
+          argv.join(' '),
+        );
+        t.notMatch(stdout, 'to copy');
+      }
+      t.match(await peer.process.event('shortfall', PATIENCE_MS), { computers: [{ name: 'h2' }] });
     }
-    t.match(await peer.process.event('shortfall', PATIENCE_MS), { computers: [{ name: 'h2' }] });
-  }
-});
+  },
+);

@@ -23,6 +23,8 @@ import { claimSameView, sameDigest } from '../views.ts';
 const HOSTS = effort({ short: 4, long: 5 });
 const SONGS_EACH = effort({ short: 10, long: 2_000 });
 const FAULTS_MS = effort({ short: 6_000, long: 180_000 });
+/** Replicated while the faults last. */
+const WRITES_MIN = FAULTS_MS / 500;
 const BETWEEN_FAULTS_MS = { least: 500, most: 2_500 };
 const DOWN_MS = { least: 0, most: 3_000 };
 /** The others go on meanwhile. */
@@ -44,9 +46,10 @@ class Mishaps {
     this.#random = random;
   }
 
-  async happen(forMs: number): Promise<void> {
+  /** @param isEnough keeps them coming after that time, on a machine that is busy */
+  async happen(forMs: number, isEnough: () => boolean): Promise<void> {
     const between = (bounds: { readonly least: number; readonly most: number }): number => integerBetween(this.#random, bounds.least, bounds.most);
-    for (const end = performance.now() + forMs; performance.now() < end; await sleep(between(BETWEEN_FAULTS_MS))) {
+    for (const end = performance.now() + forMs; performance.now() < end || !isEnough(); await sleep(between(BETWEEN_FAULTS_MS))) {
       const host = oneOf(this.#random, this.#lab.hosts);
       const downMs = between(DOWN_MS);
       switch (oneOf(this.#random, ['part', 'part', 'heal', 'kill', 'kill', 'stop', 'lose', 'cut'] as const)) {
@@ -126,12 +129,12 @@ t.test(CLAIM, { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Te
   const people = apis.map((api) => new Person(api, { random: seededRandom(integerBetween(random, 0, 2 ** 32 - 1)), songs }));
   const works = people.map((person) => person.work());
   const mishaps = new Mishaps(lab, peers, random);
-  await mishaps.happen(FAULTS_MS);
+  const sum = (of: (person: Person) => number): number => people.reduce((total, person) => total + of(person), 0);
+  await mishaps.happen(FAULTS_MS, () => sum(({ acknowledged }) => acknowledged.replicated) > WRITES_MIN);
   const over = performance.now();
   for (const person of people) person.stop();
   await Promise.all(works);
   t.comment(`${[...mishaps.counts].map(([what, count]) => `${what} ${count}`).join(', ')}`);
-  const sum = (of: (person: Person) => number): number => people.reduce((total, person) => total + of(person), 0);
   const replicated = sum(({ acknowledged }) => acknowledged.replicated);
   const localOnly = sum(({ acknowledged }) => acknowledged['local only']);
   const [refused, unanswered] = [sum((person) => person.refused), sum((person) => person.unanswered)];
@@ -146,6 +149,5 @@ t.test(CLAIM, { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Te
   t.same(shown(view), predict(log), 'the views are what the rules make of the registers');
   t.same(broken(view, people), [], 'nothing that was made is missing, and nothing that was deleted is there');
   t.same(await known(), apis.map(() => HOSTS * SONGS_EACH), 'and all songs are there');
-  t.ok(replicated > FAULTS_MS / 500, 'people were at work');
   t.same(complaints([...mishaps.ended, ...peers]), [], 'no peer complained of another');
 });

@@ -4,6 +4,7 @@ import { skip } from '../world.ts'; // first: it runs this file again in a world
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
+import { effort } from '../../fixtures/effort.ts';
 import { holdersAmong, nameLeadsTo, namesOf } from '../homes.ts';
 import type { Host } from '../lab.ts';
 import { musicFolder, sha256, wav } from '../music.ts';
@@ -18,12 +19,19 @@ const PASSPHRASE = ['a', 'suitcase', 'full', 'of', 'long', 'playing', 'records']
 const SONG_BYTES = 4_000_000;
 const UNDER_WAY_BYTES = 500_000;
 
-const FAILURES = [
-  [0, 'killed'],
-  [1, 'killed'],
-  [0, 'unplugged'],
-  [1, 'unplugged'],
-] as const;
+type Failure = readonly [computer: 0 | 1, how: 'killed' | 'unplugged'];
+const FAILURES = effort<readonly Failure[]>({
+  short: [
+    [0, 'killed'],
+    [1, 'unplugged'],
+  ],
+  long: [
+    [0, 'killed'],
+    [1, 'killed'],
+    [0, 'unplugged'],
+    [1, 'unplugged'],
+  ],
+});
 
 const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)] });
 

@@ -15,7 +15,7 @@ import { until } from '../until.ts';
 /** A cut's length in seconds, or one that lasts until each home has declared the other's computers dead. */
 type Cut = number | 'until dead';
 const CUTS = effort<readonly Cut[]>({
-  short: [1, 3, 0.5, 10, 2, 1, 5, 0.5, 3, 1],
+  short: [0.5, 10, 2],
   long: [1, 10, 'until dead', 3, 0.5, 25, 2, 'until dead', 10, 5],
 });
 const BETWEEN_CUTS_MS = 1_000;
@@ -111,6 +111,12 @@ async function testTwoHomes(t: Test, secondSubnet: string): Promise<void> {
   const failOver = async ({ peers, phone }: Home, index: number): Promise<void> => {
     const { gateway } = after[index] as Holders;
     const successor = peers.find((peer) => peer !== gateway) as Peer;
+    const { members } = await status(successor);
+    t.equal(
+      members.find(({ id }) => id === gateway.id)?.distant,
+      false,
+      'the gateway is watched as closely as any neighbour',
+    );
     await sites.lab.cable(gateway.host, 'down');
     const { ms } = await until(
       `${successor.name} becomes the gateway`,

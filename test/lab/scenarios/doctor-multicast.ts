@@ -1,0 +1,85 @@
+// Multicast faults that take a while to show: a peer that finds itself alone, and a switch that forgets its groups.
+import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { setTimeout as sleep } from 'node:timers/promises';
+import t from 'tap';
+import type { Finding } from '../../../peer/doctor/findings.ts';
+import { findChromium } from '../../fixtures/chromium.ts';
+import { openBrowser, openPage } from '../browser.ts';
+import { examine, idsOf, type Said } from '../doctor.ts';
+import { Lab } from '../lab.ts';
+import { meet } from '../network.ts';
+import { PATIENCE_MS, TEST_MS } from '../patience.ts';
+import { type Peer, programMissing, startPeer, status } from '../peers.ts';
+import { until } from '../until.ts';
+
+/** Longer than the switch of the lab remembers a group. */
+const FORGOTTEN_MS = 15_000;
+
+const chromium = await findChromium();
+
+t.setTimeout(TEST_MS);
+// Both tests mostly wait, so they run side by side.
+t.jobs = 2;
+t.test(
+  'two machines meet where no multicast passes, and say what is wrong',
+  { skip: skip || programMissing(), timeout: TEST_MS },
+  async (t) => {
+    const lab = await Lab.create({ name: 'doctor-alone', hosts: 2 });
+    t.teardown(() => lab.close());
+    await lab.block('multicast', 'all');
+    const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
+    t.comment(`met after ${await meet(peers, PATIENCE_MS)} ms`);
+    const [one] = peers as [Peer, Peer];
+    const { finding } = (await one.process.event('alone', PATIENCE_MS)) as { readonly finding?: Finding };
+    t.equal(finding?.id, 'multicast-blocked');
+    t.same((await status(one)).network.finding, finding);
+
+    const browser = chromium ? await openBrowser(one.host, chromium) : undefined;
+    t.teardown(() => browser?.close());
+    const page = browser && (await openPage(browser));
+    await page?.goto(`http://${one.host.address}:7700/house`);
+    await page?.getByText('h1 has a network problem').waitFor();
+    if (!page) t.comment('the house page was not looked at: there is no Chromium on this machine');
+
+    await lab.heal();
+    await until(
+      'nothing is wrong any more',
+      PATIENCE_MS,
+      () => status(one),
+      ({ network }) => network.finding === null,
+    );
+    await page?.locator('.house-trouble').waitFor({ state: 'detached' });
+  },
+);
+
+/** In about a third of the labs, the Linux bridge goes on delivering the group to one of the hosts, so the fault was not made. */
+const SWITCH_ATTEMPTS = 7;
+
+t.test('a switch that forgets who wants multicast', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
+  const behindForgetfulSwitch = async (attempt: number): Promise<{ own: Peer; quick: Said }> => {
+    const lab = await Lab.create({ name: `doctor-switch-${attempt}`, hosts: 2, snooping: 'forget' });
+    t.teardown(() => lab.close());
+    const peers = await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [] })));
+    const [own] = peers as [Peer, Peer];
+    await sleep(FORGOTTEN_MS);
+    const quick = await examine(own);
+    const losses = Object.values(quick.mesh[0]?.multicastLossPercent ?? {});
+    // `one-way` means that one of the other host's heartbeats still got through.
+    const isStillDelivered =
+      losses.some((percent) => percent !== null && percent < 100) || idsOf(quick)[0] === 'one-way';
+    if (!isStillDelivered || attempt === SWITCH_ATTEMPTS) return { own, quick };
+    t.comment('the switch has not forgotten both hosts; trying a new one');
+    await Promise.all(peers.map(({ process }) => process.kill('SIGTERM')));
+    return behindForgetfulSwitch(attempt + 1);
+  };
+  const { own, quick } = await behindForgetfulSwitch(1);
+  t.equal(
+    idsOf(quick)[0],
+    'snooping-without-querier',
+    `seen at once, since the peer here had joined long before: ${JSON.stringify(quick)}`,
+  );
+  await own.process.kill('SIGTERM');
+  const said = await examine(own, '--long');
+  t.equal(idsOf(said)[0], 'snooping-without-querier', JSON.stringify(said));
+  t.comment(`${said.ms} ms: ${said.findings[0]?.evidence}`);
+});

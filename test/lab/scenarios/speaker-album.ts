@@ -2,6 +2,7 @@
 // control, and the queue follows their own buttons. The recorded sound is the judge.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser } from 'playwright-core';
 import t, { type Test } from 'tap';
 import type { DeviceJson } from '../../../lib/api/playback.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
@@ -38,11 +39,10 @@ const missing = skip || programMissing() || (chromium === undefined && 'no Chrom
 
 const isNear = (seconds: number, expected: number): boolean => Math.abs(seconds - expected) < TOLERANCE_SECONDS;
 
-/** Starts the album in a browser, moves it to the speaker with the device picker, and closes the browser. */
-async function startInBrowser(house: SpeakerHouse, { person, renderer }: Speaker): Promise<void> {
-  const browser = await openBrowser(house.spareHost, chromium as string);
+/** Starts the album in a browser, moves it to the speaker with the device picker, and closes the page. */
+async function startInBrowser(browser: Browser, house: SpeakerHouse, { person, renderer }: Speaker): Promise<void> {
+  const page = await openPage(browser);
   try {
-    const page = await openPage(browser);
     await page.goto(`http://${(house.peers[0] as Peer).host.address}:7700`);
     await page.locator('[name=name]').fill(person);
     await page.locator('[type=password]').fill(PASSWORD);
@@ -55,15 +55,12 @@ async function startInBrowser(house: SpeakerHouse, { person, renderer }: Speaker
     await page.getByRole('button', { name: `Play on ${renderer.name}`, exact: true }).click();
     await renderer.hear('the album starts', 0);
   } finally {
-    await browser.close();
+    await page.close();
   }
 }
 
 async function playsAlbum(t: Test, house: SpeakerHouse, speaker: Speaker): Promise<void> {
   const { renderer } = speaker;
-  // Rygel rounds most volumes down by one, but not quarters.
-  await renderer.setVolume(75);
-  await startInBrowser(house, speaker);
   t.equal(await renderer.volume(), 75, 'starting music leaves the volume alone');
   t.ok((await renderer.hear('it plays', 0)).gain < 0.5, 'and it sounds as quiet as it was set');
   await renderer.setVolume(50);
@@ -127,6 +124,16 @@ async function obeysRemote(t: Test, house: SpeakerHouse, speaker: Speaker): Prom
   t.comment(describe(renderer.transcript.passages(sinceMs)));
 }
 
+/** Serves a song that is not in the library, as another app would. */
+async function startOtherApp(house: SpeakerHouse): Promise<void> {
+  const folder = musicFolder(house.spareHost);
+  writeCodedAlbum(folder, 'Another app', [{ number: FOREIGN_SONG, seconds: 90 }]);
+  const app = house.spareHost.spawn(process.execPath, ['-e', FILE_SERVER, `${folder}/${FOREIGN_SONG}.flac`], {
+    name: 'app',
+  });
+  await app.line((line) => line === 'ready', { what: 'server', timeoutMs: PATIENCE_MS });
+}
+
 async function followsButtons(t: Test, house: SpeakerHouse, speaker: Speaker): Promise<void> {
   const { renderer } = speaker;
   const sinceMs = await speaker.play(1);
@@ -146,12 +153,6 @@ async function followsButtons(t: Test, house: SpeakerHouse, speaker: Speaker): P
   await renderer.stillPlays();
   t.same(jumpsOf(renderer.transcript.passages(paused.endMs - 1)), [], 'its own Play button resumes without a jump');
 
-  const folder = musicFolder(house.spareHost);
-  writeCodedAlbum(folder, 'Another app', [{ number: FOREIGN_SONG, seconds: 90 }]);
-  const app = house.spareHost.spawn(process.execPath, ['-e', FILE_SERVER, `${folder}/${FOREIGN_SONG}.flac`], {
-    name: 'app',
-  });
-  await app.line((line) => line === 'ready', { what: 'server', timeoutMs: PATIENCE_MS });
   await renderer.playUrl(`http://${house.spareHost.address}:8000/song.flac`);
   const foreign: Passage = await renderer.hear('the other app plays', sinceMs, ({ song }) => song === FOREIGN_SONG);
   await speaker.queueBecomes('the queue lets go', ({ playing }) => !playing);
@@ -166,15 +167,33 @@ async function followsButtons(t: Test, house: SpeakerHouse, speaker: Speaker): P
 }
 
 t.setTimeout(TEST_MS);
-t.jobs = RENDERER_KINDS.length;
-for (const kind of RENDERER_KINDS) {
-  void t.test(kind, { skip: missing || rendererMissing(kind), timeout: TEST_MS }, async (t) => {
-    const house = await SpeakerHouse.open({ name: `album-${kind}`, kinds: [kind], songs: SONGS });
+t.test(
+  'two renderers in one house',
+  { skip: missing || RENDERER_KINDS.map(rendererMissing).find(Boolean) || false },
+  async (t) => {
+    const house = await SpeakerHouse.open({ name: 'speaker-album', kinds: RENDERER_KINDS, songs: SONGS });
     t.teardown(() => house.close());
-    const [speaker] = house.speakers as [Speaker];
-    const options = { timeout: TEST_MS };
-    await t.test('plays an album that was started in the web app', options, (t) => playsAlbum(t, house, speaker));
-    await t.test('obeys the remote control', options, (t) => obeysRemote(t, house, speaker));
-    await t.test('has its own buttons followed', options, (t) => followsButtons(t, house, speaker));
-  });
-}
+    await startOtherApp(house);
+    const browser = await openBrowser(house.spareHost, chromium as string);
+    t.teardown(() => browser.close());
+    await Promise.all(
+      house.speakers.map(async (speaker) => {
+        // Rygel rounds most volumes down by one, but not quarters.
+        await speaker.renderer.setVolume(75);
+        await startInBrowser(browser, house, speaker);
+      }),
+    );
+    await browser.close();
+
+    t.jobs = RENDERER_KINDS.length;
+    await Promise.all(
+      house.speakers.map((speaker) =>
+        t.test(speaker.renderer.kind, async (t) => {
+          await t.test('plays an album that was started in the web app', (t) => playsAlbum(t, house, speaker));
+          await t.test('obeys the remote control', (t) => obeysRemote(t, house, speaker));
+          await t.test('has its own buttons followed', (t) => followsButtons(t, house, speaker));
+        }),
+      ),
+    );
+  },
+);

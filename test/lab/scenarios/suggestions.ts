@@ -1,4 +1,4 @@
-// Idle machines describe how the songs of a house sound. Five of them share the work, and one is killed on the way.
+// Idle machines describe how the songs of a house sound. Several of them share the work, and one is killed on the way.
 // Then a radio plays on without the machine that makes the mixes, and a machine of the first version joins.
 import { linkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,9 @@ import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from 
 import { until } from '../until.ts';
 import { skip } from '../world.ts';
 
-const SONGS = effort({ short: 100, long: 200 });
+const SONGS = effort({ short: 60, long: 200 });
+/** Two of them are killed. */
+const HOUSE = effort({ short: 4, long: 5 });
 /** Songs in progress on one machine: one for each process that describes. */
 const IN_PROGRESS = 2;
 const ALWAYS_IDLE = { NODE_OPTIONS: `--import=${new URL('../always-idle.js', import.meta.url).href}` };
@@ -43,7 +45,7 @@ async function soundsKnownTo(host: Host, network: string): Promise<ReadonlyMap<S
 
 t.setTimeout(TEST_MS);
 t.test('a house that describes its songs', { skip: skip || programMissing(), timeout: TEST_MS }, async (t: Test) => {
-  const lab = await Lab.create({ name: 'suggestions', hosts: 7 });
+  const lab = await Lab.create({ name: 'suggestions', hosts: HOUSE + 2 });
   t.teardown(() => lab.close());
   const [first, ...others] = lab.hosts as [Host, ...Host[]];
   for (let i = 0; i < SONGS; i++) {

@@ -3,7 +3,7 @@
 //   node build/bench/idle-abroad.js [seconds]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
-import { releasedMissing, releasedProgram, SECOND } from '../test/fixtures/released.ts';
+import { type Release, releasedMissing, releasedProgram, SECOND } from '../test/fixtures/released.ts';
 import { holdersAmong, startPrivatePeer } from '../test/lab/homes.ts';
 import type { Host } from '../test/lab/lab.ts';
 import { generate } from '../test/lab/music.ts';
@@ -17,7 +17,7 @@ const SETTLE_MS = 200_000;
 /** WireGuard renews its keys every two minutes, so the default covers that twice. */
 const seconds = Number(process.argv[2] ?? 240);
 
-async function measure(homeComputers: number, release?: string): Promise<string> {
+async function measure(homeComputers: number, release?: Release): Promise<string> {
   const sites = await Sites.create({
     name: `idle-abroad-${homeComputers}-${release ?? 'current'}`,
     sites: [

@@ -1,7 +1,7 @@
-// Regenerates test/fixtures/released-data/COMMIT: data folders written by that release, and the music they refer to.
+// Regenerates test/fixtures/released-data/RELEASE: data folders written by that release, and the music they refer to.
 // test/integration/project/released-data.ts opens them and describes their contents.
 //
-//   npm run build && node scripts/released-data.mjs COMMIT
+//   npm run build && node scripts/released-data.mjs RELEASE
 //
 // The released program runs in namespaces of its own (Linux). There it meets nobody, and stores no path of this machine.
 import { spawnSync } from 'node:child_process';
@@ -11,25 +11,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { opus } from '../build/test/fixtures/audio.js';
 import { Browser } from '../build/test/fixtures/browser.js';
-import { FIRST, RELEASES, releasedProgram, startProgram } from '../build/test/fixtures/released.js';
+import { FIRST, RELEASES, releasedProgram, SECOND, startProgram } from '../build/test/fixtures/released.js';
 
-const [commit, inside] = process.argv.slice(2);
-if (!RELEASES.includes(commit)) {
+const [release, inside] = process.argv.slice(2);
+if (!RELEASES.includes(release)) {
   console.error(`Usage: node scripts/released-data.mjs ${RELEASES.join(' | ')}`);
   process.exit(2);
 }
 
-const FIXTURE = fileURLToPath(new URL(`../test/fixtures/released-data/${commit}`, import.meta.url));
+const FIXTURE = fileURLToPath(new URL(`../test/fixtures/released-data/${release}`, import.meta.url));
 /** A disk in memory, which nobody else sees. */
 const DISK = '/mnt';
 const HOME = join(DISK, 'released-data');
 const SONGS = { attic: ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus'], hall: ['Paper Boats'] };
 
-const program = releasedProgram(commit);
+const program = releasedProgram(release);
+const hasFormat2 = release !== FIRST;
+const hasFormat3 = hasFormat2 && release !== SECOND;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
   const namespaces = ['--user', '--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
-  const again = [process.execPath, fileURLToPath(import.meta.url), commit, 'inside'];
+  const again = [process.execPath, fileURLToPath(import.meta.url), release, 'inside'];
   const { status } = spawnSync('unshare', [...namespaces, 'sh', '-c', enter, 'sh', ...again], { stdio: 'inherit' });
   process.exit(status ?? 1);
 }
@@ -49,7 +51,7 @@ async function start(name, data = dataOf(name)) {
     return answer.json();
   };
   const kill = () => process.kill(JSON.parse(readFileSync(join(data, 'running.json'), 'utf8')).pid, 'SIGKILL');
-  return { http, ask, stop, kill };
+  return { http, authorization, ask, stop, kill };
 }
 
 /** Asks until the answer is as wanted. */
@@ -117,20 +119,61 @@ await until(digests, ([one, other]) => one === other);
 await hall.stop();
 await attic.stop();
 
-// Tests are to knock at no port where the hall was.
-const { openDatabase, section } = await import(pathToFileURL(join(program, '../../storage/database.js')).href);
-const database = await openDatabase(dataOf('attic'));
-await section(database, 'addresses').clear();
-await database.close();
+/** Tests must not connect to the ports that the other computers had. */
+async function clearAddresses() {
+  const { openDatabase, section } = await import(pathToFileURL(join(program, '../../storage/database.js')).href);
+  const database = await openDatabase(dataOf('attic'));
+  for (const name of ['addresses', 'pages']) await section(database, name).clear();
+  await database.close();
+}
+await clearAddresses();
 
 // --- the closed network: the attic alone
 
-const closed = await start('attic');
-await closed.ask('network/close', {});
+let closed = await start('attic');
+const { code } = await closed.ask('network/close', {});
+if (hasFormat3) {
+  await trashSong(closed, code);
+  await closed.stop();
+  await clearAddresses();
+  closed = await start('attic');
+}
 await closed.ask('playlists', { profile: 'Theo', name: 'Behind the door', songs: songs('Night Bus', 'Low Tide') });
 await star(closed, 'Theo', 'Blue Hour');
-if (commit !== FIRST) await addFormat2Data(closed);
+if (hasFormat2) await addFormat2Data(closed);
+if (hasFormat3) await addFormat3Data(closed);
 await closed.stop();
+
+/** A third computer joins with one song, and deletes it once the attic has a copy. The original stays in music/deleted. */
+async function trashSong({ ask }, code) {
+  const bytes = opus({ seconds: 0.1, frequency: 800, tags: { title: 'Old Tram', artist: 'Nora Feld', album: 'Depot' } });
+  for (const name of ['porch', 'deleted']) {
+    mkdirSync(musicOf(name));
+    writeFileSync(join(musicOf(name), 'Old Tram.opus'), bytes);
+  }
+  const porch = await start('porch');
+  await porch.ask('network/join', { code });
+  await until(() => ask('search?q=Old+Tram'), ({ songs }) => songs[0]?.machines === 2);
+  rmSync(join(musicOf('porch'), 'Old Tram.opus'));
+  await until(() => ask('trash'), ({ withCopy }) => withCopy === 1);
+  await porch.stop();
+  rmSync(musicOf('porch'), { recursive: true });
+}
+
+/** Adds a private playlist, private listening and a queue too long for older releases, then saves backup.jsonl.gz. */
+async function addFormat3Data({ http, authorization, ask }) {
+  const presents = songs('Low Tide', 'Lantern Street');
+  await ask('playlists', { profile: 'Nora', name: 'Presents', songs: presents, visibility: 'private' });
+  await ask('privacy', { profile: 'Nora', privateListening: true });
+
+  const device = '8'.repeat(32);
+  const long = Array.from({ length: 125 }, () => songs(...SONGS.attic)).flat();
+  await ask(`queues/Ida/${device}`, { songs: long, index: 450, positionMs: 50, playing: false, devices: [device] });
+
+  const backup = await fetch(`${http}/api/backup`, { headers: { authorization } });
+  if (!backup.ok) throw new Error(`backup: ${await backup.text()}`);
+  writeFileSync(join(HOME, 'backup.jsonl.gz'), Buffer.from(await backup.arrayBuffer()));
+}
 
 /** Adds accounts, tag corrections and a shared queue. The app passwords that it issued go into app-passwords.json. */
 async function addFormat2Data({ http, ask }) {
@@ -177,6 +220,7 @@ await Promise.allSettled(underWay);
 // LevelDB makes the others anew.
 const isNeeded = (path) => !/\/(LOG|LOG\.old|LOCK)$/.test(path);
 rmSync(FIXTURE, { recursive: true, force: true });
-for (const name of ['music', 'attic', 'killed', ...(commit === FIRST ? [] : ['app-passwords.json'])]) {
+const extras = [...(hasFormat2 ? ['app-passwords.json'] : []), ...(hasFormat3 ? ['backup.jsonl.gz'] : [])];
+for (const name of ['music', 'attic', 'killed', ...extras]) {
   cpSync(join(HOME, name), join(FIXTURE, name), { recursive: true, filter: isNeeded });
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram } from '../../fixtures/released.ts';
+import { FIRST, releasedMissing, releasedProgram, SECOND } from '../../fixtures/released.ts';
 import { networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
@@ -95,13 +95,13 @@ t.test('a remembered speaker without mpv is a warning, and the music is shared',
   t.match((await start(['--no-speaker', '--no-cloud-files'])).output, /reusing +folders \(/);
 });
 
-for (const commit of ['07184c4', '74aa06c']) {
+for (const release of [FIRST, SECOND] as const) {
   t.test(
-    `the first plain start after an upgrade from ${commit} keeps its songs`,
+    `the first plain start after an upgrade from ${release} keeps its songs`,
     { skip: releasedMissing(), timeout: 240_000 },
     async (t) => {
       const { start } = computer(t);
-      await start(['usb', 'nas'], { program: releasedProgram(commit) });
+      await start(['usb', 'nas'], { program: releasedProgram(release) });
       const upgraded = await start([]);
       t.same(upgraded.titles, ['nas', 'usb']);
       t.match(upgraded.output, /before upgrading/);

@@ -4,18 +4,26 @@
 //   killed   a copy of it, after a kill in the middle of writing
 //   music    the songs of both machines
 // Since data format 2, app-passwords.json holds the passwords for music apps that the release issued.
+// Since data format 3, backup.jsonl.gz is a backup of the attic, and music/deleted has the song that is in its trash.
 import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
+import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import type { SongId } from '../../../lib/ids.ts';
+import { systemClock } from '../../../lib/time.ts';
+import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { Browser } from '../../fixtures/browser.ts';
-import { FIRST, RELEASES, SECOND } from '../../fixtures/released.ts';
+import { eventually, Listener } from '../../fixtures/listener.ts';
+import { FIRST, type Release, RELEASES, SECOND, THIRD } from '../../fixtures/released.ts';
 import { home, original, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 // The stored password hashes were computed at full cost (see scripts/before-tests.mjs).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
+
+t.setTimeout(300_000);
 
 const FIXTURE = join(import.meta.dirname, '../../../../test/fixtures/released-data');
 
@@ -71,14 +79,17 @@ async function shownBy(peer: Peer): Promise<Readonly<Record<string, string>>> {
  *  @param music by default the folder that the released version read: its disk is not here, which loses no song */
 async function open(
   t: Test,
-  release: string,
+  release: Release,
   folder: 'attic' | 'killed',
-  music = '/mnt/released-data/music/attic',
+  {
+    music = '/mnt/released-data/music/attic',
+    ...options
+  }: { readonly music?: string } & Pick<PeerOptions, 'clock'> = {},
 ): Promise<Peer> {
   const { data } = await home(t);
   await cp(join(FIXTURE, release, folder), data, { recursive: true });
   // No interface has this name: another run of this test has the same identity, and the two must not meet.
-  const peer = await startPeerOf(t, { data, music }, { network: 'house', interfaces: ['none'] });
+  const peer = await startPeerOf(t, { data, music }, { network: 'house', interfaces: ['none'], ...options });
   await until(
     'the music folder was looked at',
     SOON_MS,
@@ -94,7 +105,7 @@ for (const release of RELEASES) {
   t.test(
     `${release}: the closed network has what was made there, all that was left behind in the open one, and the songs`,
     async (t) => {
-      const peer = await open(t, release, 'attic', join(music, 'attic'));
+      const peer = await open(t, release, 'attic', { music: join(music, 'attic') });
       t.hasStrict(await shownBy(peer), { ...OPEN_NETWORK, ...CLOSED_NETWORK });
       const [pin] = await (await peer.core.session()).copies.pins();
       t.match(pin, { title: 'Paper Boats', state: 'here' }, 'and the only copy of a song whose machine is gone');
@@ -178,10 +189,15 @@ t.test(`${SECOND}: reopening the network keeps what people made, except their ac
   );
 });
 
-for (const folder of ['attic', 'killed'] as const) {
-  t.test(`${SECOND}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
-    const peer = await open(t, SECOND, folder);
-    const apps = JSON.parse(await readFile(join(FIXTURE, SECOND, 'app-passwords.json'), 'utf8')) as Record<
+for (const [release, folder] of [
+  [SECOND, 'attic'],
+  [SECOND, 'killed'],
+  [THIRD, 'attic'],
+  [THIRD, 'killed'],
+] as const) {
+  t.test(`${release}, ${folder}: accounts, passwords, corrections and shared queues survive the upgrade`, async (t) => {
+    const peer = await open(t, release, folder);
+    const apps = JSON.parse(await readFile(join(FIXTURE, release, 'app-passwords.json'), 'utf8')) as Record<
       'phone' | 'tablet',
       string
     >;
@@ -216,3 +232,82 @@ for (const folder of ['attic', 'killed'] as const) {
     t.hasStrict(await get(`/api/queues/Theo/${device}`), { devices: [device], repeat: 'all', playing: false });
   });
 }
+
+const backup = await readFile(join(FIXTURE, THIRD, 'backup.jsonl.gz'));
+
+/** Only Nora may see her playlist Presents and her likes. */
+async function checkPrivacy(t: Test, peer: Peer, passwords: Readonly<Record<'Nora' | 'Theo', string>>): Promise<void> {
+  const seenBy = async (name: 'Nora' | 'Theo'): Promise<unknown> => {
+    const browser = new Browser(peer.httpUrl);
+    t.equal(await browser.logIn(name, passwords[name]), 200);
+    const playlists: readonly { name: string }[] = (await browser.ask('/api/playlists')).json;
+    return {
+      playlists: playlists.map(({ name }) => name).sort(),
+      likes: (await browser.ask('/api/stars?profile=Nora')).status,
+    };
+  };
+  const shared = ['Behind the door', 'Breakfast', 'Evening'];
+  t.strictSame(await seenBy('Nora'), { playlists: [...shared, 'Presents'], likes: 200 });
+  t.strictSame(await seenBy('Theo'), { playlists: shared, likes: 403 });
+  t.equal((await shownBy(peer))["Nora's playlist Presents"], 'Low Tide, Lantern Street');
+}
+
+t.test(
+  `${THIRD}: private data stays private, a long queue is whole, and a song in the trash can be restored`,
+  async (t) => {
+    // The trash keeps a song for 30 days, so this test runs on the day when the fixture was made.
+    const { createdAtMs } = JSON.parse(gunzipSync(backup).toString().split('\n')[0] ?? '');
+    const offsetMs = createdAtMs - systemClock.wall();
+    const clock = { ...systemClock, wall: () => systemClock.wall() + offsetMs };
+    const { music } = await home(t);
+    await cp(join(FIXTURE, THIRD, 'music', 'attic'), music, { recursive: true });
+    const peer = await open(t, THIRD, 'attic', { music, clock });
+    const api = new Listener(peer.httpUrl, { music, data: join(FIXTURE, THIRD, 'attic') });
+
+    await checkPrivacy(t, peer, { Nora: 'seven red boats', Theo: 'nine green kites' });
+
+    const titles = new Map((await songsOf(peer)).map(({ id, title }) => [id, title]));
+    const { songs, index } = await api.get(`queues/Ida/${'8'.repeat(32)}`);
+    t.strictSame(
+      songs.map((id: SongId) => titles.get(id)),
+      Array.from({ length: 125 }, () => ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus']).flat(),
+    );
+    t.equal(index, 450);
+
+    const trash = async (): Promise<readonly string[]> =>
+      (await api.get('trash')).songs.map(({ title, copy }: DeletedSongJson) => `${title}, copy ${copy}`);
+    t.strictSame(await trash(), ['Old Tram, copy online']);
+    await api.post('restore', { to: music });
+    t.strictSame(...(await eventually(trash, [])), 'the song returns to the library');
+    const restored = await readFile(join(music, 'Nora Feld', 'Depot', 'Old Tram.opus'));
+    t.ok(restored.equals(await readFile(join(FIXTURE, THIRD, 'music', 'deleted', 'Old Tram.opus'))), 'byte for byte');
+  },
+);
+
+t.test(`${THIRD}: its backup restores everything on a new computer, and private data stays private`, async (t) => {
+  const folders = await home(t);
+  for (const name of ['attic', 'hall'])
+    await cp(join(FIXTURE, THIRD, 'music', name), folders.music, { recursive: true });
+  const peer = await startPeerOf(t, folders);
+  const api = new Listener(peer.httpUrl, folders);
+  const password = 'five blue doors';
+  await api.post('network/close', {});
+  await api.post('users/add', { name: 'Nora', rank: 'owner', password });
+  const owner = new Browser(peer.httpUrl);
+  await owner.logIn('Nora', password);
+  await owner.ask('/api/users/add', { name: 'Theo', rank: 'member', password });
+  await eventually(async () => (await songsOf(peer)).length, 5);
+
+  t.hasStrict(await api.post('backup/restore', { file: backup.toString('base64') }), {
+    unknownSongs: 0,
+    exposed: false,
+  });
+  // A backup has no queues or network settings.
+  const { "Nora's queue": _queue, 'copies of each song': _copies, ...backedUp } = OPEN_NETWORK;
+  t.hasStrict(await shownBy(peer), { ...backedUp, ...CLOSED_NETWORK });
+  t.hasStrict(
+    (await songsOf(peer)).find(({ title }) => title === 'Night Bus'),
+    { album: 'Last Stop', year: 2019 },
+  );
+  await checkPrivacy(t, peer, { Nora: password, Theo: password });
+});

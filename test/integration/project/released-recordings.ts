@@ -1,4 +1,4 @@
-// Tracks and recordings in a house where one computer still runs 74aa06c.
+// Tracks and recordings in a house where one computer still runs release 0.2.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';

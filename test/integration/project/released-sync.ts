@@ -9,7 +9,14 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram, RELEASES, type Started, startProgram } from '../../fixtures/released.ts';
+import {
+  releasedMissing,
+  releasedProgram,
+  RELEASES,
+  type Started,
+  startProgram,
+  THIRD,
+} from '../../fixtures/released.ts';
 import { NETWORK } from '../../fixtures/replica.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
@@ -71,6 +78,12 @@ for (const release of RELEASES) {
 
     await fill(attic.data, network, logOf(EPOCHS_PER_FRAME_MAX + 1));
     const again = await start(PROGRAM, attic);
+    if (release === THIRD) {
+      await inSync(again);
+      await old.stop();
+      t.equal(await heldIn(hall.data, network), 3_000 + EPOCHS_PER_FRAME_MAX + 1, 'it accepts a long vector too');
+      return;
+    }
     const { value } = await until(
       'the outdated peer is reported',
       WAIT_MS,

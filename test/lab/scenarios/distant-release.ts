@@ -1,4 +1,4 @@
-// A computer that still runs the last release joins an updated home through WireGuard.
+// A computer that still runs release 0.2, which knows nothing about tunnels, joins an updated home through WireGuard.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import t from 'tap';

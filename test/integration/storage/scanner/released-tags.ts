@@ -1,4 +1,4 @@
-// Files that 74aa06c scanned are read again after an update. That version's own code writes the rows here, hands out
+// Files that release 0.2 scanned are read again after an update. That version's own code writes the rows here, hands out
 // the ids, and reads the new registers.
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -64,7 +64,7 @@ async function reread(t: Test, files: Readonly<Record<string, Buffer>>): Promise
   );
 }
 
-/** The album and artists that 74aa06c shows for a file. */
+/** The album and artists that release 0.2 shows for a file. */
 async function idsOf(description: FileDescription): Promise<string[]> {
   const { Library } = await released('storage/library/library.js');
   const library = new Library();
@@ -114,7 +114,7 @@ t.test('a file without the new tags keeps its register byte for byte', options, 
     t.strictSame(Buffer.from(encodeHolding(after)), registerBefore, name);
 });
 
-t.test('74aa06c reads a register with the new tags, and sees all that it saw before', options, async (t) => {
+t.test('release 0.2 reads a register with the new tags, and sees all that it saw before', options, async (t) => {
   const fields = { ARTIST: 'Lena', COMPOSER: 'Ida', WORK: 'Sinfonia', PERFORMER: 'Kit (piano)', COMMENT: 'Take 2' };
   const { registerBefore, after } = (await reread(t, { 'a.flac': flacFile(fields) }))['a.flac'] as Reread;
   t.equal(after.details.comment, 'Take 2');

@@ -175,6 +175,8 @@ export const VANISHING_SONGS_MAX = 1_000;
 
 /** Of a peer's name. */
 export const NAME_CHARACTERS_MAX = 63;
+/** Fits a pre-release such as 10.20.30-beta.10, and a column of `status`. */
+export const PROGRAM_VERSION_CHARACTERS_MAX = 20;
 /** Fits `spotify-peer-<network>` into one DNS label of 63 bytes. */
 export const NETWORK_NAME_CHARACTERS_MAX = 32;
 /** Shorter ones are guessed from captured traffic, scrypt or not. */

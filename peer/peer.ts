@@ -97,6 +97,7 @@ export class Peer {
     });
     lans.on('change', () => this.core.emit('network'));
     this.core = new Core({
+      version: options.version,
       clock,
       machine,
       music,
@@ -257,11 +258,12 @@ export class Peer {
   }
 
   #startSession(network: Network): Promise<Session> {
-    const { group, join: targets, advertise, programs, log } = this.#options;
+    const { group, join: targets, advertise, programs, version, log } = this.#options;
     const { settings, database, unicast, known, former } = this.#machine;
     return Session.start({
       identity: settings.identity,
       name: this.core.name,
+      programVersion: version,
       network,
       port: this.port,
       httpPort: this.isLocalOnly ? 0 : this.httpPort,

@@ -189,6 +189,8 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   const behind = members.filter(({ state, apart, inSync }) => state === 'alive' && apart == null && !inSync).map(({ id }) => nameOf(id));
   const lines = [
     shown('computer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
+    // After an upgrade, this command may be newer than the running peer.
+    shown('version', printable(peer.version ?? '0.3 or older')),
     ...(peer.leaving ? [shown('', colors.yellow(`leaving, so its copies no longer count; to cancel, run: ${program} leave --cancel`))] : []),
     shown('network', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
     ...exposureNotices(network).flatMap((notice) => notice.map((line, i) => shown('', i === 0 ? colors.yellow(line) : line))),
@@ -238,6 +240,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   const rows = members.map((member) => [
     member.name,
     unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state],
+    member.version ?? '-',
     member.address,
     member.roles.join(', ') || '-',
     conditionOf(member),
@@ -245,12 +248,13 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   ]);
   for (const { id, name, tunnel } of unreachable.values()) {
     if (!members.some((member) => member.id === id))
-      rows.push([name, 'unreachable', tunnel ?? '-', '-', '', shortId(id)]);
+      rows.push([name, 'unreachable', '-', tunnel ?? '-', '-', '', shortId(id)]);
   }
   const columns: Column[] = [
     { name: 'COMPUTER', share: 4, paint: colors.bold },
     { name: 'STATE', share: 0, paint: (text) => (states[text.trim() as keyof typeof states])(text) },
-    { name: 'ADDRESS', share: 5 },
+    { name: 'VERSION', share: 0 },
+    { name: 'ADDRESS', share: 6 },
     { name: 'ROLES', share: 2 },
     { name: '', share: 0, paint: colors.dim },
     { name: 'ID', share: 0, paint: colors.dim },

@@ -62,6 +62,11 @@ const MemberSchema = object(
   },
   {
     leaving: { ...flag, description: 'Whether the computer has announced that it is leaving' },
+    version: {
+      ...nullable(text),
+      description:
+        'Version of spotify-peer that the computer runs, or ran when it was last online; null if unknown. Releases before 0.4.0 appear as 0.1, 0.2 or 0.3, or as 0.1/0.2 if it could be either.',
+    },
     distant: {
       ...flag,
       description:
@@ -143,7 +148,10 @@ const StatusSchema = object(
   {
     peer: object(
       { id, name: text, uptimeMs: count },
-      { leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' } },
+      {
+        leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' },
+        version: { ...text, description: 'Version of spotify-peer that this computer runs; omitted before 0.4.0' },
+      },
     ),
     network: object(
       { name: text, id: networkId, open: flag, mode: oneOf(['multicast', 'names', 'unicast']) },

@@ -48,6 +48,7 @@ import { ComputerSettings } from './this-computer/computer-settings.ts';
 import { MusicFolders } from './this-computer/music-folders.ts';
 
 export interface CoreOptions {
+  readonly version: string;
   readonly clock: Clock;
   readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan'>;
   readonly defaultFolder: () => Promise<string | undefined>;
@@ -284,7 +285,7 @@ export class Core {
     const deleted = session.music.trash.songs;
     const failure = writeFailureOf(machine.database);
     return statusOf(session, {
-      self: { id: this.id, name: this.name },
+      self: { id: this.id, name: this.name, version: this.#options.version },
       uptimeMs: clock.now() - this.#startedAt,
       key: current.key,
       appPassword,

@@ -56,6 +56,7 @@ export interface PeerOptions extends StartRequest {
 export interface SessionOptions {
   readonly identity: Identity;
   readonly name: string;
+  readonly programVersion: string;
   readonly network: Network;
   /** Port of `unicast`. Streams use the same number. */
   readonly port: number;

@@ -13,7 +13,7 @@ import type { Session } from './session.ts';
 
 /** Facts that belong to the machine and not to its session. */
 export interface StatusFacts {
-  readonly self: { readonly id: PeerId; readonly name: string };
+  readonly self: { readonly id: PeerId; readonly name: string; readonly version: string };
   readonly uptimeMs: Millis;
   readonly key: Network;
   readonly appPassword: string | null;
@@ -47,18 +47,21 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
       ...facts.exposure,
       tunnels: tunnelNames(),
     },
-    members: session.members().map(({ peer, name, state, address, lastHeardMs, inSync, apart, distant }) => ({
-      id: peer,
-      name,
-      state,
-      address: address ? `${address.host}:${address.port}` : '',
-      roles: ROLES.filter((role) => duties.holder(role)?.peer === peer),
-      lastHeardMs: Math.round(lastHeardMs),
-      inSync,
-      leaving: catalog.leaves(peer),
-      distant,
-      apart: apart ?? null,
-    })),
+    members: session
+      .members()
+      .map(({ peer, name, programVersion, state, address, lastHeardMs, inSync, apart, distant }) => ({
+        id: peer,
+        name,
+        version: programVersion ?? null,
+        state,
+        address: address ? `${address.host}:${address.port}` : '',
+        roles: ROLES.filter((role) => duties.holder(role)?.peer === peer),
+        lastHeardMs: Math.round(lastHeardMs),
+        inSync,
+        leaving: catalog.leaves(peer),
+        distant,
+        apart: apart ?? null,
+      })),
     unreachable: session.reachability.unreachable,
     ...coordinationShown(duties, neighbours.names.gatewayNameHeard ?? null),
     catalog: {

@@ -2,6 +2,7 @@
 // names and addresses that were heard of meet here, and nothing above knows by which of them a peer was found, lost or
 // spoken to.
 import { EventEmitter } from 'node:events';
+import { LRUCache } from 'lru-cache';
 import { AddressBook } from '../../discovery/address-book.ts';
 import { type Address, isPublicHost } from '../../discovery/address.ts';
 import type { Candidate } from '../../discovery/instance.ts';
@@ -21,7 +22,7 @@ import type { Keyring } from '../../lib/crypto/keyring.ts';
 import { networkHash as hashOf, openNetwork } from '../../lib/crypto/network-key.ts';
 import type { Elsewhere } from '../../lib/crypto/seal.ts';
 import { type BootId, hex, type PeerId } from '../../lib/ids.ts';
-import { TUNNELS_MAX, WEB_NAMES_MAX } from '../../lib/limits.ts';
+import { PEERS_REMEMBERED_MAX, TUNNELS_MAX, WEB_NAMES_MAX } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Pulse } from '../../lib/protocol/coordination-messages.ts';
 import type { Beat } from '../../lib/protocol/messages.ts';
@@ -41,7 +42,7 @@ import { Perimeter } from './perimeter.ts';
 import { type MemberChange, Presence, type Said } from './presence.ts';
 import type { Connection, Handler } from './stream/connection.ts';
 import type { Self } from './stream/handshake.ts';
-import { decodeAddresses, PROTOCOL_VERSION } from './stream/hello.ts';
+import { decodeAddresses, type Hello, PROTOCOL_VERSION } from './stream/hello.ts';
 import { Streams } from './stream/streams.ts';
 import type { TrustedLans } from './trusted-lans.ts';
 
@@ -49,6 +50,7 @@ export interface NeighbourhoodOptions {
   readonly identity: Identity;
   readonly bootId: BootId;
   readonly name: string;
+  readonly programVersion: string;
   /** Of the network. */
   readonly networkName: string;
   readonly keys: Keyring;
@@ -112,6 +114,8 @@ export interface Neighbour {
   readonly lastHeardMs: Millis;
   /** Whether it is on another LAN, or was when it was last online. */
   readonly distant: boolean;
+  /** The version that it runs, or ran when it was last online. Undefined until that run has connected to this peer. */
+  readonly programVersion: string | undefined;
 }
 
 /** Said three times, because nobody asks again. */
@@ -138,6 +142,8 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   readonly #streams: Streams;
   readonly #book: AddressBook;
   readonly #otherVersions = new OtherVersions();
+  /** A version only holds for the boot that announced it, because any restart may be an upgrade or a downgrade. */
+  readonly #programVersions = new LRUCache<PeerId, Pick<Hello, 'bootId' | 'programVersion'>>({ max: PEERS_REMEMBERED_MAX });
   /** Members that have come and have not yet said their names, with the reason of their coming. */
   readonly #unnamed = new Map<PeerId, string>();
   /** Former members that are known to be in another network now. */
@@ -210,14 +216,14 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
 
   /** This peer's part of a hello. */
   #describe(): ReturnType<Self['describe']> {
-    const { name, port, httpPort, keys, ownNames } = this.#options;
+    const { name, programVersion, port, httpPort, keys, ownNames } = this.#options;
     // Anyone can derive the key of an open network, so it doesn't reach beyond the home unless its owner says where.
     const tunnels = keys.current.network.open ? [] : tunnelAddresses().slice(0, TUNNELS_MAX);
     // Members of an open network don't believe public names, so its neighbours needn't learn them.
     const names = ownNames.all
       .filter((one) => !keys.current.network.open || !isPublicHost(one))
       .slice(0, WEB_NAMES_MAX);
-    return { name, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts(), names }) };
+    return { name, programVersion, port, httpPort, tunnels, ...(httpPort > 0 && { hosts: webHosts(), names }) };
   }
 
   #sendWebAddresses(connection: Connection): void {
@@ -341,14 +347,20 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
 
   get members(): readonly Neighbour[] {
     const now = this.#options.clock.now();
-    return this.presence.members.map(({ peer, state, address, lastHeardAt, distant }) => ({
+    return this.presence.members.map(({ peer, bootId, state, address, lastHeardAt, distant }) => ({
       peer,
       name: this.#nameOf(peer),
       state,
       address: address ?? this.#book.addressesOf(peer)[0],
       lastHeardMs: now - lastHeardAt,
       distant,
+      programVersion: this.#programVersionOf(peer, bootId),
     }));
+  }
+
+  #programVersionOf(peer: PeerId, bootId: BootId): string | undefined {
+    const announced = this.#programVersions.get(peer);
+    return announced?.bootId === bootId ? announced.programVersion : undefined;
   }
 
   /** Machines with each address at which they were met, now or in an earlier run. */
@@ -439,6 +451,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
     if (this.#haveNamesChanged) this.#sendWebAddresses(connection);
     this.#options.known.met(peer, hello.name);
     this.#options.known.located(peer, distant);
+    this.#programVersions.set(peer, { bootId, programVersion: hello.programVersion });
     this.#otherVersions.met(peer);
     this.nearby.remove(peer);
     const reason = this.#unnamed.get(peer);

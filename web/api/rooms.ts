@@ -24,6 +24,8 @@ export interface Room extends Computer {
   readonly isRemote: boolean;
   /** Whether other computers are connected to it while this page's computer is not. */
   readonly isUnreachable: boolean;
+  /** The version of spotify-peer that it runs, if that is known. */
+  readonly version: string | undefined;
 }
 
 /** Music on its way from one room to another. */
@@ -51,6 +53,7 @@ export const rooms = computed<readonly Room[]>(() => {
     ...computer,
     isRemote: members.get(computer.id)?.distant === true,
     isUnreachable: unreachable.has(computer.id),
+    version: (computer.isHere ? now.peer : members.get(computer.id))?.version ?? undefined,
     jobs: JOBS.filter((job) => holderOf(job) === computer.id),
     listeners: activities.get(computer.id)?.listeners ?? [],
     songs: held.get(computer.id)?.songs,

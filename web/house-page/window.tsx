@@ -101,6 +101,7 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: 
             {room.name}
           </b>
           <span class="small">{stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '')}</span>
+          {room.version !== undefined && <span class="window-version small cut">{words.version(room.version)}</span>}
         </span>
         {!isSmall && <Rate id={room.id} wires={wires} />}
       </span>

@@ -13,7 +13,7 @@ export interface Self {
   readonly identity: Identity;
   readonly bootId: BootId;
   /** Read at every handshake, because ports and names are known late. */
-  readonly describe: () => Pick<Hello, 'name' | 'port' | 'httpPort' | 'hosts' | 'names' | 'tunnels'>;
+  readonly describe: () => Pick<Hello, 'name' | 'port' | 'httpPort' | 'hosts' | 'names' | 'tunnels' | 'programVersion'>;
 }
 
 export interface HandshakeOptions {

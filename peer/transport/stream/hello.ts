@@ -9,6 +9,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { type Identity, isSignature, peerOf, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../../lib/crypto/identity.ts';
 import { type BootId, idToBytes, type PeerId } from '../../../lib/ids.ts';
 import { HELLO_BYTES_MAX, NAME_CHARACTERS_MAX, WEB_HOSTS_MAX, WEB_NAMES_MAX } from '../../../lib/limits.ts';
+import { programVersionOf } from './program-version.ts';
 
 export type Side = 'client' | 'server';
 /** Bulk has its own connection, so that no beat of control waits behind a megabyte of music. */
@@ -30,8 +31,10 @@ export interface Hello {
   readonly names?: readonly string[] | undefined;
   /** Its addresses in tunnels, at which it can be reached from outside its LAN. */
   readonly tunnels?: readonly string[] | undefined;
-  /** This connection's route as the sender sees it. Released versions don't say. */
+  /** This connection's route as the sender sees it. Releases 0.1 and 0.2 don't say. */
   readonly route?: Route | undefined;
+  /** The version of spotify-peer that it runs. Only for display: what a peer supports never follows from it. */
+  readonly programVersion?: string | undefined;
   readonly version: number;
 }
 
@@ -84,6 +87,7 @@ export function encodeHello({ hello, purpose }: HelloFrame, identity: Identity, 
       ...(hello.names && { names: hello.names }),
       ...(hello.tunnels && { tunnels: hello.tunnels }),
       ...(hello.route && { route: hello.route }),
+      ...(hello.programVersion && { program: hello.programVersion }),
     },
   ]);
 }
@@ -113,6 +117,7 @@ export function decodeHello(body: Uint8Array, from: { readonly side: Side; reado
       httpPort: portOf(httpPort),
       ...decodeAddresses(more),
       route: ROUTES.find((known) => known === route),
+      programVersion: programVersionOf(more, portOf(httpPort)),
     },
     purpose,
   };

@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { version } from '../../../bin/program.ts';
 import type { OffJson } from '../../../lib/api/house.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
@@ -70,6 +71,8 @@ t.test('the house, seen in a browser', { skip: skip || programMissing() || noBro
   const window = (host: Host, state = ''): ReturnType<typeof page.locator> =>
     page.locator(`.window${state}:has(.window-name:text-is("${host.name}"))`);
   await page.getByRole('heading', { name: '4 computers online. All songs available.' }).waitFor();
+  for (const host of [study, ...others]) await window(host).getByText(`Version ${version}`).waitFor();
+  t.pass('each window shows the version of its computer');
 
   /** Does something, and waits until the page shows it. */
   const shows = async (t: Test, what: string, act: () => Promise<unknown>, shown: () => Promise<unknown>): Promise<void> => {

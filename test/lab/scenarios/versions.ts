@@ -4,7 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import type { StatusJson } from '../../../lib/api/status.ts';
-import { FIRST, releasedMissing, releasedProgram, RELEASES } from '../../fixtures/released.ts';
+import { FIRST, type Release, releasedMissing, releasedProgram, RELEASES } from '../../fixtures/released.ts';
 import { type Host, Lab } from '../lab.ts';
 import { generate, musicFolder, type Original, sha256 } from '../music.ts';
 import { agree, meet } from '../network.ts';
@@ -26,7 +26,7 @@ for (const release of RELEASES) {
   t.test(`release ${release} and the current version share one network`, options, (t) => testMixedVersions(t, release));
 }
 
-async function testMixedVersions(t: Test, release: string): Promise<void> {
+async function testMixedVersions(t: Test, release: Release): Promise<void> {
   const lab = await Lab.create({ name: `versions-${release}`, hosts: 3 });
   t.teardown(() => lab.close());
   const [attic, hall, porch] = lab.hosts as [Host, Host, Host];
@@ -51,6 +51,7 @@ async function testMixedVersions(t: Test, release: string): Promise<void> {
 
   await meet([old, today], MEET_MS);
   await agree([old, today], 2 * EACH, MEET_MS);
+  t.strictSame((await status(today)).members.map(({ version }) => version), [release], 'status names the release');
   t.same([...(await wrongOn(old, originals)), ...(await wrongOn(today, originals))], [], 'each plays all songs');
   const { ms } = await until('each song is on both', COPIED_MS, () => Promise.all([old, today].map((peer) => search(peer))), (views) =>
     views.every((songs) => songs.length === 2 * EACH && songs.every(({ machines }) => machines === 2)),

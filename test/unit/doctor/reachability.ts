@@ -100,7 +100,7 @@ t.test('status lists remote and unreachable computers, and only online ones as r
   const members = STATUS.members.map((member) => ({ ...member, distant: true }));
   const text = shown({ members, unreachable: laptop.unreachable });
   t.match(text, new RegExp(`^remote +${members[0]?.name} \\(in another location\\)$`, 'm'));
-  t.match(text, /^shed.* unreachable +100\.64\.0\.2/m);
+  t.match(text, /^shed.* unreachable +- +100\.64\.0\.2/m);
   t.notMatch(text, /\u001b/);
   t.notMatch(shown({}), /remote|can't reach/);
 });

@@ -1,0 +1,64 @@
+// `status` shows the version of each computer. test/lab/scenarios/versions.ts checks that it tells 0.1 from 0.2.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import type { StatusJson } from '../../../lib/api/status.ts';
+import { type BootId, randomId } from '../../../lib/ids.ts';
+import type { Peer } from '../../../peer/peer.ts';
+import { PROGRAM, run } from '../../fixtures/command.ts';
+import { eventually } from '../../fixtures/listener.ts';
+import { releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
+import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
+
+t.setTimeout(300_000);
+
+const { version: CURRENT } = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../package.json'), 'utf8'));
+
+const othersOf = (peer: Peer) => async (): Promise<readonly string[]> =>
+  (await peer.core.status()).members.map(({ state, version }) => `${state} ${version}`);
+
+t.test('the version follows a computer through upgrades and a downgrade', { skip: releasedMissing() }, async (t) => {
+  const [attic, hall] = [await home(t), await home(t)];
+  const others = othersOf(await startPeerOf(t, hall, { version: '9.8.7' }));
+  const options = ['--name', 'attic', '--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+  const runs = async (program: string, version: string, check?: () => Promise<void>): Promise<void> => {
+    const started = await startProgram(t, program, [attic.music, '--data', attic.data, ...options]);
+    t.strictSame(...(await eventually(others, [`alive ${version}`])), `${version} is shown`);
+    await check?.();
+    await started.stop();
+    t.strictSame(...(await eventually(others, [`left ${version}`])), 'also while the computer is offline');
+  };
+  const status = async (...args: string[]): Promise<string> =>
+    (await run('status', '--data', attic.data, ...args)).stdout;
+
+  await runs(releasedProgram(SECOND), '0.1/0.2');
+  await runs(PROGRAM, CURRENT, async () => {
+    const versions = async (): Promise<unknown> => {
+      const { peer, members } = JSON.parse(await status('--json')) as StatusJson;
+      return [peer, ...members].map(({ version }) => version);
+    };
+    t.strictSame(...(await eventually(versions, [CURRENT, '9.8.7'])));
+    const text = await status();
+    t.equal(/^version +(.*)$/m.exec(text)?.[1], CURRENT);
+    t.match(text, /^COMPUTER +STATE +VERSION .*\n\S+ +\w+ +9\.8\.7 /m);
+  });
+  await runs(releasedProgram(THIRD), '0.3', async () => {
+    t.match(await status(), /^version +0\.3 or older$/m, 'the new command works with the old peer');
+  });
+});
+
+t.test('a computer that has restarted has no version until it connects again', async (t) => {
+  const hall = await startPeerOf(t, await home(t));
+  const attic = await startPeerOf(t, await home(t), { version: '9.8.7' });
+  await eventually(othersOf(hall), ['alive 9.8.7']);
+  await attic.stop();
+  await eventually(othersOf(hall), ['left 9.8.7']);
+
+  // This is all that arrives from a new run if a firewall blocks its connections.
+  const { neighbours } = await hall.core.session();
+  neighbours.presence.feed({ kind: 'heard', peer: attic.core.id, bootId: randomId<BootId>(), via: 'multicast' });
+  t.strictSame(
+    (await hall.core.status()).members.map(({ version }) => version),
+    [null],
+  );
+});

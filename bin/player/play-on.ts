@@ -64,7 +64,7 @@ export async function playOn(
   try {
     await start(client, profile, device, { songs: ids, source, shuffle });
   } catch (error) {
-    // Version 74aa06c rejects `source` and `shuffle`.
+    // Release 0.2 rejects `source` and `shuffle`.
     if (codeOf(error) !== 'BAD_USAGE') throw error;
     await start(client, profile, device, { songs: shuffle ? shuffled(ids) : ids });
   }

@@ -17,7 +17,7 @@ export interface PartOptions {
 }
 
 /** Takes the first words that are a playlist together and leave a song to add. If several names would do, a person is
- *  told what to type. A script gets the playlist of its first word, because released versions took only that one.
+ *  told what to type. A script gets the playlist of its first word, because releases before 0.3 took only that one.
  *  @returns undefined if no first words are a playlist
  *  @throws PeerError BAD_USAGE */
 export function partPlaylistName(

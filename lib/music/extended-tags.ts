@@ -1,4 +1,4 @@
-// Tags that released versions did not read: credits, works, release facts and so on. They are the last groups of a
+// Tags that releases before 0.3 did not read: credits, works, release facts and so on. They are the last groups of a
 // file's details, which those versions ignore.
 import { checker } from '../check.ts';
 import { CONTRIBUTORS_MAX, TAG_CHARACTERS_MAX, TAG_VALUES_MAX } from '../limits.ts';

@@ -1,4 +1,4 @@
-// What a file says beyond the tags that every list shows: names to sort by, loudness, ids, its cover. A description of 07184c4 ends
+// What a file says beyond the tags that every list shows: names to sort by, loudness, ids, its cover. A description of release 0.1 ends
 // before them, so they stand at the end of a `holding` register, and a file without them has NO_DETAILS.
 import { checker } from '../check.ts';
 import { decode } from '../codec.ts';

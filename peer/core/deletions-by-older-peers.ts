@@ -1,4 +1,4 @@
-// Released versions leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
+// Releases before 0.3 leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
 // They leave none of a deleted playlist either. A computer that sees such a deletion writes the record on their behalf.
 import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';

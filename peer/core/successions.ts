@@ -27,7 +27,7 @@ export class Successions {
   #delayMs = DELAY_MS;
   #isStopped = false;
   #version = 0;
-  /** Replacements on other computers. Their owner gets one round to record them, but may run a released version. */
+  /** Replacements on other computers. Their owner gets one round to record them, but may run a release before 0.3. */
   #waiting = new Set<SongId>();
 
   constructor(options: SuccessionsOptions) {

@@ -34,7 +34,7 @@ export interface Link {
   readonly lastHeardMs: Millis;
   /** The member's address in a tunnel; empty if it has announced none. */
   readonly tunnel: string;
-  /** Whether it runs a released version, which never announces one. */
+  /** Whether it runs a release before 0.3, which never announces one. */
   readonly isOlder: boolean;
 }
 

@@ -1,5 +1,5 @@
 // Both ends of the calls to the `recommendations` role. A caller that gets no usable answer does the work itself: the
-// role may have no holder, or one that runs a released version, whose service has no methods.
+// role may have no holder, or one that runs a release before 0.3, whose service has no methods.
 //
 // `mixes` [profile, edition] -> [mix record, …], or null if the holder would make another edition
 // `sittings` [profile, offset] -> [fingerprint, total bytes, part of the archive], or null if the history isn't shared

@@ -1,4 +1,4 @@
-// Receives a delta that is sent in one stream: a small one, or a large one from a released version.
+// Receives a delta that is sent in one stream: a small one, or a large one from a release before 0.3.
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { type NetworkId, type PeerId, randomId } from '../../lib/ids.ts';
 import { DELTA_BYTES_MAX } from '../../lib/limits.ts';

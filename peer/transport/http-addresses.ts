@@ -143,7 +143,7 @@ export class WebPages {
     if (place === undefined) return undefined;
     const { link, port, hosts = [], names = [], tunnels = [] } = place;
     const isOwnHost = link.dialled || [...hosts, ...names].includes(link.host);
-    // Open networks and released versions don't say which addresses are in tunnels. A container advertises its host's.
+    // Open networks and releases before 0.3 don't say which addresses are in tunnels. A container advertises its host's.
     const candidates = tunnels.length > 0 ? tunnels : [...names.filter(isTailscaleAddress), ...hosts];
     const choice = chooseHost({ ...link, isOwnHost, isDistant, tunnels: candidates }, browser);
     return choice && { ...choice, port };

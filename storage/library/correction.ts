@@ -8,7 +8,7 @@ export type Correction = Partial<Pick<Tags, 'title' | 'artist' | 'album' | 'trac
 /** When and for which album a correction was made. */
 export interface CorrectionOrigin {
   readonly at: number;
-  /** The stable id of the entry. Released versions don't record it. */
+  /** The stable id of the entry. Releases before 0.3 don't record it. */
   readonly madeFor?: SongId | undefined;
 }
 

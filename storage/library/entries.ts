@@ -145,7 +145,7 @@ function cueTracks(audio: SongId, excerpts: readonly SongFile[], image: Song | u
   return [...tracks.values()];
 }
 
-/** Released versions listed the image itself, so apps may have stored the ids of its album and artists. */
+/** Releases before 0.3 listed the image itself, so apps may have stored the ids of its album and artists. */
 function succeeding(track: FileDescription, image: FileDescription): FileDescription {
   const names = [...creditedArtists(image), image.tags.albumArtist].filter((name) => name !== '');
   const { formerAlbums, formerArtists } = image.details;

@@ -5,7 +5,7 @@ import type { FileDescription } from '../../lib/music/song.ts';
 /** Fields that people miss. Genre and year are junk too often to count. */
 const filledIn = ({ tags: { title, artist, album, track } }: FileDescription): number => [title, artist, album, track].filter((value) => value !== '' && value !== 0).length;
 
-/** Commit 07184c4 marks no guesses: there a title without anything else is the name of its file. */
+/** Release 0.1 marks no guesses: there a title without anything else is the name of its file. */
 function guessedIn({ details: { guessed } }: FileDescription, filled: number): number {
   const fields = guessed.filter((field) => ['title', 'artist', 'album', 'track'].includes(field)).length;
   return fields > 0 ? fields : filled === 1 ? 1 : 0;

@@ -54,7 +54,7 @@ export class Recordings {
     return ids.length > 0 ? ids : [id];
   }
 
-  /** The id to store in new user data. Released versions know it too, unless it is a track of a cue sheet. */
+  /** The id to store in new user data. Releases before 0.3 know it too, unless it is a track of a cue sheet. */
   idToStore(id: SongId): SongId {
     return (this.playable(id) ?? this.#table.find(id))?.storedId ?? id;
   }
@@ -114,7 +114,7 @@ export class Recordings {
     return this.#alike(song).filter((other) => other.cell(COLUMN.fileAlbum) === album);
   }
 
-  /** Where to store a correction. Released versions only read the audio's own id, so that is used while it is unambiguous. */
+  /** Where to store a correction. Releases before 0.3 only read the audio's own id, so that is used while it is unambiguous. */
   correctionTarget(id: SongId): { readonly id: SongId; readonly madeFor?: SongId } {
     const song = this.playable(id);
     if (!song) return { id };
@@ -148,7 +148,7 @@ export class Recordings {
     if (named || id !== found.audio) return named;
     // The album that it was made for has been retagged.
     if (madeFor !== id) return found;
-    // Released versions showed each audio once, usually on the album that was added last.
+    // Releases before 0.3 showed each audio once, usually on the album that was added last.
     const shown = songs.filter((song) => song.exists && song.addedSeconds * 1_000 <= at).sort(bestFirst);
     return shown.sort((a, b) => b.addedSeconds - a.addedSeconds)[0] ?? found;
   }

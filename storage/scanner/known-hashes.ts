@@ -18,7 +18,7 @@ export interface OpenFile {
 /** Whether tags can lie in the ends of the file alone. Where no layout was understood they are among the sound. */
 const hasTagsAtEnds = ({ container, payload }: Layout, size: number): boolean => container === 'mp3' || container === 'aac' || payload.end - payload.start < size;
 
-/** Commit 07184c4 gave no length to FLAC from a pipe, and hours to recordings of internet radio. */
+/** Release 0.1 gave no length to FLAC from a pipe, and hours to recordings of internet radio. */
 function isLengthKnown({ source, layout, stream }: OpenFile, known: FileDescription): boolean {
   if (known.details.changedMs > 0) return true;
   const page = stream && parseOggPage(source.read(layout.payload.start, OGG_HEADER_BYTES + 255));

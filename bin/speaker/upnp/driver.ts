@@ -206,7 +206,7 @@ export class Driver implements NetworkSpeaker {
       this.#choice = new DriverChoice(core.id);
       return;
     }
-    // Released versions don't know that it is hidden.
+    // Releases before 0.3 don't know that it is hidden.
     if (await core.people(({ devices }) => devices.get(this.id).isHidden)) return this.#giveUp(HIDDEN);
     const [others, session] = await Promise.all([this.#sightings(), core.session()]);
     if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);

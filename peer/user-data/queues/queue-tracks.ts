@@ -1,4 +1,4 @@
-// Remembers which album each song of a queue was picked from. A queue stores ids that released versions can play, and
+// Remembers which album each song of a queue was picked from. A queue stores ids that releases before 0.3 can play, and
 // those don't tell a deluxe edition from the standard album. A second list of whole ids would not fit into the
 // register, so the queue adds the first two bytes of each picked id: enough to choose among one recording's ids.
 import { hex, type SongId } from '../../../lib/ids.ts';

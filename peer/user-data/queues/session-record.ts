@@ -1,4 +1,4 @@
-// The register with a queue's playback state, in the format that released versions read and write. They take its songs
+// The register with a queue's playback state, in the format that releases before 0.3 read and write. They take its songs
 // for the whole queue. For this version the songs are only a window onto the list, which has registers of its own.
 //
 // `session/<profile>/<device>` -> [[song 16, …], index, position ms, playing, wall ms, name of the app or null,

@@ -84,7 +84,7 @@ class Pictures {
     return unlabelled.length === 1 ? unlabelled : [];
   }
 
-  /** Every picture that a released version may have chosen without regard to the song. */
+  /** Every picture that a release before 0.3 may have chosen without regard to the song. */
   formerChoices(): string[] {
     return this.#all.length === 1 ? this.where(() => true) : this.standard();
   }

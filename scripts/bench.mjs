@@ -23,6 +23,8 @@ const all = [
   'library/merges',
   'library/store-titles',
   'years-of-use',
+  'web-app',
+  'house-page',
   'replication/replication-writes',
   'replication/replication-join',
   'replication/replication-sim',

@@ -7,6 +7,7 @@ import { CHALLENGE_PADDING_BYTES, NONCE_BYTES } from '../../../lib/protocol/boot
 import { decode } from '../../../lib/codec.ts';
 import { RELEASE_REASONS } from '../../../lib/protocol/coordination-messages.ts';
 import { type BootId, type EpochId, type NetworkId, type PeerId, randomEpochId, randomId } from '../../../lib/ids.ts';
+import { IMPORT_FILE_BYTES_MAX } from '../../../lib/limits.ts';
 import { isUserData, kindOf, OWNED_KINDS, QUIET_KINDS } from '../../../lib/protocol/kinds.ts';
 import { encodeMessage, heardName, type Message } from '../../../lib/protocol/messages.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
@@ -17,6 +18,7 @@ import { REGISTERS } from '../../../peer/user-data/kinds.ts';
 import { PEER_PORT_DEFAULT } from '../../../peer/transport/ports.ts';
 import { BODY_BYTES_MAX, FRAME } from '../../../peer/transport/stream/frame.ts';
 import { PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
+import { COMMITS } from '../../fixtures/released.ts';
 import { NO_OFFER, NO_PULSE } from '../../sim/pulse.ts';
 
 function findRoot(folder = import.meta.dirname): string {
@@ -148,6 +150,23 @@ t.test('every room of peer and storage is in ARCHITECTURE.md, and no other', asy
   t.same([...documented].sort(), folders.sort());
 });
 
+t.test('every folder of the web app is in ARCHITECTURE.md, and no other', async (t) => {
+  const documented = rowsOf(section(architecture, 'The web app'), 'in `web/`').flatMap(([cell]) => /^`(.+)\/`$/.exec(cell as string)?.[1] ?? []);
+  const folders = readdirSync(join(root, 'web'), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  t.strictSame(documented.sort(), folders.sort());
+});
+
+t.test('`npm run bench` runs every benchmark that RESULTS.md names', async (t) => {
+  const named = [...read('bench/RESULTS.md').matchAll(/node build\/bench\/([\w/-]+)\.js/g)].map(([, path]) => path);
+  t.ok(named.length > 20);
+  t.strictSame(named.filter((path) => !read('scripts/bench.mjs').includes(`'${path}',`)), []);
+});
+
+t.test('the nginx configuration accepts the largest import', async (t) => {
+  const [, mebibytes] = /client_max_body_size (\d+)m;/.exec(read('docs/guide/reverse-proxy.md')) ?? [];
+  t.ok(Number(mebibytes) * 2 ** 20 >= IMPORT_FILE_BYTES_MAX);
+});
+
 /** Up to the first id in it. */
 const registerKeys = rowsOf(section(protocol, 'Registers'), 'key').map(([key]) => (key as string).replaceAll('`', '').replace(/<.*/, ''));
 
@@ -198,6 +217,14 @@ const documents = [...readdirSync(root).filter((name) => name.endsWith('.md')), 
 const anchorOf = (heading: string): string => heading.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, '').trim().replaceAll(' ', '-');
 const withoutCode = (text: string): string => text.replace(/^```[\s\S]*?^```/gm, '').replace(/^ {4}.*$/gm, '');
 const anchorsOf = (path: string): string[] => [...withoutCode(read(path)).matchAll(/^#+ (.+)$/gm)].map((match) => anchorOf(match[1] as string));
+
+t.test('the table of releases lists those that are tested and this one, and no other page names their commits', async (t) => {
+  const page = 'docs/reference/releases.md';
+  const { version } = JSON.parse(read('package.json')) as { readonly version: string };
+  const rows = rowsOf(read(page), 'Release').map(([release, commit]) => [release, commit?.replaceAll('`', '')]);
+  t.strictSame(rows, [...Object.entries(COMMITS), [version, '']]);
+  t.strictSame(documents.filter((path) => Object.values(COMMITS).some((commit) => read(path).includes(commit))), [page]);
+});
 
 t.test('every finding of doctor has its section, with its exit code, and no other is there', async (t) => {
   const sections = [...read('docs/reference/doctor.md').matchAll(/^### (\S+)\n\nExit code (\d+)\./gm)].map(([, id, code]) => [id, Number(code)]);

@@ -92,6 +92,8 @@ const PEOPLE_SHOWN = 2;
 export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: WindowProps) {
   const listener = room.listeners.find(({ here }) => here);
   const light = !room.isOn ? 'off' : sounds(room) ? 'plays' : 'idle';
+  // A small window has no room for both a song and the version.
+  const version = isSmall && listener !== undefined ? undefined : room.version;
   return (
     <label class={`window ${light}`}>
       <input class="unseen" type="radio" name="room" checked={isChosen} onChange={onChoose} />
@@ -101,7 +103,7 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: 
             {room.name}
           </b>
           <span class="small">{stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '')}</span>
-          {room.version !== undefined && <span class="window-version small cut">{words.version(room.version)}</span>}
+          {version !== undefined && <span class="small cut">{words.version(version)}</span>}
         </span>
         {!isSmall && <Rate id={room.id} wires={wires} />}
       </span>

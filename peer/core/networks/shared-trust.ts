@@ -40,12 +40,16 @@ export class SharedTrust {
   }
 
   start(): void {
-    const { lans, onError } = this.#options;
     let seconds = 0;
     this.#stopAsking = everySecond(() => {
-      if (++seconds % ASK_EVERY_SECONDS !== 0) return;
-      for (const lan of lans.undecided) this.#ask(lan).catch(onError);
+      if (++seconds % ASK_EVERY_SECONDS === 0) void this.askNeighbours();
     });
+  }
+
+  /** Asks once about each LAN on which the owner has not decided. Never rejects. */
+  async askNeighbours(): Promise<void> {
+    const { lans, onError } = this.#options;
+    await Promise.all(lans.undecided.map((lan) => this.#ask(lan).catch(onError)));
   }
 
   stop(): void {

@@ -1,49 +1,10 @@
 // Tests LAN trust on a simulated operating system. test/lab/scenarios/away.ts uses a real one.
-import type { NetworkInterfaceInfo } from 'node:os';
-import t, { type Test } from 'tap';
+import t from 'tap';
 import { isPublicHost } from '../../../discovery/address.ts';
 import { isContainerNetwork } from '../../../discovery/container.ts';
-import { LanWatcher } from '../../../discovery/lan-watcher.ts';
 import { parseBsd, parseLinux, parseWindows, routerOf } from '../../../discovery/routers.ts';
-import { listSubnets, type Subnet } from '../../../discovery/subnets.ts';
-import { type StoredLan, TrustedLans } from '../../../peer/transport/trusted-lans.ts';
-
-const HOME = '3c:a6:2f:00:00:01';
-const CAFE = '3c:a6:2f:00:00:02';
-
-const subnetsOf = (addresses: Record<string, string>) =>
-  listSubnets(() =>
-    Object.fromEntries(
-      Object.entries(addresses).map(([name, address]) => [
-        name,
-        [{ address, family: 'IPv4', netmask: '255.255.255.0', cidr: `${address}/24` } as NetworkInterfaceInfo],
-      ]),
-    ),
-  );
-
-async function computer(t: Test, first: Record<string, string>, { interfaces = [] as string[] } = {}) {
-  const world = { addresses: first, router: HOME as string | undefined, wall: 0 };
-  const watcher = new LanWatcher([], {
-    subnets: () => subnetsOf(world.addresses),
-    tables: async () => ({
-      gateways: ['192.168.1.1'],
-      arp: world.router ? [{ address: '192.168.1.1', mac: world.router, device: 'eth0' }] : [],
-    }),
-    probe: () => {},
-    wall: () => world.wall,
-  });
-  const save = async (lans: readonly StoredLan[]) => void (store.lans = lans);
-  const store = { lans: undefined as readonly StoredLan[] | undefined, saveLans: save, recordLans: save };
-  const lans = new TrustedLans({ watcher, store, interfaces, advertised: [] });
-  t.teardown(() => lans.stop());
-  await lans.start();
-  const change = async (changes: Partial<typeof world>) => {
-    Object.assign(world, changes);
-    lans.poll();
-    await lans.settled();
-  };
-  return { lans, world, store, change };
-}
+import type { Subnet } from '../../../discovery/subnets.ts';
+import { CAFE, computerOnLan as computer, HOME, subnetsOf } from '../../fixtures/simulated-lan.ts';
 
 t.test('switching from cable to Wi-Fi, or to a new address, stays at home', async (t) => {
   const { lans, change } = await computer(t, { eth0: '192.168.1.20' });

@@ -1,0 +1,73 @@
+// A restore never replaces a file, and only skips a song whose exact bytes are already there.
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t from 'tap';
+import { NO_DETAILS } from '../../../lib/music/file-details.ts';
+import type { FileDescription } from '../../../lib/music/song.ts';
+import type { SongPath } from '../../../peer/recovery/file-names.ts';
+import type { Source } from '../../../peer/recovery/restore-plan.ts';
+import { Sidecars } from '../../../peer/recovery/sidecars.ts';
+import { TargetFolder } from '../../../peer/recovery/target-folder.ts';
+import { describeFile } from '../../fixtures/description.ts';
+import { madeSong, noise, tagged } from '../../fixtures/made-song.ts';
+
+const audio = madeSong(80, noise('audio', 80));
+const { file, prefix, suffix } = tagged(audio, noise('prefix', 10), noise('suffix', 10));
+const BYTES = Buffer.concat([prefix, audio.bytes, suffix]);
+const HERON = describeFile({ file, payload: audio.payload });
+const NAME: SongPath = { folders: ['Ida', 'Reeds'], stem: 'Heron', extension: 'mp3' };
+
+const inAlbum = (name: string): string => join('Ida', 'Reeds', name);
+
+async function textsIn(folder: string): Promise<Record<string, string>> {
+  const read = async (name: string) => [name, await readFile(join(folder, name), 'utf8')];
+  return Object.fromEntries(await Promise.all((await readdir(folder)).map(read)));
+}
+
+t.test('a different file of the same size does not count as restored', async (t) => {
+  const root = t.testdir({ Ida: { Reeds: { 'Heron.mp3': BYTES } } });
+  const place = () => new TargetFolder(root).placeOf(NAME, HERON);
+  t.strictSame(await place(), { path: inAlbum('Heron.mp3'), exists: true }, 'the same file does');
+  for (const [part, at] of Object.entries({ 'leading tags': 0, audio: 50, 'trailing tags': 99 })) {
+    await writeFile(join(root, inAlbum('Heron.mp3')), BYTES.with(at, BYTES.readUInt8(at) ^ 1));
+    t.strictSame(await place(), { path: inAlbum('Heron (2).mp3'), exists: false }, `one bit differs in the ${part}`);
+  }
+});
+
+t.test('a folder with the name of a song is left alone', async (t) => {
+  const target = new TargetFolder(t.testdir({ Ida: { Reeds: { 'Heron.mp3': {} } } }));
+  t.strictSame(await target.placeOf(NAME, HERON), { path: inAlbum('Heron (2).mp3'), exists: false });
+});
+
+t.test('a file that appears while a song is being restored is not overwritten', async (t) => {
+  const root = t.testdir();
+  async function* contents(): AsyncGenerator<Buffer> {
+    yield prefix;
+    await writeFile(join(root, 'Heron.mp3'), 'mine', { flag: 'wx' });
+    yield suffix;
+  }
+  await t.rejects(new TargetFolder(root).write('Heron.mp3', contents()), { code: 'EXISTS' });
+  t.strictSame(await textsIn(root), { 'Heron.mp3': 'mine' });
+});
+
+t.test('an existing cover, lyrics file or cue sheet is kept, even in another format', async (t) => {
+  const mine = { 'cover.png': 'my cover', 'Heron.txt': 'my lyrics', 'Heron.cue': 'my sheet' };
+  const root = t.testdir({ mine, empty: {} });
+  const planned: FileDescription = {
+    ...HERON,
+    details: { ...NO_DETAILS, cover: { id: 'cover', place: 'folder' }, lyricsFile: 'lyrics' },
+  };
+  const source: Source = {
+    description: planned,
+    planned,
+    cueTracks: [HERON],
+    providers: [],
+    files: [{ description: planned, owners: [], providers: [] }],
+    copies: new Map(),
+  };
+  const sidecars = new Sidecars(new TargetFolder(root));
+  for (const folder of ['mine', 'empty'])
+    await sidecars.restore(join(folder, 'Heron.mp3'), source, async () => Buffer.from('[00:01.00]Grey'));
+  t.strictSame(await textsIn(join(root, 'mine')), mine);
+  t.strictSame((await readdir(join(root, 'empty'))).sort(), ['Heron.cue', 'Heron.lrc', 'cover.jpg']);
+});

@@ -34,6 +34,43 @@ t.test('a skip on one computer and edits on another both take effect', async (t)
   t.same([await a.order(), await b.order()], ['a[c]dx', 'a[c]dx']);
 });
 
+t.test('the later edit of an entry wins, whichever computer made it', async (t) => {
+  for (const isReversed of [false, true]) {
+    const [a, b] = await twoComputers('abcd');
+    const [first, second] = isReversed ? [b, a] : [a, b];
+    const entry = await a.entry('d');
+    await first.update({ move: { entry, after: await a.entry('a') } });
+    sync(a, b);
+    await second.update({ move: { entry, after: await a.entry('b') } });
+    sync(a, b);
+    t.same([await a.order(), await b.order()], ['[a]bdc', '[a]bdc'], 'a second move');
+    await first.update({ remove: [entry] });
+    sync(a, b);
+    t.same([await a.order(), await b.order()], ['[a]bc', '[a]bc'], 'a removal after a move');
+  }
+});
+
+t.test("an edit from before a queue was shuffled doesn't undo the shuffle", async (t) => {
+  const [a, b] = await twoComputers('abcdefgh');
+  await b.update({ remove: [await b.entry('d')] });
+  for (const index of [1, 0]) await a.update({ index });
+  await a.update({ shuffle: true });
+  const shuffled = await a.order();
+  sync(a, b);
+  t.same([await a.order(), await b.order()], [shuffled, shuffled]);
+});
+
+t.test('a request that is repeated on another computer neither adds nor moves its songs again', async (t) => {
+  const [a, b] = await twoComputers('abc');
+  const request: QueueUpdate = { insert: { songs: songs('xy'), firstEntry: 7 } };
+  await a.update(request);
+  await a.update({ insert: { songs: songs('z') } });
+  sync(a, b);
+  await b.update(request);
+  sync(a, b);
+  t.same([await a.order(), await b.order()], ['[a]xyzbc', '[a]xyzbc']);
+});
+
 t.test('a sleep timer that changes just as the next song starts elsewhere', async (t) => {
   const [a, b] = await twoComputers('abcdefg');
   let index = 0;

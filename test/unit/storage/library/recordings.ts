@@ -83,6 +83,10 @@ t.test('these pairs stay apart', async (t) => {
       { artist: '', guessed: ['title'] },
     ],
     'different MusicBrainz ids': [{ recording: mbid('a') }, { recording: mbid('b') }],
+    'different MusicBrainz ids, on two editions': [
+      { recording: mbid('a') },
+      { recording: mbid('b'), album: 'Reeds (2011 Remaster)' },
+    ],
     'one id pasted onto two tracks': [{ recording: mbid('a') }, { recording: mbid('a'), title: 'Punt', track: 2 }],
     'one id, but minutes apart': [{ recording: mbid('a') }, { recording: mbid('a'), durationMs: 400_000 }],
   };

@@ -1,0 +1,66 @@
+// The rules for who sees private data, on user data in memory. http/privacy.ts checks that the routes apply them.
+import t, { type Test } from 'tap';
+import { contentId, type SongId } from '../../../lib/ids.ts';
+import { archiveOf } from '../../../peer/recommendations/sittings.ts';
+import { TogetherModel } from '../../../peer/recommendations/together-model.ts';
+import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { Viewer } from '../../../peer/user-data/viewer.ts';
+import { peopleInMemory } from '../../fixtures/people.ts';
+
+const [anna, ben] = [profileNamed('Anna'), profileNamed('Ben')];
+const [heron, punt] = [contentId<SongId>('heron'), contentId<SongId>('punt')];
+
+async function household(t: Test) {
+  const { people } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });
+  await people.accounts.add({ name: 'Ben', rank: 'owner', password: 'seven red boats' });
+  const viewers = () => ({
+    anna: new Viewer(people, { kind: 'member', profile: anna.profile }),
+    ben: new Viewer(people, { kind: 'member', profile: ben.profile }),
+    guest: new Viewer(people, { kind: 'guest', profile: undefined }),
+  });
+  const who = (may: (viewer: Viewer) => boolean): string[] =>
+    Object.entries(viewers()).flatMap(([name, viewer]) => (may(viewer) ? name : []));
+  return { people, who };
+}
+
+t.test('only its owner sees a private playlist', async (t) => {
+  const { people, who } = await household(t);
+  const { id } = await people.playlists.create(anna, { name: 'Surprise', visibility: 'visible' });
+  const seers = (): string[] => who((viewer) => viewer.playlists().length > 0);
+  t.strictSame(seers(), ['anna', 'ben', 'guest']);
+  await people.playlists.changeDetails(id, { visibility: 'private' });
+  t.strictSame(seers(), ['anna']);
+});
+
+t.test('only the listener sees private listening', async (t) => {
+  const { people, who } = await household(t);
+  const seers = (): string[] => who((viewer) => viewer.seesListeningOf('Anna'));
+  t.strictSame(seers(), ['anna', 'ben']);
+  await people.privacy.setListeningPrivate(anna, true);
+  t.strictSame(seers(), ['anna']);
+});
+
+t.test("private plays are left out of the household's play counts", async (t) => {
+  const { people } = await household(t);
+  for (const listener of [anna, ben]) await people.plays.played(listener, heron, { listenedMs: 60_000 });
+  t.equal(people.plays.ofAll().get(heron), 2);
+  await people.privacy.setListeningPrivate(anna, true);
+  await people.settled();
+  t.equal(people.plays.ofAll().get(heron), 1);
+});
+
+t.test("private likes and playlists don't shape recommendations", async (t) => {
+  const { people } = await household(t);
+  const links = async (): Promise<string[]> => {
+    const model = new TogetherModel({ people, fetch: async () => undefined, build: async (times) => archiveOf(times) });
+    const groups = (await model.current()).with(heron).get(punt)?.groups ?? [];
+    return groups.map(({ way }) => way).sort();
+  };
+  for (const id of [heron, punt]) await people.stars.star(anna, [{ what: 'song', id }]);
+  const { id } = await people.playlists.create(anna, { name: 'Surprise', songs: [heron, punt] });
+  t.strictSame(await links(), ['loved', 'playlists']);
+  await people.privacy.setListeningPrivate(anna, true);
+  t.strictSame(await links(), ['playlists']);
+  await people.playlists.changeDetails(id, { visibility: 'private' });
+  t.strictSame(await links(), []);
+});

@@ -1,5 +1,6 @@
-// `npm run sim:mutants`: breaks the built product in every way of test/sim/mutations, and has the simulator find out each of them.
-//   npm run sim:mutants -- half-delta base-unchecked    only these
+// `npm run mutants`: breaks the built product in every way of test/sim/mutations, and has the simulator or a named test find out each of them.
+//   npm run mutants -- half-delta base-unchecked        only these
+//   --faults                                            only those of test/sim/mutations/faults.ts, which are quick
 //   --seed S                                            another start
 //   --explain                                           the smallest scenario of each, and the end of its trace
 // A mutation that no longer fits the code, or that gets away, fails.
@@ -7,18 +8,20 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeHunt, huntAll } from '../build/test/sim/hunt.js';
 import { MUTATIONS } from '../build/test/sim/mutations.js';
+import { FAULTS } from '../build/test/sim/mutations/faults.js';
 
 function asked() {
   try {
     const { values, positionals } = parseArgs({
-      options: { seed: { type: 'string', default: '0' }, explain: { type: 'boolean', default: false } },
+      options: { seed: { type: 'string', default: '0' }, explain: { type: 'boolean', default: false }, faults: { type: 'boolean', default: false } },
       allowPositionals: true,
     });
     const first = Number(values.seed);
     if (!Number.isSafeInteger(first) || first < 0) throw new Error('--seed takes a whole number');
     const unknown = positionals.filter((name) => !MUTATIONS.some((mutation) => mutation.name === name));
     if (unknown.length > 0) throw new Error(`no mutation ${unknown.join(', ')}: ${MUTATIONS.map(({ name }) => name).join(', ')}`);
-    return { first, explain: values.explain, mutations: MUTATIONS.filter(({ name }) => positionals.length === 0 || positionals.includes(name)) };
+    const names = [...positionals, ...(values.faults ? FAULTS.map(({ name }) => name) : [])];
+    return { first, explain: values.explain, mutations: MUTATIONS.filter(({ name }) => names.length === 0 || names.includes(name)) };
   } catch (error) {
     console.error(error.message);
     process.exit(2);

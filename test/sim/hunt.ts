@@ -1,14 +1,12 @@
 // Hunts a mutation: the campaign of the broken copy's own simulator, in a process of its own, until something is violated.
-import { execFile, fork } from 'node:child_process';
+import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import type { Millis } from '../../lib/time.ts';
-import { makeMutant, type Mutation, type Trace } from './mutation.ts';
+import { makeMutant, type Mutation } from './mutation.ts';
+import { runNamedTest, testFileOf, type Trace } from './named-test.ts';
 import type { Scenario } from './scenario.ts';
 import type { SubjectName } from './subjects.ts';
 import type { Violation } from './world.ts';
-
-/** Of a unit test. */
-const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
 /** What mutant-worker.ts is told. */
 export interface HuntOrder {
@@ -43,9 +41,9 @@ export interface HuntOptions {
 /** @throws Error when the mutation does not fit the code, or its process ends in another way than by a verdict */
 export async function hunt(mutation: Mutation, { first, explain }: HuntOptions): Promise<Hunted> {
   const startedAt = performance.now();
+  const { subject = 'replication', seeds = 0, family = null, scenario = null, trace } = mutation;
   const folder = makeMutant(mutation);
-  const { subject = 'replication', seeds, family = null, scenario = null, trace } = mutation;
-  const caught = await (trace ? follow(folder, trace) : search(folder, { subject, first, seeds, family, scenario, explain: explain ? folder : null }));
+  const caught = await (trace ? follow(mutation, folder, trace) : search(folder, { subject, first, seeds, family, scenario, explain: explain ? folder : null }));
   return { mutation, caught: caught && { ...caught, after: trace ? 1 : caught.seed - first + 1 }, ms: performance.now() - startedAt };
 }
 
@@ -62,16 +60,14 @@ function search(folder: string, order: HuntOrder): Promise<Catch | null> {
   });
 }
 
-/** Runs a unit test of the broken copy. Only the claim that is named counts, whatever else fails. */
-function follow(folder: string, { file, claim }: Trace): Promise<Catch | null> {
-  return new Promise((resolve, reject) => {
-    execFile(process.execPath, [join(folder, 'test/unit', `${file}.js`)], { maxBuffer: OUTPUT_BYTES_MAX }, (error, output) => {
-      const said = output.split('\n').filter((line) => /^(not )?ok \d+ - /.test(line) && line.includes(claim));
-      if (said.length === 0) return reject(new Error(`${file} says nothing of '${claim}'`, { cause: error }));
-      const fails = said.some((line) => line.startsWith('not'));
-      resolve(fails ? { seed: 0, violation: { invariant: claim, message: '' }, explanation: null } : null);
-    });
-  });
+/** Only a failed assertion of the named test counts, and only if that test passes when it is run in the same way without the patches. */
+async function follow(mutation: Mutation, folder: string, trace: Trace): Promise<Catch | null> {
+  const { outcome, output } = await runNamedTest(folder, trace);
+  if (outcome === 'passed') return null;
+  if (outcome === 'broke') throw new Error(`${mutation.name}: '${trace.claim}' neither passed nor failed an assertion\n${output}`);
+  const control = await runNamedTest(makeMutant({ ...mutation, patches: [] }), trace);
+  if (control.outcome !== 'passed') throw new Error(`${mutation.name}: '${trace.claim}' also fails without the mutation\n${control.output}`);
+  return { seed: 0, violation: { invariant: trace.claim, message: '' }, explanation: null };
 }
 
 /** As many at a time as there are `workers`; each is told as soon as it is over. */
@@ -86,6 +82,6 @@ export async function huntAll(mutations: readonly Mutation[], { workers, told, .
 export function describeHunt({ mutation: { name, seeds, trace }, caught, ms }: Hunted): string {
   const seconds = (ms / 1_000).toFixed(1);
   if (!caught) return `${name}: GOT AWAY, ${trace ? `'${trace.claim}' still holds` : `${seeds} seeds`}, ${seconds} s`;
-  const where = trace ? `by test/unit/${trace.file}` : `after ${caught.after} of ${seeds} seeds`;
+  const where = trace ? `by ${testFileOf(trace)}` : `after ${caught.after} of ${seeds} seeds`;
   return `${name}: caught ${where}, ${seconds} s, '${caught.violation.invariant}'`;
 }

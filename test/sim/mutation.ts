@@ -3,8 +3,9 @@
 // mutation is data: what is replaced by what in the built JavaScript. So the product holds no switch for it, and a
 // mutation that no longer fits the code says so, because what it replaces has to be there exactly once. A mutation
 // framework would make thousands of small changes, and none of those that matter here, such as a delta for each epoch.
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { testFileOf, type Trace } from './named-test.ts';
 import type { Scenario } from './scenario.ts';
 import type { SubjectName } from './subjects.ts';
 
@@ -16,13 +17,6 @@ export interface Patch {
   readonly replace: string;
 }
 
-/** A unit test, and its claim that fails. */
-export interface Trace {
-  /** In test/unit, without its ending. */
-  readonly file: string;
-  readonly claim: string;
-}
-
 export interface Mutation {
   readonly name: string;
   /** What was broken, and what has to come of it. */
@@ -30,8 +24,8 @@ export interface Mutation {
   readonly patches: readonly Patch[];
   /** Who hunts it; else replication. */
   readonly subject?: SubjectName;
-  /** Seeds within which it is found, from wherever one starts. */
-  readonly seeds: number;
+  /** Seeds within which it is found, from wherever one starts. Not needed with `trace`. */
+  readonly seeds?: number;
   /** The only family whose scenarios are drawn; else all by turns. */
   readonly family?: string;
   /** One written by hand, where chance finds the way too rarely: every seed plays it. */
@@ -40,9 +34,10 @@ export interface Mutation {
   readonly trace?: Trace;
 }
 
-/** What the simulator needs to run, and unit tests beside it. */
+/** What the simulator needs to run, and what tests need besides. The bundle in `program` is never patched, so a test
+ *  that only runs the bundle passes, and its mutant gets away. */
 const COPIED = ['lib', 'peer', 'discovery', 'storage', 'test/sim'];
-const COPIED_FOR_TESTS = ['test/unit', 'test/fixtures', 'test/lab'];
+const COPIED_FOR_TESTS = ['bin', 'program', 'test/fixtures', 'test/lab'];
 const TRANSCRIPTS = 'test/transcripts';
 const BUILD = 'build';
 
@@ -58,6 +53,15 @@ export function broken({ name, patches }: Pick<Mutation, 'name' | 'patches'>): R
   return files;
 }
 
+/** Hard links are much quicker to make than copies, and take no space. */
+function linkFolder(from: string, to: string): void {
+  mkdirSync(to, { recursive: true });
+  for (const entry of readdirSync(from, { withFileTypes: true })) {
+    if (entry.isDirectory()) linkFolder(join(from, entry.name), join(to, entry.name));
+    else if (!entry.name.endsWith('.map')) linkSync(join(from, entry.name), join(to, entry.name));
+  }
+}
+
 /** @returns the folder of a broken copy of the build
  *  @throws Error when a patch does not fit the code */
 export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches' | 'trace'>): string {
@@ -65,12 +69,14 @@ export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches' | 'trace'
   const { name, trace } = mutation;
   const folder = join(BUILD, 'mutants', name);
   rmSync(folder, { recursive: true, force: true });
-  for (const part of trace ? [...COPIED, ...COPIED_FOR_TESTS] : COPIED) {
-    mkdirSync(join(folder, part), { recursive: true });
-    cpSync(join(BUILD, part), join(folder, part), { recursive: true, filter: (path) => !path.endsWith('.map') });
-  }
+  const parts = trace ? [...COPIED, ...COPIED_FOR_TESTS, dirname(testFileOf(trace))] : COPIED;
+  for (const part of parts) linkFolder(join(BUILD, part), join(folder, part));
   // where a test of the copy finds it, which is as far from its own folder as in the build
   if (trace) cpSync(TRANSCRIPTS, join(BUILD, 'mutants', TRANSCRIPTS), { recursive: true });
-  for (const [file, text] of files) writeFileSync(join(folder, file), text);
+  for (const [file, text] of files) {
+    // Writing through the link would change the build itself.
+    rmSync(join(folder, file));
+    writeFileSync(join(folder, file), text);
+  }
   return folder;
 }

@@ -10,13 +10,13 @@ import { THROWS } from '../../sim/world.ts';
 // on a busy machine it takes long
 t.setTimeout(300_000);
 
-/** One in so many is tried here, of those that the simulator finds soon. `npm run sim:mutants` tries all. */
+/** One in so many is tried here, of those that the simulator finds soon. `npm run mutants` tries all. */
 const TRIED = 20;
 const SEEDS_MAX: { readonly [Name in SubjectName]: number } = { replication: 60, coordination: 20 };
 const OPTIONS = { first: 0, explain: false };
 const SCENARIO_SEEDS = 3;
 
-const isQuick = ({ subject = 'replication', seeds, trace }: Mutation): boolean => seeds <= SEEDS_MAX[subject] && !trace;
+const isQuick = ({ subject = 'replication', seeds = 0, trace }: Mutation): boolean => seeds <= SEEDS_MAX[subject] && !trace;
 const tried = MUTATIONS.filter(isQuick).filter((_, i) => i % TRIED === 0);
 
 t.test('what is broken on purpose is found within the seeds that it names', { timeout: 300_000 }, async (t) => {
@@ -29,8 +29,6 @@ t.test('what is broken on purpose is found within the seeds that it names', { ti
   }
   t.equal(hunts.length, tried.length);
 });
-
-t.test('the other mutations', { skip: `${MUTATIONS.length - tried.length} of ${MUTATIONS.length}: npm run sim:mutants` }, async () => {});
 
 t.test('a scenario written for a mutation passes where nothing is broken', async (t) => {
   for (const name of Object.keys(SUBJECTS) as SubjectName[]) {
@@ -56,4 +54,21 @@ t.test('a mutation that does not fit the code says so, and the build stays whole
   }
   t.match(readFileSync(`${makeMutant({ ...untouched, patches: [{ file, find: 'export function covers', replace: 'export function spans' }] })}/${file}`, 'utf8'), /spans/);
   t.equal(readFileSync(`build/${file}`, 'utf8'), before);
+});
+
+const SAFE_NAMES = { file: 'recovery/file-names', claim: 'names that Windows, macOS or the scanner would trip over are changed' };
+const inSafeName = (code: string, trace = SAFE_NAMES): Mutation => ({
+  ...untouched,
+  patches: [{ file: 'peer/recovery/file-names.js', find: 'export function safeName(', replace: `export function safeName() { ${code} }\nfunction unused(` }],
+  trace,
+});
+
+t.test('a named test only catches a mutant by failing an assertion', async (t) => {
+  t.ok((await hunt(inSafeName("return 'wrong';"), OPTIONS)).caught, 'a wrong result');
+  t.equal((await hunt({ ...untouched, trace: SAFE_NAMES }, OPTIONS)).caught, null, 'no change');
+  const broke = /neither passed nor failed an assertion/;
+  await t.rejects(hunt(inSafeName('return missing.name;'), OPTIONS), broke, 'an exception');
+  await t.rejects(hunt(inSafeName('return (;'), OPTIONS), broke, 'a module that does not load');
+  await t.rejects(hunt(inSafeName("return 'wrong';", { ...SAFE_NAMES, claim: 'no such title' }), OPTIONS), broke, 'a test that does not exist');
+  await t.rejects(hunt({ ...untouched, trace: { ...SAFE_NAMES, file: 'nowhere' } }, OPTIONS), /there is no test file nowhere/);
 });

@@ -28,7 +28,6 @@ export const DELTA_MUTATIONS: readonly Mutation[] = [
     why: 'A delta counts although what it leaves out, because its receiver had it when it asked, is no longer held.',
     patches: [{ file: TRANSACTION, find: 'if (!covers(this.vector(origin), base))', replace: 'if (!covers(base, base))' }],
     trace: { file: 'replication/replication', claim: 'a delta on a base that the receiver no longer holds is refused whole' },
-    seeds: 60,
   },
   {
     name: 'base-and-network-unchecked',

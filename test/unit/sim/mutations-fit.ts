@@ -1,14 +1,27 @@
-// Mutations patch exact lines of the built code. This quick check notices when a change or a move leaves one behind.
-import { existsSync } from 'node:fs';
+// Mutations patch exact lines of the built code, and name tests. This quick check notices when a change or a move
+// leaves one behind.
+import { readFileSync } from 'node:fs';
 import t from 'tap';
 import { broken } from '../../sim/mutation.ts';
 import { MUTATIONS } from '../../sim/mutations.ts';
+import { testFileOf } from '../../sim/named-test.ts';
+
+const TOP_LEVEL_TITLE = /^(?:await )?t\.test\(\s*(['"])((?:\\.|(?!\1).)*)\1/gm;
 
 t.test('every mutation fits the code', async (t) => {
   for (const mutation of MUTATIONS) t.doesNotThrow(() => broken(mutation), mutation.name);
 });
 
+t.test('every mutation has its own name, and either seeds or a test', async (t) => {
+  t.equal(new Set(MUTATIONS.map(({ name }) => name)).size, MUTATIONS.length);
+  for (const { name, seeds, trace } of MUTATIONS) t.ok(seeds ?? trace, name);
+});
+
 t.test('every test that a mutation names exists', async (t) => {
-  for (const { name, trace } of MUTATIONS)
-    if (trace) t.ok(existsSync(new URL(`../${trace.file}.js`, import.meta.url)), name);
+  for (const { name, trace } of MUTATIONS) {
+    if (!trace) continue;
+    const source = readFileSync(`${testFileOf(trace)}.ts`, 'utf8');
+    const titles = Array.from(source.matchAll(TOP_LEVEL_TITLE), ([, , title = '']) => title.replaceAll('\\', ''));
+    t.equal(titles.filter((title) => title.includes(trace.claim)).length, 1, `${name}: ${trace.claim}`);
+  }
 });

@@ -1,0 +1,162 @@
+// One-line faults that would lose, overwrite or expose someone's data. Each names the test that must notice it, which
+// makes them quick enough for every change: `npm run mutants -- --faults`.
+import type { Mutation } from '../mutation.ts';
+
+const TRASH = 'peer/copies/trash.js';
+const TARGET_FOLDER = 'peer/recovery/target-folder.js';
+const BACKUP_MERGE = 'peer/recovery/backup/merge.js';
+const VIEWER = 'peer/user-data/viewer.js';
+
+const RECOVERY: readonly Mutation[] = [
+  {
+    name: 'trash-takes-live-songs',
+    why: 'Emptying the trash also deletes the copies of songs that are still in the library.',
+    patches: [{ file: TRASH, find: '?? Infinity)', replace: '?? 0)' }],
+    trace: { file: 'recovery/trash', claim: 'emptying the trash deletes only the copies of deleted songs' },
+  },
+  {
+    name: 'trash-time-far-ahead',
+    why: 'A computer whose clock is far ahead empties the trash for as long as it is ahead.',
+    patches: [{ file: TRASH, find: 'atMs <= clock.wall() + CLOCK_SKEW_MS', replace: 'true' }],
+    trace: { file: 'recovery/trash', claim: 'a computer whose clock is far ahead cannot empty the trash' },
+  },
+  {
+    name: 'same-size-is-restored',
+    why: 'A restore skips a song because a different file has its name and size.',
+    patches: [{ file: TARGET_FOLDER, find: ' && (await hasContentsOf(join(this.#root, path), file))', replace: '' }],
+    trace: { file: 'recovery/target-folder', claim: 'a different file of the same size does not count as restored' },
+  },
+  {
+    name: 'restore-overwrites',
+    why: 'A restore replaces a file that another program has just created.',
+    patches: [{ file: TARGET_FOLDER, find: 'await link(temporary, path)', replace: 'await rename(temporary, path)' }],
+    trace: { file: 'recovery/target-folder', claim: 'a file that appears while a song is being restored' },
+  },
+  {
+    name: 'no-daily-backups',
+    why: 'Daily backups never start.',
+    patches: [{ file: 'peer/peer.js', find: 'this.core.backups.automatic.start();', replace: '' }],
+    trace: { file: 'recovery/daily-backups', claim: 'a running computer saves a backup every day' },
+  },
+  {
+    name: 'backup-overwrites-rating',
+    why: 'A restored backup replaces a rating that was changed since.',
+    patches: [{ file: BACKUP_MERGE, find: 'people.ratings.ratingOf(profile, id) !== undefined', replace: 'false' }],
+    trace: { file: 'recovery/backup-merge', claim: 'restoring a backup changes and removes nothing' },
+  },
+];
+
+const PRIVACY: readonly Mutation[] = [
+  {
+    name: 'backup-exposes-listening',
+    why: 'A restored backup makes private listening public.',
+    patches: [
+      { file: BACKUP_MERGE, find: 'setListeningPrivate(who, true)', replace: 'setListeningPrivate(who, false)' },
+    ],
+    trace: { file: 'recovery/backup-merge', claim: 'restoring a backup never makes private listening public' },
+  },
+  {
+    name: 'imported-playlists-shared',
+    why: 'Everyone with an account can see and edit an imported playlist.',
+    patches: [
+      {
+        file: 'peer/imports/plan.js',
+        find: "this.#arePlaylistsPrivate ? 'private' : 'collaborative'",
+        replace: "'collaborative'",
+      },
+    ],
+    trace: { file: 'imports/import-privacy', claim: 'imported playlists are private once there are accounts' },
+  },
+  {
+    name: 'upload-kept',
+    why: 'An uploaded export stays on the disk.',
+    patches: [{ file: 'peer/imports/imports.js', find: 'await rm(path, { force: true });', replace: '' }],
+    trace: { file: 'imports/import-privacy', claim: 'an uploaded export does not stay on the disk' },
+  },
+  {
+    name: 'private-playlist-visible',
+    why: 'Other people see a private playlist.',
+    patches: [{ file: VIEWER, find: "if (visibility === 'private')", replace: 'if (false)' }],
+    trace: { file: 'user-data/viewer-rules', claim: 'only its owner sees a private playlist' },
+  },
+  {
+    name: 'private-plays-counted',
+    why: "Private plays show in the household's play counts.",
+    patches: [{ file: 'peer/user-data/play.js', find: '!this.#writer.isListeningPrivate(profile)', replace: 'true' }],
+    trace: { file: 'user-data/viewer-rules', claim: "private plays are left out of the household's play counts" },
+  },
+  {
+    name: 'private-listening-visible',
+    why: 'Other people see private listening.',
+    patches: [{ file: VIEWER, find: ' && !this.#people.privacy.isListeningPrivate(profile)', replace: '' }],
+    trace: { file: 'user-data/viewer-rules', claim: 'only the listener sees private listening' },
+  },
+  {
+    name: 'private-listening-recommended',
+    why: "Private listening shapes other people's recommendations.",
+    patches: [
+      { file: 'peer/recommendations/together-model.js', find: ' || privacy.isListeningPrivate(profile)', replace: '' },
+    ],
+    trace: { file: 'user-data/viewer-rules', claim: "private likes and playlists don't shape recommendations" },
+  },
+];
+
+const MERGING: readonly Mutation[] = [
+  {
+    name: 'different-ids-merge',
+    why: 'Songs on two editions of an album become one recording, although their MusicBrainz IDs differ.',
+    patches: [{ file: 'storage/library/grouping/same-recording.js', find: ' && !haveDifferentIds(a, b)', replace: '' }],
+    trace: { file: 'storage/library/recordings', claim: 'these pairs stay apart' },
+  },
+  {
+    name: 'older-queue-edit-wins',
+    why: "The order of the computers' IDs decides which edit of a queue entry counts.",
+    patches: [
+      {
+        file: 'peer/user-data/queues/merge-list.js',
+        find: ' && edit.stamp >= (latest.get(edit.id)?.stamp ?? 0)',
+        replace: '',
+      },
+    ],
+    trace: { file: 'playback/queue-merging', claim: 'the later edit of an entry wins' },
+  },
+  {
+    name: 'queue-edit-outlives-list',
+    why: 'An edit from before a queue was shuffled changes the new order.',
+    patches: [{ file: 'peer/user-data/queues/merge-list.js', find: 'stamp < ref.stamp', replace: 'false' }],
+    trace: { file: 'playback/queue-merging', claim: 'an edit from before a queue was shuffled' },
+  },
+  {
+    name: 'queue-entries-replayed',
+    why: 'A repeated request puts its songs into the queue again.',
+    patches: [{ file: 'lib/music/queue-edits.js', find: 'some.filter(({ id }) => !known.has(id))', replace: 'some' }],
+    trace: { file: 'playback/queue-merging', claim: 'a request that is repeated on another computer' },
+  },
+];
+
+const TRUST: readonly Mutation[] = [
+  {
+    name: 'anyone-vouches',
+    why: 'Any connected computer can make this one trust a LAN.',
+    patches: [{ file: 'peer/core/networks/shared-trust.js', find: ' && isHousehold(hello.peer)', replace: '' }],
+    trace: { file: 'core/shared-trust', claim: 'only a known computer on the same LAN can vouch for it' },
+  },
+  {
+    name: 'router-ignored',
+    why: "Every LAN with the home's subnet counts as home.",
+    patches: [
+      { file: 'peer/transport/trusted-lans.js', find: ' && (stored.router ?? null) === lan.router', replace: '' },
+    ],
+    trace: { file: 'transport/trusted-lans', claim: 'after sleep, nothing is trusted until the router' },
+  },
+  {
+    name: 'strangers-admitted',
+    why: 'An open network admits strangers on an untrusted LAN.',
+    patches: [
+      { file: 'peer/transport/perimeter.js', find: "return location !== 'untrusted';", replace: 'return true;' },
+    ],
+    trace: { file: 'transport/perimeter', claim: 'an open network admits strangers only on a trusted LAN' },
+  },
+];
+
+export const FAULTS: readonly Mutation[] = [...RECOVERY, ...PRIVACY, ...MERGING, ...TRUST];

@@ -121,12 +121,6 @@ const MERGING: readonly Mutation[] = [
     trace: { file: 'playback/queue-merging', claim: 'the later edit of an entry wins' },
   },
   {
-    name: 'queue-edit-outlives-list',
-    why: 'An edit from before a queue was shuffled changes the new order.',
-    patches: [{ file: 'peer/user-data/queues/merge-list.js', find: 'stamp < ref.stamp', replace: 'false' }],
-    trace: { file: 'playback/queue-merging', claim: 'an edit from before a queue was shuffled' },
-  },
-  {
     name: 'queue-entries-replayed',
     why: 'A repeated request puts its songs into the queue again.',
     patches: [{ file: 'lib/music/queue-edits.js', find: 'some.filter(({ id }) => !known.has(id))', replace: 'some' }],

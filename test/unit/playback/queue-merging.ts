@@ -51,7 +51,7 @@ t.test('the later edit of an entry wins, whichever computer made it', async (t) 
 });
 
 t.test("an edit from before a queue was shuffled doesn't undo the shuffle", async (t) => {
-  const [a, b] = await twoComputers('abcdefgh');
+  const [a, b] = await twoComputers('abcdefghijklmnopqrst');
   await b.update({ remove: [await b.entry('d')] });
   for (const index of [1, 0]) await a.update({ index });
   await a.update({ shuffle: true });

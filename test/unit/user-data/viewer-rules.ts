@@ -13,40 +13,43 @@ const [heron, punt] = [contentId<SongId>('heron'), contentId<SongId>('punt')];
 async function household(t: Test) {
   const { people } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.error(error) });
   await people.accounts.add({ name: 'Ben', rank: 'owner', password: 'seven red boats' });
-  const viewers = () => ({
+  const everyone = () => ({
     anna: new Viewer(people, { kind: 'member', profile: anna.profile }),
     ben: new Viewer(people, { kind: 'member', profile: ben.profile }),
     guest: new Viewer(people, { kind: 'guest', profile: undefined }),
   });
-  const who = (may: (viewer: Viewer) => boolean): string[] =>
-    Object.entries(viewers()).flatMap(([name, viewer]) => (may(viewer) ? name : []));
+  const who = async (may: (viewer: Viewer) => boolean): Promise<string[]> => {
+    await people.settled();
+    return Object.entries(everyone()).flatMap(([name, viewer]) => (may(viewer) ? name : []));
+  };
   return { people, who };
 }
 
 t.test('only its owner sees a private playlist', async (t) => {
   const { people, who } = await household(t);
   const { id } = await people.playlists.create(anna, { name: 'Surprise', visibility: 'visible' });
-  const seers = (): string[] => who((viewer) => viewer.playlists().length > 0);
-  t.strictSame(seers(), ['anna', 'ben', 'guest']);
+  const viewers = (): Promise<string[]> => who((viewer) => viewer.playlists().length > 0);
+  t.strictSame(await viewers(), ['anna', 'ben', 'guest']);
   await people.playlists.changeDetails(id, { visibility: 'private' });
-  t.strictSame(seers(), ['anna']);
+  t.strictSame(await viewers(), ['anna']);
 });
 
 t.test('only the listener sees private listening', async (t) => {
   const { people, who } = await household(t);
-  const seers = (): string[] => who((viewer) => viewer.seesListeningOf('Anna'));
-  t.strictSame(seers(), ['anna', 'ben']);
+  const viewers = (): Promise<string[]> => who((viewer) => viewer.seesListeningOf('Anna'));
+  t.strictSame(await viewers(), ['anna', 'ben']);
   await people.privacy.setListeningPrivate(anna, true);
-  t.strictSame(seers(), ['anna']);
+  t.strictSame(await viewers(), ['anna']);
 });
 
 t.test("private plays are left out of the household's play counts", async (t) => {
   const { people } = await household(t);
   for (const listener of [anna, ben]) await people.plays.played(listener, heron, { listenedMs: 60_000 });
-  t.equal(people.plays.ofAll().get(heron), 2);
+  await people.settled();
+  t.equal(people.plays.times().get(heron), 2);
   await people.privacy.setListeningPrivate(anna, true);
   await people.settled();
-  t.equal(people.plays.ofAll().get(heron), 1);
+  t.equal(people.plays.times().get(heron), 1);
 });
 
 t.test("private likes and playlists don't shape recommendations", async (t) => {

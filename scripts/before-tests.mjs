@@ -6,6 +6,9 @@ import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import threads from 'node:worker_threads';
 
+// Tests set no time limits of their own. This one is for a file that is run without the runner.
+process.env.TAP_TIMEOUT ??= '600';
+
 // tap follows every promise by async hooks, to tell which test an uncaught error belongs to. That takes a sixth of the
 // time of all tests, and an uncaught error ends its file without it too, with a stack trace.
 const none = { enable: () => none, disable: () => none };

@@ -15,8 +15,6 @@ import { PROGRAM, quickly, run } from '../../fixtures/command.ts';
 import { home, type Home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(200_000);
-
 t.test('the very name wins over one that begins with it, and that over any other hit', async (t) => {
   const found = (words: string, ...names: readonly string[]): unknown => {
     const { best, others } = bestNamed(names.map((name) => ({ name })), words);

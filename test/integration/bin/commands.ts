@@ -9,8 +9,6 @@ import { wav } from '../../fixtures/audio.ts';
 import { quickly, run } from '../../fixtures/command.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(200_000);
-
 t.test('playlists and stars are made, shown and edited by commands', async (t) => {
   const { music, data } = await home(t);
   for (const [i, title] of ['Alpha', 'Beta', 'Gamma'].entries()) await writeFile(join(music, `${i}.wav`), wav({ seconds: 1, frequency: 300 + 20 * i, tags: tags(title) }));

@@ -140,8 +140,6 @@ async function writeSongs({ music }: Home, lengths: readonly number[]): Promise<
   }
 }
 
-t.setTimeout(240_000);
-
 await t.test('play --album plays the tracks of a cue sheet as the image, sample for sample', withBoth, async (t) => {
   const { peer, data, songs, samples } = await cueAlbum(t, 44_100);
   const folder = t.testdir();

@@ -21,7 +21,6 @@ const KITCHEN = contentId<DeviceId>('kitchen');
 const PHONE = contentId<DeviceId>('phone');
 const anna = profileNamed('Anna');
 
-t.setTimeout(120_000);
 t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, async (t) => {
   const { music, data } = await home(t);
   for (const [i, title] of ['One', 'Two'].entries())

@@ -8,8 +8,6 @@ import { STATUS } from '../../fixtures/example-json.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { replace } from '../../fixtures/replace.ts';
 
-t.setTimeout(60_000);
-
 const { peer: kitchen, core, data } = await startLonePeer(t, { songs: [] });
 
 t.test('without a peer here a command says which other one it asks', async (t) => {

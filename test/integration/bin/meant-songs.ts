@@ -6,8 +6,6 @@ import { quickly, run } from '../../fixtures/command.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { replace } from '../../fixtures/replace.ts';
 
-t.setTimeout(60_000);
-
 const song = (title: string, artist = 'Nora'): SongJson => ({ title, artist }) as SongJson;
 
 t.test('a title that is typed in full wins, then the best hit', async (t) => {

@@ -9,8 +9,6 @@ import { Music } from '../../../peer/core/music.ts';
 import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(100_000);
-
 t.test('a missing interface is named beside those that there are', async (t) => {
   t.equal(missingInterfaces(['wlan9'], ['lo', 'eth0']), 'waiting for network interface wlan9, which was not found (available: lo, eth0)');
   t.equal(missingInterfaces(['eth0', 'wlan9'], ['lo', 'eth0']), 'waiting for network interface wlan9, which was not found (available: lo, eth0)');

@@ -13,7 +13,6 @@ import { Talker } from '../../fixtures/talker.ts';
 const skip = spawnSync('script', ['--version']).stdout?.includes('util-linux')
   ? false
   : 'no `script` of util-linux here';
-t.setTimeout(60_000);
 /** A program that does not end is ended, and what it had shown is looked at. */
 const PATIENCE_MS = 15_000;
 

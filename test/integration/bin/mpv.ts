@@ -16,8 +16,6 @@ const program = (await findProgram('mpv')) ?? '';
 const skip = program === '' && 'mpv is not installed';
 const NO_CARD = ['--ao=null'];
 
-t.setTimeout(120_000);
-
 /** Serves songs by name. `endless` begins and never ends. */
 async function serveSongs(t: Test) {
   const songs: Record<string, Buffer> = {

@@ -6,7 +6,6 @@ import { notLinux, PATIENCE_MS, serviceComputer } from '../../fixtures/service-c
 import { until } from '../../lab/until.ts';
 
 const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
-t.setTimeout(4 * PATIENCE_MS);
 
 t.test('opening twice at once starts one peer and opens a login link each time', OPTIONS, async (t) => {
   const { data, env, run, read, standIn, processes } = serviceComputer(t, { DISPLAY: ':99' });

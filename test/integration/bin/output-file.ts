@@ -12,8 +12,6 @@ import { memorySource, replaceAudio } from '../../fixtures/memory-source.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(100_000);
-
 const SONG = Buffer.from('a whole song');
 
 const { core, data, ids } = await startLonePeer(t);

@@ -10,8 +10,6 @@ import { quickly, run } from '../../fixtures/command.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 t.test('a playlist of another computer is imported in its order; a song that nobody has keeps its place until somebody has it', async (t) => {
   const here = await home(t);
   const put = async (name: string, title: string, frequency: number): Promise<void> => {

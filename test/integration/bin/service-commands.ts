@@ -7,7 +7,6 @@ import { until } from '../../lab/until.ts';
 
 const UNIT = '.config/systemd/user/spotify-peer.service';
 const OPTIONS = { skip: notLinux, timeout: 2 * PATIENCE_MS };
-t.setTimeout(4 * PATIENCE_MS);
 
 t.test('the service takes over from a terminal, can be replaced, and leaves the data behind', OPTIONS, async (t) => {
   const key = 'seven purple otters juggle quietly';

@@ -14,7 +14,6 @@ import { logonScript } from '../../../bin/service/windows.ts';
 
 const data = `/a b/100%h%/$HOME/"it's"/<&>--é\\`;
 const job: Job = { command: [process.execPath, '/app/main.js'], data, args: ['--port=1'], path: '/50%/$bin' };
-t.setTimeout(240_000);
 
 t.test('every format records its data folder', async (t) => {
   for (const render of [userUnit, systemUnit, launchAgent, logonScript]) t.equal(dataFromNote(render(job)), data);
@@ -34,7 +33,7 @@ t.test('wrong usage is final, unless the peer needs an address that may come lat
 
 const noAnalyzer = spawnSync('systemd-analyze', ['--version']).status === 0 ? false : 'needs systemd-analyze';
 
-t.test('systemd accepts the units', { skip: noAnalyzer, timeout: 120_000 }, async (t) => {
+t.test('systemd accepts the units', { skip: noAnalyzer }, async (t) => {
   const units = {
     'user.service': userUnit({ ...job, command: [`/it's "here"/node`, '/app/main.js'] }),
     'system@anna.service': systemUnit(job),
@@ -111,7 +110,7 @@ t.test(
   },
 );
 
-t.test('the supervisor gives up on wrong usage and keeps the reason', { timeout: 120_000 }, async (t) => {
+t.test('the supervisor gives up on wrong usage and keeps the reason', async (t) => {
   const job = exiting(t, [2, 0]);
   connectDisk(job);
   await supervise(job, new AbortController().signal);

@@ -11,7 +11,6 @@ import { wav } from '../../fixtures/audio.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(4 * SOON_MS);
 t.test("the next song is not moved to the former one's position", async (t) => {
   const folders = await home(t);
   for (const i of [0, 1])

@@ -5,8 +5,6 @@ import { addPeople, PASSWORD } from '../../fixtures/closed-house.ts';
 import { carryOut, type Ended, PROGRAM, quickly } from '../../fixtures/command.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(120_000);
-
 t.test('scripts make the first owner, who then decides', async (t) => {
   const where = await home(t);
   const peer = await startPeerOf(t, where);

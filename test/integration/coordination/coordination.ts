@@ -16,9 +16,6 @@ import { effort } from '../../fixtures/effort.ts';
 import { Room, type RoomEvent } from '../../sim/coordination-room.ts';
 import { NO_PULSE } from '../../sim/pulse.ts';
 
-// a room of two hundred, and hours of virtual time
-t.setTimeout(180_000);
-
 const FIVE = ['a', 'b', 'c', 'd', 'e'];
 /** Peers are ready sooner than real ones, so that less time has to be played. */
 const READY_MS = 3_000;

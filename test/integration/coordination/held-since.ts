@@ -3,8 +3,6 @@ import t from 'tap';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(100_000);
-
 const EARLIER_MS = 3_000;
 
 t.test('a machine that came later tells the same time as the holder', async (t) => {

@@ -20,8 +20,6 @@ import { until } from '../../lab/until.ts';
 /** A coordinator, and who holds a role. */
 const ROLES_HERE: readonly Role[] = ['users', 'music', 'recommendations'];
 
-t.setTimeout(60_000);
-
 const LOOPS = new URL(`../../fixtures/services/loops-when-asked${extname(import.meta.url)}`, import.meta.url);
 const programs: Programs = { ...PROGRAMS, users: LOOPS, music: LOOPS };
 

@@ -37,7 +37,6 @@ import {
 } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
 // each has a network of its own, and waits for most of the time
 t.jobs = 3;
 

@@ -10,8 +10,6 @@ import { home, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
-
 const SONG_BYTES = 100_000;
 /** Room for three songs. */
 const SMALL = { cacheBytes: 370_000 };

@@ -12,8 +12,6 @@ import { computer } from '../../fixtures/computer.ts';
 import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
-
 t.test('a new name reaches the other computers and survives a restart', async (t) => {
   const [attic, hall] = [await computer(t, 'attic'), await computer(t, 'hall')];
   const knows = (wanted: string) =>

@@ -23,8 +23,6 @@ const shows = (peer: Peer, pattern: RegExp) =>
     (text) => pattern.test(text),
   );
 
-t.setTimeout(4 * SOON_MS);
-
 t.test('an open network refuses internet clients that a proxy reports', async (t) => {
   const peer = await startPeerOf(t, await home(t), { advertise: [{ host: '192.168.1.5', port: 17_784 }] });
   const { ask, own } = await serve(t, peer.core);

@@ -6,8 +6,6 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const shownBy = async (peer: Peer): Promise<string | null | undefined> =>
   (await peer.core.status()).network.appPassword;
 

@@ -11,7 +11,6 @@ import { releasedMissing, releasedProgram, runReleased, startProgram } from '../
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(180_000);
 t.jobs = 2;
 
 const PASSWORD = 'seven red boats';
@@ -108,7 +107,7 @@ t.test('a machine of the first version passes accounts on, and takes none of the
   const { music, data } = await home(t);
   const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
   await startProgram(t, releasedProgram(), [music, '--data', data, ...options]);
-  const say = (...words: string[]): Promise<void> => runReleased(...words, '--data', data);
+  const say = (...words: string[]): Promise<string> => runReleased(...words, '--data', data);
   await say('network', 'join', code);
   const isInSync = (peer: Peer): Promise<unknown> =>
     until('they have the same', SOON_MS, () => peer.core.status(), ({ members }) => members.some(({ inSync }) => inSync));

@@ -1,16 +1,14 @@
 // What people made while their network is closed, joined and opened: whole peers in this process, on the loopback interface.
-import { execFileSync } from 'node:child_process';
 import t, { type Test } from 'tap';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
-import { releasedMissing, releasedProgram, startProgram } from '../../fixtures/released.ts';
+import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(180_000);
 t.jobs = 2;
 
 const start = (t: Test, home: Home, options: Partial<PeerOptions> = {}): Promise<Peer> => startPeerOf(t, home, { roles: [], ...options });
@@ -138,12 +136,12 @@ t.test('a network that was closed with the first version is whole again after th
   const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`, '--cache', '0'];
   const released = releasedProgram();
   const before = await startProgram(t, released, [one.music, '--data', one.data, ...options]);
-  const sayBefore = (...words: string[]): string => execFileSync(process.execPath, [released, ...words, '--data', one.data], { encoding: 'utf8' });
+  const sayBefore = (...words: string[]): Promise<string> => runReleased(...words, '--data', one.data);
   const say = async (...words: string[]): Promise<string> => (await quickly(...words, '--data', one.data)).stdout;
-  sayBefore('playlist', 'create', 'Evening');
-  sayBefore('network', 'close');
-  t.notMatch(sayBefore('playlist', 'list'), /Evening/, 'it vanished');
-  sayBefore('playlist', 'create', 'Morning');
+  await sayBefore('playlist', 'create', 'Evening');
+  await sayBefore('network', 'close');
+  t.notMatch(await sayBefore('playlist', 'list'), /Evening/, 'it vanished');
+  await sayBefore('playlist', 'create', 'Morning');
   await before.stop();
   const after = await startProgram(t, PROGRAM, [one.music, '--data', one.data, ...options]);
   t.match(await say('playlist', 'list'), /Evening[^]*Morning/);

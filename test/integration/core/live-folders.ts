@@ -10,8 +10,6 @@ import { computer } from '../../fixtures/computer.ts';
 import { type Home, home, songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
-
 let frequency = 200;
 
 /** A folder next to the usual one, with a song for each title. */

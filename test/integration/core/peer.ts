@@ -44,7 +44,6 @@ import { until } from '../../lab/until.ts';
 import { parseHoldingKey } from '../../../lib/music/song.ts';
 import { seed } from '../../fixtures/effort.ts';
 
-t.setTimeout(120_000);
 // each has a network of its own, and waits for most of the time
 t.jobs = 3;
 

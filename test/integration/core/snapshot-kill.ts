@@ -10,8 +10,6 @@ import { PROGRAM } from '../../fixtures/command.ts';
 import { startProgram } from '../../fixtures/released.ts';
 import { home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(180_000);
-
 const SONGS = 6_000;
 
 t.test('a kill in the middle of writing the snapshot loses no song, and a clean stop leaves one', async (t) => {

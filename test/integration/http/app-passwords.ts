@@ -13,8 +13,6 @@ import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, songsOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 const closed = (answer: IncomingMessage): Promise<void> =>
   new Promise((resolve) => answer.once('close', () => resolve()));

@@ -5,8 +5,6 @@ import { type Caller, privateHouse } from '../../fixtures/private-house.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
-
 const { peer, as, songs, secret } = await privateHouse(t);
 const [song] = songs;
 const WATCHERS = ['Anna', 'Ben', 'Gil', 'machine'] as const;

@@ -8,8 +8,6 @@ import { acceptsGzip, compressResponse } from '../../../peer/http/compression.ts
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 
-t.setTimeout(120_000);
-
 const { peer, ids } = await startLonePeer(t);
 const app = await MusicApp.of(peer);
 const { playlist } = await app.ask('createPlaylist', { name: 'Lång', songId: Array(100).fill(`so-${ids[0]}`) });

@@ -17,8 +17,6 @@ import { responseProblem, validatedRoutes } from '../../fixtures/response-check.
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(180_000);
-
 /** Enough for a daily mix. */
 const SONGS = 12;
 const SNAPSHOT = new URL('../../../../test/fixtures/openapi.json', import.meta.url);
@@ -93,7 +91,7 @@ export function mistakes(api: ReturnType<typeof clientOf>): Handlers<typeof star
   };
 }
 
-t.test('every JSON route answers, as its schema says', { timeout: 120_000 }, async (t) => {
+t.test('every JSON route answers, as its schema says', async (t) => {
   const folders = await home(t);
   for (let track = 1; track <= SONGS; track++) {
     const tags = { title: `Song ${track}`, artist: 'Band', album: 'Album', genre: 'Folk' };

@@ -9,8 +9,6 @@ import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 import { networkNamed } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(120_000);
-
 const { core, ids } = await startLonePeer(t);
 const closed = await startLonePeer(t, { open: false });
 

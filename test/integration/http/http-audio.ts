@@ -18,8 +18,6 @@ import { recordCalls } from '../../fixtures/replace.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const { core, ids } = await startLonePeer(t);
 const empty = await startLonePeer(t, { songs: [] });
 await until('the sample is ready', SOON_MS, () => empty.core.sample() !== null, Boolean);

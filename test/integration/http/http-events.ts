@@ -14,8 +14,6 @@ import { ANNAS_PLAYLIST } from '../../fixtures/people.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { scriptLog } from '../../fixtures/scripted-log.ts';
 
-t.setTimeout(120_000);
-
 const kitchen = await startLonePeer(t);
 const { core, ids } = kitchen;
 await addAnnasData(kitchen);

@@ -9,8 +9,6 @@ import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { ANNAS_ITEMS, ANNAS_PLAYLIST } from '../../fixtures/people.ts';
 import { recordCalls } from '../../fixtures/replace.ts';
 
-t.setTimeout(120_000);
-
 t.test('what people make is read and written by name, by whoever may listen', async (t) => {
   const kitchen = await startLonePeer(t, { songs: [{ title: 'First', genre: 'Jazz' }, { title: 'Second' }] });
   const { core, ids } = kitchen;

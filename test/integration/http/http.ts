@@ -14,8 +14,6 @@ import { failed, serve } from '../../fixtures/http-server.ts';
 import { numberedSongs, startLonePeer } from '../../fixtures/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 
-t.setTimeout(120_000);
-
 const songs = numberedSongs(60).map((song, i) => (i < 8 ? { ...song, artist: '林小雨' } : song));
 const { core } = await startLonePeer(t, { songs });
 

@@ -183,7 +183,7 @@ const scrape = async (t: Test, peer: Peer): Promise<ReadonlyMap<string, Family>>
   return parse(await answer.text());
 };
 
-t.test('a scrape reports copies once the library has loaded', { timeout: 60_000 }, async (t) => {
+t.test('a scrape reports copies once the library has loaded', async (t) => {
   const { peer } = await start(t, 'scraped');
   await until('they are counted', SOON_MS, async () => (await peer.core.status()).copies, (copies) => copies !== null);
   const families = await scrape(t, peer);
@@ -191,7 +191,7 @@ t.test('a scrape reports copies once the library has loaded', { timeout: 60_000 
   t.equal(valueOf(families, 'spotify_peer_copies_age_seconds'), 0, 'the count is always current');
 });
 
-t.test('the figures move when music is played, by where it came from', { timeout: 60_000 }, async (t) => {
+t.test('the figures move when music is played, by where it came from', async (t) => {
   const [{ peer: holder, music }, { peer: listener }] = [await start(t, HOSTILE), await start(t, 'listener')];
   await writeFile(join(music, 'a.wav'), wav({ seconds: 60, frequency: 300, tags: { title: 'Alpha', artist: 'Somebody', album: 'Something' } }));
   const { value: songs } = await until('the song is everywhere', SOON_MS, () => songsOf(listener), ({ length }) => length === 1);
@@ -227,7 +227,7 @@ t.test('the figures move when music is played, by where it came from', { timeout
   t.equal((await listener.core.status()).playback?.plays, 2, 'a download is no play');
 });
 
-t.test('a wrong chunk is counted, and nothing of it is played', { timeout: 60_000 }, async (t) => {
+t.test('a wrong chunk is counted, and nothing of it is played', async (t) => {
   const { read } = LocalFiles.prototype;
   t.teardown(() => void (LocalFiles.prototype.read = read));
   LocalFiles.prototype.read = async function (payload, index) {

@@ -16,8 +16,6 @@ import { browserOf, closedPeer, joined, PASSWORD } from '../../fixtures/closed-h
 import { home, type Home, networkNamed, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 /** A port that is open to the house, which makes the machine one of those that others may go on from. */
 const http = { port: 0 };
 

@@ -6,8 +6,6 @@ import t, { type Test } from 'tap';
 import { openHttp } from '../../../peer/http/server.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 
-t.setTimeout(120_000);
-
 const openPeer = await startLonePeer(t, { songs: [] });
 const closedPeer = await startLonePeer(t, { songs: [], open: false });
 

@@ -6,8 +6,6 @@ import { ENDPOINTS } from '../../../peer/http/subsonic/endpoints.ts';
 import type { Values } from '../../fixtures/music-app.ts';
 import { ANNAS_PHONE, privateHouse, SECRET } from '../../fixtures/private-house.ts';
 
-t.setTimeout(240_000);
-
 /** Each role may do everything that the roles before it may do. The value names its caller in the fixture. */
 const ROLES = {
   anybody: 'nobody',

@@ -9,8 +9,6 @@ import { ANNAS_PHONE, Caller, privateHouse, SECRET } from '../../fixtures/privat
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(180_000);
-
 const { peer, songs, secret, as, apps } = await privateHouse(t);
 const [song, other] = songs;
 const speaker = speakerIdOf(peer.core.id);

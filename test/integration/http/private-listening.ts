@@ -7,8 +7,6 @@ import { SONGS_MIN } from '../../../peer/recommendations/mixes.ts';
 import type { Values } from '../../fixtures/music-app.ts';
 import { ANNAS_PHONE, type Caller, privateHouse } from '../../fixtures/private-house.ts';
 
-t.setTimeout(300_000);
-
 const DAY_MS = 86_400_000;
 const KITCHEN = contentId<DeviceId>('speaker in the kitchen');
 

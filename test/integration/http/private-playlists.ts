@@ -5,8 +5,6 @@ import { PASSWORD } from '../../fixtures/closed-house.ts';
 import type { Values } from '../../fixtures/music-app.ts';
 import { Caller, privateHouse, SECRET } from '../../fixtures/private-house.ts';
 
-t.setTimeout(300_000);
-
 const { peer, songs, as, apps } = await privateHouse(t);
 const [song] = songs;
 

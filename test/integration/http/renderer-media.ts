@@ -44,8 +44,6 @@ async function library(t: Test, songCount: number, write: (folder: string) => Pr
 
 const samplesOf = ({ body }: Answer): Buffer => body.subarray(WAV_HEADER_BYTES);
 
-t.setTimeout(120_000);
-
 await t.test('without ffmpeg', async (t) => {
   const { PATH } = process.env;
   process.env['PATH'] = '';

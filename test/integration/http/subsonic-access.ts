@@ -8,8 +8,6 @@ import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { type LonePeer, startLonePeer } from '../../fixtures/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 
-t.setTimeout(120_000);
-
 /** Replaces the network's random password, so that tests can spell out its variants. */
 const PASSWORD = 'lusab-babad';
 const FOREIGN = 'https://evil.example';

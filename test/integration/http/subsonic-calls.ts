@@ -11,8 +11,6 @@ import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const TITLES = ['a', 'b', 'c', 'd'];
 /** Cover of the last song, and so of its album: the first bytes of a JPEG. */
 const COVER = Buffer.from('ffd8ffe000104a46494600010100000100010000ffd9', 'hex');

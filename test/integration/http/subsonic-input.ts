@@ -12,8 +12,6 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { seed } from '../../fixtures/effort.ts';
 
-t.setTimeout(60_000);
-
 /** Bad values that each parameter gets in one run, of all that there are. */
 const DRAWN = 3;
 const AT_ONCE = 16;

@@ -11,8 +11,6 @@ import { privateHouse } from '../../fixtures/private-house.ts';
 import { flacFile } from '../../fixtures/tags/tagged-files.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(120_000);
-
 const MBID = '01234567-89ab-cdef-0123-456789abcdef';
 const DAY = {
   ARTIST: 'Nora',

@@ -18,8 +18,6 @@ import {
 } from '../../fixtures/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(120_000);
-
 // --- what an answer has to be
 
 /** Some apps ignore dates without three decimals, and others misread more. */

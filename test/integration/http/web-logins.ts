@@ -6,8 +6,6 @@ import { asMachine, browserOf, closedPeer, joined, PASSWORD } from '../../fixtur
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 /** Timers may ring a little early. */
 const A_SECOND_MS = 990;
 

@@ -15,8 +15,6 @@ import { carryOut, type Ended } from '../../fixtures/command.ts';
 import { SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const song = (title: string): object => ({ title, artist: 'Nora Feld' });
 const recordsFile = (...records: unknown[]): string =>
   [RECORDS_FILE_HEADER, ...records.map((record) => JSON.stringify(record))].join('\n');

@@ -23,8 +23,6 @@ server = make_server('127.0.0.1', 0, create_application())
 print(server.server_port, flush=True)
 server.serve_forever()`;
 
-t.setTimeout(180_000);
-
 t.test('playlists, stars and ratings come over from supysonic, once', { skip }, async (t) => {
   const { music } = await home(t);
   const folder = dirname(music);

@@ -10,8 +10,6 @@ import { replace } from '../../fixtures/replace.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 type Maker = (input: object) => { toFormat(format: string, options: object): { toBuffer(): Promise<Buffer> } };
 const sharp = await import('sharp' as string).then(
   ({ default: maker }: { default: Maker }) => maker,

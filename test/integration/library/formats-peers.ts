@@ -8,8 +8,6 @@ import { dsf, matroska } from '../../fixtures/dsf-matroska.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(180_000);
-
 const bodyOf = async (response: Response): Promise<Buffer> => Buffer.from(await response.arrayBuffer());
 
 t.test('DSF, MKA and WebM songs arrive intact, with their content type and cover', async (t) => {

@@ -12,7 +12,6 @@ import { flac, mp3 } from '../../fixtures/audio.ts';
 import { home, type Home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
 t.jobs = 2;
 
 const start = (t: Test, home: Home, name: string, options: Partial<PeerOptions> = {}): Promise<Peer> =>

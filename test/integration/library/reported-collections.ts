@@ -10,7 +10,6 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
 t.jobs = 2;
 
 interface Viewer {

@@ -10,8 +10,6 @@ import { quickly } from '../../fixtures/command.ts';
 import { home, SOON_MS, songsOf, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const [PHONE, KITCHEN] = [contentId<DeviceId>('phone'), contentId<DeviceId>('kitchen')];
 const TITLES = ['Alpha', 'Beta', 'Gamma'];
 

@@ -10,8 +10,6 @@ import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 t.test('hiding a device only appends to its record', async (t) => {
   const device = decodeDevice(encode(['TV', null, 0]));
   t.same(encodeDevice(device), encode(['TV', null, 0]));

@@ -14,7 +14,6 @@ const skip = mpvMissing || (chromium === undefined && 'Chromium is not installed
 const RADIO_SONGS = 30;
 const songSeconds = Array.from({ length: 48 }, () => 0.7);
 
-t.setTimeout(180_000);
 t.test(
   'a radio outlives its page and the other computers, then stops on its timer',
   { skip, timeout: 180_000 },

@@ -31,8 +31,6 @@ const noticesIn = (folder: string): { id: string; licence: string; text: string 
       return { id, licence, text };
     });
 
-t.setTimeout(120_000);
-
 t.test('what is published runs without the packages of a clone', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'package-'));
   t.teardown(() => rmSync(folder, { recursive: true, force: true }));

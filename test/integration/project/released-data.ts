@@ -23,8 +23,6 @@ import { until } from '../../lab/until.ts';
 // The stored password hashes were computed at full cost (see scripts/before-tests.mjs).
 process.env['SPOTIFY_PEER_FULL_SCRYPT'] = '1';
 
-t.setTimeout(300_000);
-
 const FIXTURE = join(import.meta.dirname, '../../../../test/fixtures/released-data');
 
 /** What people made in each network. Nora also deleted a playlist, and took back a song of another, a star and a rating. */

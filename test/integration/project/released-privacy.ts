@@ -17,8 +17,6 @@ const DEVICE = '7'.repeat(32);
 /** More than 0.1 and 0.2 can store. */
 const QUEUE_SONGS = 500;
 
-t.setTimeout(300_000);
-
 t.test(`${THIRD} and the current version share a private network`, { skip: releasedMissing() }, async (t) => {
   const start = async (program: string, folders: Home) => {
     const options = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];

@@ -9,8 +9,6 @@ import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fi
 import { GROUP, home, networkOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(180_000);
-
 const get = async (http: string, path: string): Promise<any> => (await fetch(`${http}/api/${path}`)).json();
 const songsOf = async (http: string, words = ''): Promise<any[]> => (await get(http, `search?q=${words}`)).songs;
 const likesOf = async (http: string): Promise<string[]> =>

@@ -59,8 +59,7 @@ async function playOut(remote: Computer, other: Computer, mpv: MpvObserver, next
     await computer.queueWhen('the next song is shown', ({ song, playing }) => playing && song?.id === next);
 }
 
-t.setTimeout(240_000);
-t.test(`a ${SECOND} speaker follows queues of the current version`, { skip, timeout: 120_000 }, async (t) => {
+t.test(`a ${SECOND} speaker follows queues of the current version`, { skip }, async (t) => {
   const { old, current, songs, speaker } = await startBoth(t, 'old');
   const long = Array.from({ length: 5_000 }, (_, i) => songs[i % songs.length]);
   await current.update({ songs: long, index: 3_000, playing: true, devices: [speaker] });

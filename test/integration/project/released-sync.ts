@@ -21,7 +21,6 @@ import { NETWORK } from '../../fixtures/replica.ts';
 import { GROUP, home, networkOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(600_000);
 const WAIT_MS = 120_000;
 
 /** One origin that wrote once in each of its epochs. */

@@ -26,8 +26,6 @@ import {
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(300_000);
-
 const SONGS = Number(process.env['SONGS'] ?? 80);
 
 const get = async <T>(http: string, path: string): Promise<T> => (await (await fetch(`${http}${path}`)).json()) as T;
@@ -49,7 +47,7 @@ t.test('a data folder of the first version is brought up to date while its songs
   const before = await startProgram(t, released, [attic.music, '--data', attic.data, '--name', 'attic', ...options]);
   const old = await startProgram(t, released, [hall.music, '--data', hall.data, '--name', 'hall', ...options]);
   await until('the old machine knows all songs of the other', SOON_MS, () => totalOf(old.http), (total) => total === SONGS);
-  const said = (...args: string[]): Promise<void> => runReleased(...args, '--data', attic.data, '--profile', 'Nora');
+  const said = (...args: string[]): Promise<string> => runReleased(...args, '--data', attic.data, '--profile', 'Nora');
   await said('star', 'Song', '7');
   await said('playlist', 'create', 'Evening');
   const [song] = await songsOf(before.http, 'Lantern Street');

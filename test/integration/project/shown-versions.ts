@@ -10,8 +10,6 @@ import { eventually } from '../../fixtures/listener.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram, THIRD } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(300_000);
-
 const { version: CURRENT } = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../package.json'), 'utf8'));
 
 const othersOf = (peer: Peer) => async (): Promise<readonly string[]> =>

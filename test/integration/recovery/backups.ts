@@ -13,8 +13,6 @@ import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(240_000);
-
 const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice'] };
 const RULES = { all: [{ field: 'starred', op: 'is', value: true }] };
 

@@ -11,8 +11,6 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { privateHouse, SECRET } from '../../fixtures/private-house.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(120_000);
-
 const deletedOn = async ({ api }: Computer): Promise<string[]> =>
   (await api.get('playlists/deleted')).map(({ name, songs, deletedBy }: any) => `${name}, ${songs}, ${deletedBy}`);
 

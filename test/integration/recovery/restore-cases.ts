@@ -8,8 +8,6 @@ import { eventually } from '../../fixtures/listener.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(240_000);
-
 const ALBUM = { ...STANDARD, titles: ['String'] };
 const LATER = { ...STANDARD, album: 'Later', titles: ['Gust'] };
 const RESTORED = 'Windlass Club/Updraft/01 String.flac';

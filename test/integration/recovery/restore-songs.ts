@@ -16,8 +16,6 @@ import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
-
 const PNG = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',

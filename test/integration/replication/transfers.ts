@@ -22,8 +22,6 @@ import { OperationStore } from '../../../storage/operation-store.ts';
 import { openReplica, type OpenReplica, pullAll, replicaOptions } from '../../fixtures/replica.ts';
 import { seed } from '../../fixtures/effort.ts';
 
-t.setTimeout(600_000);
-
 class FailingStore extends OperationStore {
   refuses: (batch: OperationBatch) => boolean = () => false;
 

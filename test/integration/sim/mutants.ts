@@ -7,9 +7,6 @@ import { MUTATIONS } from '../../sim/mutations.ts';
 import { type SubjectName, SUBJECTS } from '../../sim/subjects.ts';
 import { THROWS } from '../../sim/world.ts';
 
-// on a busy machine it takes long
-t.setTimeout(300_000);
-
 /** One in so many is tried here, of those that the simulator finds soon. `npm run mutants` tries all. */
 const TRIED = 20;
 const SEEDS_MAX: { readonly [Name in SubjectName]: number } = { replication: 60, coordination: 20 };
@@ -19,7 +16,7 @@ const SCENARIO_SEEDS = 3;
 const isQuick = ({ subject = 'replication', seeds = 0, trace }: Mutation): boolean => seeds <= SEEDS_MAX[subject] && !trace;
 const tried = MUTATIONS.filter(isQuick).filter((_, i) => i % TRIED === 0);
 
-t.test('what is broken on purpose is found within the seeds that it names', { timeout: 300_000 }, async (t) => {
+t.test('what is broken on purpose is found within the seeds that it names', async (t) => {
   const hunts: Hunted[] = [];
   await huntAll(tried, { ...OPTIONS, workers: 2, told: (hunted) => hunts.push(hunted) });
   for (const hunted of hunts) {

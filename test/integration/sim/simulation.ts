@@ -12,13 +12,9 @@ import { World } from '../../sim/world.ts';
 
 const FIRST = Number(process.env['SEED'] ?? 0);
 const SEEDS_OF_EACH = effort({ short: 1, long: 20 });
-const TIMEOUT_MS = effort({ short: 180_000, long: 800_000 });
-
-// on a busy machine it takes long
-t.setTimeout(2 * TIMEOUT_MS);
 
 function plays(name: SubjectName, { claim, seedsOfEach }: { readonly claim: string; readonly seedsOfEach: number }): void {
-  t.test(claim, { timeout: TIMEOUT_MS }, async (t) => {
+  t.test(claim, async (t) => {
     const seeds = SUBJECTS[name].families.length * seedsOfEach;
     t.comment(`seeds ${FIRST} to ${FIRST + seeds - 1} (SEED=${FIRST} replays them)`);
     const failure = campaign({ repertoires: [SUBJECTS[name]], seeds: Array.from({ length: seeds }, (_, i) => FIRST + i) });

@@ -28,7 +28,6 @@ const ROTATING_BYTES = 120_000;
 t.comment(`seed ${seed} (SEED=${seed} replays it)`);
 
 const text = (value: string): Uint8Array => Buffer.from(value);
-t.setTimeout(effort({ short: 300_000, long: 1_500_000 }));
 const scratch = mkdtempSync(join(tmpdir(), 'durability-'));
 t.teardown(() => rmSync(scratch, { recursive: true, force: true }));
 let folders = 0;

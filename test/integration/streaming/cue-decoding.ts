@@ -109,8 +109,6 @@ const CASES: readonly Case[] = [
   { name: 'MP3 with a variable bit rate', suffix: 'mp3', bits: 0, options: ['-q:a', '5'] },
 ];
 
-t.setTimeout(300_000);
-
 for (const { name, options = [], pcm = 's16le', ...facts } of CASES) {
   await t.test(`the tracks add up to the whole image: ${name}`, withFfmpeg, async (t) => {
     const folder = t.testdir();

@@ -12,6 +12,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { WAV_HEADER_BYTES } from '../../../peer/streaming/cue/format.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';
 import { flac, wav } from '../../fixtures/audio.ts';
+import { BackgroundControl } from '../../fixtures/background.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/images.ts';
 import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
@@ -39,15 +40,15 @@ async function house(t: Test, name: string, image: Buffer, starts: readonly stri
     `PERFORMER "Ida"\nTITLE "Set"\nFILE "${name}" WAVE\n${tracks.join('')}`,
   );
   const owner = await startPeerOf(t, owned);
-  const listener = await startPeerOf(t, empty, { cacheBytes: 100e6 });
+  // A copy would fetch the whole image, whatever is played.
+  const background = new BackgroundControl().hold('copies');
+  const listener = await startPeerOf(t, empty, { cacheBytes: 100e6, background });
   const areListed = (songs: readonly SongJson[]): boolean =>
     songs.length === starts.length && songs.every(({ machines }) => machines === 1);
   const { value } = await until('the tracks are listed', SOON_MS, () => songsOf(listener), areListed);
   const songs = value.toSorted((a, b) => a.track - b.track) as [SongJson, SongJson, ...SongJson[]];
   return { owner, listener, songs, folders: empty, path: join(owned.music, name) };
 }
-
-t.setTimeout(180_000);
 
 await t.test('a FLAC image plays track by track on any computer, without ffmpeg', async (t) => {
   hideFfmpeg(t);

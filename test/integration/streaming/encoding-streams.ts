@@ -51,8 +51,6 @@ async function house(t: Test) {
   };
 }
 
-t.setTimeout(180_000);
-
 await t.test('a stream gets the best encoding that is online, and keeps it', async (t) => {
   const { id, listener, client, flacPath, get, goOffline, comeBack } = await house(t);
   const app = await MusicApp.of(listener);

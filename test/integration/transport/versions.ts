@@ -26,8 +26,6 @@ const ring = (): Keyring => new Keyring(NETWORK, { wall: Date.now });
 const OLD = PROTOCOL_VERSION - 1;
 const NEW = PROTOCOL_VERSION + 1;
 
-t.setTimeout(60_000);
-
 const ID = '0a'.repeat(16) as PeerId;
 const HOST = '192.168.1.20';
 const sight = (of: Partial<Sight>): Sight => ({ peer: undefined, name: '', address: { host: HOST, port: 17_784 }, version: undefined, ...of });

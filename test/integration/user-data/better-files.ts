@@ -13,8 +13,6 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
-t.setTimeout(240_000);
-
 const REEDS = { artist: 'Ida Marsh', album: 'Reeds', year: 2003, titles: ['Heron', 'Punt', 'Sluice'] };
 const CONCERT = { ...REEDS, album: 'Live at the Lock', year: 2005, format: 'flac', seconds: 9 } as const;
 

@@ -8,8 +8,6 @@ import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { computer } from '../../fixtures/computer.ts';
 import { home } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(120_000);
-
 const PICTURE = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
 
 const folders = await home(t);

@@ -11,8 +11,6 @@ import { MusicApp } from '../../fixtures/music-app.ts';
 import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, networkOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 
-t.setTimeout(240_000);
-
 const PHONE = contentId('phone');
 const ALL_TITLES = ['Gust', 'Landing', 'New One', 'Spare Reel', 'String', 'Tail'];
 const nameOf = ({ title, album }: Pick<SongJson, 'title' | 'album'>): string => `${title}, ${album}`;

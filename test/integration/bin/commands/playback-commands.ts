@@ -10,8 +10,6 @@ import { releasedMissing, releasedProgram, SECOND, startProgram } from '../../..
 import { home, SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const ON = ['--on', 'kitchen', '--profile', 'Anna'];
 
 const queueUrl = ({ peer }: CommandHouse): string => `${peer.httpUrl}/api/queues/Anna/${KITCHEN}`;

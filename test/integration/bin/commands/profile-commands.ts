@@ -6,8 +6,6 @@ import { quickly } from '../../../fixtures/command.ts';
 import { SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 t.test('the profile is remembered, and --profile overrides it once', async (t) => {
   const { run, attempt } = await commandHouse(t);
   t.match(JSON.parse(await run('profile', '--json')), { remembered: false });

@@ -18,7 +18,6 @@ const TITLES = ['Rock & <Roll>', 'Two', 'Three', 'Four'];
 const PHONE = { person: 'Anna', id: contentId<DeviceId>('phone') };
 
 t.jobs = 3;
-t.setTimeout(120_000);
 
 async function start(t: Test) {
   const folders = await home(t);
@@ -76,8 +75,7 @@ async function start(t: Test) {
   };
 }
 
-const test = (title: string, body: (t: Test) => Promise<void>) =>
-  t.test(title, { buffered: true, timeout: 120_000 }, body);
+const test = (title: string, body: (t: Test) => Promise<void>) => t.test(title, { buffered: true }, body);
 
 test('a radio goes on by itself, until the sleep timer ends it', async (t) => {
   const { mock, id, songs, eventually, change, queue, hasNext, isPaused } = await start(t);

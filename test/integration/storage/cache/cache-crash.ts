@@ -15,8 +15,6 @@ const KILLS = effort({ short: 4, long: 50 });
 const SONGS_MIN = 3;
 const KILLED_AFTER_MS_MAX = 300;
 
-t.setTimeout(180_000);
-
 /** Lets it cache for a while. @returns how many songs were whole before it was killed */
 async function killed(folder: string, module: URL): Promise<number> {
   const writer = fileURLToPath(new URL('../../../fixtures/cache-writer.js', import.meta.url));

@@ -26,8 +26,6 @@ import { file, libraryWith } from '../../../fixtures/library.ts';
 import { files, viewOf } from '../../../fixtures/random-files.ts';
 import { openReplica } from '../../../fixtures/replica.ts';
 
-t.setTimeout(120_000);
-
 const MACHINES = ['a', 'b', 'c'].map((digit) => digit.repeat(32) as PeerId) as [PeerId, PeerId, PeerId];
 const TRUE: Value = Uint8Array.of(0xf5);
 const seed = Number(process.env['SEED'] ?? 40);

@@ -15,8 +15,6 @@ import { wav } from '../../../fixtures/audio.ts';
 import { dsf, matroska, type MatroskaOptions } from '../../../fixtures/dsf-matroska.ts';
 import { frame, latin1, tag } from '../../../fixtures/id3v2-frames.ts';
 
-t.setTimeout(120_000);
-
 const folder = t.testdir({});
 const cover = Buffer.from('the front cover');
 

@@ -17,7 +17,6 @@ import { flacFile, id3File } from '../../../fixtures/tags/tagged-files.ts';
 import { SOON_MS } from '../../../fixtures/whole-peer.ts';
 import { until } from '../../../lab/until.ts';
 
-t.setTimeout(180_000);
 const options = { skip: releasedMissing() };
 
 const released = (path: string): Promise<any> =>

@@ -12,8 +12,6 @@ import { flac } from '../../../fixtures/audio.ts';
 import { MemoryFileStore } from '../../../fixtures/file-store.ts';
 import { until } from '../../../lab/until.ts';
 
-t.setTimeout(120_000);
-
 const root = t.testdir({});
 let cases = 0;
 

@@ -237,10 +237,11 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     unreachable: colors.yellow,
   };
   const unreachable = new Map(status.unreachable?.map((member) => [member.id, member]));
+  const showsVersions = width >= 80;
   const rows = members.map((member) => [
     member.name,
     unreachable.has(member.id) ? 'unreachable' : STATE_LABELS[member.state],
-    member.version ?? '-',
+    ...(showsVersions ? [member.version ?? '-'] : []),
     member.address,
     member.roles.join(', ') || '-',
     conditionOf(member),
@@ -248,12 +249,12 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
   ]);
   for (const { id, name, tunnel } of unreachable.values()) {
     if (!members.some((member) => member.id === id))
-      rows.push([name, 'unreachable', '-', tunnel ?? '-', '-', '', shortId(id)]);
+      rows.push([name, 'unreachable', ...(showsVersions ? ['-'] : []), tunnel ?? '-', '-', '', shortId(id)]);
   }
   const columns: Column[] = [
     { name: 'COMPUTER', share: 4, paint: colors.bold },
     { name: 'STATE', share: 0, paint: (text) => (states[text.trim() as keyof typeof states])(text) },
-    { name: 'VERSION', share: 0 },
+    ...(showsVersions ? [{ name: 'VERSION', share: 0 }] : []),
     { name: 'ADDRESS', share: 6 },
     { name: 'ROLES', share: 2 },
     { name: '', share: 0, paint: colors.dim },

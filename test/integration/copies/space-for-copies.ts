@@ -26,11 +26,15 @@ async function nasOf(t: Test): Promise<Computer & { readonly id: (title: string)
   return { ...nas, id: (title) => songs.find((song) => song.title === title)?.id ?? '' };
 }
 
-const heldBy = async ({ peer }: Computer): Promise<string> =>
-  (await songsOf(peer))
-    .flatMap(({ title, providers }) => (providers.includes(peer.core.id) ? title : []))
-    .sort()
-    .join('');
+/** The songs that a computer has copied whole. It becomes a provider earlier, before the tags have arrived. */
+async function heldBy({ peer }: Computer): Promise<string> {
+  const { catalog } = await peer.core.session();
+  const titles: string[] = [];
+  for (const { id, title } of await songsOf(peer)) {
+    if ((await catalog.song(id))?.copiers.includes(peer.core.id)) titles.push(title);
+  }
+  return titles.sort().join('');
+}
 
 t.test('the shortfall counts only space on computers that lack the songs', async (t) => {
   const [a, b, c] = ['a', 'b', 'c'] as [PeerId, PeerId, PeerId];

@@ -129,7 +129,7 @@ t.test('a bookmark survives an old paused queue, a false start and a computer th
   }
   t.same([await saved(SET), await saved(ONE)], [200_000, 200_000]);
   await set(SET, 200_000);
-  await clock.advance(3_600_000);
+  await clock.skip(3_600_000);
   await set(SONG, 0);
   t.equal(await saved(SET), 200_000);
 });

@@ -11,7 +11,9 @@ const FOLDER_FILES_MAX = 32;
 
 const options = await extractDepcruiseOptions('./.dependency-cruiser.cjs');
 const tsConfig = extractTsConfig('tsconfig.json');
-const { output } = await cruise([...SOURCE, 'test', 'bench'], options, undefined, { tsConfig });
+// Parsing every file takes longer than all other static checks together, so the result is kept until one changes.
+const cache = /** @type {const} */ ({ folder: 'build/layers-cache', strategy: 'content' });
+const { output } = await cruise([...SOURCE, 'test', 'bench'], { ...options, cache }, undefined, { tsConfig });
 if (typeof output === 'string') throw new Error('dependency-cruiser returned a report instead of data');
 
 const problems = output.summary.violations.map(({ rule, from, to, cycle }) =>

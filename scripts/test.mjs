@@ -1,7 +1,7 @@
 // The test runner. It builds what the selected tests need, and runs from the root of the repository.
 import { build, runNode, TSC } from './build.mjs';
 import { Report } from './test-runner/report.mjs';
-import { runSuite } from './test-runner/run.mjs';
+import { runTogether } from './test-runner/run.mjs';
 import { filesOf, select, SUITES } from './test-runner/suites.mjs';
 
 const QUICK = ['unit', 'smoke'];
@@ -51,9 +51,10 @@ async function main() {
   if (!(await build(needs, { checkTypes: !isFiltered }))) return report.fail('the build');
 
   const checks = isFiltered ? undefined : runStaticChecks();
-  for (const { suite, files } of selected) {
-    console.log(`== ${suite.name}: ${files.length} ${files.length === 1 ? 'file' : 'files'}`);
-    await runSuite(suite, files, report);
+  for (const round of [...new Set(selected.map(({ suite }) => suite.round))].sort()) {
+    const together = selected.filter(({ suite }) => suite.round === round);
+    console.log(`== ${together.map(({ suite, files }) => `${suite.name} (${files.length})`).join(', ')}`);
+    await runTogether(together, report);
   }
   await checks;
 }

@@ -4,17 +4,19 @@
 // including the peers in the lab, which would then differ from the ones users run and take twice as long to start.
 import { spawn } from 'node:child_process';
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
 /** @import { Report } from './report.mjs' */
-/** @import { Suite } from './suites.mjs' */
+/** @import { Selection, Suite } from './suites.mjs' */
 
 const PRELOAD = new URL('../before-tests.mjs', import.meta.url).href;
 const SHARED_PROCESS = fileURLToPath(new URL('shared-process.mjs', import.meta.url));
 /** The test that shared-process.mjs adds after each file. */
 const END_OF_FILE = /^ok \d+ - end of file/;
+/** Node 22 and newer keep compiled modules here, which saves each process a third of its loading time. */
+const NODE_COMPILE_CACHE = resolve('build/compile-cache');
 /** For one file. It only catches hangs. */
 const TIMEOUT_SECONDS = Number(process.env['TAP_TIMEOUT'] ?? (process.env['SPOTIFY_PEER_LONG'] ? 2_400 : 600));
 /** Time for a file that timed out to report what hung, before it is killed. */
@@ -41,7 +43,12 @@ async function runProcess(files, suite, report) {
     ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)],
     {
       stdio: ['ignore', 'pipe', 'inherit'],
-      env: { ...process.env, SPOTIFY_PEER_TEST_SUITE: suite.name, TAP_TIMEOUT: String(TIMEOUT_SECONDS) },
+      env: {
+        NODE_COMPILE_CACHE,
+        ...process.env,
+        SPOTIFY_PEER_TEST_SUITE: suite.name,
+        TAP_TIMEOUT: String(TIMEOUT_SECONDS),
+      },
     },
   );
   const deadline = setTimeout(() => child.kill('SIGKILL'), (TIMEOUT_SECONDS + GRACE_SECONDS) * 1_000);
@@ -92,20 +99,35 @@ async function runProcess(files, suite, report) {
 }
 
 /**
- * @param {Suite} suite
- * @param {readonly string[]} files
+ * @param {Selection} selection
+ * @returns {string[][]} the files of each process, in the order in which the processes start
+ */
+function sharesOf({ suite, files }) {
+  if (suite.sharesProcesses)
+    return Array.from({ length: suite.processes }, (_, share) => files.filter((_, i) => i % suite.processes === share));
+  // The largest files tend to take longest, so they start first and the run doesn't end with one of them on its own.
+  return files.toSorted((a, b) => statSync(b).size - statSync(a).size).map((file) => [file]);
+}
+
+/**
+ * Runs suites side by side. Each stays within its own number of processes, and together they stay within the largest.
+ * @param {readonly Selection[]} selections
  * @param {Report} report
  */
-export async function runSuite(suite, files, report) {
-  const { processes, sharesProcesses } = suite;
-  // The largest files tend to take longest, so they start first and the run doesn't end with one of them on its own.
-  const queue = sharesProcesses
-    ? Array.from({ length: processes }, (_, share) => files.filter((_, i) => i % processes === share))
-    : files.toSorted((a, b) => statSync(b).size - statSync(a).size).map((file) => [file]);
+export async function runTogether(selections, report) {
+  // Suites with fewer processes go first, since they can't catch up at the end.
+  const queues = selections
+    .map((selection) => ({ suite: selection.suite, shares: sharesOf(selection), running: 0 }))
+    .sort((a, b) => a.suite.processes - b.suite.processes);
   const work = async () => {
-    for (let share = queue.shift(); share !== undefined; share = queue.shift()) {
-      while (share.length > 0) share = await runProcess(share, suite, report);
+    for (;;) {
+      const queue = queues.find(({ suite, shares, running }) => shares.length > 0 && running < suite.processes);
+      if (queue === undefined) return;
+      queue.running += 1;
+      let share = queue.shares.shift() ?? [];
+      while (share.length > 0) share = await runProcess(share, queue.suite, report);
+      queue.running -= 1;
     }
   };
-  await Promise.all(Array.from({ length: processes }, work));
+  await Promise.all(Array.from({ length: Math.max(...queues.map(({ suite }) => suite.processes)) }, work));
 }

@@ -7,24 +7,35 @@ import { existsSync, readdirSync } from 'node:fs';
  * @property {string} folder
  * @property {boolean} [hasSubfolders] otherwise its subfolders hold parts that the tests import
  * @property {readonly import('../build.mjs').Output[]} needs
+ * @property {number} round suites of the same round run side by side
  * @property {number} processes how many run at the same time
  * @property {boolean} [sharesProcesses] whether each process runs a fixed share of the files, to load modules only once
  * @property {boolean} [isReleaseOnly] whether it runs only when it is asked for by name
  */
 
+/** @typedef {{ suite: Suite, files: string[] }} Selection */
+
 /** @type {Suite['needs']} */
 const EVERYTHING = ['modules', 'program', 'web'];
 
-/** In the order in which they run. @type {readonly Suite[]} */
+/** @type {readonly Suite[]} */
 export const SUITES = [
-  { name: 'unit', folder: 'test/unit', hasSubfolders: true, needs: ['modules'], processes: 2, sharesProcesses: true },
-  { name: 'smoke', folder: 'test/smoke', needs: EVERYTHING, processes: 1 },
-  { name: 'integration', folder: 'test/integration', hasSubfolders: true, needs: EVERYTHING, processes: 4 },
-  { name: 'browser', folder: 'test/browser', needs: EVERYTHING, processes: 3 },
-  { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, processes: 4 },
-  { name: 'audio', folder: 'test/audio', needs: EVERYTHING, processes: 1 },
-  { name: 'package', folder: 'test/package', needs: EVERYTHING, processes: 2 },
-  { name: 'release', folder: 'test/package/release', needs: EVERYTHING, processes: 1, isReleaseOnly: true },
+  {
+    name: 'unit',
+    folder: 'test/unit',
+    hasSubfolders: true,
+    needs: ['modules'],
+    round: 1,
+    processes: 3,
+    sharesProcesses: true,
+  },
+  { name: 'smoke', folder: 'test/smoke', needs: EVERYTHING, round: 1, processes: 1 },
+  { name: 'integration', folder: 'test/integration', hasSubfolders: true, needs: EVERYTHING, round: 2, processes: 4 },
+  { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 2, processes: 2 },
+  { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, round: 3, processes: 4 },
+  { name: 'audio', folder: 'test/audio', needs: EVERYTHING, round: 4, processes: 1 },
+  { name: 'package', folder: 'test/package', needs: EVERYTHING, round: 3, processes: 1 },
+  { name: 'release', folder: 'test/package/release', needs: EVERYTHING, round: 5, processes: 1, isReleaseOnly: true },
 ];
 
 /**
@@ -42,7 +53,7 @@ export function filesOf({ folder, hasSubfolders = false }) {
 
 /**
  * @param {readonly string[]} words each is the name of a suite, or else a part of a test file's path
- * @returns {{ selected: { suite: Suite, files: string[] }[], unmatched: string[] }}
+ * @returns {{ selected: Selection[], unmatched: string[] }}
  */
 export function select(words) {
   const unmatched = new Set(words);

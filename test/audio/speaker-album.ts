@@ -1,19 +1,19 @@
 // gmediarender and Rygel play an album that was started in the web app, on a private network. They obey the remote
 // control, and the queue follows their own buttons. The recorded sound is the judge.
-import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
+import { skip } from '../lab/world.ts'; // first: it runs this file again in a world of its own
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import t, { type Test } from 'tap';
-import type { DeviceJson } from '../../../lib/api/playback.ts';
-import { findChromium } from '../../fixtures/chromium.ts';
-import { openBrowser, openPage } from '../browser.ts';
-import { describe, jumpsOf, type Passage, songsOf, writeCodedAlbum } from '../coded-album.ts';
-import { musicFolder } from '../music.ts';
-import { PATIENCE_MS, TEST_MS } from '../patience.ts';
-import { apiOf, type Peer, programMissing } from '../peers.ts';
-import { RENDERER_KINDS, rendererMissing } from '../renderers.ts';
-import { ALBUM, PASSWORD, type Speaker, SpeakerHouse } from '../speaker-house.ts';
-import { until } from '../until.ts';
+import type { DeviceJson } from '../../lib/api/playback.ts';
+import { findChromium } from '../fixtures/chromium.ts';
+import { openBrowser, openPage } from '../lab/browser.ts';
+import { describe, jumpsOf, type Passage, songsOf, writeCodedAlbum } from '../lab/coded-album.ts';
+import { musicFolder } from '../lab/music.ts';
+import { PATIENCE_MS, TEST_MS } from '../lab/patience.ts';
+import { apiOf, type Peer, programMissing } from '../lab/peers.ts';
+import { RENDERER_KINDS, rendererMissing } from '../lab/renderers.ts';
+import { ALBUM, PASSWORD, type Speaker, SpeakerHouse } from '../lab/speaker-house.ts';
+import { until } from '../lab/until.ts';
 
 const SHORT_SECONDS = 8;
 /** No renderer is sent 24-bit AIFF, so song 3 has to be converted. */

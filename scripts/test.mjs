@@ -29,9 +29,6 @@ if (options.some((option) => option !== '--all' && option !== '--no-build')) {
 const isFiltered = words.length > 0;
 const isQuick = !isFiltered && !options.includes('--all');
 
-// Reading these certificates takes longer than the rest of Node's startup, and no test connects to the internet.
-delete process.env['NODE_EXTRA_CA_CERTS'];
-
 const startedAt = performance.now();
 const report = new Report({ forbidsSkips: Boolean(process.env['CI']) });
 

@@ -27,6 +27,16 @@ const DRAIN_MS = 2_000;
 /** @param {string} file */
 const compiled = (file) => `build/${file.replace(/\.ts$/, '.js')}`;
 
+/** @param {Suite} suite */
+const environmentOf = ({ name, downloads }) => ({
+  NODE_COMPILE_CACHE,
+  ...process.env,
+  // Reading these certificates takes longer than the rest of Node's startup.
+  ...(!downloads && { NODE_EXTRA_CA_CERTS: undefined }),
+  SPOTIFY_PEER_TEST_SUITE: name,
+  TAP_TIMEOUT: String(TIMEOUT_SECONDS),
+});
+
 /**
  * Runs files in one process, one after another.
  * @param {readonly string[]} files
@@ -43,12 +53,7 @@ async function runProcess(files, suite, report) {
     ['--single-threaded-gc', '--import', PRELOAD, ...script, ...files.map(compiled)],
     {
       stdio: ['ignore', 'pipe', 'inherit'],
-      env: {
-        NODE_COMPILE_CACHE,
-        ...process.env,
-        SPOTIFY_PEER_TEST_SUITE: suite.name,
-        TAP_TIMEOUT: String(TIMEOUT_SECONDS),
-      },
+      env: environmentOf(suite),
     },
   );
   const deadline = setTimeout(() => child.kill('SIGKILL'), (TIMEOUT_SECONDS + GRACE_SECONDS) * 1_000);

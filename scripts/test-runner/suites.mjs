@@ -10,6 +10,7 @@ import { existsSync, readdirSync } from 'node:fs';
  * @property {number} round suites of the same round run side by side
  * @property {number} processes how many run at the same time
  * @property {boolean} [sharesProcesses] whether each process runs a fixed share of the files, to load modules only once
+ * @property {boolean} [downloads] whether it fetches packages from the internet
  * @property {boolean} [isReleaseOnly] whether it runs only when it is asked for by name
  */
 
@@ -34,8 +35,16 @@ export const SUITES = [
   { name: 'browser', folder: 'test/browser', needs: EVERYTHING, round: 2, processes: 2 },
   { name: 'lab', folder: 'test/lab/scenarios', hasSubfolders: true, needs: EVERYTHING, round: 3, processes: 4 },
   { name: 'audio', folder: 'test/audio', needs: EVERYTHING, round: 4, processes: 1 },
-  { name: 'package', folder: 'test/package', needs: EVERYTHING, round: 3, processes: 1 },
-  { name: 'release', folder: 'test/package/release', needs: EVERYTHING, round: 5, processes: 1, isReleaseOnly: true },
+  { name: 'package', folder: 'test/package', needs: EVERYTHING, downloads: true, round: 3, processes: 1 },
+  {
+    name: 'release',
+    folder: 'test/package/release',
+    needs: EVERYTHING,
+    round: 5,
+    processes: 1,
+    downloads: true,
+    isReleaseOnly: true,
+  },
 ];
 
 /**

@@ -93,7 +93,8 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: 
   const listener = room.listeners.find(({ here }) => here);
   const light = !room.isOn ? 'off' : sounds(room) ? 'plays' : 'idle';
   // A small window has no room for both a song and the version.
-  const version = isSmall && listener !== undefined ? undefined : room.version;
+  const version = room.version === undefined || (isSmall && listener !== undefined) ? '' : words.version(room.version);
+  const state = stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '');
   return (
     <label class={`window ${light}`}>
       <input class="unseen" type="radio" name="room" checked={isChosen} onChange={onChoose} />
@@ -102,8 +103,7 @@ export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: 
           <b class="window-name" dir="auto">
             {room.name}
           </b>
-          <span class="small">{stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '')}</span>
-          {version !== undefined && <span class="small cut">{words.version(version)}</span>}
+          <span class="small">{[state, version].filter(Boolean).join(' · ')}</span>
         </span>
         {!isSmall && <Rate id={room.id} wires={wires} />}
       </span>

@@ -111,6 +111,22 @@ t.test('a machine copies nothing while somebody at another listens to what it ha
   for (const peer of [a, b]) await onMachines(peer, 3, 2);
 });
 
+t.test('a peer whose copies are held back makes them only once they are released', { buffered: true }, async (t) => {
+  const [one, two] = [await home(t), await home(t)];
+  await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 440, tags: tags('Held') }));
+  const background = new BackgroundControl().hold('copies');
+  await start(t, one);
+  const held = await start(t, two, { background });
+  const { connection, streams } = await stranger(t, held, 'control');
+  const room = async () => decodeRoom(await connection.request(ROOM_METHOD, []));
+  await until('it has been asked to copy the song', SOON_MS, room, ({ payloads }) => payloads.length === 1);
+  await streams.close();
+  await background.idle();
+  t.equal((await held.core.status()).cache.songs, 0);
+  background.release('copies');
+  await onMachines(held, 1, 2);
+});
+
 t.test('who does not hold the role has nothing copied, by whatever token, and spoils it for nobody', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 440, tags: tags('Fenced') }));

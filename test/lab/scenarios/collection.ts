@@ -2,14 +2,14 @@
 // several machines.
 import { skip } from '../world.ts'; // first: it runs this file again in a world of its own
 import t from 'tap';
-import { effort } from '../../fixtures/effort.ts';
 import { Lab } from '../lab.ts';
 import { collectionMissing, deal } from '../music.ts';
 import { claimWhole, startAll } from '../network.ts';
 import { TEST_MS } from '../patience.ts';
 import { programMissing } from '../peers.ts';
 
-const HOSTS = effort({ short: 3, long: 5 });
+/** Some files share their audio, and with fewer hosts none would lack it. */
+const HOSTS = 5;
 
 t.setTimeout(TEST_MS);
 t.test(`${HOSTS} hosts, each with a part of the collection, become one library`, { skip: skip || programMissing() || collectionMissing(), timeout: TEST_MS }, async (t) => {

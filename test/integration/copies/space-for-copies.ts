@@ -2,7 +2,7 @@
 import { readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import type { PeerId } from '../../../lib/ids.ts';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { shortfallOf } from '../../../peer/copies/shortfall.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -31,7 +31,7 @@ async function heldBy({ peer }: Computer): Promise<string> {
   const { catalog } = await peer.core.session();
   const titles: string[] = [];
   for (const { id, title } of await songsOf(peer)) {
-    if ((await catalog.song(id))?.copiers.includes(peer.core.id)) titles.push(title);
+    if ((await catalog.song(id as SongId))?.copiers.includes(peer.core.id)) titles.push(title);
   }
   return titles.sort().join('');
 }

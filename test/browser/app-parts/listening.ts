@@ -113,12 +113,18 @@ appTest('the queue: play next, move, take out, undo, shuffle and repeat', async 
   await press('More options for Low Tide');
   await page.getByRole('menuitem', { name: 'Play next' }).click();
   await page.keyboard.press('w');
-  await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
+  // The page shows an edit before it has sent it, and none of these may still be on its way when edits are held below.
+  const isSaved = async (...titles: readonly string[]): Promise<void> => {
+    await follow(...titles);
+    const length = async (): Promise<number> => (await asMachine(kitchen, '/api/queues')).json[0]?.length;
+    await until('the edit is saved', SOON_MS, length, (songs) => songs === titles.length + 1);
+  };
+  await isSaved('Low Tide', 'Blue Plates', 'Seven Spoons');
   await page.locator('.queue-next .song', { hasText: 'Blue Plates' }).hover();
   await press('Remove Blue Plates from queue');
-  await follow('Low Tide', 'Seven Spoons');
+  await isSaved('Low Tide', 'Seven Spoons');
   await page.keyboard.press('Control+z');
-  await follow('Low Tide', 'Blue Plates', 'Seven Spoons');
+  await isSaved('Low Tide', 'Blue Plates', 'Seven Spoons');
   await page.locator('.queue-next .song', { hasText: 'Blue Plates' }).focus();
   // The house is slow, and hears of the undo only when it has taken the song out.
   const isEdit = (request: Request): boolean => request.postData()?.match(/"(remove|insert)"/) != null;

@@ -6,6 +6,7 @@ import { later } from '../components/later.ts';
 import { openSheet } from '../components/sheet.tsx';
 import { tellTrouble } from '../components/toast.tsx';
 import { isAtParty, isInParty } from '../party/party.ts';
+import { isPlaying } from './now.ts';
 import { isMine, isSame, queues, shown } from './shared-queue.ts';
 
 const sheet = later(() => import('./takeover-sheet.tsx'));
@@ -18,8 +19,11 @@ export interface Takeover {
   readonly isMove?: boolean;
 }
 
+/** The list of queues lags behind a press of Play on this page, so the player's own state counts too. */
+const isAudible = (queue: QueueJson): boolean => queue.playing || (isSame(queue, shown.peek()) && isPlaying.peek());
+
 function interrupted({ devices, isMove = false }: Takeover): QueueJson | undefined {
-  const others = queues.peek().filter((queue) => queue.playing && !isMine(queue));
+  const others = queues.peek().filter((queue) => isAudible(queue) && !isMine(queue));
   return others.find((queue) => {
     if (isMove && isSame(queue, shown.peek())) return false;
     // Anyone may stop listening along on their own device, unless it is the one that plays the party.

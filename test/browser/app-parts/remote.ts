@@ -5,7 +5,7 @@ import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
 import { machineWith, SALT, WINDOW } from './house.ts';
-import { drawn, following, heardTo, PHONE, shows, visit } from './visitor.ts';
+import { drawn, following, heardTo, hold, PHONE, shows, visit } from './visitor.ts';
 
 const SPEAKER = contentId<DeviceId>('device', 'speaker');
 
@@ -33,15 +33,21 @@ appTest('a phone as a remote control', async (t, watch) => {
     await visit(phone, albumOf('Low Tide'), 'Anna');
     await player.getByRole('button', { name: 'Connect to a device' }).click();
     await press('Control playback on kitchen');
+    const listedAsPaused = phone.waitForResponse(
+      async (response) => response.url().endsWith('/api/queues') && (await response.text()).includes('"playing":false'),
+    );
     await player.getByRole('button', { name: 'Pause' }).click();
     await becomes('the speaker is paused', ({ place }) => !place.playing);
-    await player.getByRole('button', { name: 'Play', exact: true }).click();
-    await becomes('the speaker plays', ({ place }) => place.playing);
+    await listedAsPaused;
   });
 
-  await t.test("taking a speaker that is playing someone else's music asks first", async (t) => {
+  await t.test("taking a speaker that is playing someone else's music asks first, even just after Play", async (t) => {
+    const deliverQueues = await hold(phone, '**/api/queues');
+    await player.getByRole('button', { name: 'Play', exact: true }).click();
+    await becomes('the speaker plays', ({ place }) => place.playing);
     await phone.getByRole('button', { name: 'Play Low Tide' }).click();
     await phone.getByRole('dialog', { name: 'kitchen is in use' }).getByText('Ben is listening').waitFor();
+    deliverQueues();
     await press('Cancel');
     t.equal((await onSpeaker()).person, 'Ben');
     await phone.getByRole('button', { name: 'Play Harbour Light' }).click();

@@ -1,4 +1,5 @@
 // A playlist is edited with the mouse and the keyboard.
+import type { PlaylistPageJson } from '../../../lib/api/playlists.ts';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';
 import { heardTo, hold, titlesBecome, visit } from './visitor.ts';
@@ -37,6 +38,13 @@ appTest('a playlist is filled, changed and undone, and is the same on the other 
   await page.keyboard.press('Enter');
   await page.locator('.side-lists', { hasText: 'Sunny days' }).waitFor();
 
+  // The page shows an edit before it is saved, and a reload would cancel the request.
+  const saved = async (): Promise<string[]> => {
+    const playlist = await (await fetch(`${kitchen.httpUrl}/api${new URL(page.url()).pathname}`)).json();
+    const { name, items } = playlist as PlaylistPageJson;
+    return [name, ...items.map(({ song }) => song?.title ?? '')];
+  };
+  await titlesBecome(saved, ['Sunny days', 'Low Tide', 'Kettle', 'Driftwood']);
   await page.reload();
   await has('Low Tide', 'Kettle', 'Driftwood');
   await visit(page, attic.httpUrl + new URL(page.url()).pathname, 'Ben');

@@ -1,4 +1,4 @@
-// How soon five computers react to what happens in a house. The lab's scenarios check the outcome of the same events.
+// Measures how soon five computers react to events in a house. The lab's scenarios check the outcome of those events.
 //   node build/bench/reactions.js [rounds]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
 import { rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// How long http://spotify-peer.local:7700 takes to lead to another computer after the gateway is lost, as seen by a
+// Measures how long http://spotify-peer.local:7700 takes to lead to another computer after the gateway is lost, as seen by a
 // host that only has Avahi.
 //   node build/bench/coordination/gateway-name.js [rounds]
 import { skip } from '../../test/lab/world.ts'; // first: it runs this file again in a world of its own

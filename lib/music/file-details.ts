@@ -1,5 +1,5 @@
-// What a file says beyond the tags that every list shows: names to sort by, loudness, ids, its cover. A description of release 0.1 ends
-// before them, so they stand at the end of a `holding` register, and a file without them has NO_DETAILS.
+// The extra metadata of a file: sort names, loudness, ids and its cover. Release 0.1 doesn't write these fields, so
+// they come last in a `holding` register, and a file without them has NO_DETAILS.
 import { checker } from '../check.ts';
 import { decode } from '../codec.ts';
 import { PeerError } from '../errors.ts';

@@ -143,7 +143,7 @@ export class TrustedLans extends EventEmitter<{ change: [] }> {
     const via = local ? this.#lanWith(local) : undefined;
     if (via && !this.#inside.has(via.interface)) return this.#trusts(via) ? 'trusted' : 'untrusted';
     const isUnlisted = local === undefined ? watcher.lans.length === 0 : via === undefined;
-    // Where the system lists no interfaces at all, as on Android, no LAN has ever been stored.
+    // Some systems, such as Android, list no interfaces at all, so they have no stored LAN to compare with.
     const isUnknownInterface = isUnlisted && this.#stored !== undefined;
     return this.isAway || isUnknownInterface ? 'untrusted' : 'trusted';
   }

@@ -114,7 +114,7 @@ export class Recordings {
     return this.#alike(song).filter((other) => other.cell(COLUMN.fileAlbum) === album);
   }
 
-  /** Where to store a correction. Releases before 0.3 only read the audio's own id, so that is used while it is unambiguous. */
+  /** The id to store a correction under. Releases before 0.3 only read the audio's id, so that is used if unambiguous. */
   correctionTarget(id: SongId): { readonly id: SongId; readonly madeFor?: SongId } {
     const song = this.playable(id);
     if (!song) return { id };

@@ -7,7 +7,7 @@ import { albumIdOf, artistIdOf, splitDisc, VARIOUS_ARTISTS } from '../library/na
 
 type Described = Pick<FileDescription, 'tags' | 'details'>;
 
-/** What release 0.2 cut from the names of albums and artists before it made their ids. These must never change. */
+/** The suffixes that release 0.2 removed from album and artist names to make their ids. These must never change. */
 const RELEASED_DISC = /(?<=.)(?:[\s,:-]+(?:cd|dis[ck])|\s*[([{](?:cd|dis[ck]|disque|disco)) ?#?\d{1,2}[)\]}]*$/i;
 const RELEASED_GUESTS = /[\s([]+(?:feat|ft|featuring)\b\.?.*$/i;
 

@@ -1,5 +1,5 @@
-// A party in four rooms: three browsers and a loudspeaker play on while the machines that serve them are killed one after
-// the other, and the songs that wait and their votes are the same everywhere afterwards.
+// A party in four rooms: three browsers and a speaker keep playing while the computers that serve them are killed one
+// after the other. Afterwards, the queued songs and their votes are the same everywhere.
 import { setTimeout as sleep } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import type { PartyJson } from '../../lib/api/party.ts';

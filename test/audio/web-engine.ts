@@ -1,4 +1,4 @@
-// How the web app's audio engine sounds: its output is recorded in a real browser, and compared with the songs sample
+// Tests the web app's audio engine. Its output is recorded in a real browser, and compared with the songs sample
 // by sample. The long form also kills real peers 20 times in one song.
 import t from 'tap';
 import { EngineBrowser, withChromium } from '../browser/engine-parts/browser.ts';
@@ -32,7 +32,7 @@ t.test('the sound of the audio engine', withChromium, async (t) => {
       t.ok(isSame(heard), `${suffix}: ${JSON.stringify(heard)}`);
       // A tone begins with a sample of silence.
       t.ok(Math.abs(heard.length - 2 * samples) <= 2, `${suffix}: as long as both files`);
-      // One sample too many or too few would be 0.03.
+      // A single added or dropped sample would raise this measure to 0.03.
       t.ok(heard.offTone < 0.02, `${suffix}: one tone`);
     };
     await Promise.all([...first.keys()].map(listen));
@@ -54,7 +54,7 @@ t.test('the sound of the audio engine', withChromium, async (t) => {
       testOtherFile(t, browser),
     );
 
-    void t.test('sound gets in step with other devices, without a click or a gap', async (t) => {
+    void t.test('playback syncs with other devices, without a click or a gap', async (t) => {
       const frequency = 441;
       server.songs.set('step.wav', [{ bytes: wav({ seconds: 30, frequency }), etag: 'step' }]);
       const call = await browser.pageOf(t, [server]);

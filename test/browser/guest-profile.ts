@@ -1,4 +1,4 @@
-// What stays with the Guest profile when a listener enters a name. The browser's record of what it saved as Guest is
+// Tests which data stays with Guest when a listener enters a name. The browser's record of what it saved as Guest is
 // written directly here; app-parts/phones.ts creates one through the interface.
 import t from 'tap';
 import { asMachine } from '../fixtures/closed-house.ts';

@@ -1,4 +1,4 @@
-// What a computer shows of a party, as one line that a test can compare.
+// A computer's view of a party, as one line that a test can compare.
 import type { PartyJson } from '../../lib/api/party.ts';
 import type { Api } from './api.ts';
 

@@ -17,7 +17,7 @@ const SPY = `{
   AudioBufferSourceNode.prototype.connect = function (to) { window.level = to.gain; return connect.call(this, to); };
 }`;
 
-appTest('volume levelling is a setting, and an element keeps the lock screen in step', async (t, watch) => {
+appTest('volume levelling is a setting, and the audio element keeps the lock screen in sync', async (t, watch) => {
   const where = await home(t);
   const tags = {
     title: 'Loud',

@@ -61,7 +61,7 @@ appTest('an owner closes the house in the settings, and lets a person and a musi
   // A refusal comes a second late.
   const afterwards = isIn();
 
-  // What the page has just asked for is refused, and so is the wrong password below.
+  // Requests that are still in flight are refused after logging out, and so is the wrong password below.
   watch.expect(REFUSED);
   await press('Log out');
   await page.locator('[type=password]').waitFor();

@@ -311,7 +311,7 @@ export async function getInStep(song: TestSong, lateMs: number): Promise<Stepped
  *  @param told.inMs time from now on for which it names the sample of second 2.9 */
 export function heardTimeIn(told: { readonly userAgent: string; readonly inMs: number }): number {
   Object.defineProperty(navigator, 'userAgent', { value: told.userAgent, configurable: true });
-  // The clock stands still, so that the result does not depend on how long the call takes.
+  // The clock is frozen, so that the result does not depend on how long the call takes.
   Object.defineProperty(performance, 'now', { value: () => 5_000, configurable: true });
   const getOutputTimestamp = () => ({ contextTime: 2.9, performanceTime: performance.now() + told.inMs });
   const time = heardTime({ currentTime: 3, outputLatency: 0.04, state: 'running', getOutputTimestamp } as AudioContext);

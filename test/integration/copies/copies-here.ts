@@ -476,7 +476,7 @@ t.test('a pin whose holder is away waits, says why, keeps nothing else waiting, 
   t.equal(it.copies.pins.stateOf(await songOf(it, waits), payload), 'waiting', 'who has it not is no reason to try again');
   it.here.add(ANN);
   it.copies.came(ANN);
-  // The clock stands still, so this is not its next try.
+  // The clock is frozen, so this can't be a scheduled retry.
   await isCopied(it, waits);
   t.equal(it.copies.pins.reasonOf(await songOf(it, waits), payload), undefined);
 });

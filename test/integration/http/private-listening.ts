@@ -1,4 +1,4 @@
-// What private listening hides from other people. Each test also checks that the same thing shows while it is shared.
+// Tests that private listening is hidden from other people, and that the same data is visible while it is shared.
 import t from 'tap';
 import { routes } from '../../../lib/api/index.ts';
 import type { AnyInput, RouteName } from '../../../lib/api/request.ts';

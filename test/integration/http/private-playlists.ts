@@ -1,4 +1,4 @@
-// Who can see and edit a playlist, and what becomes of private data when an account or the private network ends.
+// Tests playlist permissions, and what becomes of private data when an account or the private network ends.
 import t from 'tap';
 import type { RouteName } from '../../../lib/api/request.ts';
 import { PASSWORD } from '../../fixtures/closed-house.ts';
@@ -93,7 +93,7 @@ t.test("a smart playlist is hidden from those who can't see the listening in its
   t.strictSame(await seenBy(as.Nora), ['title']);
 });
 
-/** What a caller sees of Anna's private playlist and private likes. */
+/** Anna's private playlist and private likes, as far as this caller can see them. */
 async function annasSecretsFor(caller: Caller): Promise<{ playlist: boolean; likes: boolean }> {
   const query = { profile: 'Anna' };
   const has = async (route: RouteName, text: string): Promise<boolean> =>

@@ -469,7 +469,7 @@ t.test('what one reader has in memory is not fetched again for another who needs
 
 t.test('one damaged chunk ends the music of its reader, and not that of another', async (t) => {
   const song = makeSong(60 * CHUNK_BYTES);
-  // Advances in steps, so that it stands still while a busy computer isn't running this process.
+  // This clock advances in steps, so it pauses while a busy computer isn't running this process.
   const clock = new ManualClock();
   const ticking = setInterval(() => void clock.advance(50), 10);
   t.teardown(() => clearInterval(ticking));

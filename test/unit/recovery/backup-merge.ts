@@ -1,4 +1,4 @@
-// What restoring a backup leaves alone, on user data in memory. backups.ts restores whole computers.
+// Tests what restoring a backup leaves alone, on user data in memory. backups.ts restores whole computers.
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { ItemId, SongId } from '../../../lib/ids.ts';

@@ -160,6 +160,8 @@ export const PINS_MAX = 10_000;
 export const PINNED_COLLECTIONS_MAX = 1_000;
 /** How long deleted songs and playlists can be restored. A month outlasts a holiday. */
 export const TRASH_KEPT_MS = 30 * 86_400_000;
+/** The last copy of a deleted song outranks spare copies for this long, which is enough to notice a mistake. */
+export const LAST_COPY_KEPT_MS = 7 * 86_400_000;
 /** Songs that one request can pick from the trash. Without a list, all of them are restored. */
 export const RESTORE_SONGS_MAX = 10_000;
 /** A compressed backup takes about 25 bytes for each play, so this is two million plays: a family's lifetime. */

@@ -13,7 +13,6 @@ import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
 import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep } from '../lib/steps.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
-import { sweepNetworkCaches } from '../storage/cache/network-cache.ts';
 import { reopenIfFailed } from '../storage/database.ts';
 import { CacheLocation } from './core/cache-location.ts';
 import { Core } from './core/core.ts';
@@ -21,6 +20,7 @@ import { recoverDisk } from './core/disk-recovery.ts';
 import { OwnMusic } from './core/local-music.ts';
 import { type Machine, openMachine } from './core/machine.ts';
 import { CurrentNetwork } from './core/networks/current.ts';
+import { LeftBehind } from './core/networks/left-behind.ts';
 import { Belongings, hashOf } from './core/networks/migration.ts';
 import type { PeerOptions } from './core/options.ts';
 import { type Running, RUNNING_FILE } from './core/running.ts';
@@ -40,6 +40,7 @@ export class Peer {
   readonly #cacheLocation: CacheLocation;
   readonly #ownNames: OwnNames;
   readonly #belongings: Belongings;
+  readonly #leftBehind: LeftBehind;
   readonly #current: CurrentNetwork;
   readonly #interfaces: InterfaceWatcher;
   /** The latest session that has started. It may have ended since. */
@@ -81,7 +82,8 @@ export class Peer {
       latest: () => this.#latest,
       onChange: (what) => this.core.emit(what),
     });
-    const belongings = new Belongings({ settings, former, caches: music.caches, log });
+    const leftBehind = new LeftBehind(music.caches, music.files);
+    const belongings = new Belongings({ settings, former, caches: music.caches, leftBehind, log });
     const current = new CurrentNetwork(machine.network, {
       settings,
       open: (network, from) => this.#openSession(network, from),
@@ -102,6 +104,7 @@ export class Peer {
       machine,
       music,
       belongings,
+      leftBehind,
       current,
       lans,
       cacheLocation,
@@ -117,6 +120,7 @@ export class Peer {
     this.#machine = machine;
     this.#music = music;
     this.#belongings = belongings;
+    this.#leftBehind = leftBehind;
     this.#current = current;
     this.#interfaces = new InterfaceWatcher({ names: options.interfaces });
   }
@@ -246,7 +250,7 @@ export class Peer {
     const toMove = await this.#belongings.gather(network, from);
     // A cache that is still to be moved is spared, as is that of the network just left.
     const left = new Set([...toMove.map((move) => move.from), ...(from ? [hashOf(from)] : [])]);
-    await sweepNetworkCaches({ network: hashOf(network), left }, this.#music.caches, this.#clock.wall());
+    await this.#leftBehind.sweep({ network: hashOf(network), left }, this.#clock.wall());
     const session = await this.#startSession(network);
     // Moves are struck off only now. If the session had failed, the next start would need them.
     if (toMove.length > 0 || settings.moves.length > 0) await settings.saveMoves(toMove);

@@ -88,6 +88,7 @@ export function declareKeepSongsSafe(program: Command): void {
     .argument('[words...]', 'With --deleted, only songs that match these search terms')
     .option('--deleted', 'Songs deleted in the last 30 days (without --to, list them)')
     .option('--machine <name>', 'All songs of this computer, by name or ID prefix')
+    .option('--copy-only', 'Songs that exist only as copies, also from previous networks')
     .option('--to <dir>', 'Folder to write the songs to, as Artist/Album/NN Title', filePath)
     .option('--backup <file>', 'Add the playlists, likes and history from this backup', filePath)
     .option('--cancel', 'Stop a restore that is running in the background')
@@ -103,6 +104,7 @@ export function declareKeepSongsSafe(program: Command): void {
         'restore --deleted',
         'restore --deleted blue hour --to ~/Music',
         'restore --machine old-laptop --to ~/Music',
+        'restore --copy-only --to ~/Music',
         'restore --backup music.jsonl.gz',
       ),
     )

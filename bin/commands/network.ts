@@ -8,10 +8,12 @@ import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { profileOf } from '../options/profile.ts';
 import { exposureNotices } from '../output/exposure.ts';
+import { RESTORE_COPIES } from '../output/recovery.ts';
 import { plural, printable } from '../output/text.ts';
 import { madeText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program, startLine } from '../program.ts';
+import { handOverLastCopies } from './hand-over.ts';
 import { makeFirstOwner } from './user.ts';
 
 const MEET_MS = 4_000;
@@ -39,14 +41,17 @@ export async function close({ newKey = false, passphrase, ...options }: NetworkO
 export async function open(options: NetworkOptions): Promise<void> {
   let others: readonly string[] = [];
   const ask = async (client: Client): Promise<NetworkJson> => {
-    if (!(await client.api('GET /api/network')).open) others = await machinesHere(client);
+    if (!(await client.api('GET /api/network')).open) {
+      others = await machinesHere(client);
+      await handOverLastCopies(client);
+    }
     return client.api('POST /api/network/open');
   };
   const outside = (): string => (others.length > 0 ? `Still in the private network: ${others.join(', ')}. On each of them, run: ${program} network open\n` : '');
   await print(options, ask, (network) => outside() + exposedLine(network) + cameLine(network) + stayedLine(network));
 }
 
-export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => client.api('POST /api/network/back'), (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
+export const back = (options: NetworkOptions): Promise<void> => print(options, (client) => handOverLastCopies(client).then(() => client.api('POST /api/network/back')), (network) => exposedLine(network) + cameLine(network) + stayedLine(network));
 
 /** `copies N`: on how many machines each song is to be. */
 export async function set(what: string, value: string, { json, ...options }: NetworkOptions): Promise<void> {
@@ -65,6 +70,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   if (!asked && !bring) throw new PeerError('BAD_USAGE', `specify a join code: ${program} network join CODE`);
   warnAboutPassphrase(asked);
   const client = await Client.local(dataFolder(options));
+  if (asked) await handOverLastCopies(client);
   const network = await client.api('POST /api/network/join', {
     body: { code: asked || undefined, bring: bring || undefined },
   });
@@ -89,7 +95,7 @@ export async function join(code: readonly string[], { json, bring = false, ...op
   );
   // which network this is tells what of this machine belongs to it
   const after = await client.api('GET /api/network');
-  process.stdout.write(after.came ? cameLine(after) : stayedLine(network));
+  process.stdout.write(after.came || after.songsCame ? cameLine(after) : stayedLine(network));
 }
 
 function warnAboutPassphrase(text: string): void {
@@ -100,9 +106,19 @@ function warnAboutPassphrase(text: string): void {
 const exposedLine = ({ open: isOpen, came }: NetworkJson): string =>
   isOpen && came ? `Private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
 
-const cameLine = ({ came }: NetworkJson): string => (came ? `Copied ${madeText(came)} from the previous network\n` : '');
+const cameLine = ({ came, songsCame }: NetworkJson): string =>
+  (came ? `Copied ${madeText(came)} from the previous network\n` : '') +
+  (songsCame ? `Brought ${plural(songsCame, 'song')} with no original file. To turn them into files, run: ${RESTORE_COPIES}\n` : '');
 
-const stayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
+const songsStayedLine = ({ songsStayed }: NetworkJson): string =>
+  songsStayed
+    ? `Copies of ${plural(songsStayed, 'song')} with no original file stay on this computer, unshared.\n` +
+      `To share them here, run: ${program} network join --bring\nTo turn them into files, run: ${RESTORE_COPIES}\n`
+    : '';
+
+const stayedLine = (network: NetworkJson): string => userDataStayedLine(network) + songsStayedLine(network);
+
+const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   if (!stayed) return '';
   const who = isOpen ? 'everyone on the local network' : 'all computers in this network';
   return `Left behind in the previous network: ${madeText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;

@@ -6,6 +6,7 @@ import type {
   RestoreJson,
   RestoreProblemJson,
 } from '../../lib/api/recovery.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatAge, formatBytes, plural, printable } from './text.ts';
@@ -18,6 +19,26 @@ export const COPIES_DISK_MISSING =
 export const massDeletionText = ({ songs, atMs }: { readonly songs: number; readonly atMs: number }): string =>
   `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago. ` +
   `If that was a mistake, run: ${program} restore --deleted`;
+
+export const trashAtRiskText = (songs: number): string =>
+  `The last copies of ${plural(songs, 'deleted song')} will be removed if songs in your library need the space`;
+
+export const RESTORE_COPIES = `${program} restore --copy-only --to DIR`;
+
+/** Offers to turn songs that exist only as copies into files. */
+export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): string[] {
+  const { songs = 0, leftBehind = 0 } = copyOnly ?? {};
+  if (songs + leftBehind === 0) return [];
+  return [
+    ...(songs > 0
+      ? [`${plural(songs, 'song')} from computers that have left ${songs === 1 ? 'has' : 'have'} only copies`]
+      : []),
+    ...(leftBehind > 0
+      ? [`${plural(leftBehind, 'song')} from a previous network may exist only on this computer`]
+      : []),
+    `To turn them into files, run: ${RESTORE_COPIES}`,
+  ];
+}
 
 export function deletedSongsText(
   songs: readonly DeletedSongJson[],

@@ -12,7 +12,7 @@ import { exposureNotices } from './exposure.ts';
 import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
-import { COPIES_DISK_MISSING, massDeletionText } from './recovery.ts';
+import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText } from './recovery.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
   multicast: 'using multicast',
@@ -159,10 +159,14 @@ const DISK_PROBLEMS = {
   failing: "can't be written to: changes can't be saved until it works again",
 } as const;
 
-function trashLines({ trash }: StatusJson, colors: Colors): string[] {
+function trashLines({ trash, trashAtRisk }: StatusJson, colors: Colors): string[] {
   if (!trash?.songs) return [];
   const { songs, massDeletion } = trash;
-  return [plural(songs, 'recently deleted song'), ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : [])];
+  return [
+    plural(songs, 'recently deleted song'),
+    ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : []),
+    ...(trashAtRisk ? [colors.yellow(trashAtRiskText(trashAtRisk))] : []),
+  ];
 }
 
 function remoteLines(status: StatusJson, { width, nameOf }: Printed): string[] {
@@ -191,7 +195,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     shown('computer', `${colors.bold(printable(peer.name))}  ${colors.dim(shortId(peer.id))}  up ${formatAge(peer.uptimeMs)}`),
     // After an upgrade, this command may be newer than the running peer.
     shown('version', printable(peer.version ?? '0.3 or older')),
-    ...(peer.leaving ? [shown('', colors.yellow(`leaving, so its copies no longer count; to cancel, run: ${program} leave --cancel`))] : []),
+    ...(peer.leaving ? [shown('', colors.yellow(`leaving, so its copies and deletions don't count; to cancel, run: ${program} leave --cancel`))] : []),
     shown('network', `${printable(network.name)}, ${network.open ? colors.yellow('open') : colors.green('private')}, ${network.away ? 'away from home' : MODES[network.mode]}`),
     ...exposureNotices(network).flatMap((notice) => notice.map((line, i) => shown('', i === 0 ? colors.yellow(line) : line))),
     ...(network.finding ? [shown('', colors.yellow(printable(network.finding.cause))), shown('', `for help, run: ${program} doctor`)] : []),
@@ -208,6 +212,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...(catalog.problems ? [shown('', `${plural(catalog.problems, 'file')} can't be shared; for details, run: ${program} status --files`)] : []),
     ...soundLines(status).map((line) => shown('analysis', line)),
     ...(status.copies ? copiesLines(status.copies, colors) : status.copies === null ? ['not counted yet'] : []).map((line, i) => shown(i === 0 ? 'copies' : '', line)),
+    ...copyOnlyLines(status).map((line) => shown('', colors.yellow(line))),
     ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
     ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
     shown('cache', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)}, ${plural(cache.songs, 'song')}`),

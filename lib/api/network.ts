@@ -85,6 +85,12 @@ const NetworkSchema = object(
       ...made,
       description: 'User data left in the network that this computer has just left. Join with `bring` to copy it.',
     },
+    songsCame: { ...count, description: 'Songs without an original file whose copies `bring` carried over' },
+    songsStayed: {
+      ...count,
+      description:
+        'Songs without an original file whose copies stay on this computer, unshared, unless you `bring` them',
+    },
     accountsStayed: {
       ...count,
       description:

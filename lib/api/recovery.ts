@@ -109,6 +109,7 @@ export const recoveryRoutes = {
       {
         machine: { ...peerId, description: 'The lost computer. Without it, recently deleted songs are restored.' },
         songs: array(songId, { maxItems: RESTORE_SONGS_MAX, description: 'Restore only these deleted songs' }),
+        copyOnly: { ...flag, description: 'Restore the songs that exist only as copies, also from previous networks' },
       },
     ),
     bodyBytesMax: 40 * RESTORE_SONGS_MAX,

@@ -284,6 +284,16 @@ const StatusSchema = object(
         description: 'The last time in the past week that many songs left the library at once',
       },
     }),
+    trashAtRisk: {
+      ...count,
+      description:
+        'Deleted songs whose last copy is on this computer, and goes if a song in the library needs the space',
+    },
+    copyOnly: object({
+      songs: { ...count, description: 'Songs that exist only as copies, because their computers have left' },
+      onlyHere: { ...count, description: 'Those of them that no other computer has a copy of' },
+      leftBehind: { ...count, description: 'Unshared copies from previous networks that may exist nowhere else' },
+    }),
     disk: {
       ...oneOf(['ok', 'full', 'failing']),
       description: 'Whether this computer can save changes. It resumes by itself once its disk is writable again.',

@@ -36,11 +36,14 @@ import { Mending } from './mending.ts';
 import { MissingCompanions } from './missing-companions.ts';
 import { Pins } from './pins.ts';
 import { type Counted, Survey, type Vanishing } from './survey.ts';
-import type { Worth } from './judge.ts';
 import { type FullCopy, Offline, type OfflineOptions } from './offline.ts';
 import { offsiteProgress } from './offsite.ts';
+import { Retention, type RetentionOptions } from './retention.ts';
 import { Space } from './space.ts';
 import type { Trash } from './trash.ts';
+
+/** A computer that answers later than this makes its songs' copies stay for good, so it gets more time than usual. */
+const CONFIRM_MS: Millis = 5_000;
 
 export interface CopiesOptions {
   readonly self: PeerId;
@@ -64,7 +67,11 @@ export interface CopiesOptions {
   readonly offsiteRate: OfflineOptions['offsiteRate'];
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
-  readonly trash: Pick<Trash, 'worthOf'>;
+  readonly isLikedOrListed: RetentionOptions['isLikedOrListed'];
+  readonly keepsLastCopies: RetentionOptions['keepsLastCopies'];
+  readonly trash: Pick<Trash, 'ageOf' | 'worthOf'>;
+  /** Resolves when likes, playlists and the trash are known. Nothing is evicted before. */
+  readonly loaded: () => Promise<void>;
   readonly contentsOf: OfflineOptions['contentsOf'];
   readonly fullCopy: () => FullCopy;
   readonly onRoomChange: () => void;
@@ -99,6 +106,7 @@ export class Copies {
   readonly pins: Pins;
   readonly offline: Offline;
   readonly space: Space;
+  readonly retention: Retention;
   readonly #options: CopiesOptions;
   readonly #copying: Copying;
   readonly #missingCompanions: MissingCompanions;
@@ -204,6 +212,13 @@ export class Copies {
       isPinned: (payload) => this.pins.has(payload),
       onError: this.#missingTrouble,
     });
+    this.retention = new Retention({
+      ...options,
+      machines,
+      keeping: this.keeping,
+      isPinned: (payload) => this.pins.has(payload) || this.offline.keeps(this.keeping.songOf(payload)),
+      mayLackOriginals: () => options.folderMissing() === true || options.ownRegisters.leaving,
+    });
     this.space = new Space({
       clock,
       catalog,
@@ -241,7 +256,8 @@ export class Copies {
     this.machines.start();
     this.keeping.load();
     const pinsKnown = this.offline.update().catch(this.#missingTrouble);
-    void Promise.all([this.keeping.settled(), pinsKnown]).then(() => this.#stopped || cache.judgeWith(this.#judge));
+    const known = Promise.all([this.keeping.settled(), pinsKnown, this.#options.loaded()]);
+    void known.then(() => this.#stopped || cache.judgeWith(this.retention.judge));
     catalog.loaded.then(() => this.#mending.seek(() => true)).catch(() => undefined);
   }
 
@@ -267,22 +283,6 @@ export class Copies {
       ],
     ]);
   }
-
-  readonly #judge = (payload: PayloadId): Worth => {
-    const { favourites, fullCopy, self, catalog } = this.#options;
-    const song = this.keeping.songOf(payload);
-    if (this.pins.has(payload) || this.offline.keeps(song)) return 'last';
-    const worth = this.keeping.judge(payload);
-    if (worth === 'wanted') return favourites().has(song) ? 'wanted' : 'ordinary';
-    const keepsOffsite = this.#options.offsiteRate() !== undefined;
-    if (worth !== 'free' || (fullCopy() === 'off' && !keepsOffsite)) return worth;
-    // A full copy on a disk that is too small would otherwise keep evicting one song to fetch another.
-    const entry = catalog.current?.entry(song);
-    if (!entry?.exists || !entry.holders.copiers.includes(self)) return 'free';
-    const isKept =
-      fullCopy() === 'off' ? isForeign(entry.holders, this.machines) : fullCopy() === 'all' || !entry.is('own');
-    return isKept ? 'ordinary' : 'free';
-  };
 
   /** A download only leaves this LAN for a pin, the off-site backup, a full copy, or `leave`. */
   readonly #reachOf = (song: Song, payload: PayloadId): Reach => {
@@ -538,6 +538,14 @@ export class Copies {
     const others = [...living()].map(async (peer) => [peer, (await roomOf(peer, { ask }))?.missing] as const);
     const here = lookForFolders().then((missing) => [self, missing] as const);
     return (await Promise.all([here, ...others])).filter(([, missing]) => missing).map(([peer]) => peer);
+  }
+
+  /** The computers that are staying, and confirm now that they can read their music folders. */
+  async confirmOriginals(): Promise<readonly PeerId[]> {
+    const { living, ask } = this.#options;
+    const others = [...living()].filter(this.machines.stays);
+    const rooms = await Promise.all(others.map((peer) => roomOf(peer, { ask, answerMs: CONFIRM_MS })));
+    return others.filter((_, i) => rooms[i]?.missing === false);
   }
 
   /** Are the music folders of this machine still being read? A machine that is away reads nothing. @returns undefined where it does not say */

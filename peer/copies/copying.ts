@@ -192,7 +192,7 @@ export class Copying {
     if (!holders.some(reaches)) throw new PeerError('SONG_UNAVAILABLE', 'no computer that has it is online');
     if (!cache.takes) throw new PeerError('DISK_FULL', 'the cache is not writable right now');
     const evict = job.why === 'pin' ? 'wanted' : isFavourite(song.id) ? 'ordinary' : 'trash';
-    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor(evict)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
+    if (!cache.has(payload) && job.why !== 'pin' && sizeOf(description) > cache.roomFor(evict, payload)) throw new PeerError('TOO_LARGE', 'not enough space in the cache');
     note(song);
     const release = sources.want(song);
     // whole, it is not to go before it has what surrounds it

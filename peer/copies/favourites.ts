@@ -6,6 +6,7 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
+import { albumIdOf, splitDisc } from '../../storage/library/names.ts';
 import type { People } from '../user-data/user-data.ts';
 
 /** Plays and new files are frequent, and a pass over a long history is slow, so its result is reused for a while. */
@@ -38,6 +39,7 @@ export class Favourites {
   #latest:
     | { readonly weights: ReadonlyMap<SongId, number>; readonly at: Millis; readonly maxAgeMs: Millis }
     | undefined;
+  #likedAlbums: ReadonlySet<string> = new Set();
 
   constructor(options: FavouritesOptions) {
     this.#options = options;
@@ -57,8 +59,22 @@ export class Favourites {
     };
     for (const [song, plays] of people.plays.ofAll()) add(song, plays);
     for (const song of new Set(chosenSongs(people, library))) add(song, CHOSEN_WEIGHT);
+    const albums = people.profiles.all().flatMap(({ profile }) => people.stars.albumsOf(profile));
+    this.#likedAlbums = new Set(albums.map(({ id }) => id));
     this.#latest = { weights, at: clock.now(), maxAgeMs: Math.max(AGE_MS_MIN, (clock.now() - startedAt) / BUSY_SHARE) };
     return weights;
+  }
+
+  /** Whether anyone likes this audio or its album, or has it in a playlist. This also works for deleted songs. */
+  isLikedOrListed(audio: SongId): boolean {
+    const { weights } = this;
+    const library = this.#options.catalog.current;
+    const isChosen = (id: SongId): boolean => (weights.get(id) ?? 0) >= CHOSEN_WEIGHT;
+    return (library?.entriesOf(audio) ?? []).some(
+      ({ id, albumCredit, albumTags }) =>
+        [audio, id, ...(library?.recordings.storedIds(id) ?? [])].some(isChosen) ||
+        this.#likedAlbums.has(albumIdOf(albumCredit.text, splitDisc(albumTags.name).album)),
+    );
   }
 
   invalidate(): void {

@@ -107,7 +107,7 @@ export class Keeping {
     if (deleted) return complete ? deleted : 'free';
     // what nobody knows as part of a song, nobody can play
     const since = this.#unknown.get(payload);
-    if (since !== undefined) return complete && clock.now() - since < UNKNOWN_MS ? 'last' : 'free';
+    if (since !== undefined) return !complete ? 'free' : clock.now() - since < UNKNOWN_MS ? 'last' : 'trash';
     // it was begun since
     this.#read(payload);
     return complete ? 'last' : 'free';

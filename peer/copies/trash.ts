@@ -124,6 +124,11 @@ export class Trash {
     return atMs === undefined ? undefined : atMs > this.cutoffMs ? 'trash' : 'free';
   }
 
+  ageOf(payload: PayloadId): Millis | undefined {
+    const atMs = this.#deletedAt(payload);
+    return atMs === undefined ? undefined : this.#options.clock.wall() - atMs;
+  }
+
   /** Makes every computer delete its copies of the songs in the trash. Offline computers do so when they return. */
   async empty(): Promise<Acknowledgement> {
     const { clock, write } = this.#options;

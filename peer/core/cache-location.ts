@@ -7,7 +7,8 @@ import { expandHome } from '../../lib/home-path.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import { cachesFolder } from '../../storage/cache/network-cache.ts';
-import { bytesOfCaches, copyCaches, removeCaches } from '../../storage/cache/other-caches.ts';
+import { copyCaches, moveCaches } from '../../storage/cache/move-caches.ts';
+import { bytesOfCaches } from '../../storage/cache/other-caches.ts';
 import type { Settings } from './settings.ts';
 import type { FullCopy } from '../copies/offline.ts';
 
@@ -93,8 +94,7 @@ export class CacheLocation {
       // A mount point without its disk is an empty folder on the system disk, which must not be filled.
       this.folder = existsSync(this.chosenFolder) ? this.chosenFolder : fallback;
       left.delete(this.folder);
-      if (left.has(fallback)) await copyCaches(fallback, this.folder);
-      for (const folder of left) await removeCaches(folder);
+      for (const folder of left) await moveCaches(folder, this.folder);
     } catch (error) {
       log('trouble', { what: 'cannot move the copies to their folder', why: messageOf(error) });
     }

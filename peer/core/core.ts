@@ -38,11 +38,13 @@ import { statusOf } from './status.ts';
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { Log } from '../../lib/log.ts';
 import { writeFailureOf } from '../../storage/database.ts';
+import { countCopyOnly } from '../copies/copy-only.ts';
 import { massDeletionIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
 import { Restore } from '../recovery/restore.ts';
 import type { CacheLocation } from './cache-location.ts';
 import { computersOf } from './computers.ts';
+import type { LeftBehind } from './networks/left-behind.ts';
 import { StorageSettings } from './storage-settings.ts';
 import { ComputerSettings } from './this-computer/computer-settings.ts';
 import { MusicFolders } from './this-computer/music-folders.ts';
@@ -58,6 +60,7 @@ export interface CoreOptions {
   readonly log: Log;
   readonly music: OwnMusic;
   readonly belongings: Belongings;
+  readonly leftBehind: LeftBehind;
   readonly current: CurrentNetwork;
   readonly lans: TrustedLans;
 }
@@ -93,7 +96,7 @@ export class Core {
 
   constructor(options: CoreOptions) {
     this.#options = options;
-    const { clock, machine, music, belongings, current, lans, log } = options;
+    const { clock, machine, music, belongings, leftBehind, current, lans, log } = options;
     const session = this.session;
     const nameOf = this.nameOf;
     const folders = (): readonly string[] => this.folders.paths;
@@ -169,7 +172,7 @@ export class Core {
     this.eventLog = new EventLogApi({ session, nameOf });
     this.logins = new Logins({ network: () => current.key, wall: () => clock.wall() });
     this.lans = lans;
-    this.network = new NetworkApi({ ...machine, current, belongings, lans, nameOf });
+    this.network = new NetworkApi({ ...machine, current, belongings, leftBehind, lans, nameOf });
     this.playlistFiles = new PlaylistFiles({
       folders,
       files: music.files,
@@ -177,7 +180,10 @@ export class Core {
     });
     this.restore = new Restore({
       session,
+      self: () => this.id,
       musicFolders: folders,
+      isFolderMissing: music.folderMissing,
+      leftBehind: (library) => leftBehind.missingFrom(library),
       nameOf,
       files: music.files,
       rescan: () => music.rescan(),
@@ -292,6 +298,10 @@ export class Core {
       exposure: exposureOf(session, this.lans),
       copies: counted,
       trash: { songs: deleted.length, massDeletion: massDeletionIn(deleted, clock.wall()) ?? null },
+      copyOnly: {
+        ...countCopyOnly(session.catalog, this.id),
+        leftBehind: this.#options.leftBehind.missingFrom(session.catalog.current).length,
+      },
       disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
       copiesDiskMissing: this.#options.cacheLocation.isMissing,
       music,

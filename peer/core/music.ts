@@ -46,7 +46,7 @@ import type { People } from '../user-data/user-data.ts';
 import { contentsOf } from '../copies/collections.ts';
 import { changesFavourites, Favourites } from '../copies/favourites.ts';
 import { Trash } from '../copies/trash.ts';
-import type { Readers } from '../recovery/restore-job.ts';
+import type { Readers } from '../recovery/restore-plan.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { FullCopy } from '../copies/offline.ts';
@@ -94,6 +94,7 @@ export interface MusicOptions {
   /** Others of this network that are here. */
   readonly network: Pick<OtherNetworks, 'living' | 'lives'>;
   readonly isDistant: (peer: PeerId) => boolean;
+  readonly keepsLastCopies: (peer: PeerId) => boolean;
   /** Called when the trash was emptied, or the cache of any machine was resized. */
   readonly onCacheChange: () => void;
   readonly trouble: (what: string) => (error: unknown) => void;
@@ -129,6 +130,7 @@ export class Music {
       clock,
       copies: () => chunks.completed().map((payload) => [payload, chunks.filesOf(payload)] as const),
       onCopyGone: (payload) => this.copies.copyGone(payload),
+      hasCopyElsewhere: async (song) => (await catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,
       onError: trouble('cannot write the catalog'),
     });
     this.transcoder = new Transcoder(cache.transcoded);
@@ -174,7 +176,7 @@ export class Music {
       clock,
       store,
       catalog,
-      cache: chunks,
+      cache: { payloads: () => chunks.payloads(), delete: (payload) => this.copies.retention.discard(payload) },
       write: (changes) => replica.writeForUser(changes),
       onEmptied: options.onCacheChange,
       onError: trouble('cannot empty the trash'),
@@ -196,7 +198,13 @@ export class Music {
       living: () => network.living(),
       isHere: (peer) => network.lives(peer),
       favourites: () => this.#favourites.weights,
+      isLikedOrListed: (audio) => this.#favourites.isLikedOrListed(audio),
+      keepsLastCopies: options.keepsLastCopies,
       trash: this.trash,
+      loaded: async () => {
+        await Promise.all([people.settled(), this.trash.settled()]);
+        this.#favourites.invalidate();
+      },
       contentsOf: async (collection) => {
         await people.settled();
         return contentsOf(collection, { ...options, library: await catalog.library() });
@@ -289,6 +297,12 @@ export class Music {
     await this.trash.settled();
   }
 
+  /** Call this before switching to another network. It records which of the copies are only spares. */
+  async prepareToLeave(): Promise<void> {
+    const { cache } = this.#options;
+    if (cache.chunks.songs > 0) cache.confirmedOwners = await this.copies.confirmOriginals();
+  }
+
   /** After everything that writes has ended. */
   close(): Promise<void> {
     return this.#options.cache.close();
@@ -348,6 +362,13 @@ export class Music {
     const { chunks } = this.#options.cache;
     const deleted = chunks.completed().filter((payload) => this.trash.worthOf(payload) === 'trash');
     return { usedBytes: chunks.bytes, trashBytes: deleted.reduce((sum, payload) => sum + chunks.bytesOf(payload), 0) };
+  }
+
+  /** The number of deleted songs whose last copy is here, and is no longer protected from eviction. */
+  get trashAtRisk(): number {
+    const { chunks } = this.#options.cache;
+    if (this.trash.songs.length === 0) return 0;
+    return chunks.completed().filter((payload) => this.copies.retention.isAtRisk(payload)).length;
   }
 
   /** @returns null when there is no such song @throws PeerError NOT_FOUND when it has no such file */

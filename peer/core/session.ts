@@ -269,6 +269,8 @@ export class Session {
       duties,
       network: this.otherNetworks,
       isDistant: (peer) => neighbours.presence.isDistant(peer),
+      // Computers have announced their version since release 0.4.
+      keepsLastCopies: (peer) => neighbours.members.some((member) => member.peer === peer && member.programVersion),
       trouble,
     });
     this.copies = new CopiesApi({

@@ -20,6 +20,7 @@ export interface StatusFacts {
   readonly exposure: ExposureJson;
   readonly copies: StatusJson['copies'];
   readonly trash: StatusJson['trash'];
+  readonly copyOnly: StatusJson['copyOnly'];
   readonly disk: StatusJson['disk'];
   readonly copiesDiskMissing: boolean;
   readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
@@ -75,6 +76,8 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     sounds: session.suggestions.describedSoFar,
     copies,
     trash: facts.trash,
+    trashAtRisk: session.music.trashAtRisk,
+    copyOnly: facts.copyOnly,
     disk: facts.disk,
     copiesDiskMissing: facts.copiesDiskMissing,
     ...session.music.shown(nameOf),

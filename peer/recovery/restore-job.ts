@@ -4,22 +4,13 @@ import { codeOf, messageOf } from '../../lib/errors.ts';
 import { type FileId, type PeerId, shortId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { CompanionReader } from '../sharing/companion-reader.ts';
-import type { FileReader } from '../sharing/file-reader.ts';
-import type { Sources } from '../sharing/sources.ts';
 import { songPathOf } from './file-names.ts';
-import { type Plan, type PlannedFile, type Source, sourceOf } from './restore-plan.ts';
+import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
 import { Sidecars } from './sidecars.ts';
 import { type Place, TargetFolder } from './target-folder.ts';
 
 /** Each file begins with two round trips and ends with a sync, during which the others keep the network busy. */
 const FILES_AT_ONCE = 6;
-
-export interface Readers {
-  readonly sources: Pick<Sources, 'reaches' | 'use'>;
-  readonly files: Pick<FileReader, 'open'>;
-  readonly companions: Pick<CompanionReader, 'read'>;
-}
 
 export interface RestoreJobOptions {
   readonly plan: Plan;
@@ -89,7 +80,7 @@ export class RestoreJob {
       if (!(await this.#restore(task))) this.#postponed.push(task);
     });
     await this.#each(this.#retries(), async (task) => {
-      if (!(await this.#restore(task))) this.#skip(task, 'offline');
+      if (!(await this.#restore(task))) this.#skip(task, task.source.readers ? 'no-copy' : 'offline');
     });
     this.#state = this.#error !== null ? 'failed' : this.#stop.signal.aborted ? 'cancelled' : 'done';
   }
@@ -112,7 +103,7 @@ export class RestoreJob {
 
   async #sourceOf(planned: PlannedFile): Promise<Source | undefined> {
     const { plan, session } = this.#options;
-    return sourceOf(planned, plan, (await session()).catalog);
+    return planned.source ?? sourceOf(planned, plan, (await session()).catalog);
   }
 
   async *#tasks(): AsyncGenerator<Task> {
@@ -141,7 +132,7 @@ export class RestoreJob {
   /** @returns false if the computers that have a copy could not be reached */
   async #restore(task: Task): Promise<boolean> {
     const { planned, source, path, exists } = task;
-    const { readers } = (await this.#options.session()).music;
+    const readers = source.readers ?? (await this.#options.session()).music.readers;
     const { signal } = this.#stop;
     if (!exists && source.providers.length === 0) {
       this.#skip(task, 'no-copy');
@@ -173,7 +164,9 @@ export class RestoreJob {
   }
 
   #skip({ planned, source, path }: Task, reason: 'no-copy' | 'offline'): void {
-    const computers = source.providers.map((peer) => this.#options.nameOf(peer) || shortId(peer));
+    const computers = (reason === 'offline' ? source.providers : []).map(
+      (peer) => this.#options.nameOf(peer) || shortId(peer),
+    );
     this.#problems.push({ path, reason, computers });
     this.#counts.missing += 1;
     this.#counts.doneBytes += planned.bytes;

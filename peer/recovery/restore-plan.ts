@@ -6,11 +6,23 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { compareFullness } from '../../storage/library/fullest.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Holding, isFile, type Song } from '../../storage/library/song-view.ts';
+import { isCopyOnly } from '../copies/copy-only.ts';
+import type { CompanionReader } from '../sharing/companion-reader.ts';
+import type { FileReader } from '../sharing/file-reader.ts';
+import type { Sources } from '../sharing/sources.ts';
+
+export interface Readers {
+  readonly sources: Pick<Sources, 'reaches' | 'use'>;
+  readonly files: Pick<FileReader, 'open'>;
+  readonly companions: Pick<CompanionReader, 'read'>;
+}
 
 export interface PlannedFile {
   readonly audio: SongId;
   readonly file: FileId;
   readonly bytes: number;
+  /** Only for a file that the current network doesn't describe. */
+  readonly source?: Source;
 }
 
 export interface Plan {
@@ -27,6 +39,8 @@ export interface Source extends Pick<Song, 'files' | 'copies'> {
   readonly cueTracks: readonly FileDescription[];
   /** Empty if no computer has a copy. */
   readonly providers: readonly PeerId[];
+  /** Default: those of the current network. */
+  readonly readers?: Readers;
 }
 
 /** Album by album, so that an interrupted restore leaves whole albums. */
@@ -48,6 +62,18 @@ export function planForComputer(lost: PeerId, library: Library): Plan {
   return { files: inOrder(files, library), lost };
 }
 
+/** @param stored the files in the caches of previous networks */
+export function planForCopies(library: Library, leaves: (peer: PeerId) => boolean, stored: readonly Source[]): Plan {
+  const files = [...library.encodings((holders) => isCopyOnly(holders, leaves))].flatMap(({ id, files: held }) =>
+    held.map(({ description }) => ({ audio: id, file: description.file, bytes: sizeOf(description) })),
+  );
+  const others = stored.map((source) => {
+    const { song, file } = source.description;
+    return { audio: song, file, bytes: sizeOf(source.description), source };
+  });
+  return { files: inOrder([...files, ...others], library) };
+}
+
 /** @param cutoffMs files that were deleted before this time are left out */
 export function planForDeleted(audios: readonly SongId[], library: Library, cutoffMs: WallClock): Plan {
   const files = new Map<FileId, PlannedFile>();
@@ -63,7 +89,7 @@ export function planForDeleted(audios: readonly SongId[], library: Library, cuto
   return { files: inOrder([...files.values()], library) };
 }
 
-function cueTracksOf(holdings: readonly Holding[]): FileDescription[] {
+export function cueTracksOf(holdings: readonly Holding[]): FileDescription[] {
   const all = holdings.map(({ description }) => description).filter(({ excerpt }) => excerpt);
   // Tracks that were removed from the sheet earlier have records too. The last track is the one without an end.
   const byIndex = new Map<number, FileDescription>();

@@ -7,9 +7,12 @@ import { type FileId, type PeerId, shortId, type SongId } from '../../lib/ids.ts
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
 import type { Trash } from '../copies/trash.ts';
-import { type Readers, RestoreJob } from './restore-job.ts';
-import { type Plan, planForComputer, planForDeleted } from './restore-plan.ts';
+import { missingFolderHint } from './missing-folder.ts';
+import { RestoreJob } from './restore-job.ts';
+import { type Plan, planForComputer, planForCopies, planForDeleted, type Readers } from './restore-plan.ts';
+import { type StoredFile, storedSource } from './stored-files.ts';
 import { isWithin, writableFolder } from './writable-folder.ts';
 
 export interface RestoreRequest {
@@ -17,14 +20,19 @@ export interface RestoreRequest {
   /** The lost computer. Without it, recently deleted songs are restored. */
   readonly machine?: PeerId | undefined;
   readonly songs?: readonly SongId[] | undefined;
+  readonly copyOnly?: boolean | undefined;
 }
 
 export interface RestoreOptions {
   readonly session: () => Promise<{
-    readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'library'>;
+    readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
     readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'cutoffMs' | 'songs'> };
   }>;
+  readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
+  readonly isFolderMissing: () => boolean | undefined;
+  /** The files in the caches of previous networks that this library lacks. */
+  readonly leftBehind: (library: Library) => readonly StoredFile[];
   readonly files: Pick<FileStore, 'pathsOfFile'>;
   readonly nameOf: (peer: PeerId) => string;
   /** Called when a restore into a music folder has ended. */
@@ -70,16 +78,27 @@ export class Restore {
     return (await this.#options.files.pathsOfFile(file)).some(({ path }) => existsSync(pathOnDisk(path)));
   }
 
-  async #plan({ machine, songs }: RestoreRequest): Promise<Plan> {
+  async #plan({ machine, songs, copyOnly }: RestoreRequest): Promise<Plan> {
+    const { session, self, leftBehind, isFolderMissing } = this.#options;
     if (machine && songs) throw new PeerError('BAD_USAGE', 'specify either a computer or songs, not both');
-    const { catalog, music } = await this.#options.session();
+    if (copyOnly && (machine || songs)) throw new PeerError('BAD_USAGE', 'copyOnly takes no computer or songs');
+    const { catalog, music } = await session();
     await catalog.complete();
     const library = await catalog.library();
+    if (copyOnly) {
+      const stored = leftBehind(library).map((file) => storedSource(file, self()));
+      const plan = planForCopies(library, (peer) => catalog.leaves(peer), stored);
+      if (plan.files.length > 0) return plan;
+      throw new PeerError('NOT_FOUND', 'there are no songs that exist only as copies');
+    }
     const chosen = songs && new Set(songs);
     const deleted = music.trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
     const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, music.trash.cutoffMs);
     if (plan.files.length > 0) return plan;
-    if (!machine) throw new PeerError('NOT_FOUND', 'there are no recently deleted songs to restore');
+    if (!machine) {
+      const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';
+      throw new PeerError('NOT_FOUND', `there are no recently deleted songs to restore${hint}`);
+    }
     const name = this.#options.nameOf(machine) || shortId(machine);
     throw new PeerError(
       'NOT_FOUND',

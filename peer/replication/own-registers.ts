@@ -20,7 +20,7 @@ import {
   parseDescriptionKey,
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
-import type { Clock } from '../../lib/time.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { compareFullness } from '../../storage/library/fullest.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
@@ -31,6 +31,10 @@ import { TRUE } from './replication.ts';
 
 /** Registers in one write, so that songs show while a long scan still runs. */
 const CHANGES_MAX = 256;
+
+/** A restart cancels `leave`, but it may only be a last start to wipe the disk. Deletions this soon after it count as
+ *  part of leaving. */
+const WIPE_AFTER_RESTART_MS: Millis = 86_400_000;
 
 /** Sounds, mixes and supported features are stored below `holding/` too. */
 const isOtherHolding = (key: string): boolean =>
@@ -59,10 +63,15 @@ export class OwnRegisters {
   readonly #replica: Replica;
   readonly #store: OperationStore;
   readonly #files: FileStore;
-  readonly #clock: Pick<Clock, 'wall'>;
+  readonly #clock: Pick<Clock, 'now' | 'wall'>;
   readonly #copies: () => Iterable<readonly [PayloadId, readonly FileId[]]>;
   readonly #onCopyGone: (payload: PayloadId) => void;
+  readonly #hasCopyElsewhere: (song: SongId) => Promise<boolean>;
   #leaving = false;
+  /** When this computer was found to have been leaving before it was restarted. */
+  #returnedAt: Millis = -Infinity;
+  /** Whether files are still announced although they were deleted. */
+  #hasWithheldDeletions = false;
   readonly #pending = new Map<string, Update>();
   /** Registers that were reported while a reconciliation reads: what it read of them may be older. */
   #reported: Set<string> | undefined;
@@ -77,11 +86,12 @@ export class OwnRegisters {
     readonly replica: Replica;
     readonly store: OperationStore;
     readonly files: FileStore;
-    readonly clock: Pick<Clock, 'wall'>;
+    readonly clock: Pick<Clock, 'now' | 'wall'>;
     /** Payloads that the cache holds whole, each with the files that can be given whole. */
     readonly copies: () => Iterable<readonly [PayloadId, readonly FileId[]]>;
     /** A copy that this machine had said to have is not whole any more. */
     readonly onCopyGone: (payload: PayloadId) => void;
+    readonly hasCopyElsewhere: (song: SongId) => Promise<boolean>;
     readonly onError: (error: unknown) => void;
   }) {
     this.#replica = options.replica;
@@ -90,6 +100,7 @@ export class OwnRegisters {
     this.#clock = options.clock;
     this.#copies = options.copies;
     this.#onCopyGone = options.onCopyGone;
+    this.#hasCopyElsewhere = options.hasCopyElsewhere;
     this.#onError = options.onError;
   }
 
@@ -101,6 +112,7 @@ export class OwnRegisters {
   /** A path is gone; its file may have another one. If not, the file and its cue tracks are recorded as deleted. */
   async lost({ song, file }: { readonly song: SongId; readonly file: FileId }, cueTracks = 0): Promise<void> {
     if ((await this.#files.pathsOfFile(file)).length > 0) return;
+    if (this.#hasLeft && (await this.#withholdDeletion(song))) return;
     this.#report(holdingKey(song, file), DELETED);
     this.lostTracks({ song, file, cueTracks }, 0);
   }
@@ -141,6 +153,27 @@ export class OwnRegisters {
       this.#leaving = before;
       throw error;
     }
+    if (leaving) return;
+    this.#returnedAt = -Infinity;
+    if (!this.#hasWithheldDeletions) return;
+    this.#hasWithheldDeletions = false;
+    await this.reconcile();
+  }
+
+  get #hasLeft(): boolean {
+    return this.#leaving || this.#clock.now() - this.#returnedAt < WIPE_AFTER_RESTART_MS;
+  }
+
+  /** A computer that has left has handed its songs over, so deleting its files must not delete them for everyone. It
+   *  stays marked as leaving, so that nobody relies on those files. @returns false if the deletion counts after all */
+  async #withholdDeletion(song: SongId): Promise<boolean> {
+    if (!(await this.#hasCopyElsewhere(song)) || !this.#hasLeft) return false;
+    this.#hasWithheldDeletions = true;
+    if (!this.#leaving) {
+      this.#leaving = true;
+      this.#report(LEAVING_KEY, LEAVING_VALUE);
+    }
+    return true;
   }
 
   get leaving(): boolean {
@@ -152,7 +185,7 @@ export class OwnRegisters {
     return this.#enqueue({ files: true });
   }
 
-  /** Likewise of `copy`, `leaving` and former network ids alone, whose truth is known without a scan. */
+  /** Likewise of `copy` and former network ids alone, whose truth is known without a scan. */
   reconcileCopies(): Promise<void> {
     return this.#enqueue({ files: false });
   }
@@ -185,6 +218,11 @@ export class OwnRegisters {
             if (live) corrections.set(liveKey, live);
             continue;
           }
+          if (key === LEAVING_KEY && !this.#leaving && !withFiles) {
+            // Only the scan shows whether the files are still here, so the register stays until then.
+            this.#returnedAt = this.#clock.now();
+            continue;
+          }
           const real = truth.get(key) ?? null;
           if (real) announced.add(key);
           else if (parseDescriptionKey(key)) withdrawn.push(key);
@@ -204,6 +242,7 @@ export class OwnRegisters {
     for (const key of withdrawn) {
       const successors = arrivals.get(positionOf(key)) ?? 0;
       if (successors > 0) arrivals.set(positionOf(key), successors - 1);
+      else if (this.#hasLeft && (await this.#withholdWithdrawal(key, truth))) corrections.delete(key);
       else corrections.set(key, DELETED);
     }
     // Sorting keeps the registers of one song together, and so in one batch.
@@ -214,6 +253,12 @@ export class OwnRegisters {
     this.#reported = undefined;
     await this.settled();
     if (withFiles) this.#madeGood = failed;
+  }
+
+  /** A cue track that was only removed from its sheet is withdrawn as usual. */
+  async #withholdWithdrawal(key: string, truth: ReadonlyMap<string, Value>): Promise<boolean> {
+    const ids = parseDescriptionKey(key);
+    return ids !== undefined && !truth.has(holdingKey(ids.song, ids.file)) && this.#withholdDeletion(ids.song);
   }
 
   /** The registers that describe the files on this disk and their cue tracks. */

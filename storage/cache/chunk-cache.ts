@@ -175,9 +175,9 @@ export class ChunkCache {
   }
 
   /** Bytes that could be taken by evicting songs up to that class. By default, no song loses a spare copy. */
-  roomFor(evict: Evictable = 'trash'): number {
+  roomFor(evict: Evictable = 'trash', incoming?: PayloadId): number {
     void this.#disk.look();
-    return this.takes ? this.#songs.roomBytes(evict) : 0;
+    return this.takes ? this.#songs.roomBytes(evict, incoming) : 0;
   }
 
   /** Songs go until there is room for `song`. @returns what to wait for before the bytes are written; null where too few may go */

@@ -22,9 +22,9 @@ const SUM_AT = 16;
 const LAST_USED_AT = 24;
 const BITMAP_AT = 32;
 
-/** Cached songs are evicted in this order: those with enough copies elsewhere, deleted ones, spare copies of songs
- *  that nobody has liked or played, and the other spare copies. */
-export const EVICTION_ORDER = ['free', 'trash', 'ordinary', 'wanted'] as const;
+/** Cached songs are evicted in this order: those with enough copies elsewhere, deleted ones that have another copy or
+ *  encoding, other deleted ones, spare copies of songs that nobody has liked or played, and the other spare copies. */
+export const EVICTION_ORDER = ['free', 'redundantTrash', 'trash', 'ordinary', 'wanted'] as const;
 /** As a limit on eviction, a class includes those before it. */
 export type Evictable = (typeof EVICTION_ORDER)[number];
 
@@ -60,6 +60,10 @@ export class CacheEntry {
   /** Bytes that are reserved, and not on the disk yet. */
   get unwrittenBytes(): number {
     return (this.chunks - this.#held) * CHUNK_BYTES;
+  }
+
+  get heldChunks(): number {
+    return this.#held;
   }
 
   get complete(): boolean {

@@ -4,7 +4,7 @@ import { statfs, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { messageOf } from '../../lib/errors.ts';
-import type { PayloadId } from '../../lib/ids.ts';
+import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import type { Log } from '../../lib/log.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Database } from '../database.ts';
@@ -13,7 +13,8 @@ import { PinStore } from '../pin-store.ts';
 import { ChunkCache } from './chunk-cache.ts';
 import { CompanionStore } from './companion-store.ts';
 import { TranscodedSongs } from './transcoded-songs.ts';
-import { bytesOfCaches, moveCache, OTHERS_SHARE, sweepCaches, USED_FILE } from './other-caches.ts';
+import { moveCache } from './move-caches.ts';
+import { bytesOfCaches, OTHERS_SHARE, type Sweep, sweepCaches, USED_FILE } from './other-caches.ts';
 
 export interface NetworkCacheOptions {
   /** The data folder. */
@@ -71,12 +72,12 @@ export async function moveNetworkCache({ from, to }: Move, options: NetworkCache
  *  then all may take half more than the bound: a change can be undone.
  *  @param network the hash of its key @param left networks that were just left, or whose music is still to be moved */
 export async function sweepNetworkCaches(
-  { network, left = new Set() }: { readonly network: string; readonly left?: ReadonlySet<string> },
+  { network, fates, left = new Set() }: Pick<Sweep, 'fates' | 'network'> & Partial<Pick<Sweep, 'left'>>,
   { data, folder, bytesMax, log }: NetworkCacheOptions,
   now: WallClock,
 ): Promise<void> {
   try {
-    await sweepCaches(cachesFolder({ data, folder }), { network, left, bytesMax, now });
+    await sweepCaches(cachesFolder({ data, folder }), { network, left, fates, bytesMax, now });
   } catch (error) {
     log('trouble', { what: 'cannot remove the cache of other networks', why: messageOf(error) });
   }
@@ -89,6 +90,8 @@ export class NetworkCache {
   /** Songs in the formats that music apps asked for. */
   readonly transcoded: TranscodedSongs;
   readonly pins: PinStore;
+  /** Set before a switch to another network: the computers whose originals make copies here mere spares. */
+  confirmedOwners: readonly PeerId[] = [];
   readonly #folder: string;
 
   private constructor(folder: string, parts: Pick<NetworkCache, 'chunks' | 'companions' | 'transcoded' | 'pins'>) {
@@ -138,6 +141,6 @@ export class NetworkCache {
 
   /** A disk that takes nothing keeps nothing longer either. */
   async #markUsed(): Promise<void> {
-    await writeFile(join(this.#folder, USED_FILE), '').catch(() => undefined);
+    await writeFile(join(this.#folder, USED_FILE), this.confirmedOwners.join('\n')).catch(() => undefined);
   }
 }

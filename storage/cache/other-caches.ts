@@ -1,14 +1,14 @@
 // Caches of networks that this machine has left: a folder each, kept for whoever comes back. Nobody reads them, so only files are
 // looked at.
-import { copyFile, mkdir, readdir, rm, rmdir, stat } from 'node:fs/promises';
+import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import type { PayloadId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import { rename } from '../rename.ts';
+import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
 import { TRANSCODED } from './transcoded-songs.ts';
-import { codeOf } from '../../lib/errors.ts';
-import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
 
-/** Empty; written at each start and stop, so that its time says when the network was left. */
+/** Written at each start and stop, so that its time says when the network was left. After a switch to another network,
+ *  it lists the computers whose originals were confirmed. */
 export const USED_FILE = 'used';
 export const ABANDONED_MS: Millis = 30 * 86_400_000;
 /** Share of the bound for all networks that were left. */
@@ -23,10 +23,6 @@ interface CachedFile {
 }
 
 const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() => []);
-
-/** Each cache is named after the hash of its network's key. */
-const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
-const cachesIn = async (folder: string): Promise<string[]> => (await namesIn(folder)).filter((name) => CACHE_NAME.test(name));
 
 async function filesIn(folder: string): Promise<CachedFile[]> {
   const files: CachedFile[] = [];
@@ -47,70 +43,52 @@ export async function bytesOfCaches(folder: string, { except }: { readonly excep
   return sum;
 }
 
-/** Removes caches that nobody used for 30 days. Of the rest the songs go that were used least recently, until all take their share.
- *  @param network today's @param left networks that count and lose nothing yet */
-export async function sweepCaches(
-  folder: string,
-  { network, left, bytesMax, now }: { readonly network: string; readonly left: ReadonlySet<string>; readonly bytesMax: number; readonly now: Millis },
-): Promise<void> {
-  const songs: CachedFile[] = [];
+/** `spare`: another copy or an original exists. `deleted`: a person deleted the song. `keep`: it may be the last copy. */
+export type Fate = 'spare' | 'deleted' | 'keep';
+
+export interface Sweep {
+  /** The current network. */
+  readonly network: string;
+  /** Networks that count towards the limit, but lose nothing yet. */
+  readonly left: ReadonlySet<string>;
+  /** The fates of the songs in each other cache. Songs that have none are kept. */
+  readonly fates: ReadonlyMap<string, ReadonlyMap<PayloadId, Fate>>;
+  readonly bytesMax: number;
+  readonly now: Millis;
+}
+
+/** Removes what is not to be kept from caches that nobody has used for 30 days. The other caches lose their least
+ *  recently used spare copies until all fit into their share. */
+export async function sweepCaches(folder: string, { network, left, fates, bytesMax, now }: Sweep): Promise<void> {
+  const spares: CachedFile[] = [];
   let excess = -OTHERS_SHARE * bytesMax;
   for (const other of await namesIn(folder)) {
     if (other === network) continue;
-    const files = await filesIn(join(folder, other));
+    const fateOf = (name: string): Fate => fates.get(other)?.get(payloadOfName(name)) ?? 'keep';
+    let files = await filesIn(join(folder, other));
     if (!left.has(other) && files.every(({ usedAt }) => now - usedAt > ABANDONED_MS)) {
-      await rm(join(folder, other), { recursive: true, force: true });
-      continue;
+      await removeAbandoned(join(folder, other), fateOf);
+      files = await filesIn(join(folder, other));
     }
     for (const { bytes } of files) excess += bytes;
     if (left.has(other)) continue;
-    songs.push(...files.filter(({ path }) => path.endsWith('.chunks')));
+    spares.push(...files.filter(({ path }) => path.endsWith(CHUNKS) && fateOf(basename(path)) === 'spare'));
     // these can be made again, so they go first
-    songs.push(...files.filter(({ path }) => path.endsWith(TRANSCODED)).map((file) => ({ ...file, usedAt: 0 })));
+    spares.push(...files.filter(({ path }) => path.endsWith(TRANSCODED)).map((file) => ({ ...file, usedAt: 0 })));
   }
-  for (const { path, bytes } of songs.sort((a, b) => a.usedAt - b.usedAt)) {
+  for (const { path, bytes } of spares.sort((a, b) => a.usedAt - b.usedAt)) {
     if (excess <= 0) return;
     await rm(path, { force: true });
     excess -= bytes;
   }
 }
 
-/** The network has another key. Of a song that is under both, the file stays that takes more of the disk. */
-export async function moveCache(folder: string, from: string, to: string): Promise<void> {
-  const here = await filesIn(join(folder, from));
-  if (from === to || here.length === 0) return;
-  await mkdir(join(folder, to), { recursive: true });
-  const there = new Map((await filesIn(join(folder, to))).map(({ path, bytes }) => [path, bytes]));
-  for (const { path, bytes } of here) {
-    const target = join(folder, to, basename(path));
-    if (bytes >= (there.get(target) ?? 0)) await rename(path, target);
-  }
-  await rm(join(folder, from), { recursive: true });
-}
-
-/** Copies the caches of all networks to another disk, except files that are already up to date there. The caches may
- *  be in use meanwhile, because every chunk is verified when it is read. */
-export async function copyCaches(from: string, to: string): Promise<void> {
-  for (const network of await cachesIn(from)) {
-    await mkdir(join(to, network), { recursive: true });
-    for (const { path } of await filesIn(join(from, network))) {
-      const target = join(to, network, basename(path));
-      const [source, existing] = await Promise.all([path, target].map((each) => stat(each).catch(() => undefined)));
-      if (!source || (existing && existing.size >= source.size && existing.mtimeMs > source.mtimeMs)) continue;
-      try {
-        await copyFile(path, `${target}.new`);
-        await rename(`${target}.new`, target);
-      } catch (error) {
-        await rm(`${target}.new`, { force: true });
-        // The song may have just been evicted.
-        if (codeOf(error) !== 'ENOENT' || (await stat(path).catch(() => undefined))) throw error;
-      }
-    }
-  }
-}
-
-/** Removes the caches in a folder. Anything else that somebody has put there stays. */
-export async function removeCaches(folder: string): Promise<void> {
-  for (const name of await cachesIn(folder)) await rm(join(folder, name), { recursive: true, force: true });
-  await rmdir(folder).catch(() => undefined);
+async function removeAbandoned(cache: string, fateOf: (name: string) => Fate): Promise<void> {
+  // A folder that can't be listed is left alone.
+  const names = await readdir(cache).catch(() => undefined);
+  if (names === undefined) return;
+  const kept = new Set(names.filter((name) => name.endsWith(CHUNKS) && fateOf(name) === 'keep').map(payloadOfName));
+  if (kept.size === 0) return rm(cache, { recursive: true, force: true });
+  const needed = new Set([USED_FILE, ...namesOfSongs(names, kept)]);
+  for (const name of names) if (!needed.has(name)) await rm(join(cache, name), { recursive: true, force: true });
 }

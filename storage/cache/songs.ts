@@ -4,8 +4,8 @@ import type { PayloadId } from '../../lib/ids.ts';
 import type { DiskRoom } from './disk-room.ts';
 import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 
-/** Worth of a cached song: it may go at once, only when nothing else can, or never, because it is pinned or nobody else has it. */
-export type Judge = (payload: PayloadId) => Evictable | 'last';
+/** The eviction class of a cached song, or `last` if it must stay. @param incoming the song that needs the space */
+export type Judge = (payload: PayloadId, incoming?: PayloadId) => Evictable | 'last';
 
 /** Files beside the songs that go before any of them. */
 export interface Extras {
@@ -69,8 +69,8 @@ export class CachedSongs {
   }
 
   /** Bytes that could be taken by evicting songs up to that class. */
-  roomBytes(evict: Evictable): number {
-    return Math.max(0, this.#candidates(evict).reduce((sum, { bytes }) => sum + bytes, this.leftBytes));
+  roomBytes(evict: Evictable, incoming?: PayloadId): number {
+    return Math.max(0, this.#candidates(evict, incoming).reduce((sum, { bytes }) => sum + bytes, this.leftBytes));
   }
 
   /** Bytes that could be taken if all extras went. Less than 0 where the cache has too much. */
@@ -103,7 +103,7 @@ export class CachedSongs {
 
   #choose(missing: number, evict: Evictable, except?: CacheEntry): { readonly victims: CacheEntry[]; readonly missing: number } {
     const victims: CacheEntry[] = [];
-    for (const candidate of missing > 0 ? this.#candidates(evict) : []) {
+    for (const candidate of missing > 0 ? this.#candidates(evict, except?.payload) : []) {
       if (missing <= 0) break;
       if (candidate === except) continue;
       victims.push(candidate);
@@ -113,11 +113,11 @@ export class CachedSongs {
   }
 
   /** In the order in which they go. */
-  #candidates(evict: Evictable): CacheEntry[] {
+  #candidates(evict: Evictable, incoming?: PayloadId): CacheEntry[] {
     const held = new Set(this.#held.values());
     const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
     const songs = new Map<ReturnType<Judge>, CacheEntry[]>(classes.map((name) => [name, []]));
-    for (const song of this.all.values()) if (!held.has(song.payload)) songs.get(this.judge(song.payload))?.push(song);
+    for (const song of this.all.values()) if (!held.has(song.payload)) songs.get(this.judge(song.payload, incoming))?.push(song);
     return [...songs.values()].flat();
   }
 }

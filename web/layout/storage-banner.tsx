@@ -1,4 +1,4 @@
-// A notice above every page when many songs have just been deleted, or when this computer can't save changes.
+// A notice above every page when songs are at risk, or when this computer can't save changes.
 import { signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLocation } from 'preact-iso';
@@ -11,6 +11,7 @@ import { date, inLanguage } from '../i18n/language.ts';
 const en = {
   deleted: (songs: number, when: string): string => `${common.songs(songs)} disappeared from your library on ${when}.`,
   deletedMore: 'Their files were deleted or moved out of the music folders.',
+  copyOnly: (songs: number): string => `There’s no original file for ${common.songs(songs)}, only copies.`,
   review: 'Review and restore',
   dismiss: 'Dismiss',
   full: (computer: string): string => `The disk on ${computer} is full.`,
@@ -22,6 +23,7 @@ const words = inLanguage<typeof en>({
   es: {
     deleted: (songs, when) => `El ${when} desaparecieron ${common.songs(songs)} de tu biblioteca.`,
     deletedMore: 'Sus archivos se eliminaron o se sacaron de las carpetas de música.',
+    copyOnly: (songs) => `No hay archivo original de ${common.songs(songs)}, solo copias.`,
     review: 'Revisar y restaurar',
     dismiss: 'Descartar',
     full: (computer) => `El disco de ${computer} está lleno.`,
@@ -38,16 +40,35 @@ function dismiss(atMs: number): void {
   dismissedAtMs.value = atMs;
 }
 
+const SNOOZED = 'snoozed-copy-only';
+const SNOOZE_MS = 7 * 86_400_000;
+const snoozedAtMs = signal(Number(stored(SNOOZED)));
+
+/** These songs stay at risk until someone acts, so the notice comes back. */
+function snooze(): void {
+  snoozedAtMs.value = Date.now();
+  store(SNOOZED, String(snoozedAtMs.value));
+}
+
 export function StorageBanner(): VNode | null {
   const { path } = useLocation();
   if (status.value === undefined || isGuest.value) return null;
-  const { peer, disk = 'ok', trash } = status.value;
+  const { peer, disk = 'ok', trash, copyOnly } = status.value;
+  const isSnoozed = Date.now() - snoozedAtMs.value < SNOOZE_MS;
   const deletion = path === '/recovery' ? null : trash?.massDeletion;
   return (
     <>
       {disk !== 'ok' && (
         <div class="network-banner" role="status">
           <strong>{words[disk](peer.name)}</strong> {words.diskMore}
+        </div>
+      )}
+      {copyOnly && copyOnly.songs > 0 && path !== '/recovery' && !isSnoozed && (
+        <div class="network-banner" role="status">
+          <strong>{words.copyOnly(copyOnly.songs)}</strong> <a href="/recovery">{words.review}</a>{' '}
+          <button type="button" onClick={snooze}>
+            {words.dismiss}
+          </button>
         </div>
       )}
       {deletion && deletion.atMs > dismissedAtMs.value && (

@@ -6,6 +6,7 @@ import { session } from '../api/session.ts';
 import { status } from '../api/status.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Button } from '../components/controls.tsx';
+import { common } from '../i18n/common.ts';
 import { Part } from '../settings/part.tsx';
 import '../settings/settings.css';
 import { Backups } from './backups.tsx';
@@ -32,6 +33,23 @@ function Computers({ computers }: { readonly computers: readonly ComputerJson[] 
         );
       })}
     </ul>
+  );
+}
+
+function CopyOnlySongs({ hasLogin }: { readonly hasLogin: boolean }): VNode | null {
+  const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};
+  if (songs + leftBehind === 0) return null;
+  const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
+  return (
+    <Part id="copy-only" title={words.copyOnly} about={words.copyOnlyMore}>
+      {songs > 0 && <p>{words.fromDeparted(songs)}</p>}
+      {leftBehind > 0 && <p>{words.leftBehind(leftBehind)}</p>}
+      {hasLogin && (
+        <div class="line">
+          <Button onClick={restore}>{words.restoreAsFiles}</Button>
+        </div>
+      )}
+    </Part>
   );
 }
 
@@ -67,6 +85,7 @@ export function Recovery(): VNode {
               <code>{command()} login</code>
             </section>
           )}
+          <CopyOnlySongs hasLogin={hasLogin} />
           <DeletedSongs />
           {hasLogin && <LostComputers />}
           {hasLogin && <Backups />}

@@ -10,9 +10,15 @@ const en = {
   needsLogin: (computer: string): string =>
     `To restore files or use backups, log in on the computer that you want to restore to. On ${computer}, run:`,
 
+  copyOnly: 'Songs that exist only as copies',
+  copyOnlyMore: 'These songs are kept, but only spotify-peer can read them. Restore them to get ordinary files.',
+  fromDeparted: (songs: number): string => `From computers that have left: ${common.songs(songs)}.`,
+  leftBehind: (songs: number): string => `From a previous network, and not shared here: ${common.songs(songs)}.`,
+  restoreAsFiles: 'Restore as files',
+
   deleted: 'Recently deleted songs',
   deletedMore:
-    'Copies of deleted songs are kept for up to 30 days. They’re removed sooner if songs in your library need the space.',
+    'Copies of deleted songs are kept for up to 30 days. If space runs out, they’re removed after 7 days, unless the song is liked or in a playlist.',
   noneDeleted: 'There are no recently deleted songs.',
   deletedOn: (date: string): string => `Deleted ${date}`,
   withoutCopy: (songs: number): string => `${number(songs)} without a copy`,
@@ -91,9 +97,16 @@ const es: typeof en = {
   needsLogin: (computer) =>
     `Para restaurar archivos o usar copias de seguridad, inicia sesión en el ordenador en el que quieras restaurar. En ${computer}, ejecuta:`,
 
+  copyOnly: 'Canciones que solo existen como copias',
+  copyOnlyMore:
+    'Estas canciones se conservan, pero solo spotify-peer puede leerlas. Restáuralas para obtener archivos normales.',
+  fromDeparted: (songs) => `De ordenadores que ya no están: ${common.songs(songs)}.`,
+  leftBehind: (songs) => `De una red anterior, sin compartir aquí: ${common.songs(songs)}.`,
+  restoreAsFiles: 'Restaurar como archivos',
+
   deleted: 'Canciones eliminadas recientemente',
   deletedMore:
-    'Las copias de las canciones eliminadas se guardan hasta 30 días. Se borran antes si las canciones de tu biblioteca necesitan el espacio.',
+    'Las copias de las canciones eliminadas se guardan hasta 30 días. Si falta espacio, se borran a los 7 días, salvo que la canción tenga un me gusta o esté en una lista.',
   noneDeleted: 'No hay canciones eliminadas recientemente.',
   deletedOn: (date) => `Fecha de eliminación: ${date}`,
   withoutCopy: (songs) => `${number(songs)} sin copia`,

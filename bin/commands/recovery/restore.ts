@@ -4,6 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
+import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
@@ -20,6 +21,7 @@ import { onStopSignal } from '../../stop-signals.ts';
 export interface RestoreOptions extends DataOptions {
   readonly deleted?: boolean;
   readonly machine?: string;
+  readonly copyOnly?: boolean;
   readonly backup?: string;
   readonly cancel?: boolean;
   readonly to?: string;
@@ -32,20 +34,22 @@ const LINE_MS = 5_000;
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
-function checkUsage(words: readonly string[], { deleted, machine, backup, cancel, to }: RestoreOptions): void {
+function checkUsage(words: readonly string[], options: RestoreOptions): void {
+  const { deleted, machine, copyOnly, backup, cancel, to } = options;
+  const needsFolder = machine !== undefined || copyOnly === true;
   const fail = (message: string): never => {
     throw new PeerError('BAD_USAGE', message);
   };
-  if ([deleted, machine, backup, cancel].filter((option) => option !== undefined).length !== 1)
-    fail('specify one of --deleted, --machine NAME or --backup FILE');
+  if ([deleted, machine, copyOnly, backup, cancel].filter((option) => option !== undefined).length !== 1)
+    fail('specify one of --deleted, --machine NAME, --copy-only or --backup FILE');
   if (words.length > 0 && !deleted) fail('search terms only work with --deleted; put quotes around names with spaces');
-  if (to === '' || (machine !== undefined && to === undefined)) fail('specify a folder for the songs with --to DIR');
-  if (to !== undefined && !deleted && machine === undefined) fail('--to only works with --deleted or --machine');
+  if (to === '' || (needsFolder && to === undefined)) fail('specify a folder for the songs with --to DIR');
+  if (to !== undefined && !deleted && !needsFolder) fail('--to only works with --deleted, --machine or --copy-only');
 }
 
 export async function restore(words: readonly string[], options: RestoreOptions): Promise<void> {
   checkUsage(words, options);
-  const { machine, backup, cancel, to, json } = options;
+  const { machine, copyOnly, backup, cancel, to, json } = options;
   if (backup !== undefined) return (await import('./backup.ts')).restoreBackup(backup, options);
   const client = await Client.local(dataFolder(options));
   if (cancel) {
@@ -53,7 +57,12 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     const stopped = await client.api('POST /api/restore/cancel');
     return print(json ? JSON.stringify(stopped) : wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
   }
-  if (to === undefined) return listDeleted(await deletedSongs(client, words), words, options);
+  if (to === undefined) {
+    listDeleted(await deletedSongs(client, words), words, options);
+    const isFolderMissing = !json && (await client.api('GET /api/folders')).some(({ problem }) => problem !== null);
+    if (isFolderMissing) print(missingFolderHint((await client.status()).peer.id));
+    return;
+  }
 
   const lost =
     machine === undefined
@@ -65,7 +74,8 @@ export async function restore(words: readonly string[], options: RestoreOptions)
       'BAD_USAGE',
       `more than ${plural(RESTORE_SONGS_MAX, 'song')} match; add search terms, or leave them out`,
     );
-  const started = await client.api('POST /api/restore', { body: { to: resolve(to), machine: lost?.id, songs } });
+  const body = { to: resolve(to), machine: lost?.id, songs, copyOnly };
+  const started = await client.api('POST /api/restore', { body });
   const result = await follow(client, started, { isQuiet: json === true });
   print(json ? JSON.stringify(result) : restoredText(result));
   if (!json && result.missing > 0 && (await client.status()).copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);

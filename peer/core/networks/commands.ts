@@ -14,6 +14,7 @@ import type { Settings } from '../settings.ts';
 import type { CurrentNetwork } from './current.ts';
 import { exposureOf } from './exposure.ts';
 import type { FormerNetworks } from './former.ts';
+import type { LeftBehind } from './left-behind.ts';
 import { type Belongings, hashOf } from './migration.ts';
 
 export interface NetworkApiOptions {
@@ -21,6 +22,7 @@ export interface NetworkApiOptions {
   readonly current: CurrentNetwork;
   readonly former: FormerNetworks;
   readonly belongings: Belongings;
+  readonly leftBehind: LeftBehind;
   readonly lans: TrustedLans;
   readonly nameOf: (peer: PeerId) => string;
 }
@@ -48,6 +50,7 @@ export class NetworkApi {
       apart: [...session.otherNetworks.present].map(([id, peer]) => ({ id, peer, name: nameOf(peer) })),
       copies: session.music.copies.wanted,
       ...(belongings.came && { came: belongings.came }),
+      ...(belongings.songsCame > 0 && { songsCame: belongings.songsCame }),
       ...exposureOf(session, this.#options.lans),
     };
   }
@@ -95,14 +98,18 @@ export class NetworkApi {
   /** Changes the network. @param how.along takes everything along; otherwise that happens only if both keys are known
    *  to belong to one house */
   async #change(network: Network, how: { readonly along: boolean }): Promise<NetworkJson> {
-    const { current, settings, former, belongings } = this.#options;
+    const { current, settings, former, belongings, leftBehind } = this.#options;
     belongings.came = undefined;
+    belongings.songsCame = 0;
     const [from, to] = [hashOf(current.key), hashOf(network)];
     if (from === to) return this.show();
     const along = how.along || settings.areOneHouse(from, to);
     await current.change(network, { along });
     const stayed = along ? undefined : await former.made(from);
-    return { ...(await this.show()), ...(stayed && { stayed }), ...(await this.#accountsIn(from)) };
+    const songs = along ? [] : await leftBehind.toBring({ from, to });
+    const songsStayed = new Set(songs.map(({ description }) => description.payload)).size;
+    const behind = { ...(stayed && { stayed }), ...(songsStayed > 0 && { songsStayed }) };
+    return { ...(await this.show()), ...behind, ...(await this.#accountsIn(from)) };
   }
 
   /** Accounts that stayed behind, if there are any. */

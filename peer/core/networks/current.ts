@@ -120,6 +120,7 @@ export class CurrentNetwork {
     const { settings, log, onChange } = this.#options;
     if (this.#stopping) throw new PeerError('CLOSED', 'spotify-peer is stopping');
     const before = this.#network;
+    if (!how.along) await (await this.#session?.catch(() => undefined))?.music.prepareToLeave();
     try {
       await settings.saveNetwork(network, how.along ? before : undefined);
     } catch (cause) {

@@ -10,7 +10,8 @@
 // Merging and copying happen between two sessions. A session that began earlier would show other machines one on which
 // nobody ever made anything.
 import { decodeCopy, parseDescriptionKey } from '../../../lib/music/song.ts';
-import { HERE_KEY } from '../../../lib/protocol/forget.ts';
+import { forgottenPeer, HERE_KEY } from '../../../lib/protocol/forget.ts';
+import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
 import { type EpochId, type FileId, type NetworkId, type PeerId, randomEpochId } from '../../../lib/ids.ts';
 import { kindOf, uniteKey } from '../../../lib/protocol/kinds.ts';
 import { type Operation, retold } from '../../../lib/protocol/operation.ts';
@@ -85,11 +86,11 @@ export class FormerNetworks {
 
   /** Copies what people made from another house's network. Settings stay there, since each house has its own.
    *  @returns how much people had made there; undefined when none of it was new */
-  async copy({ from, to }: Move): Promise<Made | undefined> {
+  async copy({ from, to }: Move, songs?: BroughtSongs): Promise<Made | undefined> {
     const { store: there } = await this.#look(from);
     const here = await this.#open(to);
     try {
-      const isNew = await retell(there, here, { except: new Set(['setting', ...ACCOUNT_KINDS]) });
+      const isNew = await retell(there, here, { except: new Set(['setting', ...ACCOUNT_KINDS]), songs });
       return isNew ? await madeIn({ store: there }) : undefined;
     } finally {
       await here.replica.close();
@@ -227,11 +228,18 @@ async function uniteIds(here: Replica, networks: ReadonlySet<NetworkId>): Promis
   await here.write([...new Set([...here.networks, ...networks])].map((id) => ({ key: uniteKey(id), value: TRUE })));
 }
 
+/** Songs that exist only as copies, with the computers that had their files and have left. */
+export interface BroughtSongs {
+  readonly files: ReadonlySet<FileId | undefined>;
+  readonly owners: ReadonlySet<PeerId | undefined>;
+}
+
 interface Exceptions {
   /** Kinds that stay where they are. */
   readonly except: ReadonlySet<string>;
   /** A machine whose copies of other machines' songs move too. */
   readonly copiedBy?: PeerId;
+  readonly songs?: BroughtSongs | undefined;
 }
 
 /** Writes what people made in one network into another. Origins and times stay the same. The new epoch claims nothing of
@@ -251,9 +259,10 @@ async function retell(there: OperationStore, { store, replica }: OfflineState, e
 }
 
 /** The registers that move to another network. */
-async function* portable(store: OperationStore, copiedBy: PeerId | undefined): AsyncGenerator<readonly Operation[]> {
+async function* portable(store: OperationStore, { copiedBy, songs }: Exceptions): AsyncGenerator<readonly Operation[]> {
   yield* store.userData();
   yield* store.deletionRecords();
+  if (songs && songs.files.size > 0) yield* registersOf(songs, store);
   if (copiedBy === undefined) return;
   const copied = new Set<FileId | undefined>();
   for await (const operations of store.registers('copy/'))
@@ -264,9 +273,20 @@ async function* portable(store: OperationStore, copiedBy: PeerId | undefined): A
   yield* store.registers(`${HERE_KEY}\0`);
 }
 
+/** The descriptions of these songs, and the registers that say that their owners won't return. */
+async function* registersOf({ files, owners }: BroughtSongs, store: OperationStore): AsyncGenerator<Operation[]> {
+  for await (const operations of store.registers('holding/'))
+    yield operations.filter(({ origin, key }) => owners.has(origin) && files.has(parseDescriptionKey(key)?.file));
+  for await (const operations of store.registers('forget/'))
+    yield operations.filter(({ key }) => owners.has(forgottenPeer(key)));
+  for (const key of [HERE_KEY, LEAVING_KEY])
+    for await (const operations of store.registers(`${key}\0`)) yield operations.filter(({ origin }) => owners.has(origin));
+}
+
 /** Operations of people that `here` lacks. A register that has something later here is left out. */
-async function* missing(there: OperationStore, here: Pick<OperationStore, 'held'>, { except, copiedBy }: Exceptions): AsyncGenerator<readonly Operation[]> {
-  for await (const operations of portable(there, copiedBy)) {
+async function* missing(there: OperationStore, here: Pick<OperationStore, 'held'>, exceptions: Exceptions): AsyncGenerator<readonly Operation[]> {
+  const { except } = exceptions;
+  for await (const operations of portable(there, exceptions)) {
     const held = await here.held(operations);
     const more = operations.filter(({ key, lamport }, i) => !except.has(kindOf(key)) && (held[i]?.lamport ?? 0) < lamport);
     if (more.length > 0) yield more;

@@ -1,13 +1,16 @@
 // Moves a network's belongings on this disk to its present key: the cache, the pins, and everything replicated. The
 // move happens between two sessions. Otherwise other machines would meet one on which nobody seems to have made
 // anything.
+import { join } from 'node:path';
 import { messageOf } from '../../../lib/errors.ts';
 import { hex } from '../../../lib/ids.ts';
 import type { Log } from '../../../lib/log.ts';
 import { type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
-import { moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
+import { shareSongs } from '../../../storage/cache/move-caches.ts';
+import { cachesFolder, moveNetworkCache, type NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
 import type { CurrentNetwork } from './current.ts';
 import type { FormerNetworks } from './former.ts';
+import type { LeftBehind } from './left-behind.ts';
 import { isAnything, type Made } from './user-data-counts.ts';
 import { type NetworkMove, takeAlong } from './pending-migrations.ts';
 import type { Settings } from '../settings.ts';
@@ -18,6 +21,7 @@ export interface BelongingsOptions {
   readonly settings: Settings;
   readonly former: FormerNetworks;
   readonly caches: NetworkCacheOptions;
+  readonly leftBehind: LeftBehind;
   readonly log: Log;
 }
 
@@ -25,6 +29,8 @@ export class Belongings {
   readonly #options: BelongingsOptions;
   /** How much that people made came along with the latest move. */
   came: Made | undefined;
+  /** The number of songs that came along as copies with the latest move. */
+  songsCame = 0;
   #looking: Promise<void> = Promise.resolve();
 
   constructor(options: BelongingsOptions) {
@@ -88,9 +94,22 @@ export class Belongings {
     return this.#looking;
   }
 
+  /** Copies the user data of another household's network, and the songs that exist only as copies on this computer. */
+  async #bring(move: NetworkMove): Promise<Made | undefined> {
+    const { former, leftBehind, caches } = this.#options;
+    const songs = await leftBehind.toBring(move);
+    const files = new Set(songs.map(({ description }) => description.file));
+    const payloads = new Set(songs.map(({ description }) => description.payload));
+    const made = await former.copy(move, { files, owners: new Set(songs.flatMap((song) => song.departedOwners)) });
+    const folder = cachesFolder(caches);
+    if (payloads.size > 0) await shareSongs(join(folder, move.from), join(folder, move.to), payloads);
+    this.songsCame = payloads.size;
+    return made;
+  }
+
   async #take(move: NetworkMove, keys: { readonly open: string }): Promise<void> {
     const { former, log, settings } = this.#options;
-    const made = await (move.copy ? former.copy(move) : former.merge(move, keys));
+    const made = await (move.copy ? this.#bring(move) : former.merge(move, keys));
     if (!move.copy) await settings.saveHouse(move);
     if (!made || !isAnything(made)) return;
     this.came = made;

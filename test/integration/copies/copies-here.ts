@@ -111,6 +111,7 @@ async function machine(
     clock: systemClock,
     copies: () => cache.completed().map((payload) => [payload, cache.filesOf(payload)] as const),
     onCopyGone: (payload) => copies.copyGone(payload),
+    hasCopyElsewhere: async () => false,
     onError: (error) => t.fail(String(error)),
   });
   cache.listen({ completed: (payload) => ownRegisters.cached(payload, cache.filesOf(payload)), edges: (payload) => cache.complete(payload) && ownRegisters.cached(payload, cache.filesOf(payload)), lost: (payload) => ownRegisters.evicted(payload) });
@@ -149,7 +150,10 @@ async function machine(
     companions: { bring: async () => {}, lacks: () => false },
     living: () => here,
     isHere: (peer) => here.has(peer),
-    trash: { worthOf: () => undefined },
+    trash: { worthOf: () => undefined, ageOf: () => undefined },
+    isLikedOrListed: () => false,
+    keepsLastCopies: () => true,
+    loaded: async () => undefined,
     contentsOf: async () => undefined,
     fullCopy: () => 'off',
     offsiteRate: () => undefined,
@@ -402,7 +406,7 @@ t.test('what nobody knows as part of a song may go, when it has been here for a 
   t.equal(it.copies.keeping.judge(stray.payload), 'last');
   t.equal(await worthOf(it, stray), 'last', 'who knows it may be heard of in a moment');
   it.aheadMs = UNKNOWN_MS;
-  t.equal(await worthOf(it, stray), 'free');
+  t.equal(await worthOf(it, stray), 'trash');
 });
 
 t.test('an Ogg file, whose payload does not tell its song, is kept like others, though it was cached before anybody said whose it is', { buffered: true }, async (t) => {

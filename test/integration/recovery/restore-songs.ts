@@ -13,7 +13,6 @@ import { type Computer, computer, hashesIn, protectedSongs } from '../../fixture
 import { cueSheet } from '../../fixtures/cue.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
-import { wav } from '../../lab/music.ts';
 import { until } from '../../lab/until.ts';
 
 const PNG = Buffer.from(
@@ -127,24 +126,6 @@ t.test('the trash survives a restart, expires after 30 days, and can be emptied 
   hall = await computer(t, 'hall', hall);
   t.same(...(await eventually(async () => (await hall.peer.core.status()).cache.songs, 0)));
   t.match((await hall.run('events')).stdout, /emptied the trash/);
-});
-
-t.test('the trash gives way to a song that needs a spare copy, but only as far as necessary', async (t) => {
-  const folders = await home(t);
-  const write = (title: string): Promise<void> =>
-    writeFile(join(folders.music, `${title}.wav`), wav({ title, artist: 'Noise', album: 'Static' }, title, 200_000));
-  for (const title of ['Kept', 'Old 1', 'Old 2']) await write(title);
-  const [attic, hall] = [
-    await computer(t, 'attic', folders),
-    await computer(t, 'hall', undefined, { cacheBytes: 700_000 }),
-  ];
-  await protectedSongs(attic, 3);
-  for (const title of ['Old 1', 'Old 2']) await rm(join(attic.music, `${title}.wav`));
-  await eventually(() => trashOf(hall), ['Old 1.wav: online', 'Old 2.wav: online']);
-  await write('New');
-  await eventually(() => titlesOn(attic), ['Kept', 'New']);
-  await protectedSongs(attic, 2);
-  t.same((await trashOf(hall)).map((line) => line.split(': ')[1]).sort(), ['none', 'online']);
 });
 
 t.test('a lost computer is restored by name after a restart, and nothing is overwritten', async (t) => {

@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import t from 'tap';
 import { hex } from '../../../lib/ids.ts';
 import { closeNetwork, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
+import { LeftBehind } from '../../../peer/core/networks/left-behind.ts';
 import { Belongings } from '../../../peer/core/networks/migration.ts';
 import type { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { takeAlong } from '../../../peer/core/networks/pending-migrations.ts';
 import { Settings } from '../../../peer/core/settings.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
+import { FileStore } from '../../../storage/file-store.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 
@@ -137,7 +139,8 @@ t.test('what belongs here and cannot come is tried again at the next start, and 
   const database = await openDatabase(folder);
   t.teardown(() => database.close());
   const caches = { data: folder, bytesMax: 0, database, files: new OpenFiles(), log: () => undefined };
-  const belongings = new Belongings({ settings, former: former as unknown as FormerNetworks, caches, log: () => undefined });
+  const leftBehind = new LeftBehind(caches, new FileStore(database));
+  const belongings = new Belongings({ settings, former: former as unknown as FormerNetworks, caches, leftBehind, log: () => undefined });
   const left = await belongings.gather(here);
   await settings.saveMoves(left);
   t.same([left, await belongings.ofOneNetwork(here), tried], [[found], [], 1]);

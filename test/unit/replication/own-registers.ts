@@ -44,7 +44,7 @@ async function machine(t: Test): Promise<Machine> {
   const files = new InterruptedFiles(database);
   const cache = new Set<PayloadId>();
   const start: Machine['start'] = ({ onCopyGone = () => undefined, onError = (error: unknown) => t.fail(String(error)) } = {}) =>
-    new OwnRegisters({ replica, store, files, clock: systemClock, copies: () => [...cache].map((payload) => [payload, []] as const), onCopyGone, onError });
+    new OwnRegisters({ replica, store, files, clock: systemClock, copies: () => [...cache].map((payload) => [payload, []] as const), onCopyGone, hasCopyElsewhere: async () => true, onError });
   const ownRegisters = start();
   const shown = ({ key, value }: Operation): string => {
     const ids = parseDescriptionKey(key);
@@ -120,8 +120,8 @@ t.test('sounds and mixes below `holding/` are no files, and stay', async (t) => 
   for (const operation of await store.held(keys.map((key) => ({ origin: self, key })))) t.ok(operation?.value, 'it is there');
 });
 
-t.test('before the first beat copies and leaving are as they are, and files wait for the scan', async (t) => {
-  const { ownRegisters, start, store, self, cache, says } = await machine(t);
+t.test('copies are corrected before the first heartbeat, whereas files and leaving wait for the scan', async (t) => {
+  const { ownRegisters, start, store, self, cache, put, says } = await machine(t);
   const file = describeFile({ title: 'not looked at yet' });
   const [wiped, kept] = [randomId<PayloadId>(), randomId<PayloadId>()];
   ownRegisters.found(file);
@@ -133,9 +133,12 @@ t.test('before the first beat copies and leaving are as they are, and files wait
   const again = start({ onCopyGone: (payload) => gone.push(payload) });
   await again.reconcileCopies();
   t.same(await says(), { [keyOf(file)]: 'not looked at yet', [copyKey(wiped)]: 'deleted', [copyKey(kept)]: 'cached' });
-  const [leaving] = await store.held([{ origin: self, key: LEAVING_KEY }]);
-  t.equal(leaving?.value, null, 'the next start is here to stay');
+  const isLeaving = async () => (await store.held([{ origin: self, key: LEAVING_KEY }]))[0]?.value != null;
+  t.ok(await isLeaving());
   t.same(gone, [wiped]);
+  await put('/music/a.mp3', file);
+  await again.reconcile();
+  t.notOk(await isLeaving(), 'the next start is here to stay');
 });
 
 t.test('a file that came back is shared again', async (t) => {

@@ -3,12 +3,14 @@ import { mkdtemp, open, readdir, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { NETWORK_HASH_BYTES } from '../../../../lib/crypto/network-key.ts';
 import { type PayloadId, randomId, type SongId } from '../../../../lib/ids.ts';
 import { CHUNK_BYTES } from '../../../../lib/limits.ts';
 import { wholeDiskBytes } from '../../../../storage/cache/entry.ts';
 import { chunksName } from '../../../../storage/cache/folder.ts';
 import { moveNetworkCache, NetworkCache, type NetworkCacheOptions, sweepNetworkCaches } from '../../../../storage/cache/network-cache.ts';
-import { ABANDONED_MS } from '../../../../storage/cache/other-caches.ts';
+import { copyCaches, moveCaches } from '../../../../storage/cache/move-caches.ts';
+import { ABANDONED_MS, type Fate } from '../../../../storage/cache/other-caches.ts';
 import { TRANSCODED } from '../../../../storage/cache/transcoded-songs.ts';
 import { openDatabase } from '../../../../storage/database.ts';
 import { OpenFiles } from '../../../../storage/open-files.ts';
@@ -19,6 +21,7 @@ const EACH = wholeDiskBytes(SONG_BYTES);
 const DAY_MS = 86_400_000;
 const songs = (count: number): MadeSong[] => Array.from({ length: count }, () => madeSong(SONG_BYTES));
 const payloadsOf = (made: readonly MadeSong[]): PayloadId[] => made.map(({ payload }) => payload).sort();
+const fatesOf = (made: readonly MadeSong[], fate: Fate = 'spare') => new Map(made.map(({ payload }) => [payload, fate]));
 
 async function machine(t: Test) {
   const data = await mkdtemp(join(tmpdir(), 'network-cache-'));
@@ -97,8 +100,10 @@ t.test('a cache that nobody came back to for thirty days goes; of the others wha
   await leave('today', today, 2 * ABANDONED_MS);
   await leave('last', last);
   await leave('away', away, ABANDONED_MS - DAY_MS);
-  await leave('gone', songs(2), ABANDONED_MS + DAY_MS);
-  const sweep = (count: number, ...staying: string[]): Promise<void> => sweepNetworkCaches({ network: 'today', left: new Set(staying) }, optionsFor(2 * count * EACH), Date.now());
+  const gone = songs(2);
+  await leave('gone', gone, ABANDONED_MS + DAY_MS);
+  const fates = new Map(Object.entries({ today, last, away, gone }).map(([network, made]) => [network, fatesOf(made)]));
+  const sweep = (count: number, ...staying: string[]): Promise<void> => sweepNetworkCaches({ network: 'today', fates, left: new Set(staying) }, optionsFor(2 * count * EACH), Date.now());
   await sweep(6);
   t.same((await readdir(folder)).sort(), ['away', 'last', 'today']);
   t.strictSame([await left('last'), await left('away')], [payloadsOf(last), payloadsOf(away)]);
@@ -110,12 +115,43 @@ t.test('a cache that nobody came back to for thirty days goes; of the others wha
   t.strictSame([await left('last'), await left('today')], [[], payloadsOf(today)]);
 });
 
+t.test('a cache that was left keeps its last copies, however old or large it is', async (t) => {
+  const { optionsFor, leave, left } = await machine(t);
+  const [last, unjudged, deleted, spare] = songs(4) as [MadeSong, MadeSong, MadeSong, MadeSong];
+  await leave('away', [last, unjudged, deleted, spare]);
+  const fates = new Map([['away', new Map([...fatesOf([last], 'keep'), ...fatesOf([deleted], 'deleted'), ...fatesOf([spare])])]]);
+  await sweepNetworkCaches({ network: 'today', fates }, optionsFor(0), Date.now());
+  t.strictSame(await left('away'), payloadsOf([last, unjudged, deleted]));
+  await sweepNetworkCaches({ network: 'today', fates }, optionsFor(0), Date.now() + 2 * ABANDONED_MS);
+  t.strictSame(await left('away'), payloadsOf([last, unjudged]));
+});
+
+t.test('moving caches to another disk never replaces a whole copy with a newer part of it', async (t) => {
+  const { folder, optionsFor, enter, leave } = await machine(t);
+  const network = 'a'.repeat(2 * NETWORK_HASH_BYTES);
+  const [song, other] = songs(2) as [MadeSong, MadeSong];
+  const disk = `${folder}-disk`;
+  await leave(network, [song]);
+  await moveCaches(folder, disk);
+  await utimes(join(disk, network, chunksName(song.payload)), 0, 0);
+  // While the disk is unplugged, the song is played in part.
+  const standIn = await enter(network);
+  await fillCache(standIn.chunks, song, [2]);
+  await fillCache(standIn.chunks, other);
+  await standIn.close();
+  await copyCaches(folder, disk);
+  await moveCaches(folder, disk);
+  const moved = await NetworkCache.open(network, { ...optionsFor(9 * EACH), folder: disk });
+  t.strictSame(moved.chunks.completed().sort(), payloadsOf([song, other]));
+  await moved.close();
+});
+
 t.test('of a cache that was left, transcoded songs go first', async (t) => {
   const { folder, optionsFor, leave, left } = await machine(t);
   const away = songs(1);
   await leave('away', away);
   await writeFile(join(folder, 'away', `song${TRANSCODED}`), Buffer.alloc(EACH));
-  await sweepNetworkCaches({ network: 'today' }, optionsFor(2 * EACH), Date.now());
+  await sweepNetworkCaches({ network: 'today', fates: new Map([['away', fatesOf(away)]]) }, optionsFor(2 * EACH), Date.now());
   t.strictSame(await left('away'), payloadsOf(away));
   t.notOk((await readdir(join(folder, 'away'))).some((name) => name.endsWith(TRANSCODED)));
 });

@@ -1,0 +1,24 @@
+// Songs that exist only as copies, because the computers with their files have left or were forgotten. They stay in
+// the library for good, but only spotify-peer can read them, so people are asked to restore them as files.
+import type { PeerId } from '../../lib/ids.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Holders } from '../../storage/library/song-view.ts';
+
+export const isCopyOnly = ({ owners, copiers }: Holders, leaves: (peer: PeerId) => boolean): boolean =>
+  copiers.length > 0 && owners.every(leaves);
+
+/** @returns their number, and how many of them no other computer that is staying has a copy of */
+export function countCopyOnly(
+  catalog: Pick<Catalog, 'holderCounts' | 'leaves'>,
+  self: PeerId,
+): { readonly songs: number; readonly onlyHere: number } {
+  const leaves = (peer: PeerId): boolean => catalog.leaves(peer);
+  const counts = { songs: 0, onlyHere: 0 };
+  for (const [holders, songs] of catalog.holderCounts ?? []) {
+    if (!isCopyOnly(holders, leaves)) continue;
+    counts.songs += songs;
+    const { copiers } = holders;
+    if (copiers.includes(self) && copiers.every((peer) => peer === self || leaves(peer))) counts.onlyHere += songs;
+  }
+  return counts;
+}

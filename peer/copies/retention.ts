@@ -1,0 +1,130 @@
+// Decides whether cached audio may be deleted: for space, when the trash is emptied, and after leaving a network.
+// Audio that may exist nowhere else only goes if a person deleted its song. judge.ts ranks the holders of a song, and
+// moving a cache to another folder or key deletes nothing (storage/cache/move-caches.ts).
+import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import { LAST_COPY_KEPT_MS } from '../../lib/limits.ts';
+import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import type { Fate } from '../../storage/cache/other-caches.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import { type Holding, isFile, machinesOf } from '../../storage/library/song-view.ts';
+import { type Worth, worthOf } from './judge.ts';
+import type { Keeping } from './keeping.ts';
+import { isForeign } from './lans.ts';
+import type { Machines } from './machines.ts';
+import type { FullCopy } from './offline.ts';
+import type { Trash } from './trash.ts';
+
+export interface RetentionOptions {
+  readonly self: PeerId;
+  readonly catalog: Pick<Catalog, 'current'>;
+  readonly cache: Pick<ChunkCache, 'complete' | 'delete'>;
+  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'stays'>;
+  readonly keeping: Pick<Keeping, 'judge' | 'songOf'>;
+  readonly trash: Pick<Trash, 'ageOf'>;
+  readonly isPinned: (payload: PayloadId) => boolean;
+  /** The weight of each song that anyone has liked, listed or played. */
+  readonly favourites: () => ReadonlyMap<SongId, number>;
+  readonly isLikedOrListed: (audio: SongId) => boolean;
+  /** Whether a computer follows these rules. Releases before 0.4 evict any deleted song for a spare copy. */
+  readonly keepsLastCopies: (peer: PeerId) => boolean;
+  /** Whether files that this computer has announced may be gone from its music folders. */
+  readonly mayLackOriginals: () => boolean;
+  readonly fullCopy: () => FullCopy;
+  readonly offsiteRate: () => number | undefined;
+}
+
+/** The library has no other encoding of this deleted audio, or of one of its cue tracks. */
+function hasVanished(library: Library, audio: SongId): boolean {
+  const entries = library.entriesOf(audio);
+  const tracks = entries.filter((entry) => entry.is('cueTrack'));
+  return (tracks.length > 0 ? tracks : entries).some(({ id }) => !library.recordings.playable(id));
+}
+
+export class Retention {
+  readonly #options: RetentionOptions;
+
+  constructor(options: RetentionOptions) {
+    this.#options = options;
+  }
+
+  /** The eviction class of a cached song. @param incoming the song that needs the space, if there is one */
+  readonly judge = (payload: PayloadId, incoming?: PayloadId): Worth => {
+    const { keeping, isPinned, favourites } = this.#options;
+    if (isPinned(payload)) return 'last';
+    const worth = keeping.judge(payload);
+    if (worth === 'wanted') return favourites().has(keeping.songOf(payload)) ? 'wanted' : 'ordinary';
+    if (worth === 'free') return this.#judgeSurplus(payload);
+    if (worth !== 'trash') return worth;
+    const deleted = this.#judgeDeleted(payload);
+    return deleted === 'trash' && incoming && !this.#mayEvictTrash(incoming) ? 'last' : deleted;
+  };
+
+  /** Whether this is the last copy of a deleted song, and would be evicted if a song in the library needed a spare. */
+  isAtRisk(payload: PayloadId): boolean {
+    return this.#options.trash.ageOf(payload) !== undefined && this.judge(payload) === 'trash';
+  }
+
+  /** Deletes a copy because a person emptied the trash, unless a song in the library still uses it. */
+  async discard(payload: PayloadId): Promise<void> {
+    const { catalog, cache } = this.#options;
+    const library = catalog.current;
+    if (library?.holders.audiosOf(payload).every((audio) => !library.entry(audio)?.exists)) await cache.delete(payload);
+  }
+
+  /** Judges a song that, going by the registers, has enough holders without this copy. */
+  #judgeSurplus(payload: PayloadId): Worth {
+    const { self, catalog, cache, machines, keeping, fullCopy, offsiteRate, mayLackOriginals } = this.#options;
+    if (fullCopy() === 'off' && offsiteRate() === undefined && !mayLackOriginals()) return 'free';
+    const entry = catalog.current?.entry(keeping.songOf(payload));
+    if (!entry?.exists) return 'free';
+    if (mayLackOriginals() && entry.holders.owners.includes(self) && cache.complete(payload)) return 'last';
+    if (!entry.holders.copiers.includes(self)) return 'free';
+    // A full copy on a disk that is too small would otherwise keep evicting one song to fetch another.
+    if (fullCopy() !== 'off') return fullCopy() === 'all' || !entry.is('own') ? 'ordinary' : 'free';
+    return offsiteRate() !== undefined && isForeign(entry.holders, machines) ? 'ordinary' : 'free';
+  }
+
+  #judgeDeleted(payload: PayloadId): Worth {
+    const { self, catalog, machines, trash, isLikedOrListed, keepsLastCopies } = this.#options;
+    const library = catalog.current;
+    if (!library) return 'last';
+    const [audio] = library.holders.audiosOf(payload);
+    // No computer describes this audio, so it can neither be played nor restored.
+    if (audio === undefined) return 'trash';
+    const copiers = library.holders.copiesOf(payload).flatMap(({ peer, files }) => (files.length > 0 ? peer : []));
+    const stays = (peer: PeerId): boolean => machines.stays(peer) && (peer === self || keepsLastCopies(peer));
+    const isLast = worthOf({ self, complete: true, owners: [], copiers, stays, wanted: 1 }) === 'last';
+    if (!isLast || !hasVanished(library, audio)) return 'redundantTrash';
+    return (trash.ageOf(payload) ?? 0) < LAST_COPY_KEPT_MS || isLikedOrListed(audio) ? 'last' : 'trash';
+  }
+
+  /** Only a pin, or the first spare copy of a song, is worth the last copy of a deleted one. */
+  #mayEvictTrash(incoming: PayloadId): boolean {
+    const { self, catalog, machines, isPinned } = this.#options;
+    const library = catalog.current;
+    const [audio] = library?.holders.audiosOf(incoming) ?? [];
+    const entry = audio && library?.entry(audio);
+    if (!entry?.exists) return false;
+    const others = [...machinesOf(entry.holders)].filter((peer) => peer !== self && machines.counts(peer));
+    return isPinned(incoming) || others.length <= 1;
+  }
+}
+
+export interface FormerCopy {
+  readonly isComplete: boolean;
+  /** Everything that was known about its audio when this computer left the network. */
+  readonly holdings: readonly Holding[];
+  /** The computers that were staying, and had just confirmed that they could read their music folders. */
+  readonly confirmed: ReadonlySet<PeerId>;
+  /** Whether this computer also has it as a file, or in the cache of its current network. */
+  readonly isElsewhereHere: boolean;
+}
+
+/** Decides what may become of a copy in the cache of a network that this computer has left. */
+export function fateAfterLeaving({ isComplete, holdings, confirmed, isElsewhereHere }: FormerCopy): Fate {
+  if (!isComplete || isElsewhereHere) return 'spare';
+  const originals = holdings.filter(isFile);
+  if (originals.length === 0) return holdings.length > 0 ? 'deleted' : 'keep';
+  return originals.some(({ origin }) => confirmed.has(origin)) ? 'spare' : 'keep';
+}

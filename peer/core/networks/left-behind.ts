@@ -1,0 +1,146 @@
+// The copies in the caches of networks that this computer has left. Those that may be the last of their songs stay on
+// disk without being shared, until a person restores them or brings them along.
+import { existsSync } from 'node:fs';
+import * as fileSystem from 'node:fs/promises';
+import { join } from 'node:path';
+import { messageOf } from '../../../lib/errors.ts';
+import { type FileId, isId, type PayloadId, type PeerId } from '../../../lib/ids.ts';
+import { type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
+import { pathOnDisk } from '../../../lib/path-bytes.ts';
+import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { CacheEntry } from '../../../storage/cache/entry.ts';
+import { edgesName, loadFolder } from '../../../storage/cache/folder.ts';
+import { hasCompleteCopy } from '../../../storage/cache/move-caches.ts';
+import { cachesFolder, type NetworkCacheOptions, sweepNetworkCaches } from '../../../storage/cache/network-cache.ts';
+import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
+import type { FileStore } from '../../../storage/file-store.ts';
+import { Holdings } from '../../../storage/library/holdings.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import { type Holding, isFile } from '../../../storage/library/song-view.ts';
+import { stateOf } from '../../../storage/network-states.ts';
+import { OperationStore } from '../../../storage/operation-store.ts';
+import { fateAfterLeaving } from '../../copies/retention.ts';
+import type { StoredFile } from '../../recovery/stored-files.ts';
+
+export interface LeftBehindFile extends StoredFile {
+  readonly network: string;
+  /** The computers that had the original, if all of them have left or were forgotten. Otherwise it is empty, and they
+   *  only didn't confirm their files. */
+  readonly departedOwners: readonly PeerId[];
+}
+
+interface Survey {
+  readonly fates: ReadonlyMap<PayloadId, Fate>;
+  readonly files: readonly LeftBehindFile[];
+}
+
+/** The holdings of each cached payload. An Ogg payload has another id than its audio, so files are matched too. */
+async function holdingsOf(songs: readonly CacheEntry[], store: OperationStore): Promise<Map<PayloadId, Holding[]>> {
+  const wanted = new Set<string>(songs.flatMap(({ payload, edges }) => [payload, ...edges.keys()]));
+  const reader = new Holdings(store);
+  const found = new Map<PayloadId, Holding[]>();
+  const audios = new Set<string>();
+  for await (const operations of store.registers('holding/')) {
+    for (const ids of operations.map(({ key }) => parseDescriptionKey(key))) {
+      if (!ids || audios.has(ids.song) || !(wanted.has(ids.song) || wanted.has(ids.file))) continue;
+      audios.add(ids.song);
+      const holdings = await reader.of(ids.song);
+      for (const { description } of holdings) found.set(description.payload, holdings);
+    }
+  }
+  return found;
+}
+
+async function departedIn(store: OperationStore): Promise<ReadonlySet<PeerId>> {
+  const departed = new Set(await new Holdings(store).readForgotten());
+  for await (const operations of store.registers(`${LEAVING_KEY}\0`))
+    for (const { origin, value } of operations) if (value) departed.add(origin);
+  return departed;
+}
+
+export class LeftBehind {
+  readonly #caches: NetworkCacheOptions;
+  readonly #ownFiles: Pick<FileStore, 'pathsOfFile'>;
+  #files: readonly LeftBehindFile[] = [];
+
+  constructor(caches: NetworkCacheOptions, ownFiles: Pick<FileStore, 'pathsOfFile'>) {
+    this.#caches = caches;
+    this.#ownFiles = ownFiles;
+  }
+
+  /** The kept files whose songs are not in the current library. */
+  missingFrom(library: Library | undefined): readonly LeftBehindFile[] {
+    return library ? this.#files.filter(({ description }) => !library.entry(description.song)?.exists) : [];
+  }
+
+  /** Frees the space of copies that can go, and finds those that can't. Call this while no session is running.
+   *  @param networks.left networks that lose nothing yet */
+  async sweep(
+    networks: { readonly network: string; readonly left: ReadonlySet<string> },
+    now: WallClock,
+  ): Promise<void> {
+    const others = await fileSystem.readdir(cachesFolder(this.#caches)).catch(() => []);
+    const fates = new Map<string, Survey['fates']>();
+    const files: (readonly LeftBehindFile[])[] = [];
+    for (const other of others.filter((name) => name !== networks.network && !name.includes('.'))) {
+      try {
+        const survey = await this.#survey(other, networks.network);
+        fates.set(other, survey.fates);
+        files.push(survey.files);
+      } catch (error) {
+        this.#caches.log('trouble', { what: 'cannot check the copies of a previous network', why: messageOf(error) });
+      }
+    }
+    this.#files = files.flat();
+    await sweepNetworkCaches({ ...networks, fates }, this.#caches, now);
+  }
+
+  /** The files that `--bring` takes from one network to another: those that have no original left. */
+  async toBring({ from, to }: { readonly from: string; readonly to: string }): Promise<readonly LeftBehindFile[]> {
+    if (!existsSync(join(cachesFolder(this.#caches), from))) return [];
+    return (await this.#survey(from, to)).files.filter(({ departedOwners }) => departedOwners.length > 0);
+  }
+
+  async #survey(network: string, current: string): Promise<Survey> {
+    const { database } = this.#caches;
+    const cache = join(cachesFolder(this.#caches), network);
+    const songs = await loadFolder(fileSystem, cache);
+    const store = new OperationStore(database, await stateOf(database, network));
+    const complete = songs.filter((song) => song.complete);
+    const described = complete.length > 0 ? await holdingsOf(complete, store) : new Map<PayloadId, Holding[]>();
+    const departed = await departedIn(store);
+    const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
+    const confirmed = new Set(used.split('\n').filter(isId) as PeerId[]);
+    const fates = new Map<PayloadId, Fate>();
+    const files: LeftBehindFile[] = [];
+    for (const song of songs) {
+      const holdings = described.get(song.payload) ?? [];
+      const originals = holdings.filter(isFile);
+      const isElsewhereHere = song.complete && (await this.#isElsewhereHere(song, originals, current));
+      const fate = fateAfterLeaving({ isComplete: song.complete, holdings, confirmed, isElsewhereHere });
+      fates.set(song.payload, fate);
+      if (fate !== 'keep') continue;
+      const owners = [...new Set(originals.map(({ origin }) => origin))];
+      const departedOwners = owners.every((owner) => departed.has(owner)) ? owners : [];
+      const stored = new Map<FileId, FileDescription>(
+        originals.map(({ description }) => [description.file, description]),
+      );
+      for (const [file, description] of stored) {
+        const sameFile = holdings.filter((holding) => holding.description.file === file);
+        if (song.edges.has(file)) files.push({ network, cache, description, holdings: sameFile, departedOwners });
+      }
+    }
+    return { fates, files };
+  }
+
+  async #isElsewhereHere(song: CacheEntry, originals: readonly Holding[], current: string): Promise<boolean> {
+    for (const { description } of originals) {
+      const paths = await this.#ownFiles.pathsOfFile(description.file);
+      if (paths.some(({ path }) => existsSync(pathOnDisk(path)))) return true;
+    }
+    const cache = join(cachesFolder(this.#caches), current);
+    const hasTags = [...song.edges.keys()].every((file) => existsSync(join(cache, edgesName(song.payload, file))));
+    return hasTags && hasCompleteCopy(cache, song.payload, song.chunks);
+  }
+}

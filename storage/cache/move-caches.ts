@@ -1,0 +1,101 @@
+// Moves caches to another key or disk. A copy is never replaced by one that has less of the song, and never removed
+// before its replacement is on the disk.
+import { copyFile, link, mkdir, open, readdir, rm, rmdir, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { NETWORK_HASH_BYTES } from '../../lib/crypto/network-key.ts';
+import { codeOf } from '../../lib/errors.ts';
+import type { PayloadId } from '../../lib/ids.ts';
+import { rename } from '../rename.ts';
+import { readEntry } from './entry.ts';
+import { CHUNKS, namesOfSongs, payloadOfName } from './stored-copies.ts';
+
+/** Each cache is named after the hash of its network's key. */
+const CACHE_NAME = new RegExp(`^[0-9a-f]{${2 * NETWORK_HASH_BYTES}}$`);
+
+/** Any other error has to stop a move, or files that were merely unreadable would be taken for absent ones. */
+const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
+  work.catch((error: unknown) => (codeOf(error) === 'ENOENT' ? undefined : Promise.reject(error)));
+
+const namesIn = async (folder: string): Promise<string[]> => (await unlessMissing(readdir(folder))) ?? [];
+const cachesIn = async (folder: string): Promise<string[]> =>
+  (await namesIn(folder)).filter((name) => CACHE_NAME.test(name));
+
+/** How much a file holds: the number of its chunks if it is audio, or else its size. -1 if it doesn't exist. */
+async function contentOf(path: string): Promise<number> {
+  if (!path.endsWith(CHUNKS)) return (await unlessMissing(stat(path)))?.size ?? -1;
+  const handle = await unlessMissing(open(path));
+  if (handle === undefined) return -1;
+  const entry = await readEntry(payloadOfName(basename(path)), handle).finally(() => handle.close());
+  return entry?.heldChunks ?? 0;
+}
+
+/** Whether a cache has all chunks of a song. */
+export async function hasCompleteCopy(cache: string, payload: PayloadId, chunks: number): Promise<boolean> {
+  return (await contentOf(join(cache, payload + CHUNKS)).catch(() => -1)) === chunks;
+}
+
+async function copyDurably(path: string, target: string): Promise<void> {
+  const unfinished = `${target}.new`;
+  try {
+    await copyFile(path, unfinished);
+    const handle = await open(unfinished, 'r+');
+    await handle.sync().finally(() => handle.close());
+    await rename(unfinished, target);
+  } catch (error) {
+    await rm(unfinished, { force: true });
+    throw error;
+  }
+}
+
+/** Moves a cache to its network's new key. */
+export async function moveCache(folder: string, from: string, to: string): Promise<void> {
+  const names = await namesIn(join(folder, from));
+  if (from === to || names.length === 0) return;
+  await mkdir(join(folder, to), { recursive: true });
+  const existing = new Set(await namesIn(join(folder, to)));
+  for (const name of names) {
+    const [path, target] = [join(folder, from, name), join(folder, to, name)];
+    if (!existing.has(name) || (await contentOf(path)) >= (await contentOf(target))) await rename(path, target);
+  }
+  await rm(join(folder, from), { recursive: true });
+}
+
+/** Adds some songs of one cache to another on the same disk, without taking more space if the disk has hard links. */
+export async function shareSongs(from: string, to: string, payloads: ReadonlySet<PayloadId>): Promise<void> {
+  await mkdir(to, { recursive: true });
+  for (const name of namesOfSongs(await namesIn(from), payloads)) {
+    const [path, target] = [join(from, name), join(to, name)];
+    if ((await contentOf(path)) <= (await contentOf(target))) continue;
+    await link(path, target).catch(() => copyDurably(path, target));
+  }
+}
+
+/** Copies the caches of all networks to another disk, except files that are already up to date there. The caches may
+ *  be in use meanwhile, because every chunk is verified when it is read. */
+export async function copyCaches(from: string, to: string): Promise<void> {
+  for (const network of await cachesIn(from)) {
+    await mkdir(join(to, network), { recursive: true });
+    for (const name of await namesIn(join(from, network))) {
+      const [path, target] = [join(from, network, name), join(to, network, name)];
+      if (!(await isOutdated(target, path))) continue;
+      await copyDurably(path, target).catch(async (error: unknown) => {
+        // The song may have just been evicted.
+        if (await unlessMissing(stat(path))) throw error;
+      });
+    }
+  }
+}
+
+async function isOutdated(target: string, path: string): Promise<boolean> {
+  const surplus = (await contentOf(path)) - (await contentOf(target));
+  if (surplus !== 0) return surplus > 0;
+  const [source, existing] = await Promise.all([path, target].map((each) => unlessMissing(stat(each))));
+  return source !== undefined && source.mtimeMs >= (existing?.mtimeMs ?? 0);
+}
+
+/** Moves the caches of all networks to another disk. Anything else that somebody has put in their folder stays. */
+export async function moveCaches(from: string, to: string): Promise<void> {
+  await copyCaches(from, to);
+  for (const name of await cachesIn(from)) await rm(join(from, name), { recursive: true, force: true });
+  await rmdir(from).catch(() => undefined);
+}

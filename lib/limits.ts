@@ -263,12 +263,20 @@ export const IMPORT_FOLDER_FILES_MAX = IMPORT_PLAYLISTS_MAX;
 export const IMPORT_RECORD_CHARACTERS_MAX = 16 * MiB;
 /** One response of a Subsonic server. A playlist or the starred songs come in one piece, at about 2 KB a song. */
 export const IMPORT_SERVER_RESPONSE_BYTES_MAX = 128 * MiB;
+/** Values in such a response, which describes a song with about 100. */
+export const IMPORT_SERVER_RESPONSE_VALUES_MAX = 8_000_000;
 /** A Raspberry Pi can take a minute to list a long playlist. */
 export const IMPORT_SERVER_RESPONSE_MS = 120_000;
 /** Songs or albums on a Subsonic server. It ends the import from a server whose pages never end. */
 export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
-/** One row, track or playlist of an export, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
+/** One track or playlist of an export, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
 export const IMPORT_ITEM_CHARACTERS_MAX = 8 * MiB;
+/** Nested lists and objects in an export or a backup. Exports have up to 8 levels, and smart playlist rules about 20. */
+export const PARSED_DEPTH_MAX = 64;
+/** One text or number in them, or one row of a table. The longest is a backup's cover: 700 kB in Base64. */
+export const PARSED_VALUE_CHARACTERS_MAX = 1 * MiB;
+/** Values in one entry, which take up to 100 MB once parsed. A playlist has about 12 for each song. */
+export const PARSED_VALUES_MAX = 1_000_000;
 /** Files in a ZIP archive: one for each playlist, or for each month of a history. */
 export const IMPORT_ZIP_FILES_MAX = 10_000;
 /** A ZIP archive once it is unpacked. IMPORT_PLAYS_MAX plays take about a kilobyte each. */

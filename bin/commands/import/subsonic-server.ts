@@ -2,7 +2,12 @@
 // of access logs and error messages.
 import { createHash, randomBytes } from 'node:crypto';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
-import { IMPORT_SERVER_RESPONSE_BYTES_MAX, IMPORT_SERVER_RESPONSE_MS } from '../../../lib/limits.ts';
+import { JsonLimits } from '../../../lib/json-limits.ts';
+import {
+  IMPORT_SERVER_RESPONSE_BYTES_MAX,
+  IMPORT_SERVER_RESPONSE_MS,
+  IMPORT_SERVER_RESPONSE_VALUES_MAX,
+} from '../../../lib/limits.ts';
 import { formatBytes } from '../../output/text.ts';
 
 export interface ServerLogin {
@@ -81,7 +86,9 @@ async function post(address: URL, method: string, parameters: Parameters): Promi
 }
 
 function parsed(text: string): unknown {
+  const limits = { charactersMax: IMPORT_SERVER_RESPONSE_BYTES_MAX, valuesMax: IMPORT_SERVER_RESPONSE_VALUES_MAX };
   try {
+    new JsonLimits(limits).check(text);
     return JSON.parse(text);
   } catch {
     return undefined;

@@ -1,6 +1,6 @@
 // Reads the Library.xml of iTunes and Apple Music.
 import { PeerError } from '../../../lib/errors.ts';
-import { IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
+import { IMPORT_PLAYLISTS_MAX, IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { pathIn } from '../../user-data/playlists/files/location.ts';
 import type { ImportedSong, ImportRecord } from '../records.ts';
 import { countField, type Fields, fieldsOf, songOf, textField, timeField } from './fields.ts';
@@ -48,6 +48,8 @@ export const itunesLibrary: Reader = {
       } else if (section === 'Playlists' && !NOT_PLAYLIST.some((key) => item[key])) {
         const ids = [item['Playlist Items'] ?? []].flat().map((one) => countField(fieldsOf(one)['Track ID']));
         playlists.push({ name: textField(item.Name), description: textField(item.Description), ids });
+        if (playlists.length > IMPORT_PLAYLISTS_MAX)
+          throw new PeerError('TOO_LARGE', `it has more than ${IMPORT_PLAYLISTS_MAX.toLocaleString('en')} playlists`);
       }
     }
     for (const { ids, ...playlist } of playlists)

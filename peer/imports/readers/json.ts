@@ -1,8 +1,9 @@
 // Streams selected values out of JSON or JSON Lines.
 import { JSONParser } from '@streamparser/json';
+import { JsonLimits } from '../../../lib/json-limits.ts';
 import { IMPORT_ITEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { type Fields, fieldsOf } from './fields.ts';
-import { itemTooLarge, type Source, textIn } from './source.ts';
+import { type Source, textIn } from './source.ts';
 
 export const isJsonWith = (head: string, ...keys: readonly string[]): boolean =>
   /^\s*[[{]/.test(head) && keys.every((key) => new RegExp(`(?<!\\\\)"${key}"\\s*:`).test(head));
@@ -18,16 +19,16 @@ export async function* jsonItems(source: Source, paths: string[]): AsyncGenerato
   const parser = new JSONParser({ paths, keepStack: false, separator: '' });
   const items: JsonItem[] = [];
   parser.onValue = ({ value, stack }) => void items.push({ section: stack[1]?.key, item: fieldsOf(value) });
-  let heldCharacters = 0;
+  const limits = new JsonLimits({ charactersMax: IMPORT_ITEM_CHARACTERS_MAX });
   for await (const text of textIn(source)) {
+    limits.check(text);
     try {
       parser.write(text);
     } catch {
       // The parser's message quotes the file, which may be private.
       throw new Error('it is not valid JSON');
     }
-    heldCharacters = items.length > 0 ? 0 : heldCharacters + text.length;
-    if (heldCharacters > IMPORT_ITEM_CHARACTERS_MAX) throw itemTooLarge();
+    if (items.length > 0) limits.nextEntry();
     yield* items.splice(0);
   }
   try {

@@ -1,8 +1,14 @@
 // Streams the entries of an XML property list's top-level collections, such as each track under "Tracks".
 import sax from 'sax';
-import { IMPORT_ITEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { entryTooLarge, nestedTooDeeply } from '../../../lib/json-limits.ts';
+import {
+  IMPORT_ITEM_CHARACTERS_MAX,
+  PARSED_DEPTH_MAX,
+  PARSED_VALUE_CHARACTERS_MAX,
+  PARSED_VALUES_MAX,
+} from '../../../lib/limits.ts';
 import { type Fields, fieldsOf } from './fields.ts';
-import { itemTooLarge, type Source, textIn } from './source.ts';
+import { type Source, textIn } from './source.ts';
 
 export interface PlistEntry {
   readonly section: string;
@@ -19,8 +25,6 @@ interface Container {
 const ENTRY_DEPTH = 2;
 /** The list of a whole library takes some 80 characters for each song, so it may be far larger than other items. */
 const ENTRY_CHARACTERS_MAX = 4 * IMPORT_ITEM_CHARACTERS_MAX;
-/** A library nests five deep. */
-const DEPTH_MAX = 32;
 
 /** The parser neither loads the DOCTYPE's address nor expands entities that a file defines. */
 export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> {
@@ -28,7 +32,10 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
   const open: Container[] = [];
   const entries: PlistEntry[] = [];
   let [text, depth] = ['', 0];
+  let [entryCharacters, entryValues, lastTagAt] = [0, 0, 0];
   const add = (value: unknown): void => {
+    entryValues = open.length > ENTRY_DEPTH ? entryValues + 1 : 0;
+    if (entryValues > PARSED_VALUES_MAX) throw entryTooLarge();
     const parent = open.at(-1);
     if (open.length === ENTRY_DEPTH) entries.push({ section: open[0]?.key ?? '', item: fieldsOf(value) });
     else if (Array.isArray(parent?.value)) parent.value.push(value);
@@ -41,7 +48,8 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
   parser.ontext = parser.oncdata = (more) => void (text += more);
   parser.onopentag = ({ name }) => {
     text = '';
-    if (++depth > DEPTH_MAX) throw new Error('it is nested too deeply');
+    lastTagAt = parser.position;
+    if (++depth > PARSED_DEPTH_MAX) throw nestedTooDeeply();
     if (name === 'dict' || name === 'array') open.push({ value: name === 'dict' ? {} : [], key: '' });
   };
   parser.onclosetag = (name) => {
@@ -52,11 +60,12 @@ export async function* plistEntries(source: Source): AsyncGenerator<PlistEntry> 
     else add(name === 'true' || name === 'false' ? name === 'true' : text);
     text = '';
   };
-  let heldCharacters = 0;
   for await (const piece of textIn(source)) {
     parser.write(piece);
-    heldCharacters = entries.length > 0 ? 0 : heldCharacters + piece.length;
-    if (heldCharacters > ENTRY_CHARACTERS_MAX) throw itemTooLarge();
+    entryCharacters = entries.length > 0 ? 0 : entryCharacters + piece.length;
+    // The distance from the last tag limits texts, comments and lists of attributes alike.
+    if (entryCharacters > ENTRY_CHARACTERS_MAX || parser.position - lastTagAt > PARSED_VALUE_CHARACTERS_MAX)
+      throw entryTooLarge();
     yield* entries.splice(0);
   }
   if (depth > 0) throw new Error('it ends too early');

@@ -3,6 +3,7 @@
 import { createReadStream } from 'node:fs';
 import { type Checker, checker } from '../../../lib/check.ts';
 import { PeerError } from '../../../lib/errors.ts';
+import { type JsonLine, jsonLines } from '../../../lib/json-limits.ts';
 import {
   DURATION_MS_MAX,
   IMPORT_RECORD_CHARACTERS_MAX,
@@ -11,6 +12,7 @@ import {
 } from '../../../lib/limits.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
 import type { ExportFile, FormatRecord, ImportedSong, ImportRecord } from '../records.ts';
+import { naming } from './source.ts';
 
 export const RECORDS_FILE_HEADER = '{"format":"spotify-peer import"}';
 const FORMAT = 'Subsonic server';
@@ -76,25 +78,18 @@ function recordOf(fields: Fields): ImportRecord {
   }
 }
 
-async function* linesOf({ path, name }: ExportFile): AsyncGenerator<string> {
-  let rest = '';
-  for await (const chunk of createReadStream(path, 'utf8')) {
-    const lines = (chunk as string).split('\n');
-    lines[0] = rest + lines[0];
-    if (lines[0].length > IMPORT_RECORD_CHARACTERS_MAX)
-      throw new PeerError('TOO_LARGE', `${name} has a playlist or other entry that is too large to import`);
-    rest = lines.pop() as string;
-    yield* lines;
+async function* linesOf({ path, name }: ExportFile): AsyncGenerator<JsonLine> {
+  try {
+    yield* jsonLines(createReadStream(path, 'utf8'), IMPORT_RECORD_CHARACTERS_MAX);
+  } catch (error) {
+    throw naming(name, error);
   }
-  yield rest;
 }
 
 /** Reads a file that `isRecordsFile` has recognised. @throws PeerError BAD_FILE, TOO_LARGE */
 export async function* readRecordsFile(file: ExportFile): AsyncGenerator<FormatRecord> {
-  let number = 0;
-  for await (const line of linesOf(file)) {
-    number += 1;
-    if (number === 1 || line.trim() === '') continue;
+  for await (const { number, text: line } of linesOf(file)) {
+    if (number === 1) continue;
     let record: ImportRecord;
     try {
       record = recordOf(fieldsOf(JSON.parse(line)));

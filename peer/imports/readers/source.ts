@@ -70,5 +70,3 @@ export function naming(file: string, error: unknown): PeerError {
     cause: error,
   });
 }
-
-export const itemTooLarge = (): PeerError => new PeerError('TOO_LARGE', 'one of its entries is too large');

@@ -3,9 +3,10 @@
 import { pipeline, Readable } from 'node:stream';
 import { CsvError, type Options, parse } from 'csv-parse';
 import { parse as parseAll } from 'csv-parse/sync';
-import { IMPORT_ITEM_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { entryTooLarge } from '../../../lib/json-limits.ts';
+import { PARSED_VALUE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { ImportRecord } from '../records.ts';
-import { headOf, itemTooLarge, type Reader, type Source, textIn } from './source.ts';
+import { headOf, type Reader, type Source, textIn } from './source.ts';
 
 export type Row = readonly string[];
 
@@ -35,7 +36,6 @@ const optionsFor = (delimiter: string): Options => ({
   relax_quotes: true,
   relax_column_count: true,
   skip_empty_lines: true,
-  max_record_size: IMPORT_ITEM_CHARACTERS_MAX,
 });
 
 /** Removes the quotes that the parser leaves: between tabs, and after a space. */
@@ -70,14 +70,20 @@ async function* rowsOf<Field extends string>(
   if (found === undefined) throw new Error('it has no headings');
   const columns = Object.entries<number>(found.columns);
   let endsWithLine = false;
+  const parser = parse(optionsFor(found.delimiter));
   async function* texts(): AsyncGenerator<string> {
+    let [rows, rowCharacters] = [0, 0];
     for await (const text of textIn(source)) {
+      // The parser's own limit doesn't count delimiters, so it would accept a row of millions of empty cells.
+      rowCharacters = parser.info.records > rows ? 0 : rowCharacters + text.length;
+      rows = parser.info.records;
+      if (rowCharacters > PARSED_VALUE_CHARACTERS_MAX) throw entryTooLarge();
       if (text !== '') endsWithLine = /[\r\n]/.test(text.slice(-1));
       yield text;
     }
   }
   // A failure of the source also ends the loop below, so the callback has nothing to do.
-  const parser = pipeline(Readable.from(texts(), { highWaterMark: 1 }), parse(optionsFor(found.delimiter)), () => {});
+  pipeline(Readable.from(texts(), { highWaterMark: 1 }), parser, () => {});
   let [index, isShort] = [-1, false];
   let first: Row = [];
   try {
@@ -91,8 +97,7 @@ async function* rowsOf<Field extends string>(
       yield Object.fromEntries(columns.map(([field, at]) => [field, row[at] ?? ''])) as Record<Field, string>;
     }
   } catch (error) {
-    if (!(error instanceof CsvError)) throw error;
-    throw error.code === 'CSV_MAX_RECORD_SIZE' ? itemTooLarge() : new Error('a quote is never closed');
+    throw error instanceof CsvError ? new Error('a quote is never closed') : error;
   }
   if (isShort && !endsWithLine) throw new Error('its last row is cut off');
 }

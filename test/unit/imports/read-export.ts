@@ -152,3 +152,45 @@ await t.test('a damaged, oversized or unknown file gets an error that names it',
   ] as const)
     await t.rejects(read('my-file', contents), { code, message: /my-file/ });
 });
+
+await t.test('deep nesting and huge entries are refused in every format, before they are parsed', async (t) => {
+  const [long, many] = ['x'.repeat(1_200_000), 1_100_000];
+  const spotify = '{"playlists":[{"name":"Mix","items":[';
+  const records = '{"format":"spotify-peer import"}\n{"type":"playlist","songs":[';
+  const plist = '<plist><dict><key>Tracks</key><dict><key>1</key><dict><key>Name</key>';
+  const table = 'uts,artist,track\n1709316300,Nora,';
+  const attributes = Array.from({ length: 150_000 }, (_, i) => ` a${i}=""`).join('');
+  // Every file is also cut off, which a parser would report instead if it got that far.
+  const [deep, large] = [/my-file.*nested too deeply/, /my-file.*entries is too large/];
+  const cases: Record<string, readonly [Buffer | string, RegExp]> = {
+    'nested JSON': [spotify + '['.repeat(7_000_000), deep],
+    'nested JSON in an archive': [zip({ 'a.json': spotify + '{"a":'.repeat(100) }), deep],
+    'a long JSON text': [`${spotify}"${long}`, large],
+    'a long JSON number': [spotify + '1'.repeat(many), large],
+    'many JSON values': [spotify + '0,'.repeat(many), large],
+    'nested records': [records + '['.repeat(100), deep],
+    'a long text in a record': [`${records}"${long}`, large],
+    'many values in a record': [records + '{},'.repeat(many), large],
+    'nested XML': [plist + '<array>'.repeat(100), deep],
+    'a long XML text': [`${plist}<string>${long}`, large],
+    'many XML attributes': [`${plist}<string${attributes}`, large],
+    'many XML values': [`${plist}<array>${'<a/>'.repeat(many)}`, large],
+    'a long cell': [`${table}"${long}`, large],
+    'many empty cells': [`${table}${','.repeat(2 * many)}"`, large],
+  };
+  for (const [what, [contents, message]] of Object.entries(cases))
+    await t.rejects(read('my-file', contents), { code: 'TOO_LARGE', message }, what);
+});
+
+await t.test('brackets and quotes in titles, and long files of small entries, are within the limits', async (t) => {
+  const title = `\\"${'['.repeat(100)}\\`;
+  const entry = { track: { trackName: title, artistName: title, albumName: title }, episode: null, localTrack: null };
+  const playlists = [{ name: 'Mix', items: Array(10_000).fill(entry) }];
+  const [playlist] = await read('Playlist1.json', JSON.stringify({ playlists }));
+  t.strictSame(playlist?.type === 'playlist' && [playlist.songs.length, playlist.songs[0]?.title], [10_000, title]);
+  const rows = `1709316300,Nora,${'x'.repeat(500)}\n`.repeat(5_000);
+  t.equal((await read('history.csv', `uts,artist,track\n${rows}`)).length, 5_000);
+  const track = dict({ Name: 'x'.repeat(500), Loved: '<true/>' });
+  const tracks = dict(Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [i, track])));
+  t.equal((await read('Library.xml', `<plist>${dict({ Tracks: tracks })}</plist>`)).length, 5_000);
+});

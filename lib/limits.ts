@@ -164,12 +164,14 @@ export const TRASH_KEPT_MS = 30 * 86_400_000;
 export const LAST_COPY_KEPT_MS = 7 * 86_400_000;
 /** Songs that one request can pick from the trash. Without a list, all of them are restored. */
 export const RESTORE_SONGS_MAX = 10_000;
-/** A compressed backup takes about 25 bytes for each play, so this is two million plays: a family's lifetime. */
-export const BACKUP_BYTES_MAX = 64 * MiB;
-/** Backups compress about sixfold. The limit stops a small file from expanding without end. */
-export const BACKUP_TEXT_BYTES_MAX = 16 * BACKUP_BYTES_MAX;
-/** The longest line of a backup is a playlist of PLAYLIST_ITEMS_MAX songs that are known only by their tags. */
-export const BACKUP_LINE_BYTES_MAX = 64 * MiB;
+/** A backup, packed or unpacked: 100,000 covers of the largest size. Backups are streamed, so this costs no memory. */
+export const BACKUP_BYTES_MAX = 65_536 * MiB;
+/** A backup that is sent inside a JSON request, which is held in memory. Larger ones are uploaded as files. */
+export const BACKUP_INLINE_BYTES_MAX = 64 * MiB;
+/** The longest line of a backup is a playlist. This fits 20,000 songs that are known only by tags of full length. */
+export const BACKUP_LINE_CHARACTERS_MAX = 40 * MiB;
+/** Computers that are apart can each fill a playlist to PLAYLIST_ITEMS_MAX, and it keeps all of their songs. */
+export const BACKUP_PLAYLIST_ITEMS_MAX = 80_000;
 /** Songs that `safe` lists of one machine; their number is told. */
 export const VANISHING_SONGS_MAX = 1_000;
 

@@ -1,5 +1,5 @@
 // Recovering from accidents: recently deleted songs, restoring files from copies, and backups of user data.
-import { BACKUP_BYTES_MAX, RESTORE_SONGS_MAX } from '../limits.ts';
+import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX } from '../limits.ts';
 import { acknowledged, count, diskPath, id, paging, peerId, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
@@ -137,11 +137,19 @@ export const recoveryRoutes = {
     body: input(
       {},
       {
-        file: string({ description: 'The backup, in Base64' }),
+        file: string({
+          description: 'A backup of up to 64 MiB, in Base64. POST /api/backup/upload takes larger ones.',
+        }),
         automatic: string({ maxLength: 256, description: 'Instead of `file`, the name of an automatic backup' }),
       },
     ),
-    bodyBytesMax: Math.ceil(BACKUP_BYTES_MAX / 3) * 4 + 1_024,
+    bodyBytesMax: Math.ceil(BACKUP_INLINE_BYTES_MAX / 3) * 4 + 1_024,
+    response: MergedSchema,
+  },
+  'POST /api/backup/upload': {
+    summary: 'Restore a backup that is sent as the body, with the type application/octet-stream',
+    audience: 'machine',
+    upload: true,
     response: MergedSchema,
   },
 } as const satisfies Routes;

@@ -39,6 +39,7 @@ import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { Log } from '../../lib/log.ts';
 import { writeFailureOf } from '../../storage/database.ts';
 import { countCopyOnly } from '../copies/copy-only.ts';
+import { Uploads } from '../../storage/uploads.ts';
 import { massDeletionIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
 import { Restore } from '../recovery/restore.ts';
@@ -188,8 +189,10 @@ export class Core {
       files: music.files,
       rescan: () => music.rescan(),
     });
+    const uploads = new Uploads(music.caches.data);
     this.backups = new Backups({
       data: music.caches.data,
+      uploads,
       clock,
       background: music.background,
       log,
@@ -198,7 +201,7 @@ export class Core {
     });
     const playlistPaths = (): Promise<string[]> => this.playlistFiles.offered();
     this.imports = new Imports({
-      data: music.caches.data,
+      uploads,
       target: () => this.backups.target(),
       match: (songs) => this.playlistFiles.match(songs),
       wall: () => clock.wall(),

@@ -1,31 +1,18 @@
 // The imports that are under way on this computer.
-import { createWriteStream } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import type { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { LRUCache } from 'lru-cache';
-import { formatBytes } from '../../lib/bytes-text.ts';
-import { codeOf, PeerError } from '../../lib/errors.ts';
-import { randomId } from '../../lib/ids.ts';
+import { PeerError } from '../../lib/errors.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
+import type { Upload, Uploads } from '../../storage/uploads.ts';
 import { tidy } from '../user-data/playlists/files/entries.ts';
 import type { NamedProfile } from '../user-data/profile.ts';
 import { Import, type ImportOptions } from './import.ts';
 import type { FormatRecord } from './records.ts';
 
 export interface ImportsOptions extends Omit<ImportOptions, 'inTurn'> {
-  readonly data: string;
+  readonly uploads: Uploads;
   /** The playlists and rating tags in this computer's music folders. */
   readonly folderRecords: () => AsyncIterable<FormatRecord>;
-}
-
-export interface Upload {
-  readonly name: string;
-  readonly body: Readable;
-  /** The size that the client announced; NaN if it didn't. */
-  readonly bytes: number;
 }
 
 const KEPT_MS: Millis = 30 * 60_000;
@@ -40,15 +27,10 @@ export class Imports {
     ttlAutopurge: true,
     updateAgeOnGet: true,
   });
-  readonly #folder: string;
-  /** An upload may hold private data that we must not keep, so what a crash left behind is removed first. */
-  readonly #cleaned: Promise<void>;
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(options: ImportsOptions) {
     this.#options = options;
-    this.#folder = join(options.data, 'uploads');
-    this.#cleaned = rm(this.#folder, { recursive: true, force: true }).catch(() => undefined);
   }
 
   create(who: NamedProfile): Import {
@@ -78,32 +60,10 @@ export class Imports {
    *  @throws PeerError BAD_FILE, DISK_FULL, TOO_LARGE, UNSUPPORTED */
   async upload(target: Import, upload: Upload): Promise<void> {
     const name = tidy(upload.name.split(/[\\/]/).at(-1) as string);
-    const checkSize = (bytes: number): void => {
-      if (bytes > IMPORT_FILE_BYTES_MAX)
-        throw new PeerError('TOO_LARGE', `${name} is larger than ${formatBytes(IMPORT_FILE_BYTES_MAX)}`);
-    };
-    async function* limited(): AsyncGenerator<Buffer> {
-      let bytes = 0;
-      for await (const chunk of upload.body.iterator({ destroyOnReturn: false })) {
-        checkSize((bytes += (chunk as Buffer).byteLength));
-        yield chunk as Buffer;
-      }
-    }
-    checkSize(upload.bytes);
-    await this.#cleaned;
-    const path = join(this.#folder, randomId());
-    try {
-      await mkdir(this.#folder, { recursive: true });
-      await pipeline(limited, createWriteStream(path, { mode: 0o600 }));
+    await this.#options.uploads.receive({ ...upload, name }, IMPORT_FILE_BYTES_MAX, async (path) => {
       // The readers and their libraries are only loaded when they are needed.
       const { readExport } = await import('./read-export.ts');
       await target.add(name, readExport({ path, name }));
-    } catch (error) {
-      if (codeOf(error) === 'ENOSPC')
-        throw new PeerError('DISK_FULL', `there is not enough disk space to read ${name}`);
-      throw error;
-    } finally {
-      await rm(path, { force: true });
-    }
+    });
   }
 }

@@ -85,9 +85,19 @@ export async function apiHere<Name extends JsonRoute>(
 ): Promise<Output<Name>> {
   const { method, path, body } = prepare(name, input);
   const content = method === 'POST' && { method, headers: { 'content-type': 'application/json' }, body };
-  const response = await fetch(path, { ...content }).catch((error: unknown) => Promise.reject(new NoAnswer(error)));
-  if (!response.ok) throw Object.assign(await refusalOf(response), { route: name });
-  return response.json() as Promise<Output<Name>>;
+  return fetchHere(name, path, { ...content }) as Promise<Output<Name>>;
+}
+
+/** Like `apiHere`, for a route whose body is a file. The browser streams it from the disk. */
+export function uploadHere<Name extends JsonRoute>(name: Name, input: Input<Name>, file: Blob): Promise<Output<Name>> {
+  const request = { method: 'POST', headers: { 'content-type': 'application/octet-stream' }, body: file };
+  return fetchHere(name, prepare(name, input).path, request) as Promise<Output<Name>>;
+}
+
+async function fetchHere(route: RouteName, path: string, request: RequestInit): Promise<unknown> {
+  const response = await fetch(path, request).catch((error: unknown) => Promise.reject(new NoAnswer(error)));
+  if (!response.ok) throw Object.assign(await refusalOf(response), { route });
+  return response.json();
 }
 
 /** The path and query of a GET request, for media, event streams and cache keys. */

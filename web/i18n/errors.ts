@@ -71,6 +71,14 @@ type Texts = Readonly<Partial<Record<string, string>>>;
 
 const byCode: Texts = inLanguage({ en, es });
 
+const badBackupEn = {
+  BAD_FILE: 'That file is damaged, incomplete or not a backup that this version can read. Nothing was changed.',
+};
+const badBackupEs = {
+  BAD_FILE:
+    'El archivo está dañado o incompleto, o no es una copia de seguridad compatible con esta versión. No se ha cambiado nada.',
+};
+
 const routesEn = {
   'POST /api/login': { FORBIDDEN: 'Incorrect name or password.' },
   'POST /api/party/enter': {
@@ -82,9 +90,8 @@ const routesEn = {
     BUSY: 'Another restore is still running. Wait for it to finish, or cancel it.',
     NOT_FOUND: 'There’s nothing left to restore.',
   },
-  'POST /api/backup/restore': {
-    BAD_FILE: 'That file is damaged, incomplete or not a backup that this version can read. Nothing was changed.',
-  },
+  'POST /api/backup/restore': badBackupEn,
+  'POST /api/backup/upload': badBackupEn,
 } satisfies Partial<Record<RouteName, Texts>>;
 
 const routesEs = {
@@ -101,10 +108,8 @@ const routesEs = {
     BUSY: 'Hay otra restauración en curso. Espera a que termine o cancélala.',
     NOT_FOUND: 'No queda nada por restaurar.',
   },
-  'POST /api/backup/restore': {
-    BAD_FILE:
-      'El archivo está dañado o incompleto, o no es una copia de seguridad compatible con esta versión. No se ha cambiado nada.',
-  },
+  'POST /api/backup/restore': badBackupEs,
+  'POST /api/backup/upload': badBackupEs,
   'POST /api/playlists/import': {
     UNSUPPORTED: 'Ese archivo no es una lista. Elige un archivo M3U, PLS, XSPF, WPL o NSP.',
   },

@@ -2,10 +2,8 @@
 // their music while it runs.
 import { effect, signal } from '@preact/signals';
 import type { ImportJson } from '../../lib/api/imports.ts';
-import { prepare } from '../../lib/api/request.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
-import { apiHere, reasonOf, Refusal, refusalOf } from '../api/client.ts';
-import { NoAnswer } from '../api/machines.ts';
+import { apiHere, reasonOf, Refusal, uploadHere } from '../api/client.ts';
 import { profile } from '../api/session.ts';
 import { store, stored } from '../api/stored.ts';
 import { language, size } from '../i18n/language.ts';
@@ -35,11 +33,7 @@ function describe(error: unknown, name: string): string {
 async function upload(id: string, file: File): Promise<ImportJson> {
   if (file.size > IMPORT_FILE_BYTES_MAX)
     throw new Refusal(413, 'TOO_LARGE', words.tooLarge(file.name, size(IMPORT_FILE_BYTES_MAX)));
-  const { path } = prepare('POST /api/imports/:id/files', { params: { id }, query: { name: file.name } });
-  const request = { method: 'POST', headers: { 'content-type': 'application/octet-stream' }, body: file };
-  const response = await fetch(path, request).catch((error: unknown) => Promise.reject(new NoAnswer(error)));
-  if (!response.ok) throw await refusalOf(response);
-  return response.json() as Promise<ImportJson>;
+  return uploadHere('POST /api/imports/:id/files', { params: { id }, query: { name: file.name } }, file);
 }
 
 /** Shows an import's progress until its current step is over. */

@@ -4,7 +4,7 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { AddedJson, MergedJson } from '../../lib/api/recovery.ts';
 import { BACKUP_BYTES_MAX } from '../../lib/limits.ts';
-import { apiHere, base64Of, type BodyOf, urlOf } from '../api/client.ts';
+import { apiHere, uploadHere, urlOf } from '../api/client.ts';
 import { useAnswer } from '../api/use-query.ts';
 import { Button } from '../components/controls.tsx';
 import { tell } from '../components/toast.tsx';
@@ -29,19 +29,19 @@ export function Backups(): VNode {
   const automatic = useAnswer('GET /api/backups', {}, []).value.value;
   const merged = useSignal<MergedJson | undefined>(undefined);
   const picker = useRef<HTMLInputElement>(null);
-  const restore = (source: () => Promise<BodyOf<'POST /api/backup/restore'>>): void =>
+  const restore = (merge: () => Promise<MergedJson>): void =>
     askFirst({
       title: words.mergeTitle,
       text: words.mergeMore,
       action: words.restore,
       isHarmless: true,
-      act: async () => (merged.value = await apiHere('POST /api/backup/restore', { body: await source() })),
+      act: async () => (merged.value = await merge()),
     });
   const picked = (input: HTMLInputElement): void => {
     const file = input.files?.[0];
     input.value = '';
     if (file && file.size > BACKUP_BYTES_MAX) tell(words.tooLarge);
-    else if (file) restore(async () => ({ file: await base64Of(file) }));
+    else if (file) restore(() => uploadHere('POST /api/backup/upload', {}, file));
   };
   return (
     <Part id="backups" title={words.backups} about={words.backupsMore}>
@@ -64,7 +64,7 @@ export function Backups(): VNode {
             </span>
             <Button
               aria-label={words.restoreTitle(date(createdAtMs))}
-              onClick={() => restore(async () => ({ automatic: name }))}
+              onClick={() => restore(() => apiHere('POST /api/backup/restore', { body: { automatic: name } }))}
             >
               {words.restore}
             </Button>

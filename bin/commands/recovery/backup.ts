@@ -1,11 +1,11 @@
 // Saves the user data to a file, and merges such a file.
+import { createReadStream } from 'node:fs';
 import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { buffer } from 'node:stream/consumers';
+import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
-import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
 import { backupName } from '../../../peer/recovery/backup/automatic.ts';
-import { decodeBackup } from '../../../peer/recovery/backup/file.ts';
+import { checkHeader } from '../../../peer/recovery/backup/file.ts';
 import { rename } from '../../../storage/rename.ts';
 import { Client } from '../../client.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
@@ -19,28 +19,45 @@ export interface BackupOptions extends DataOptions {
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
-/** @throws PeerError NOT_FOUND, BAD_FILE, TOO_LARGE */
-async function readBackup(path: string): Promise<Buffer> {
-  try {
-    const stats = await stat(path);
-    if (stats.isDirectory()) throw new PeerError('BAD_FILE', `${path} is a folder; name a backup file`);
-    if (stats.size > BACKUP_BYTES_MAX)
-      throw new PeerError('TOO_LARGE', `${path} is larger than a backup can be (${formatBytes(BACKUP_BYTES_MAX)})`);
-    return await readFile(path);
-  } catch (cause) {
-    if (cause instanceof PeerError) throw cause;
+/** Refuses a file that was named by mistake before all of it is uploaded. @throws PeerError NOT_FOUND, BAD_FILE */
+async function checkRestorable(path: string): Promise<void> {
+  const stats = await stat(path).catch((cause: unknown) => {
     if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `${path} doesn't exist`, { cause });
     throw new PeerError('BAD_FILE', `cannot read ${path} (${messageOf(cause)})`, { cause });
-  }
+  });
+  if (stats.isDirectory()) throw new PeerError('BAD_FILE', `${path} is a folder; name a backup file`);
+  // A pipe can only be read once.
+  if (stats.isFile()) await checkHeader(path);
 }
 
 /** A scheduled backup replaces its predecessor, but a mistyped name must not replace anything else. */
 async function checkReplaceable(path: string): Promise<void> {
   try {
-    if ((await stat(path)).size > 0) await decodeBackup(await readBackup(path)).next();
+    if ((await stat(path)).size > 0) await checkHeader(path);
   } catch (cause) {
     if (codeOf(cause) !== 'ENOENT')
       throw new PeerError('EXISTS', `${path} exists and is not a backup; choose another name`, { cause });
+  }
+}
+
+/** An earlier file is only replaced by a complete one. @returns its size */
+async function download(client: Client, path: string): Promise<number> {
+  const response = await client.download('GET /api/backup');
+  const temporary = `${path}.${process.pid}.part`;
+  try {
+    await writeFile(temporary, response, { mode: 0o600, flush: true });
+    const { size } = await stat(temporary);
+    await rename(temporary, path);
+    return size;
+  } catch (cause) {
+    response.destroy();
+    await rm(temporary, { force: true }).catch(() => undefined);
+    if (codeOf(cause) === 'ECONNRESET') {
+      const message = "the backup was interrupted, so nothing was saved; check spotify-peer's log and try again";
+      throw new PeerError('CONNECTION_LOST', message, { cause });
+    }
+    const why = codeOf(cause) === 'ENOENT' ? "its folder doesn't exist" : messageOf(cause);
+    throw new PeerError('BAD_FILE', `cannot write ${path} (${why})`, { cause });
   }
 }
 
@@ -51,20 +68,9 @@ export async function backup(file: string | undefined, options: BackupOptions): 
   const isFolder = (await stat(file).catch(() => undefined))?.isDirectory();
   const path = resolve(isFolder ? join(file, backupName(Date.now())) : file);
   await checkReplaceable(path);
-  const bytes = await buffer(await client.download('GET /api/backup'));
-  const temporary = `${path}.${process.pid}.part`;
-  try {
-    await writeFile(temporary, bytes, { mode: 0o600, flush: true });
-    await rename(temporary, path);
-  } catch (cause) {
-    await rm(temporary, { force: true }).catch(() => undefined);
-    const why = codeOf(cause) === 'ENOENT' ? "its folder doesn't exist" : messageOf(cause);
-    throw new PeerError('BAD_FILE', `cannot write ${path} (${why})`, { cause });
-  }
-  if (options.json) return print(JSON.stringify({ path, bytes: bytes.byteLength }));
-  print(
-    `Saved everyone's playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes.byteLength)})`,
-  );
+  const bytes = await download(client, path);
+  if (options.json) return print(JSON.stringify({ path, bytes }));
+  print(`Saved everyone's playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);
   print('The backup contains no music, accounts or passwords.');
 }
 
@@ -80,9 +86,19 @@ async function listAutomatic(client: Client, { json }: BackupOptions): Promise<v
   print(`To save a backup now, run: ${program} backup FILE`);
 }
 
-export async function restoreBackup(path: string, options: BackupOptions): Promise<void> {
-  const file = (await readBackup(resolve(path))).toString('base64');
-  const client = await Client.local(dataFolder(options));
-  const merged = await client.api('POST /api/backup/restore', { body: { file } });
+async function upload(client: Client, path: string): Promise<MergedJson> {
+  try {
+    return await client.upload('POST /api/backup/upload', {}, createReadStream(path));
+  } catch (error) {
+    // After an upgrade, the running peer may still be release 0.3, which lacks that route.
+    if (codeOf(error) !== 'NOT_FOUND') throw error;
+    return client.api('POST /api/backup/restore', { body: { file: await readFile(path, 'base64') } });
+  }
+}
+
+export async function restoreBackup(file: string, options: BackupOptions): Promise<void> {
+  const path = resolve(file);
+  await checkRestorable(path);
+  const merged = await upload(await Client.local(dataFolder(options)), path);
   print(options.json ? JSON.stringify(merged) : mergedText(merged));
 }

@@ -25,13 +25,16 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
     reply
       .type('application/gzip')
       .header('content-disposition', `attachment; filename="${backupName(Date.now())}"`)
-      .send(await core.backups.create()),
+      .send(await core.backups.download()),
 
   'GET /api/backups': ({ core }) => core.backups.automatic.list(),
 
   'POST /api/backup/restore': async ({ body: { file, automatic }, core: { backups } }) => {
     if (file !== undefined && automatic === undefined) return backups.merge(Buffer.from(file, 'base64'));
-    if (automatic !== undefined && file === undefined) return backups.merge(await backups.automatic.read(automatic));
+    if (automatic !== undefined && file === undefined) return backups.merge(await backups.automatic.pathOf(automatic));
     throw new PeerError('BAD_USAGE', 'specify either file or automatic');
   },
+
+  'POST /api/backup/upload': ({ core, request }) =>
+    core.backups.mergeUpload({ body: request.raw, bytes: Number(request.headers['content-length']) }),
 };

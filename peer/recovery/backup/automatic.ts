@@ -1,6 +1,7 @@
 // A backup of the user data is saved in the data folder once a day, and older ones are thinned out.
-import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import type { BackupsJson } from '../../../lib/api/recovery.ts';
 import type { Background } from '../../../lib/background.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -29,7 +30,7 @@ export interface AutomaticBackupsOptions {
   readonly clock: Clock;
   readonly background: Background;
   /** Resolves to undefined if there is no user data. */
-  readonly create: () => Promise<Buffer | undefined>;
+  readonly create: () => Promise<Readable | undefined>;
   readonly onError: (error: unknown) => void;
 }
 
@@ -65,14 +66,15 @@ export class AutomaticBackups {
   async saveToday(): Promise<void> {
     const { folder, clock, create } = this.#options;
     const name = backupName(clock.wall());
-    const bytes = (await this.#names()).includes(name) ? undefined : await create();
-    if (!bytes) return;
-    await makeFolder(folder);
+    const backup = (await this.#names()).includes(name) ? undefined : await create();
+    if (!backup) return;
     const temporary = join(folder, 'unfinished');
     try {
-      await writeFile(temporary, bytes, { mode: 0o600, flush: true });
+      await makeFolder(folder);
+      await writeFile(temporary, backup, { mode: 0o600, flush: true });
       await rename(temporary, join(folder, name));
     } finally {
+      backup.destroy();
       await rm(temporary, { force: true });
     }
     const names = await this.#names();
@@ -91,9 +93,9 @@ export class AutomaticBackups {
   }
 
   /** @throws PeerError NOT_FOUND */
-  async read(name: string): Promise<Buffer> {
+  async pathOf(name: string): Promise<string> {
     if (!(await this.#names()).includes(name)) throw new PeerError('NOT_FOUND', 'there is no such automatic backup');
-    return readFile(join(this.#options.folder, name));
+    return join(this.#options.folder, name);
   }
 
   /** The latest first. */

@@ -1,15 +1,18 @@
 // Makes and merges backups of the current network's user data.
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import type { Background } from '../../../lib/background.ts';
-import { messageOf } from '../../../lib/errors.ts';
+import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
+import type { Upload, Uploads } from '../../../storage/uploads.ts';
 import type { Replica } from '../../replication/replica.ts';
 import { AutomaticBackups } from './automatic.ts';
 import { exportUserData, type UserData } from './export.ts';
-import { encodeBackup } from './file.ts';
+import { type BackupFile, encodeBackup } from './file.ts';
 import { mergeBackup, type MergeOptions } from './merge.ts';
 
 interface BackupSession extends Omit<UserData, 'library'> {
@@ -19,6 +22,7 @@ interface BackupSession extends Omit<UserData, 'library'> {
 
 export interface BackupsOptions {
   readonly data: string;
+  readonly uploads: Uploads;
   readonly clock: Clock;
   readonly background: Background;
   readonly log: Log;
@@ -50,7 +54,7 @@ export class Backups {
     });
   }
 
-  async create(): Promise<Buffer> {
+  async create(): Promise<Readable> {
     const { clock, session } = this.#options;
     return encodeBackup(exportUserData(await userDataOf(await session())), Math.round(clock.wall()));
   }
@@ -62,11 +66,25 @@ export class Backups {
   }
 
   /** @throws PeerError BAD_FILE, DISK_FULL */
-  merge(file: Buffer): Promise<MergedJson> {
+  merge(file: BackupFile): Promise<MergedJson> {
     const merged = this.#merging.then(async () =>
       mergeBackup(file, { ...(await this.target()), match: this.#options.match }),
     );
     this.#merging = merged.catch(() => undefined);
     return merged;
+  }
+
+  /** A merge reads its file twice, so an upload is saved first. @throws PeerError BAD_FILE, DISK_FULL, TOO_LARGE */
+  mergeUpload(upload: Omit<Upload, 'name'>): Promise<MergedJson> {
+    const { uploads } = this.#options;
+    return uploads.receive({ ...upload, name: 'this backup' }, BACKUP_BYTES_MAX, (path) => this.merge(path));
+  }
+
+  /** Like `create`. A failure can only cut a download off, so its reason is logged. */
+  async download(): Promise<Readable> {
+    return (await this.create()).on('error', (error) => {
+      if (error instanceof PeerError)
+        this.#options.log('trouble', { what: 'cannot make a backup', why: error.message });
+    });
   }
 }

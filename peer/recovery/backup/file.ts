@@ -1,11 +1,13 @@
 // The container of a backup: gzipped JSON Lines, with a header first and a line that counts the records last.
-import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
-import { pipeline } from 'node:stream/promises';
+// The writer checks each line as the reader does, so it can't finish a file that the reader would refuse.
+import { createReadStream } from 'node:fs';
+import { pipeline, Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip, createGzip } from 'node:zlib';
-import { messageOf, PeerError } from '../../../lib/errors.ts';
-import { BACKUP_LINE_BYTES_MAX, BACKUP_TEXT_BYTES_MAX } from '../../../lib/limits.ts';
+import { formatBytes } from '../../../lib/bytes-text.ts';
+import { codeOf, messageOf, PeerError } from '../../../lib/errors.ts';
+import { JsonLimits, type JsonLine, jsonLines } from '../../../lib/json-limits.ts';
+import { BACKUP_BYTES_MAX, BACKUP_LINE_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { type BackupRecord, parseRecord } from './records.ts';
 
@@ -13,60 +15,92 @@ const FORMAT = 'spotify-peer-backup';
 /** New types of records and new fields don't change the version, because readers ignore them. */
 const VERSION = 1;
 const PIECE_BYTES = 65_536;
-const NEWLINE = 0x0a;
+const GZIP_START = 0x1f;
+
+/** A backup's path, or its contents. */
+export type BackupFile = string | Buffer;
 
 export type Header = { readonly type: 'header'; readonly createdAtMs: WallClock };
 
 const refused = (why: string, cause?: unknown): PeerError =>
   new PeerError('BAD_FILE', `${why}, so nothing was restored`, { cause });
 
-export async function encodeBackup(records: AsyncIterable<BackupRecord>, createdAtMs: WallClock): Promise<Buffer> {
-  async function* pieces(): AsyncGenerator<string> {
+function checkSize(bytes: number): void {
+  if (bytes > BACKUP_BYTES_MAX)
+    throw new PeerError('TOO_LARGE', `a backup can't be larger than ${formatBytes(BACKUP_BYTES_MAX)} when unpacked`);
+}
+
+function lineOf(record: BackupRecord): string {
+  const line = JSON.stringify(record);
+  try {
+    new JsonLimits({ charactersMax: BACKUP_LINE_CHARACTERS_MAX }).check(line);
+    parseRecord(record);
+  } catch (cause) {
+    const what = record.type === 'playlist' ? `the playlist "${record.name}"` : `a record of the type ${record.type}`;
+    throw new PeerError('BAD_FILE', `${what} could not be restored from a backup (${messageOf(cause)})`, { cause });
+  }
+  return `${line}\n`;
+}
+
+/** The stream fails with a PeerError, BAD_FILE or TOO_LARGE, if the result could not be restored. */
+export function encodeBackup(records: AsyncIterable<BackupRecord>, createdAtMs: WallClock): Readable {
+  let bytes = 0;
+  const counted = (text: string): Buffer => {
+    const piece = Buffer.from(text);
+    checkSize((bytes += piece.byteLength));
+    return piece;
+  };
+  async function* pieces(): AsyncGenerator<Buffer> {
     let text = `${JSON.stringify({ format: FORMAT, version: VERSION, createdAtMs })}\n`;
     let count = 0;
     for await (const record of records) {
-      text += `${JSON.stringify(record)}\n`;
+      text += lineOf(record);
       count += 1;
       if (text.length < PIECE_BYTES) continue;
-      yield text;
+      yield counted(text);
       text = '';
     }
-    yield `${text}${JSON.stringify({ type: 'end', records: count })}\n`;
+    yield counted(`${text}${JSON.stringify({ type: 'end', records: count })}\n`);
   }
-  return pipeline(pieces, createGzip(), buffer);
+  // A failure also destroys the returned stream, so the callback has nothing to do.
+  return pipeline(Readable.from(pieces(), { highWaterMark: 1 }), createGzip(), () => {});
 }
 
-/** Browsers and file managers may have unpacked the file. */
-async function* textOf(file: Buffer): AsyncGenerator<Buffer> {
-  if (file[0] === 0x1f && file[1] === 0x8b) {
-    try {
-      yield* Readable.from([file]).pipe(createGunzip({ chunkSize: PIECE_BYTES }));
-    } catch (cause) {
-      throw refused('this backup is incomplete or damaged', cause);
-    }
-    return;
-  }
+async function* bytesOf(file: BackupFile): AsyncGenerator<Buffer> {
+  if (typeof file === 'string') return yield* createReadStream(file, { highWaterMark: PIECE_BYTES });
   for (let at = 0; at < file.byteLength; at += PIECE_BYTES) {
     yield file.subarray(at, at + PIECE_BYTES);
     await setImmediate();
   }
 }
 
-async function* linesOf(file: Buffer): AsyncGenerator<string> {
-  let [parts, lineBytes, totalBytes] = [[] as Buffer[], 0, 0];
-  for await (const piece of textOf(file)) {
-    let start = 0;
-    for (let end = piece.indexOf(NEWLINE); end >= 0; end = piece.indexOf(NEWLINE, start)) {
-      yield Buffer.concat([...parts, piece.subarray(start, end)]).toString();
-      [parts, lineBytes, start] = [[], 0, end + 1];
-    }
-    parts.push(piece.subarray(start));
-    lineBytes += piece.byteLength - start;
-    totalBytes += piece.byteLength;
-    if (lineBytes > BACKUP_LINE_BYTES_MAX || totalBytes > BACKUP_TEXT_BYTES_MAX)
-      throw refused('this file is too large for a backup');
+/** Browsers and file managers may have unpacked the file. */
+async function unpacked(file: BackupFile): Promise<AsyncIterable<Buffer>> {
+  for await (const [first] of bytesOf(file)) {
+    if (first !== GZIP_START) break;
+    const packed = Readable.from(bytesOf(file), { highWaterMark: 1 });
+    return pipeline(packed, createGunzip({ chunkSize: PIECE_BYTES }), () => {});
   }
-  yield Buffer.concat(parts).toString();
+  return bytesOf(file);
+}
+
+async function* textOf(file: BackupFile): AsyncGenerator<string> {
+  const decoder = new TextDecoder();
+  let bytes = 0;
+  for await (const piece of await unpacked(file)) {
+    checkSize((bytes += piece.byteLength));
+    yield decoder.decode(piece, { stream: true });
+  }
+}
+
+async function* linesOf(file: BackupFile): AsyncGenerator<JsonLine> {
+  try {
+    yield* jsonLines(textOf(file), BACKUP_LINE_CHARACTERS_MAX);
+  } catch (cause) {
+    if (cause instanceof PeerError) throw refused(`this file is not a valid backup (${cause.message})`, cause);
+    if (codeOf(cause)?.startsWith('Z_')) throw refused('this backup is incomplete or damaged', cause);
+    throw refused(`this file can't be read (${messageOf(cause)})`, cause);
+  }
 }
 
 function parseJson(line: string): Readonly<Record<string, unknown>> | undefined {
@@ -86,13 +120,9 @@ function parseHeader(line: string): Header {
 
 /** Yields the header, then the records. Only the end shows that a file is complete, so read it once before acting on it.
  *  @throws PeerError BAD_FILE */
-export async function* decodeBackup(file: Buffer): AsyncGenerator<Header | BackupRecord> {
-  let [number, count, isComplete] = [0, -1, false];
-  for await (const text of linesOf(file)) {
-    // Trimming also removes the byte order mark and carriage returns that editors add.
-    const line = text.trim();
-    number += 1;
-    if (line === '') continue;
+export async function* decodeBackup(file: BackupFile): AsyncGenerator<Header | BackupRecord> {
+  let [count, isComplete] = [-1, false];
+  for await (const { number, text: line } of linesOf(file)) {
     if (count < 0) {
       count = 0;
       yield parseHeader(line);
@@ -110,6 +140,13 @@ export async function* decodeBackup(file: Buffer): AsyncGenerator<Header | Backu
     if (record) yield record;
   }
   if (!isComplete) throw refused(count < 0 ? 'this file is empty' : 'this backup is incomplete or damaged');
+}
+
+/** Reads only the first line, however large the file is. @throws PeerError BAD_FILE */
+export async function checkHeader(file: BackupFile): Promise<void> {
+  const records = decodeBackup(file);
+  await records.next();
+  await records.return(undefined);
 }
 
 function parseLine(json: unknown, number: number): BackupRecord | undefined {

@@ -13,7 +13,7 @@ import { encodePlay, playKey } from '../../user-data/play.ts';
 import type { CalledSong } from '../../user-data/playlists/playlist-records.ts';
 import { encodeProfile, type Profile, profileKey, profileNamed } from '../../user-data/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
-import { decodeBackup } from './file.ts';
+import { type BackupFile, decodeBackup } from './file.ts';
 import { type MergeContext, mergePlaylist } from './merge-playlist.ts';
 import {
   type BackupRecord,
@@ -167,7 +167,7 @@ export class Merge {
 }
 
 /** @throws PeerError BAD_FILE before anything is written, DISK_FULL */
-export async function mergeBackup(file: Buffer, options: MergeOptions): Promise<MergedJson> {
+export async function mergeBackup(file: BackupFile, options: MergeOptions): Promise<MergedJson> {
   const { people, library, match } = options;
   const strangers: SongRecord[] = [];
   let [createdAtMs, hasPrivateData] = [0, false];

@@ -4,9 +4,9 @@ import { checker } from '../../../lib/check.ts';
 import { encode } from '../../../lib/codec.ts';
 import { isHalfId, isId, type ItemId, type PlayId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import {
+  BACKUP_PLAYLIST_ITEMS_MAX,
   BOOKMARK_COMMENT_CHARACTERS_MAX,
   PLAYLIST_COMMENT_CHARACTERS_MAX,
-  PLAYLIST_ITEMS_MAX,
   SMART_RULES_BYTES_MAX,
   TAG_CHARACTERS_MAX,
 } from '../../../lib/limits.ts';
@@ -126,13 +126,15 @@ const fields = (value: unknown): Fields =>
 const id = <T extends string>(value: unknown): T => (isId(value) ? (value as T) : check.fail('an ID'));
 const halfId = <T extends string>(value: unknown): T => (isHalfId(value) ? (value as T) : check.fail('an ID'));
 const tag = (value: unknown): string => check.text(value, TAG_CHARACTERS_MAX);
+/** A name that is made from several tags, such as a list of artists, can be longer than a tag. */
+const label = (value: unknown): string => check.text(value, Infinity).slice(0, TAG_CHARACTERS_MAX).toWellFormed();
 const flag = (value: unknown): boolean => (typeof value === 'boolean' ? value : check.fail('true or false'));
 const optional = <T>(value: unknown, parse: (value: unknown) => T): T | undefined =>
   value == null ? undefined : parse(value);
 
 function parseTags(value: unknown): CalledSong {
   const { artist, title, album, durationMs } = fields(value);
-  return { artist: tag(artist), title: tag(title), album: tag(album), durationMs: check.count(durationMs) };
+  return { artist: label(artist), title: label(title), album: label(album), durationMs: check.count(durationMs) };
 }
 
 function parseItem(value: unknown): ItemRecord {
@@ -151,8 +153,7 @@ function parseItem(value: unknown): ItemRecord {
 function parsePlaylist(line: Fields): PlaylistRecord {
   const items = check.list(line['items']);
   const rules = optional(line['rules'], fields) ?? null;
-  // People who add songs at the same time can take a playlist a little beyond the limit.
-  if (items.length > 2 * PLAYLIST_ITEMS_MAX || encode(rules).byteLength > SMART_RULES_BYTES_MAX)
+  if (items.length > BACKUP_PLAYLIST_ITEMS_MAX || encode(rules).byteLength > SMART_RULES_BYTES_MAX)
     check.fail('too large');
   return {
     type: 'playlist',
@@ -174,7 +175,7 @@ function parseMark(type: MarkRecord['type'], line: Fields): MarkRecord {
     profile: checkProfile(line['profile']),
     what: tag(line['what']) as Thing['what'],
     id: tag(line['id']),
-    name: tag(line['name']),
+    name: label(line['name']),
     value: type === 'rating' ? checkRating(line['value']) : check.count(line['value']),
   };
   // This refuses an ID that doesn't fit its kind.

@@ -2,6 +2,7 @@
 // catches mistakes on both sides.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import t from 'tap';
 import { routes } from '../../../lib/api/index.ts';
 import { type AnyInput, type InputArguments, type JsonRoute, type Output, prepare } from '../../../lib/api/request.ts';
@@ -228,7 +229,13 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/stop');
   await api('POST /api/restore/cancel');
   await api('POST /api/trash/empty');
-  await api('POST /api/backup/restore', { body: { file: (await peer.core.backups.create()).toString('base64') } });
+  const backup = await buffer(await peer.core.backups.create());
+  await api('POST /api/backup/restore', { body: { file: backup.toString('base64') } });
+  await fetch(`${peer.httpUrl}/api/backup/upload`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/octet-stream', authorization: `Bearer ${peer.core.token}` },
+    body: backup,
+  });
   await api('POST /api/leave', { body: { leaving: false } });
   await api('POST /api/network/set', { body: { copies: 2 } });
   await api('POST /api/login-link');

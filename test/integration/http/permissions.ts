@@ -93,6 +93,7 @@ const API: Readonly<Record<string, Row>> = {
   'GET /api/backup': ['machine'],
   'GET /api/backups': ['machine'],
   'POST /api/backup/restore': ['machine', DRY],
+  'POST /api/backup/upload': ['machine', DRY],
   'GET /api/playlists/files': ['owner'],
   'POST /api/songs/paths': ['owner', { body: { songs } }],
 

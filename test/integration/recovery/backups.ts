@@ -1,6 +1,7 @@
 // Backups of user data: a new house gets everything back, and a damaged file changes nothing.
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import { unrestricted } from '../../../lib/background.ts';
@@ -239,7 +240,7 @@ t.test('automatic backups can be restored, and are thinned out to a few', async 
     folder: t.testdir(),
     clock,
     background: unrestricted,
-    create: async () => Buffer.from('x'),
+    create: async () => Readable.from(['x']),
     onError: t.error,
   });
   for (; day < 60; day++) await backups.saveToday();

@@ -70,7 +70,7 @@ const PRIVACY: readonly Mutation[] = [
   {
     name: 'upload-kept',
     why: 'An uploaded export stays on the disk.',
-    patches: [{ file: 'peer/imports/imports.js', find: 'await rm(path, { force: true });', replace: '' }],
+    patches: [{ file: 'storage/uploads.js', find: 'await rm(path, { force: true });', replace: '' }],
     trace: { file: 'imports/import-privacy', claim: 'an uploaded export does not stay on the disk' },
   },
   {

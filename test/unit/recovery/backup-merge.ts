@@ -1,4 +1,5 @@
 // Tests what restoring a backup leaves alone, on user data in memory. backups.ts restores whole computers.
+import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
 import type { ItemId, SongId } from '../../../lib/ids.ts';
@@ -19,7 +20,7 @@ const computer = (t: Test): PeopleInMemory =>
 
 async function backupOf({ people, store }: Pick<PeopleInMemory, 'people' | 'store'>): Promise<Buffer> {
   await people.settled();
-  return encodeBackup(exportUserData({ people, store, library }), 1);
+  return buffer(encodeBackup(exportUserData({ people, store, library }), 1));
 }
 
 /** @returns the keys that the restore wrote */

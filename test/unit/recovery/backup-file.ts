@@ -1,0 +1,57 @@
+// The writer and the reader of backups follow the same limits.
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { gzipSync } from 'node:zlib';
+import t from 'tap';
+import { BACKUP_LINE_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { decodeBackup, encodeBackup } from '../../../peer/recovery/backup/file.ts';
+import type { BackupRecord } from '../../../peer/recovery/backup/records.ts';
+
+const HEADER = '{"format":"spotify-peer-backup","version":1,"createdAtMs":1}\n';
+const id = 'a'.repeat(32);
+const tags = { title: '["Heron\\', artist: 'Ida Marsh', album: 'Reeds', durationMs: 1_000 };
+const item = { id: 'b'.repeat(16), song: id, position: 'a0', addedAtMs: 1 };
+const playlist = { type: 'playlist', id, profile: 'anna', name: 'Marsh', createdAtMs: 1, comment: '', items: [] };
+
+const write = (...records: readonly object[]): Promise<Buffer> => buffer(encodeBackup(Readable.from(records), 1));
+
+async function read(file: Buffer): Promise<BackupRecord[]> {
+  const records: BackupRecord[] = [];
+  for await (const record of decodeBackup(file)) if (record.type !== 'header') records.push(record);
+  return records;
+}
+
+t.test('a playlist that three computers have each filled can be read again', async (t) => {
+  const [restored] = await read(
+    await write({ ...playlist, items: Array(3 * PLAYLIST_ITEMS_MAX).fill({ ...item, tags }) }),
+  );
+  t.ok(restored?.type === 'playlist' && restored.items.length === 3 * PLAYLIST_ITEMS_MAX);
+  t.strictSame(restored?.type === 'playlist' && restored.items.at(-1)?.tags, tags);
+});
+
+t.test("a list of artists that is longer than a tag doesn't make a backup invalid", async (t) => {
+  const artist = 'Ida Marsh, '.repeat(100);
+  t.strictSame(await read(await write({ type: 'song', id, ...tags, artist })), [
+    { type: 'song', id, ...tags, artist: artist.slice(0, TAG_CHARACTERS_MAX) },
+  ]);
+});
+
+t.test('the writer fails rather than finish a backup that the reader would refuse', async (t) => {
+  const nested = JSON.parse('['.repeat(100) + ']'.repeat(100));
+  await t.rejects(write({ ...playlist, rules: { nested } }), { message: /"Marsh".*nested too deeply/ });
+  await t.rejects(write({ type: 'song', id, ...tags, durationMs: -1 }), { message: /song could not be restored/ });
+});
+
+t.test('a small file with a huge or deeply nested line is refused before it is parsed', async (t) => {
+  const text = `"${'x'.repeat(1_000_000)}",`;
+  // None of the lines is complete, so a parser would report them as damaged instead.
+  for (const [line, reason] of [
+    ['['.repeat(2_000_000), 'it is nested too deeply'],
+    [`{"type":"cover","base64":"${'A'.repeat(2_000_000)}`, 'one of its entries is too large'],
+    [`[${'{},'.repeat(1_000_000)}`, 'one of its entries is too large'],
+    [`[${text.repeat(Math.ceil(BACKUP_LINE_CHARACTERS_MAX / text.length))}`, 'one of its entries is too large'],
+  ] as const) {
+    const message = `this file is not a valid backup (${reason}), so nothing was restored`;
+    await t.rejects(read(gzipSync(`${HEADER}${line}\n`, { level: 1 })), { code: 'BAD_FILE', message });
+  }
+});

@@ -273,7 +273,7 @@ export const IMPORT_SERVER_RESPONSE_MS = 120_000;
 export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
 /** One track or playlist of an export, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
 export const IMPORT_ITEM_CHARACTERS_MAX = 8 * MiB;
-/** Nested lists and objects in an export or a backup. Exports have up to 8 levels, and smart playlist rules about 20. */
+/** Nested lists and objects in an export or a backup. Exports have some 8 levels, and smart playlists 20. */
 export const PARSED_DEPTH_MAX = 64;
 /** One text or number in them, or one row of a table. The longest is a backup's cover: 700 kB in Base64. */
 export const PARSED_VALUE_CHARACTERS_MAX = 1 * MiB;

@@ -17,6 +17,7 @@ export type LogEvent =
   | 'leap'
   | 'returned'
   | 'store-salvaged'
+  | 'changes-lost'
   | 'syncing'
   | 'synced'
   | 'liar'

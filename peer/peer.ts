@@ -8,11 +8,12 @@ import { lanAddresses } from '../discovery/lan-addresses.ts';
 import { LanWatcher } from '../discovery/lan-watcher.ts';
 import { unrestricted } from '../lib/background.ts';
 import { type Network, openNetwork } from '../lib/crypto/network-key.ts';
-import { messageOf, PeerError } from '../lib/errors.ts';
+import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { isEvent, isUserData } from '../lib/protocol/kinds.ts';
 import { type Role, ROLES } from '../lib/protocol/roles.ts';
 import { eachStep } from '../lib/steps.ts';
 import { type Clock, systemClock } from '../lib/time.ts';
+import { damageBehind, invalidRow } from '../storage/database-damage.ts';
 import { reopenIfFailed } from '../storage/database.ts';
 import { CacheLocation } from './core/cache-location.ts';
 import { Core } from './core/core.ts';
@@ -28,6 +29,7 @@ import { Session } from './core/session.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server.ts';
+import { damagedDatabase } from './recovery/database-health.ts';
 import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
 
@@ -50,15 +52,18 @@ export class Peer {
 
   /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
   static async start(options: PeerOptions): Promise<Peer> {
-    const machine = await openMachine(options);
+    let machine: Machine | undefined;
     let peer: Peer | undefined;
     try {
+      machine = await openMachine(options);
       peer = new Peer(options, machine);
       await peer.#start();
       return peer;
     } catch (error) {
-      await (peer ? peer.stop() : machine.close()).catch(() => undefined); // the first error is the one to tell
-      throw error;
+      await (peer ? peer.stop() : machine?.close())?.catch(() => undefined); // the first error is the one to tell
+      // A start only decodes operations from the database, so an invalid one is damage too.
+      const damage = damageBehind(codeOf(error) === 'BAD_OPERATION' ? invalidRow(error) : error);
+      throw damage === undefined ? error : await damagedDatabase(options.data, damage, error);
     }
   }
 
@@ -136,6 +141,7 @@ export class Peer {
     await this.#writeRunning();
     // Saved last, so that a start that fails changes nothing for the next one.
     await this.#machine.settings.saveStart(this.plan.settings);
+    this.#machine.health.start();
     this.#music.start();
     this.core.storage.watch();
     this.core.backups.automatic.start();
@@ -252,6 +258,7 @@ export class Peer {
     const left = new Set([...toMove.map((move) => move.from), ...(from ? [hashOf(from)] : [])]);
     await this.#leftBehind.sweep({ network: hashOf(network), left }, this.#clock.wall());
     const session = await this.#startSession(network);
+    if (session.replica.salvaged?.missing.commits) await this.#machine.health.recordLoss();
     // Moves are struck off only now. If the session had failed, the next start would need them.
     if (toMove.length > 0 || settings.moves.length > 0) await settings.saveMoves(toMove);
     this.#belongings.lookForMore(this.#current);

@@ -6,15 +6,16 @@
 // LevelDB 1.20 can check its log strictly (`paranoid_checks`), but not from JavaScript. Damage does this to it:
 //
 //     zeros or another byte in the log   the rest of that block of 32 KiB is gone, synced or not; later blocks are there
-//     log cut                            what followed is gone, which is an earlier state and no harm
+//     log cut                            what followed is gone; last-stop.ts notices that after a clean stop
 //     MANIFEST cut                       a whole table is gone, without a word
 //     MANIFEST or CURRENT unreadable     nothing opens
 //     CURRENT gone                       LevelDB would delete all tables, so database.ts refuses such a folder
-//     a table                            nobody notices: checking them all at each start would cost too much
+//     a table                            noticed when it is read (database-damage.ts), as checking all would slow starts
 //
 // LevelDB's own `repair` is no help. It takes records without looking at their checksums.
 import { strict as assert } from 'node:assert';
 import { type Batch, type Database, type Section, section, written } from './database.ts';
+import { stateNames } from './network-states.ts';
 
 /** Commits that can still lie in LevelDB's log, and so be lost with a page of it: what lies in tables is no longer there. A log
  *  ends when its memtable holds 4 MiB, and two are alive at most. The smallest commit, of one head alone, puts five rows into
@@ -34,6 +35,13 @@ const READ_AT_ONCE = 4_096;
 
 /** Base 36, fixed width: slots sort by number. */
 const slotRow = (number: number): string => (number % COMMITS_KEPT).toString(36).padStart(SLOT_DIGITS, '0');
+
+/** The number of the latest commit in each network's state. */
+export async function latestCommits(database: Database): Promise<Record<string, number>> {
+  const latest: Record<string, number> = {};
+  for (const state of await stateNames(database)) latest[state] = await new CommitLog(database, state).latest();
+  return latest;
+}
 
 export class CommitLog {
   readonly #database: Database;
@@ -56,6 +64,11 @@ export class CommitLog {
     const [latest, settled] = (await this.#meta.getMany(['commit', 'settled'], { valueEncoding: 'utf8' })).map((text) => Number(text ?? 0));
     this.#latest = latest as number;
     return this.#missing(settled as number, this.#latest);
+  }
+
+  /** The number of the latest commit on the disk; 0 if there is none. */
+  async latest(): Promise<number> {
+    return Number((await this.#meta.get('commit', { valueEncoding: 'utf8' })) ?? 0);
   }
 
   /** What is missing is known from now on: the next commit writes down that it need not be looked for. */

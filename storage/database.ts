@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import type { Level } from 'level';
 import { codeOf, messageOf, PeerError } from '../lib/errors.ts';
 import { command } from '../lib/command.ts';
+import { damageBehind, DatabaseDamage, reportIfDamage } from './database-damage.ts';
 
 export type Database = Level<string, Uint8Array>;
 
@@ -60,7 +61,7 @@ async function lostCurrent(folder: string): Promise<boolean> {
   return files.some((name) => name.endsWith('.ldb')) && !files.includes('CURRENT');
 }
 
-const damaged = (folder: string, how: string, cause?: unknown): PeerError =>
+const damaged = (folder: string, how: string, cause: unknown = new DatabaseDamage(how)): PeerError =>
   new PeerError('DATA_FOLDER_UNUSABLE', `the database is damaged (${how}); move ${folder} elsewhere and restart to recover the data that other computers have`, { cause });
 
 /** Like `mkdir -p`. Node's own recursive mkdir never returns where a file system takes no folders, as in /proc. */
@@ -93,7 +94,7 @@ function explain(error: unknown, dataFolder: string): PeerError {
   if (error instanceof PeerError) return error;
   const cause = (error as Error).cause ?? error;
   const text = messageOf(cause);
-  if (codeOf(cause) === 'LEVEL_CORRUPTION') return damaged(join(dataFolder, 'db'), text, cause);
+  if (damageBehind(cause) !== undefined) return damaged(join(dataFolder, 'db'), text, cause);
   if (codeOf(cause) === 'LEVEL_LOCKED') {
     return new PeerError('DATA_FOLDER_IN_USE', `spotify-peer is already running on ${dataFolder}; stop it first with \`${command()} stop\`, or give this one its own --data folder`, { cause });
   }
@@ -136,6 +137,7 @@ export async function written(database: Database, write: () => Promise<void>): P
       ? new PeerError('DISK_FULL', 'the disk is full; free up some space and try again', { cause })
       : new PeerError('DATA_FOLDER_UNUSABLE', `cannot write to the database (${messageOf((cause as Error).cause ?? cause)}); check the disk and try again`, { cause });
     failed.set(database, error);
+    reportIfDamage(database, cause);
     throw error;
   }
 }

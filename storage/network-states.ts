@@ -31,8 +31,12 @@ export async function exchangeStates(database: Database, one: string, other: str
 export async function keysWithState(database: Database): Promise<readonly string[]> {
   const keys = new Map<string, string>();
   for await (const [key, name] of rowsOf(database).iterator()) keys.set(Buffer.from(name).toString(), key);
+  return (await stateNames(database)).map((name) => keys.get(name) ?? name);
+}
+
+export async function stateNames(database: Database): Promise<readonly string[]> {
   const names = new Set<string>();
   for await (const row of database.keys(META_RANGE)) names.add(META.exec(row)?.[1] ?? '');
   names.delete('');
-  return [...names].map((name) => keys.get(name) ?? name);
+  return [...names];
 }

@@ -16,6 +16,7 @@ import { stampToText } from '../lib/protocol/stamp-text.ts';
 import type { Vector } from '../lib/protocol/vector.ts';
 import { Aside } from './aside.ts';
 import { CommitLog, type Missing } from './commit-log.ts';
+import { invalidRow, reportIfDamage } from './database-damage.ts';
 import type { Database } from './database.ts';
 import { Downloads, isDownload } from './downloads.ts';
 import { EventLog, WHOLE } from './event-log.ts';
@@ -166,9 +167,19 @@ export class OperationStore {
     for (let i = 0; i < registers.length; i += READ_AT_ONCE) {
       const some = registers.slice(i, i + READ_AT_ONCE);
       const rows = await this.#sections.registers.getMany(some.map(registerRow));
-      for (const [j, row] of rows.entries()) held.push(row && decodeOperation(some[j] as RegisterId, row));
+      for (const [j, row] of rows.entries()) held.push(row && this.#decode(some[j] as RegisterId, row));
     }
     return held;
+  }
+
+  #decode(register: RegisterId, row: Uint8Array): Operation {
+    try {
+      return decodeOperation(register, row);
+    } catch (cause) {
+      const error = invalidRow(cause);
+      reportIfDamage(this.#database, error);
+      throw error;
+    }
   }
 
   /** Like `held`, for registers that lie close together: one scan replaces thousands of lookups. LevelDB also counts
@@ -350,7 +361,7 @@ export class OperationStore {
     const rows = this.#sections.registers.iterator(range);
     try {
       for (let found = await rows.nextv(READ_AT_ONCE); found.length > 0; found = await rows.nextv(READ_AT_ONCE)) {
-        yield found.map(([row, bytes]) => decodeOperation(registerOf(row), bytes));
+        yield found.map(([row, bytes]) => this.#decode(registerOf(row), bytes));
       }
     } finally {
       await rows.close();

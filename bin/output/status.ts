@@ -7,6 +7,7 @@ import { unreachableAdvice, unreachableEvidence } from '../../peer/doctor/unreac
 import { program } from '../program.ts';
 import { STATE_LABELS } from './availability.ts';
 import { copiesLines } from './copies.ts';
+import { databaseLines } from './database.ts';
 import { wrapped } from './doctor.ts';
 import { exposureNotices } from './exposure.ts';
 import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
@@ -159,6 +160,11 @@ const DISK_PROBLEMS = {
   failing: "can't be written to: changes can't be saved until it works again",
 } as const;
 
+const databaseNotice = (status: StatusJson, { width, colors }: Printed): string[] =>
+  databaseLines(status).flatMap((text, i) =>
+    wrapped(text, width - LABEL_COLUMNS).map((line) => (i === 0 ? colors.red(line) : line)),
+  );
+
 function trashLines({ trash, trashAtRisk }: StatusJson, colors: Colors): string[] {
   if (!trash?.songs) return [];
   const { songs, massDeletion } = trash;
@@ -215,6 +221,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...copyOnlyLines(status).map((line) => shown('', colors.yellow(line))),
     ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
     ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
+    ...databaseNotice(status, printed).map((line, i) => shown(i === 0 ? 'database' : '', line)),
     shown('cache', `${formatBytes(cache.bytes)} of ${formatBytes(cache.bytesMax)}, ${plural(cache.songs, 'song')}`),
     ...(status.copiesDiskMissing ? [shown('', colors.yellow(COPIES_DISK_MISSING))] : []),
     ...playbackLines(status, printed).map((line, i) => shown(i === 0 ? 'playback' : '', line)),

@@ -8,6 +8,7 @@ import type { Finding } from '../../peer/doctor/findings.ts';
 import { firewallAdvice } from '../../peer/doctor/firewall.ts';
 import type { Peer } from '../../peer/peer.ts';
 import type { ScanProgress } from '../../storage/scanner/scanner.ts';
+import { lossLines } from '../output/database.ts';
 import { type Exposure, exposureNotices } from '../output/exposure.ts';
 import { otherVersionText, transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
@@ -156,6 +157,10 @@ export async function peopleConsole(): Promise<Console> {
           return;
         case 'store-salvaged':
           print(`  ${colors.yellow('!')} ${plural(facts.commits as number, 'saved change')} lost on disk, ${plural(facts.kept as number, 'entry', 'entries')} kept; anything that other computers have will be restored`);
+          return;
+        case 'changes-lost':
+          for (const [i, line] of lossLines(facts as Parameters<typeof lossLines>[0]).entries())
+            print(`  ${i === 0 ? colors.yellow('!') : ' '} ${line}`);
           return;
         case 'came-along':
           print(`  Copied ${madeText(facts as unknown as Parameters<typeof madeText>[0])} from the previous network.`);

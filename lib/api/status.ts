@@ -144,6 +144,19 @@ const PlaybackSchema = {
   description: 'Playback statistics since spotify-peer started',
 };
 
+const DatabaseSchema = object({
+  damaged: { ...flag, description: "Whether part of this computer's database has turned out to be unreadable" },
+  lossNoticedAtMs: {
+    ...nullable(count),
+    description: 'When saved changes were found to be missing from it; null if that has not happened in the past week',
+  },
+  backup: {
+    ...nullable(text),
+    description: 'Name of the automatic backup to recover from, if one is needed and exists',
+  },
+});
+export type DatabaseJson = Infer<typeof DatabaseSchema>;
+
 const StatusSchema = object(
   {
     peer: object(
@@ -298,6 +311,7 @@ const StatusSchema = object(
       ...oneOf(['ok', 'full', 'failing']),
       description: 'Whether this computer can save changes. It resumes by itself once its disk is writable again.',
     },
+    database: DatabaseSchema,
     copiesDiskMissing: {
       ...flag,
       description: "Whether the disk that was chosen for this computer's copies is disconnected",

@@ -53,7 +53,7 @@ import { MusicFolders } from './this-computer/music-folders.ts';
 export interface CoreOptions {
   readonly version: string;
   readonly clock: Clock;
-  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan'>;
+  readonly machine: Pick<Machine, 'database' | 'settings' | 'known' | 'former' | 'plan' | 'health'>;
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly lanUrls: () => readonly string[];
   readonly onStopRequest: () => void;
@@ -193,6 +193,7 @@ export class Core {
     this.backups = new Backups({
       data: music.caches.data,
       uploads,
+      health: machine.health,
       clock,
       background: music.background,
       log,
@@ -292,6 +293,7 @@ export class Core {
     const [appPassword = null] = await this.appPasswords();
     const counted = await session.copies.counted({ counting: copies });
     const deleted = session.music.trash.songs;
+    const database = await machine.health.toJson();
     const failure = writeFailureOf(machine.database);
     return statusOf(session, {
       self: { id: this.id, name: this.name, version: this.#options.version },
@@ -306,6 +308,7 @@ export class Core {
         leftBehind: this.#options.leftBehind.missingFrom(session.catalog.current).length,
       },
       disk: failure === undefined ? 'ok' : failure.code === 'DISK_FULL' ? 'full' : 'failing',
+      database,
       copiesDiskMissing: this.#options.cacheLocation.isMissing,
       music,
       nameOf: this.nameOf,

@@ -7,6 +7,7 @@ import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';
 import { FileStore } from '../../storage/file-store.ts';
+import { DatabaseHealth } from '../recovery/database-health.ts';
 import { Known } from '../transport/known-peers.ts';
 import { openPort } from '../transport/ports.ts';
 import { FormerNetworks } from './networks/former.ts';
@@ -18,6 +19,7 @@ import { planStart, type StartPlan } from './startup/start-plan.ts';
 
 export interface Machine {
   readonly database: Database;
+  readonly health: DatabaseHealth;
   readonly settings: Settings;
   readonly known: Known;
   readonly former: FormerNetworks;
@@ -30,10 +32,11 @@ export interface Machine {
 
 /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
 export async function openMachine(options: PeerOptions): Promise<Machine> {
-  const { data, port, tagEncoding, clock = systemClock } = options;
+  const { data, port, tagEncoding, log, clock = systemClock } = options;
   const database = await openDatabase(data);
   let close = (): Promise<void> => database.close();
   try {
+    const health = await DatabaseHealth.check({ data, database, clock, log });
     const settings = await Settings.open(data);
     const plan = await planStart(options, settings.start, new FileStore(database));
     const network = await chooseNetwork(options, settings);
@@ -46,8 +49,9 @@ export async function openMachine(options: PeerOptions): Promise<Machine> {
     if (tagEncoding !== undefined) await settings.saveTagEncoding(tagEncoding === 'auto' ? undefined : tagEncoding);
     const cacheBytes = plan.settings.cacheBytes ?? (await defaultCacheBytes(data));
     const known = await Known.open(database);
-    close = () => eachStep([() => unicast.close(), () => settings.close(), () => database.close()]);
-    return { database, settings, known, former, network, unicast, plan, cacheBytes, close };
+    close = () =>
+      eachStep([() => unicast.close(), () => settings.close(), () => health.close(), () => database.close()]);
+    return { database, health, settings, known, former, network, unicast, plan, cacheBytes, close };
   } catch (error) {
     await close().catch(() => undefined); // the first error is the one to tell
     throw error;

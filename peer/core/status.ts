@@ -22,6 +22,7 @@ export interface StatusFacts {
   readonly trash: StatusJson['trash'];
   readonly copyOnly: StatusJson['copyOnly'];
   readonly disk: StatusJson['disk'];
+  readonly database: StatusJson['database'];
   readonly copiesDiskMissing: boolean;
   readonly music: Pick<OwnMusic, 'progress' | 'scanning' | 'sample'>;
   /** Name of a machine; empty where it is not known. */
@@ -79,6 +80,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     trashAtRisk: session.music.trashAtRisk,
     copyOnly: facts.copyOnly,
     disk: facts.disk,
+    database: facts.database,
     copiesDiskMissing: facts.copiesDiskMissing,
     ...session.music.shown(nameOf),
     replication: {

@@ -40,6 +40,16 @@ async function checkReplaceable(path: string): Promise<void> {
   }
 }
 
+/** A backup of a damaged database can save recent changes, but may lack others, so it must not replace a good one. */
+async function checkDatabase(client: Client, path: string): Promise<void> {
+  const status = await client.status().catch(() => undefined);
+  if (!status?.database?.damaged) return;
+  const risk = "this computer's database is damaged, so the backup may be incomplete";
+  if (await stat(path).catch(() => undefined))
+    throw new PeerError('EXISTS', `${risk}; keep ${path} and choose another name`);
+  process.stderr.write(`Warning: ${risk}. For help, run: ${program} status\n`);
+}
+
 /** An earlier file is only replaced by a complete one. @returns its size */
 async function download(client: Client, path: string): Promise<number> {
   const response = await client.download('GET /api/backup');
@@ -68,6 +78,7 @@ export async function backup(file: string | undefined, options: BackupOptions): 
   const isFolder = (await stat(file).catch(() => undefined))?.isDirectory();
   const path = resolve(isFolder ? join(file, backupName(Date.now())) : file);
   await checkReplaceable(path);
+  await checkDatabase(client, path);
   const bytes = await download(client, path);
   if (options.json) return print(JSON.stringify({ path, bytes }));
   print(`Saved everyone's playlists, likes and listening history to ${printable(path)} (${formatBytes(bytes)})`);

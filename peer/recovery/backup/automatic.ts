@@ -19,6 +19,17 @@ const CHECK_MS: Millis = 3_600_000;
 
 export const backupName = (at: WallClock): string => `spotify-peer-${new Date(at).toISOString().slice(0, 10)}.jsonl.gz`;
 
+export const backupsFolder = (dataFolder: string): string => join(dataFolder, 'backups');
+
+/** The names of the automatic backups in a folder, the latest first. */
+export async function backupsIn(folder: string): Promise<string[]> {
+  const names = await readdir(folder).catch((): string[] => []);
+  return names
+    .filter((name) => NAME.test(name))
+    .sort()
+    .reverse();
+}
+
 /** The latest few, and the first of each of the latest weeks. @param names the latest first */
 function keptOf(names: readonly string[]): ReadonlySet<string> {
   const byWeek = new Map(names.map((name) => [Math.floor(Date.parse(NAME.exec(name)?.[1] ?? '') / WEEK_MS), name]));
@@ -29,8 +40,10 @@ export interface AutomaticBackupsOptions {
   readonly folder: string;
   readonly clock: Clock;
   readonly background: Background;
-  /** Resolves to undefined if there is no user data. */
+  /** Resolves to undefined if there is no user data, or if it can't be trusted. */
   readonly create: () => Promise<Readable | undefined>;
+  /** The name of a backup that must stay, however old it is. */
+  readonly needed?: () => string | null | undefined;
   readonly onError: (error: unknown) => void;
 }
 
@@ -64,7 +77,7 @@ export class AutomaticBackups {
 
   /** Does nothing if today's backup exists. */
   async saveToday(): Promise<void> {
-    const { folder, clock, create } = this.#options;
+    const { folder, clock, create, needed } = this.#options;
     const name = backupName(clock.wall());
     const backup = (await this.#names()).includes(name) ? undefined : await create();
     if (!backup) return;
@@ -79,7 +92,8 @@ export class AutomaticBackups {
     }
     const names = await this.#names();
     const kept = keptOf(names);
-    for (const old of names) if (old !== name && !kept.has(old)) await rm(join(folder, old), { force: true });
+    for (const old of names)
+      if (old !== name && old !== needed?.() && !kept.has(old)) await rm(join(folder, old), { force: true });
   }
 
   async list(): Promise<BackupsJson> {
@@ -98,12 +112,7 @@ export class AutomaticBackups {
     return join(this.#options.folder, name);
   }
 
-  /** The latest first. */
-  async #names(): Promise<string[]> {
-    const names = await readdir(this.#options.folder).catch((): string[] => []);
-    return names
-      .filter((name) => NAME.test(name))
-      .sort()
-      .reverse();
+  #names(): Promise<string[]> {
+    return backupsIn(this.#options.folder);
   }
 }

@@ -1,5 +1,4 @@
 // Makes and merges backups of the current network's user data.
-import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { MergedJson } from '../../../lib/api/recovery.ts';
 import type { Background } from '../../../lib/background.ts';
@@ -10,7 +9,8 @@ import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Upload, Uploads } from '../../../storage/uploads.ts';
 import type { Replica } from '../../replication/replica.ts';
-import { AutomaticBackups } from './automatic.ts';
+import type { DatabaseHealth } from '../database-health.ts';
+import { AutomaticBackups, backupsFolder } from './automatic.ts';
 import { exportUserData, type UserData } from './export.ts';
 import { type BackupFile, encodeBackup } from './file.ts';
 import { mergeBackup, type MergeOptions } from './merge.ts';
@@ -23,6 +23,7 @@ interface BackupSession extends Omit<UserData, 'library'> {
 export interface BackupsOptions {
   readonly data: string;
   readonly uploads: Uploads;
+  readonly health: Pick<DatabaseHealth, 'damage' | 'loss'>;
   readonly clock: Clock;
   readonly background: Background;
   readonly log: Log;
@@ -42,14 +43,18 @@ export class Backups {
   #merging: Promise<unknown> = Promise.resolve();
 
   constructor(options: BackupsOptions) {
-    const { data, clock, background, log, session } = options;
+    const { data, clock, background, log, session, health } = options;
     this.#options = options;
     this.automatic = new AutomaticBackups({
-      folder: join(data, 'backups'),
+      folder: backupsFolder(data),
       clock,
       background,
-      create: async () =>
-        (await userDataOf(await session())).people.profiles.all().length > 0 ? this.create() : undefined,
+      create: async () => {
+        const { people } = await userDataOf(await session());
+        // Backups of a damaged database may be incomplete, and would push the good ones out.
+        return people.profiles.all().length > 0 && health.damage === undefined ? this.create() : undefined;
+      },
+      needed: () => health.loss?.backup,
       onError: (error) => log('trouble', { what: 'cannot save the daily backup', why: messageOf(error) }),
     });
   }

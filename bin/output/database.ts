@@ -1,0 +1,51 @@
+// What `start` and `status` say about a database that is damaged or has lost changes.
+import type { StatusJson } from '../../lib/api/status.ts';
+import { program } from '../program.ts';
+import { printable, quoted } from './text.ts';
+
+const CHECK_PRIVACY =
+  'A playlist or listening history that was made private may be shared again. Check those settings, because a backup ' +
+  "doesn't change an existing playlist's visibility.";
+const NO_BACKUP = `There is no daily backup. If you have saved one, run: ${program} restore --backup FILE`;
+
+function lossHeading(noticedAtMs: number): string {
+  const day = new Date(noticedAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' });
+  return `Recent changes were lost from this computer's database (noticed on ${day}). Its disk may be failing.`;
+}
+
+/** For `start`, which can show the backup's path. The first line is the heading. */
+export const lossLines = ({ noticedAtMs, backup }: { noticedAtMs: number; backup: string | null }): string[] => [
+  lossHeading(noticedAtMs),
+  'If you have other computers, they send back the changes that had reached them.',
+  CHECK_PRIVACY,
+  backup === null
+    ? NO_BACKUP
+    : `To add what the last daily backup has, run: ${program} restore --backup ${printable(quoted(backup))}`,
+];
+
+function otherComputersLines({ members }: Pick<StatusJson, 'members'>): string[] {
+  const others = members.filter(({ apart }) => apart == null);
+  const synced = others.find(({ state, inSync }) => state === 'alive' && inSync);
+  if (synced) return [`It is in sync with ${printable(synced.name)} again, so it has the changes that had reached it.`];
+  return others.length > 0 ? ['Your other computers will send back the changes that had reached them.'] : [];
+}
+
+/** For `status`, which anyone may call, and which therefore has no paths. The first line is the heading. */
+export function databaseLines({ database, members }: Pick<StatusJson, 'database' | 'members'>): string[] {
+  if (database === undefined) return [];
+  const { damaged, lossNoticedAtMs, backup } = database;
+  const restore =
+    backup === null
+      ? NO_BACKUP
+      : `To add what the daily backup ${printable(backup)} has, find its path with \`${program} backup\`, and run: ` +
+        `${program} restore --backup PATH`;
+  if (damaged)
+    return [
+      "This computer's database is damaged, so songs, playlists or likes may be missing. Daily backups are paused.",
+      'Stop spotify-peer, move the folder db out of its data folder, and start again. Other computers then send back ' +
+        'what they have.',
+      restore,
+    ];
+  if (lossNoticedAtMs === null) return [];
+  return [lossHeading(lossNoticedAtMs), ...otherComputersLines({ members }), CHECK_PRIVACY, restore];
+}

@@ -1,0 +1,121 @@
+// Knows whether this computer's database is damaged or has lost changes, and which daily backup can help.
+import { join } from 'node:path';
+import type { DatabaseJson } from '../../lib/api/status.ts';
+import { command } from '../../lib/command.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { Log } from '../../lib/log.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import { latestCommits } from '../../storage/commit-log.ts';
+import { watchForDamage } from '../../storage/database-damage.ts';
+import type { Database } from '../../storage/database.ts';
+import { type CommitNumbers, type Loss, readLastStop, writeLastStop } from '../../storage/last-stop.ts';
+import { backupsFolder, backupsIn } from './backup/automatic.ts';
+
+/** Nothing can show that a person has made the lost changes again, so the notice ends by itself. */
+const LOSS_SHOWN_MS: Millis = 7 * 86_400_000;
+
+export interface DatabaseHealthOptions {
+  readonly data: string;
+  readonly database: Database;
+  readonly clock: Pick<Clock, 'wall'>;
+  readonly log: Log;
+}
+
+const latestBackup = async (data: string): Promise<string | null> => (await backupsIn(backupsFolder(data)))[0] ?? null;
+
+/** Says what is damaged and how to recover. @param damage what LevelDB or a decoder found */
+export async function damagedDatabase(data: string, damage: string, cause?: unknown): Promise<PeerError> {
+  const backup = await latestBackup(data);
+  const rest =
+    backup === null
+      ? `there is no daily backup, but if you have saved one, run \`${command()} restore --backup FILE\``
+      : `to get playlists, likes and history back without them, then run \`${command()} restore --backup\` with the ` +
+        `latest daily backup, ${join(backupsFolder(data), backup)}`;
+  const message =
+    `the database is damaged (${damage}); with spotify-peer stopped, move ${join(data, 'db')} elsewhere and start ` +
+    `again. Your music is then rescanned, and your other computers send back what they have; ${rest}`;
+  return new PeerError('DATA_FOLDER_UNUSABLE', message, { cause });
+}
+
+export class DatabaseHealth {
+  readonly #options: DatabaseHealthOptions;
+  #commits: CommitNumbers = {};
+  #loss: Loss | null = null;
+  #damage: string | undefined;
+  #isStarted = false;
+
+  private constructor(options: DatabaseHealthOptions) {
+    this.#options = options;
+  }
+
+  /** Call this before anything is committed, because new commits would hide a loss. */
+  static async check(options: DatabaseHealthOptions): Promise<DatabaseHealth> {
+    const { database } = options;
+    const health = new DatabaseHealth(options);
+    watchForDamage(database, (damage) => health.#damaged(damage));
+    const [before, commits] = await Promise.all([readLastStop(database), latestCommits(database)]);
+    [health.#commits, health.#loss] = [commits, before.loss];
+    if (Object.entries(before.commits).some(([state, number]) => (commits[state] ?? 0) < number))
+      await health.recordLoss();
+    return health;
+  }
+
+  /** What is wrong with the database, if a read or write has failed because of it. */
+  get damage(): string | undefined {
+    return this.#damage;
+  }
+
+  /** A loss of changes in the past week. */
+  get loss(): Loss | null {
+    const loss = this.#loss;
+    return loss && Math.abs(this.#options.clock.wall() - loss.noticedAtMs) < LOSS_SHOWN_MS ? loss : null;
+  }
+
+  /** Logs what has been found so far. Until now, damage was left to the error of a start that fails. */
+  start(): void {
+    this.#isStarted = true;
+    this.#logLoss();
+    if (this.#damage !== undefined) void this.#logDamage(this.#damage);
+  }
+
+  async recordLoss(): Promise<void> {
+    const { data, clock } = this.#options;
+    this.#loss = { noticedAtMs: Math.round(clock.wall()), backup: await latestBackup(data) };
+    if (this.#isStarted) this.#logLoss();
+    await this.#save();
+  }
+
+  async toJson(): Promise<DatabaseJson> {
+    const isDamaged = this.#damage !== undefined;
+    const backup = isDamaged ? await latestBackup(this.#options.data) : (this.loss?.backup ?? null);
+    return { damaged: isDamaged, lossNoticedAtMs: this.loss?.noticedAtMs ?? null, backup };
+  }
+
+  /** Call this after the last commit, while the database is still open. Never rejects. */
+  async close(): Promise<void> {
+    this.#commits = await latestCommits(this.#options.database).catch(() => this.#commits);
+    await this.#save();
+  }
+
+  /** A full disk must not prevent a start or a stop. The earlier record then stays, and is still true. */
+  async #save(): Promise<void> {
+    await writeLastStop(this.#options.database, { commits: this.#commits, loss: this.#loss }).catch(() => undefined);
+  }
+
+  #damaged(damage: string): void {
+    if (this.#damage !== undefined) return;
+    this.#damage = damage;
+    if (this.#isStarted) void this.#logDamage(damage);
+  }
+
+  async #logDamage(damage: string): Promise<void> {
+    const { data, log } = this.#options;
+    log('trouble', { what: (await damagedDatabase(data, damage)).message });
+  }
+
+  #logLoss(): void {
+    const { data, log } = this.#options;
+    const { loss } = this;
+    if (loss) log('changes-lost', { ...loss, backup: loss.backup && join(backupsFolder(data), loss.backup) });
+  }
+}

@@ -325,6 +325,7 @@ export class Session {
         const after = changes.map((change) => change.after);
         recordDeletedPlaylists(after, this).catch(this.#trouble('cannot record a deleted playlist'));
         this.#views.refresh(after);
+        this.people.plays.completeClearings(changes).catch(this.#trouble('cannot clear a listening history'));
         this.#names.learn(after);
         if (after.some(({ key, value }) => value !== null && key.startsWith('late-like/'))) this.#lateLikes.changed();
         recordDeletions(changes, { ...this.#options, self, catalog: this.catalog, replica: this.replica }).catch(

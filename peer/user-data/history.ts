@@ -1,19 +1,22 @@
-// Choices of a person about their listening history: whether suggestions may use it, and up to when it is cleared.
+// Choices of a person about their listening history: whether suggestions may use it, and what is cleared.
 //
-// `history/<profile>` -> [may be used, cleared up to wall ms, …]
+// `history/<profile>` -> [may be used, cleared up to wall ms, clearing (clearing.ts), …]
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
+import { type Clearing, clearingByTime, clearingFromTuple, clearingToTuple, mergeClearings } from './clearing.ts';
 import { newest, readable, type Winners } from './merge.ts';
 import { parseProfilePart, type Profile, profilePart } from './profile.ts';
 
 export interface History {
   /** Whether suggestions and charts may use what this person hears. */
   readonly counts: boolean;
-  /** Plays up to this time are forgotten. */
+  /** Releases up to 0.3 hide the plays up to this time. No cleared play is later. */
   readonly clearedAt: WallClock;
+  /** Absent if only those releases have cleared the history, or nobody has. */
+  readonly clearing?: Clearing;
   /** Elements that a newer version wrote. An edit keeps them. */
   readonly rest: readonly unknown[];
 }
@@ -30,7 +33,10 @@ export function parseHistoryKey(key: string): { readonly profile: Profile } | un
   return profile && { profile };
 }
 
-export const encodeHistory = ({ counts, clearedAt, rest }: History): Value => encode([counts, clearedAt, ...rest]);
+export const encodeHistory = ({ counts, clearedAt, clearing, rest }: History): Value =>
+  encode([counts, clearedAt, ...(clearing ? [clearingToTuple(clearing)] : []), ...rest]);
+
+export const clearingOf = ({ clearedAt, clearing }: History): Clearing => clearing ?? clearingByTime(clearedAt);
 
 /** @throws PeerError BAD_OPERATION */
 export function decodeHistory(value: Value): History {
@@ -38,13 +44,20 @@ export function decodeHistory(value: Value): History {
     decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
     2,
   );
-  return { counts: counts !== false, clearedAt: check.count(clearedAt), rest };
+  const history = { counts: counts !== false, clearedAt: check.count(clearedAt), rest };
+  return Array.isArray(rest[0]) ? { ...history, clearing: clearingFromTuple(rest[0]), rest: rest.slice(1) } : history;
 }
 
 /** The newest word counts. What one machine cleared stays cleared, whatever another one wrote meanwhile. */
 export function mergeHistory(winners: Winners): History | undefined {
   const current = newest(winners, decodeHistory)?.record;
   if (current === undefined) return undefined;
-  const cleared = winners.flatMap(({ value }) => (value && readable(value, decodeHistory)?.clearedAt) ?? []);
-  return { ...current, clearedAt: Math.max(...cleared) };
+  const all = winners.flatMap(({ value }) => (value && readable(value, decodeHistory)) ?? []);
+  const clearedAt = Math.max(...all.map((history) => history.clearedAt));
+  const clearings = all.flatMap(({ clearing }) => clearing ?? []);
+  if (clearings.length === 0) return { ...current, clearedAt };
+  const byOlderReleases = all
+    .filter((history) => !clearings.some(({ atMs }) => atMs === history.clearedAt))
+    .map((history) => clearingByTime(history.clearedAt));
+  return { ...current, clearedAt, clearing: [...clearings, ...byOlderReleases].reduce(mergeClearings) };
 }

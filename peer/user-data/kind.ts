@@ -26,6 +26,9 @@ export interface Register<Data, Parts extends object = object> {
   /** The key prefix that all registers of one unit share. A unit is merged as a whole. Default: each key is a unit.
    *  Only kinds with a summary may have larger units. */
   unit?(parts: Parts): string;
+  /** Whether the other registers of the kind depend on this one, so that a change to it makes the index read them all
+   *  again. Only for kinds with a summary. */
+  readonly affectsAll?: boolean;
   /** Updates one unit in `data`. `winners` has all values of the unit, in no order. */
   put(data: Data, parts: Parts, winners: Winners): void;
   /** Facts that the event log shows beside the parts of the key. Throws on values of newer versions. */

@@ -4,18 +4,23 @@
 //
 // Queries add up what is stored under all ids of a recording, and list it under the id that stands for the recording.
 //
-// `play/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, …]
-// `skip/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, …]
+// `play/<profile>/<song>/<play>` -> [wall ms, milliseconds listened, wall ms of a clearing or absent, …]
+// `skip/<profile>/<song>/<play>` -> the same
+//
+// The third element names a clearing that came before the play, although its time is not earlier.
 import { checker } from '../../lib/check.ts';
 import { decode, encode } from '../../lib/codec.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
-import { contentId, hex, isHalfId, isId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
+import { contentId, hex, isHalfId, isId, type PeerId, type PlayId, randomHalfId, type SongId } from '../../lib/ids.ts';
 import { SUMMARY_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { RegisterChange } from '../replication/transaction.ts';
+import { hides, including, type StampedPlay } from './clearing.ts';
 import { defineKind, defineRegister } from './kind.ts';
 import {
+  clearingOf,
   decodeHistory,
   encodeHistory,
   type History,
@@ -138,28 +143,38 @@ export function decodePlay(value: Value): PlayRecord {
 
 const countOf = (times: Times): Count => ({ times: times.length, lastAt: times.at(-1) as WallClock });
 
+/** Undefined for a tombstone, and for a value that cannot be read. */
+function stampedPlay({ origin, lamport, value }: Operation): StampedPlay | undefined {
+  const read = (bytes: Value): StampedPlay => {
+    const [at, , after] = check.list(decode(bytes, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 2);
+    return { origin, lamport, at: check.count(at), afterClearingMs: typeof after === 'number' ? after : 0 };
+  };
+  return value ? readable(value, read) : undefined;
+}
+
+function isClearedIn(history: History, operation: Operation): boolean {
+  const play = history.clearedAt > 0 ? stampedPlay(operation) : undefined;
+  return play !== undefined && hides(clearingOf(history), play);
+}
+
 /** Times of all plays of a song. @param winners of all plays (or all skips) of one song by one profile */
-export function timesHeard(winners: Winners, clearedAt: WallClock = 0): Times | undefined {
+export function timesHeard(winners: Winners, history: History = NEVER_ASKED): Times | undefined {
   const byKey = new Map<string, Operation[]>();
   for (const winner of winners) byKey.set(winner.key, [...(byKey.get(winner.key) ?? []), winner]);
   const times: WallClock[] = [];
   for (const some of byKey.values()) {
-    const play = isDeleted(some) ? undefined : newest(some, decodePlay)?.record;
-    if (play && play.at > clearedAt) times.push(play.at);
+    const isHidden = isDeleted(some) || some.some((winner) => isClearedIn(history, winner));
+    const play = isHidden ? undefined : newest(some, decodePlay)?.record;
+    if (play && play.at > 0) times.push(play.at);
   }
   return times.length === 0 ? undefined : times.sort((a, b) => a - b);
 }
 
-/** Takes out what a person heard before they cleared their history. */
-function clear(all: AllTimes, profile: Profile, clearedAt: WallClock): void {
-  for (const [song, times] of [...(all.get(profile) ?? [])]) {
-    const later = times.filter((at) => at > clearedAt);
-    if (later.length < times.length) setTimes(all, { profile, song }, later.length === 0 ? undefined : later);
-  }
-}
+/** Summaries without this number were made by releases that cleared plays by their time alone. */
+const SUMMARY_VERSION = 2;
 
-/** Packs everything as [plays, skips, histories]. Plays and skips are lists of [profile, song ids, number of times for
- *  each song, all times]. Columns take a third of the room and time that rows would take. */
+/** Packs everything as [plays, skips, histories, version]. Plays and skips are lists of [profile, song ids, number of
+ *  times for each song, all times]. Columns take a third of the room and time that rows would take. */
 function pack({ play, skip, histories }: Heard): Uint8Array {
   const columns = (all: AllTimes) =>
     [...all].map(([profile, songs]) => [
@@ -172,12 +187,14 @@ function pack({ play, skip, histories }: Heard): Uint8Array {
     columns(play),
     columns(skip),
     Array.from(histories, ([profile, one]) => [profile, encodeHistory(one)]),
+    SUMMARY_VERSION,
   ]);
 }
 
 /** @throws PeerError BAD_OPERATION */
 function unpack(bytes: Uint8Array): Heard {
   const list = check.list(decode(bytes, { bytesMax: SUMMARY_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
+  if (list[3] !== SUMMARY_VERSION) check.fail('a summary of another version');
   const [play, skip] = list.slice(0, 2).map((columns): AllTimes => {
     const all: AllTimes = new Map();
     for (const column of check.list(columns)) {
@@ -247,7 +264,7 @@ class Plays {
   isKnown(what: PlayOrSkip, { profile, song }: Listening, at: WallClock): boolean {
     const stored = this.#heard()[what].get(profile);
     const ids = this.#writer.recordings.storedIds(song);
-    return at <= this.historyOf(profile).clearedAt || ids.some((id) => stored?.get(id)?.includes(at));
+    return at <= this.clearedUpTo(profile) || ids.some((id) => stored?.get(id)?.includes(at));
   }
 
   /** The tracks that a person played, the latest first. Other albums with the same recordings are left out. */
@@ -290,11 +307,17 @@ class Plays {
   }
 
   /** Whether this is a play or skip that its person has cleared. The log does not tell of it any more. */
-  isCleared({ key, value }: Pick<Operation, 'key' | 'value'>): boolean {
-    const { profile } = parsePlayKey(key) ?? parsePlayKey(key, 'skip') ?? {};
-    if (profile === undefined || value === null) return false;
-    const { clearedAt } = this.historyOf(profile);
-    return clearedAt > 0 && (readable(value, decodePlay)?.at ?? Infinity) <= clearedAt;
+  isCleared(operation: Operation): boolean {
+    const { profile } = parsePlayKey(operation.key) ?? parsePlayKey(operation.key, 'skip') ?? {};
+    return profile !== undefined && isClearedIn(this.historyOf(profile), operation);
+  }
+
+  /** Plays from backups and imports have no logical time, so those up to this time count as cleared. A clearing that is
+   *  dated in the future only reaches as far as the plays that it cleared. */
+  clearedUpTo(profile: Profile): WallClock {
+    const history = this.historyOf(profile);
+    const { byTimeMs, latestPlayMs } = clearingOf(history);
+    return history.clearedAt <= this.#writer.wall() ? history.clearedAt : Math.max(byTimeMs, latestPlayMs);
   }
 
   /** Says whether suggestions may use what a person hears. */
@@ -304,24 +327,66 @@ class Plays {
 
   /** Clears a person's history: everything that was played or skipped until now. */
   clear(who: NamedProfile): Promise<Acknowledgement> {
-    return this.#changeHistory(who, (history) => {
-      // the clock of a player may be ahead of ours
-      const { play, skip } = this.#heard();
-      const latest = [play, skip].flatMap((all) =>
-        Array.from(all.get(who.profile)?.values() ?? [], (times) => times.at(-1) ?? 0),
-      );
-      return { ...history, clearedAt: latest.reduce((a, b) => Math.max(a, b), this.#writer.wall()) };
+    return this.#changeHistory(who, async (history) => {
+      const cleared = including({ ...clearingOf(history), byTimeMs: 0 }, await this.#stored(who.profile));
+      // The clock of a player may be ahead of ours.
+      const clearedAt = Math.max(Math.ceil(this.#writer.wall()), cleared.latestPlayMs);
+      return { ...history, clearedAt, clearing: { ...cleared, atMs: clearedAt } };
     });
   }
 
-  #changeHistory(who: NamedProfile, change: (history: History) => History): Promise<Acknowledgement> {
+  /** A clearing cannot cover plays that had not reached its computer yet. So when this computer learns of one, it adds
+   *  its own earlier plays, unless the clearing is dated in the future. */
+  async completeClearings(changes: readonly RegisterChange[]): Promise<void> {
+    for (const { key, origin, value } of changes.map(({ after }) => after)) {
+      const { profile } = parseHistoryKey(key) ?? {};
+      if (profile === undefined || origin === this.#writer.self || value === null) continue;
+      const atMs = readable(value, decodeHistory)?.clearing?.atMs;
+      if (atMs === undefined || atMs > this.#writer.wall()) continue;
+      if (!(await this.#clearingTimesBefore(key, changes)).includes(atMs)) await this.#clearOwnPlays(profile, atMs);
+    }
+  }
+
+  /** Every later change of a history repeats the time of its clearing. */
+  async #clearingTimesBefore(key: string, changes: readonly RegisterChange[]): Promise<WallClock[]> {
+    const winners = new Map<PeerId, Operation | undefined>();
+    for await (const some of this.#writer.registers(`${key}\0`)) for (const one of some) winners.set(one.origin, one);
+    for (const { before, after } of changes) if (after.key === key) winners.set(after.origin, before);
+    return [...winners.values()].flatMap((one) => (one?.value && readable(one.value, decodeHistory)?.clearedAt) ?? []);
+  }
+
+  #clearOwnPlays(profile: Profile, upToMs: WallClock): Promise<void> {
+    const key = historyKey(profile);
+    return this.#writer.inTurn(key, async () => {
+      const own = (await this.#stored(profile)).filter(
+        ({ origin, at, afterClearingMs }) => origin === this.#writer.self && at <= upToMs && afterClearingMs < upToMs,
+      );
+      const history = this.historyOf(profile);
+      const clearing = clearingOf(history);
+      if (own.every((play) => hides(clearing, play))) return;
+      await this.#writer.write([{ key, value: encodeHistory({ ...history, clearing: including(clearing, own) }) }]);
+    });
+  }
+
+  /** All plays and skips of a person, including the cleared ones. */
+  async #stored(profile: Profile): Promise<StampedPlay[]> {
+    const stored: StampedPlay[] = [];
+    for (const what of ['play', 'skip']) {
+      for await (const operations of this.#writer.registers(`${what}/${profilePart(profile)}/`))
+        stored.push(...operations.flatMap((operation) => stampedPlay(operation) ?? []));
+    }
+    return stored;
+  }
+
+  #changeHistory(
+    who: NamedProfile,
+    change: (history: History) => History | Promise<History>,
+  ): Promise<Acknowledgement> {
     const key = historyKey(who.profile);
-    return this.#writer.inTurn(key, async () =>
-      this.#writer.write([
-        ...this.#writer.introduce(who),
-        { key, value: encodeHistory(change(this.historyOf(who.profile))) },
-      ]),
-    );
+    return this.#writer.inTurn(key, async () => {
+      const value = encodeHistory(await change(this.historyOf(who.profile)));
+      return this.#writer.write([...this.#writer.introduce(who), { key, value }]);
+    });
   }
 
   /** How often a person played a song; without a profile, how often everyone except private listeners did. */
@@ -362,7 +427,19 @@ class Plays {
     const listening = { profile: who.profile, song: (await this.#writer.settledRecordings()).idToStore(song) };
     const play = once && at !== undefined ? playIdOf(listening, at) : randomHalfId<PlayId>();
     const key = playKey(listening, play, what);
-    return this.#writer.write([...this.#writer.introduce(who), { key, value: encodePlay({ at: began, listenedMs }) }]);
+    // Writing a repeated report again would move its play beyond the clearing.
+    if (once && (await this.#wasCleared(who.profile, key))) return 'replicated';
+    const { clearedAt } = this.historyOf(who.profile);
+    const isAfterClearing = clearedAt > 0 && began <= clearedAt;
+    const value = isAfterClearing ? encode([began, listenedMs, clearedAt]) : encodePlay({ at: began, listenedMs });
+    return this.#writer.write([...this.#writer.introduce(who), { key, value }]);
+  }
+
+  async #wasCleared(profile: Profile, key: string): Promise<boolean> {
+    if (this.historyOf(profile).clearedAt === 0) return false;
+    for await (const winners of this.#writer.registers(`${key}\0`))
+      if (winners.some((winner) => this.isCleared(winner))) return true;
+    return false;
   }
 }
 
@@ -384,7 +461,7 @@ const registerOf = (what: PlayOrSkip, did: string) =>
     parts: (key) => parsePlayKey(key, what),
     unit: (once) => prefixOf(what, once),
     put: (heard, { profile, song }, winners) =>
-      setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile)?.clearedAt)),
+      setTimes(heard[what], { profile, song }, timesHeard(winners, heard.histories.get(profile))),
     facts: (value) => ({ ...decodePlay(value) }),
     sentence: {
       needs: ['profile', 'song'],
@@ -398,13 +475,8 @@ const registerOf = (what: PlayOrSkip, did: string) =>
 
 const historyRegister = defineRegister<Heard, { readonly profile: Profile }>({
   parts: parseHistoryKey,
-  put: (heard, { profile }, winners) => {
-    const history = mergeHistory(winners);
-    setOrDelete(heard.histories, profile, history);
-    if (history === undefined) return;
-    clear(heard.play, profile, history.clearedAt);
-    clear(heard.skip, profile, history.clearedAt);
-  },
+  affectsAll: true,
+  put: (heard, { profile }, winners) => setOrDelete(heard.histories, profile, mergeHistory(winners)),
 });
 
 export const plays = defineKind({

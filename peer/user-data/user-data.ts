@@ -137,7 +137,7 @@ class PeopleIndex {
       if (stale.size === 0) continue; // an earlier task has read them
       changed.add(name);
       for (const operation of stale.values()) if (operation) changes.addKey(operation.key);
-      if (kind.summary && stale.size > MANY_STALE) await this.#readAll(name, kind);
+      if (kind.summary && needsFullRead(stale)) await this.#readAll(name, kind);
       else await this.#readStale(name, kind, this.shown[name]);
     }
     if (changed.size > 0) this.#options.onChange(changed, changes.all());
@@ -197,6 +197,7 @@ class PeopleIndex {
         for (const key of keys) if (REGISTERS.get(kindOf(key))?.kind === name) stale.set(unitOf(key) ?? '', undefined);
         if (stale.size > MANY_STALE) return false;
       }
+      if (needsFullRead(stale)) return false;
       stale.delete('');
       this.shown = { ...this.shown, [name]: data };
       await this.#readStale(name, kind, data);
@@ -249,6 +250,9 @@ class PeopleIndex {
     return this.#work;
   }
 }
+
+const needsFullRead = (stale: Stale): boolean =>
+  stale.size > MANY_STALE || [...stale.keys()].some((unit) => REGISTERS.get(kindOf(unit))?.register.affectsAll);
 
 /** The prefix that the rows of a key's unit share. For a unit of one key that is the key with a NUL, since the origin
  *  comes next. Undefined for keys that are not shown. */

@@ -184,7 +184,7 @@ t.test("a guest can't play on a speaker through a music app", async (t) => {
   t.strictSame(await speakersQueue(), [other]);
 });
 
-// This comes last, because plays from before a cleared history are ignored.
+// This comes last, because it clears the plays that the other tests count.
 t.test('nobody else can share or clear a private history', async (t) => {
   await play('Anna', [song]);
   await setPrivate(true);

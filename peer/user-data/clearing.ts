@@ -1,0 +1,88 @@
+// Which plays a cleared listening history hides. A clearing records a logical position: how far the plays of each
+// computer had arrived. Later plays are beyond that position, whatever any clock says.
+//
+// [wall ms of the clearing, cleared by time up to wall ms, wall ms of the latest play, [[computer 16, lamport], …]]
+import { checker } from '../../lib/check.ts';
+import { idToBytes, type PeerId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
+import type { Stamp } from '../../lib/protocol/operation.ts';
+import type { WallClock } from '../../lib/time.ts';
+
+export interface Clearing {
+  /** The time that older releases compare plays with. They copy it, so this tells their own clearings from ours. */
+  readonly atMs: WallClock;
+  /** Releases up to 0.3 record only a time, so their clearings hide the plays up to it. */
+  readonly byTimeMs: WallClock;
+  /** When the latest of the cleared plays began. */
+  readonly latestPlayMs: WallClock;
+  /** The logical time of the last cleared play of each computer. */
+  readonly position: ReadonlyMap<PeerId, Lamport>;
+}
+
+export interface StampedPlay extends Pick<Stamp, 'origin' | 'lamport'> {
+  readonly at: WallClock;
+  /** The time of a clearing that came before this play, although the clocks say otherwise. 0 for most plays. */
+  readonly afterClearingMs: WallClock;
+}
+
+/** A position with this many computers still fits into a register. */
+const COMPUTERS_MAX = 256;
+
+const check = checker('BAD_OPERATION');
+
+export const clearingByTime = (atMs: WallClock): Clearing => ({
+  atMs,
+  byTimeMs: atMs,
+  latestPlayMs: 0,
+  position: new Map(),
+});
+
+export function hides({ byTimeMs, latestPlayMs, position }: Clearing, play: StampedPlay): boolean {
+  if (play.at <= byTimeMs && play.afterClearingMs < byTimeMs) return true;
+  // A computer whose data folder was restored uses logical times again, but its new plays begin later.
+  return play.lamport <= (position.get(play.origin) ?? 0) && play.at <= latestPlayMs;
+}
+
+/** A clearing that hides these plays as well. */
+export function including(clearing: Clearing, plays: Iterable<StampedPlay>): Clearing {
+  const position = new Map(clearing.position);
+  let { latestPlayMs } = clearing;
+  for (const { origin, lamport, at } of plays) {
+    position.set(origin, Math.max(position.get(origin) ?? 0, lamport));
+    latestPlayMs = Math.max(latestPlayMs, at);
+  }
+  return { ...clearing, latestPlayMs, position };
+}
+
+export function mergeClearings(a: Clearing, b: Clearing): Clearing {
+  const position = new Map(a.position);
+  for (const [origin, lamport] of b.position) position.set(origin, Math.max(position.get(origin) ?? 0, lamport));
+  return {
+    atMs: Math.max(a.atMs, b.atMs),
+    byTimeMs: Math.max(a.byTimeMs, b.byTimeMs),
+    latestPlayMs: Math.max(a.latestPlayMs, b.latestPlayMs),
+    position,
+  };
+}
+
+export function clearingToTuple({ atMs, byTimeMs, latestPlayMs, position }: Clearing): unknown[] {
+  const latestFirst = [...position].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
+  const computers = latestFirst.slice(0, COMPUTERS_MAX).map(([origin, lamport]) => [idToBytes(origin), lamport]);
+  // The plays of the computers that don't fit have to be cleared by their time.
+  return [atMs, position.size > COMPUTERS_MAX ? Math.max(byTimeMs, latestPlayMs) : byTimeMs, latestPlayMs, computers];
+}
+
+/** @throws PeerError BAD_OPERATION */
+export function clearingFromTuple(tuple: unknown): Clearing {
+  const [atMs, byTimeMs, latestPlayMs, computers] = check.list(tuple, 4);
+  const position = check.list(computers).map((pair): [PeerId, Lamport] => {
+    const [origin, lamport] = check.list(pair, 2);
+    return [check.id<PeerId>(origin), check.count(lamport)];
+  });
+  return {
+    atMs: check.count(atMs),
+    byTimeMs: check.count(byTimeMs),
+    latestPlayMs: check.count(latestPlayMs),
+    position: new Map(position),
+  };
+}

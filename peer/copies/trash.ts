@@ -1,23 +1,18 @@
-// Recently deleted songs: the encodings whose last original was deleted in the past 30 days. The list is derived from
-// the deletion records, so all computers agree on it. Each computer keeps its cached copies of these songs until it
-// needs the space for a song that is still in the library.
-//
-// `setting/trash` -> [wall ms at which the trash was emptied, …]
-import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
-import { TRASH_KEPT_MS, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import { sizeOf } from '../../lib/music/song.ts';
-import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import { TRASH_SETTING } from '../../lib/protocol/setting.ts';
-import type { Clock, Millis, WallClock } from '../../lib/time.ts';
+// Recently deleted songs: the encodings whose last original was deleted. Each computer lists them for 30 days after it
+// saw the deletion, and keeps its cached copies of them until it needs the space for a song in the library.
+import { setImmediate } from 'node:timers/promises';
+import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
+import { TRASH_KEPT_MS } from '../../lib/limits.ts';
+import { isGoneKey, parseDescriptionKey, sizeOf } from '../../lib/music/song.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { OperationStore } from '../../storage/operation-store.ts';
+import type { HeldFile } from '../../storage/library/table/holder-table.ts';
+import type { DeletionTime, SeenDeletions } from '../../storage/seen-deletions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Change } from '../replication/transaction.ts';
-import { readable } from '../user-data/merge.ts';
+import type { Change, RegisterChange } from '../replication/transaction.ts';
+import { type Deletion, deletionName, Emptyings, type EmptyingsOptions } from './emptyings.ts';
 
 export interface DeletedSong {
   readonly id: SongId;
@@ -36,33 +31,33 @@ export interface MassDeletion {
   readonly atMs: WallClock;
 }
 
-export interface TrashOptions {
-  readonly clock: Pick<Clock, 'wall'>;
-  readonly store: Pick<OperationStore, 'registers'>;
-  readonly catalog: Pick<Catalog, 'complete' | 'current'>;
-  readonly cache: Pick<ChunkCache, 'delete' | 'payloads'>;
+export interface TrashOptions extends EmptyingsOptions {
+  readonly catalog: Pick<Catalog, 'complete' | 'current' | 'settled'>;
+  readonly cache: Pick<ChunkCache, 'delete' | 'has'>;
+  readonly seen: Pick<SeenDeletions, 'add' | 'timeOf'>;
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
-  readonly onEmptied: () => void;
+  /** Called when songs have entered the trash, or were emptied from it. */
+  readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 }
+
+type DeletedFile = HeldFile & Deletion;
 
 /** Fewer songs than a short album are probably deliberate. */
 const MASS_DELETION_SONGS = 5;
 /** Deletions that are less far apart count as one. */
 const MASS_DELETION_GAP_MS: Millis = 600_000;
 const MASS_DELETION_SHOWN_MS: Millis = 7 * 86_400_000;
-/** A computer whose clock is further ahead would otherwise empty the trash for good. */
-const CLOCK_SKEW_MS: Millis = 60_000;
+/** Songs that are reviewed before the event loop gets its turn. */
+const SONGS_PER_TURN = 512;
+const REGISTERS_PER_WRITE = 32;
 
-const check = checker('BAD_OPERATION');
-const decodeEmptied = (value: Value): WallClock =>
-  check.count(check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1)[0]);
+const recordsOf = (library: Library, song: SongId): DeletedFile[] =>
+  library.holders.deletedFilesOf(song).map((file) => ({ ...file, song }));
 
-/** When the last original of an encoding was deleted; undefined if one is left. */
-function deletedAt(library: Library, audio: SongId): WallClock | undefined {
-  const times = library.entry(audio)?.exists ? [] : library.holders.deletedFilesOf(audio).map((file) => file.goneAtMs);
-  return times.length > 0 ? Math.max(...times) : undefined;
-}
+/** The deleted files of an encoding; none while it has an original left. */
+const deletionsOf = (library: Library, song: SongId): DeletedFile[] =>
+  library.entry(song)?.exists ? [] : recordsOf(library, song);
 
 function describe(library: Library, id: SongId, deletedAtMs: WallClock): DeletedSong {
   const files = library.holders.deletedFilesOf(id);
@@ -91,86 +86,180 @@ export function massDeletionIn(songs: readonly DeletedSong[], now: WallClock): M
 
 export class Trash {
   readonly #options: TrashOptions;
-  #emptiedAtMs: WallClock = 0;
-  #songs: readonly DeletedSong[] | undefined;
+  #emptyings: Emptyings;
+  /** The list is made at most once a minute while nothing changes, because every status request asks for it. */
+  #listed: { readonly minute: number; readonly songs: readonly DeletedSong[] } | undefined;
+  /** Songs whose deletion records or emptyings have changed since they were reviewed. */
+  readonly #stale = new Set<SongId>();
+  #isAllStale = false;
+  /** Files that this computer has just seen disappear. Their records are news, unlike those that it gets on joining. */
+  readonly #withdrawn = new Map<SongId, Set<FileId>>();
   #work: Promise<void> = Promise.resolve();
 
   constructor(options: TrashOptions) {
     this.#options = options;
+    this.#emptyings = new Emptyings(options);
   }
 
-  /** Songs that were deleted up to this time are no longer in the trash. */
-  get cutoffMs(): WallClock {
-    return Math.max(this.#emptiedAtMs, this.#options.clock.wall() - TRASH_KEPT_MS);
-  }
-
-  /** The latest deletion first. Empty while the library is loading. */
+  /** The latest deletion first. Empty while the library is loading. Await `settled` to include the latest changes. */
   get songs(): readonly DeletedSong[] {
     const library = this.#options.catalog.current;
     if (!library) return [];
-    const { cutoffMs } = this;
-    this.#songs ??= [...library.holders.deletedAfter(cutoffMs)]
+    const minute = Math.floor(this.#options.clock.wall() / 60_000);
+    if (this.#listed?.minute !== minute) this.#listed = { minute, songs: this.#list(library) };
+    return this.#listed.songs;
+  }
+
+  #list(library: Library): DeletedSong[] {
+    return [...library.holders.deletedAudios()]
       .flatMap((id) => {
-        const atMs = deletedAt(library, id);
-        return atMs === undefined ? [] : describe(library, id, atMs);
+        const files = deletionsOf(library, id).filter((file) => this.isRestorable(file));
+        const times = files.map((file) => this.#timeOf(file).atMs);
+        return times.length === 0 ? [] : describe(library, id, Math.max(...times));
       })
       .sort((a, b) => b.deletedAtMs - a.deletedAtMs || (a.id < b.id ? -1 : 1));
-    return this.#songs.filter(({ deletedAtMs }) => deletedAtMs > cutoffMs);
+  }
+
+  /** Whether a deleted file has neither expired nor been emptied. */
+  isRestorable(file: DeletedFile): boolean {
+    return this.#timeOf(file).ageMs < TRASH_KEPT_MS && !this.#emptyings.has(file);
   }
 
   /** The eviction class of a cached payload; undefined unless its song was deleted. */
   worthOf(payload: PayloadId): 'trash' | 'free' | undefined {
-    const atMs = this.#deletedAt(payload);
-    return atMs === undefined ? undefined : atMs > this.cutoffMs ? 'trash' : 'free';
+    const files = this.#deletionsOf(payload);
+    if (files.length === 0) return undefined;
+    return files.some((file) => this.isRestorable(file)) ? 'trash' : 'free';
   }
 
+  /** How long ago this computer saw the deletion of a cached payload; undefined unless its song was deleted. */
   ageOf(payload: PayloadId): Millis | undefined {
-    const atMs = this.#deletedAt(payload);
-    return atMs === undefined ? undefined : this.#options.clock.wall() - atMs;
+    const ages = this.#deletionsOf(payload).map((file) => this.#timeOf(file).ageMs);
+    return ages.length === 0 ? undefined : Math.min(...ages);
   }
 
-  /** Makes every computer delete its copies of the songs in the trash. Offline computers do so when they return. */
+  /** Makes every computer delete its copies of the songs that are listed here. Offline ones do so when they return. */
   async empty(): Promise<Acknowledgement> {
-    const { clock, write } = this.#options;
-    const acknowledged = await write([{ key: TRASH_SETTING, value: encode([Math.ceil(clock.wall())]) }]);
+    const { catalog, write } = this.#options;
+    await catalog.complete();
+    await this.settled();
+    const library = catalog.current;
+    const changes = this.#emptyings.changesFor(library ? this.songs.flatMap(({ id }) => recordsOf(library, id)) : []);
+    while (changes.length > REGISTERS_PER_WRITE) await write(changes.splice(0, REGISTERS_PER_WRITE));
+    const acknowledged = await write(changes);
     await this.settled();
     return acknowledged;
   }
 
-  /** Reads when the trash was last emptied, and deletes the copies that were in it then. */
+  /** Reads what was emptied, and reviews every deleted song. */
   load(): void {
-    this.#work = this.#work.then(() => this.#load()).catch(this.#options.onError);
+    this.#isAllStale = true;
+    this.#schedule();
   }
 
-  refresh(changed: readonly Operation[]): void {
-    if (changed.some(({ key }) => key === TRASH_SETTING)) this.load();
+  /** Everything that is replicated is another network's. */
+  dropped(): void {
+    this.#emptyings = new Emptyings(this.#options);
+    this.#withdrawn.clear();
+    this.load();
+  }
+
+  /** Call this after the catalog was told about the changes. */
+  refresh(changes: readonly RegisterChange[]): void {
+    for (const { before, after } of changes) {
+      const ids = parseDescriptionKey(after.key);
+      if (!ids) {
+        const emptied = this.#emptyings.learn(after);
+        if (emptied === 'unknown') this.#isAllStale = true;
+        else for (const song of emptied) this.#stale.add(song);
+      } else if (isGoneKey(after.key)) this.#stale.add(ids.song);
+      else if (after.value === null && before?.value) {
+        this.#withdrawn.set(ids.song, (this.#withdrawn.get(ids.song) ?? new Set<FileId>()).add(ids.file));
+        this.#stale.add(ids.song);
+      }
+    }
+    this.#schedule();
   }
 
   catalogChanged(): void {
-    this.#songs = undefined;
+    this.#listed = undefined;
+    this.#schedule();
   }
 
   settled(): Promise<void> {
     return this.#work;
   }
 
-  async #load(): Promise<void> {
-    const { clock, store, catalog, cache, onEmptied } = this.#options;
-    const times = [0];
-    for await (const operations of store.registers(`${TRASH_SETTING}\0`))
-      times.push(...operations.flatMap(({ value }) => (value && readable(value, decodeEmptied)) ?? []));
-    this.#emptiedAtMs = Math.max(...times.filter((atMs) => atMs <= clock.wall() + CLOCK_SKEW_MS));
-    this.#songs = undefined;
-    if (this.#emptiedAtMs === 0) return;
-    await catalog.complete();
-    for (const payload of cache.payloads())
-      if ((this.#deletedAt(payload) ?? Infinity) <= this.#emptiedAtMs) await cache.delete(payload);
-    onEmptied();
+  #schedule(): void {
+    if (this.#isAllStale || this.#stale.size > 0)
+      this.#work = this.#work.then(() => this.#reviewStale()).catch(this.#options.onError);
   }
 
-  #deletedAt(payload: PayloadId): WallClock | undefined {
+  async #reviewStale(): Promise<void> {
+    const { catalog, onChange } = this.#options;
+    if (this.#isAllStale) {
+      await catalog.settled();
+      if (!catalog.current) return;
+      this.#isAllStale = false;
+      await this.#emptyings.load().catch((error: unknown) => {
+        this.#isAllStale = true;
+        throw error;
+      });
+      for (const song of catalog.current?.holders.deletedAudios() ?? []) this.#stale.add(song);
+    }
+    let isChanged = false;
+    for (const songs = [...this.#stale]; songs.length > 0; await setImmediate()) {
+      const some = songs.splice(-SONGS_PER_TURN);
+      // A song that changes from here on is stale again.
+      for (const song of some) this.#stale.delete(song);
+      await catalog.settled();
+      const library = catalog.current;
+      if (!library) {
+        // The library is being rebuilt, and `catalogChanged` follows.
+        this.#isAllStale = true;
+        return;
+      }
+      await this.#emptyings.resolve(some, library);
+      for (const song of some) isChanged = (await this.#review(library, song)) || isChanged;
+      this.#listed = undefined;
+    }
+    if (isChanged) onChange();
+  }
+
+  /** Starts the 30 days of a song's deletions, and deletes its copy if it was emptied.
+   *  @returns whether the song is deleted */
+  async #review(library: Library, song: SongId): Promise<boolean> {
+    const { cache } = this.#options;
+    const records = recordsOf(library, song);
+    for (const record of records) this.#notice(record);
+    // For a deletion by a release before 0.3, the record is still to be written.
+    if (library.entry(song) !== undefined && !this.#stale.has(song)) this.#withdrawn.delete(song);
+    for (const payload of new Set(records.map((record) => record.payload)))
+      if (cache.has(payload) && this.#isEmptied(payload)) await cache.delete(payload);
+    return records.length > 0 && !library.entry(song)?.exists;
+  }
+
+  #isEmptied(payload: PayloadId): boolean {
+    const files = this.#deletionsOf(payload);
+    return files.length > 0 && files.every((file) => this.#emptyings.has(file));
+  }
+
+  /** Starts the 30 days of a file that this computer saw disappear, or has a copy of. */
+  #notice(file: DeletedFile): void {
+    const { cache, seen } = this.#options;
+    const isNews = this.#withdrawn.get(file.song)?.has(file.file) ?? false;
+    if (isNews || cache.has(file.payload)) seen.add(deletionName(file), { isNews });
+  }
+
+  #timeOf(file: DeletedFile): DeletionTime {
+    // The cache may ask before the deletion was reviewed, and a copy may arrive after that, as during a restore.
+    this.#notice(file);
+    return this.#options.seen.timeOf(deletionName(file), file.goneAtMs);
+  }
+
+  #deletionsOf(payload: PayloadId): readonly DeletedFile[] {
     const library = this.#options.catalog.current;
     const [audio] = library?.holders.audiosOf(payload) ?? [];
-    return library && audio && deletedAt(library, audio);
+    return library && audio ? deletionsOf(library, audio) : [];
   }
 }

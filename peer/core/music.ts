@@ -13,6 +13,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import { machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import type { SeenDeletions } from '../../storage/seen-deletions.ts';
 import type { Duties } from '../coordination/duties.ts';
 import { Copies } from '../copies/copies.ts';
 import { Pictures } from '../library/artwork.ts';
@@ -86,6 +87,7 @@ export interface MusicOptions {
   readonly cache: NetworkCache;
   readonly replica: Replica;
   readonly store: OperationStore;
+  readonly seenDeletions: SeenDeletions;
   readonly catalog: Catalog;
   readonly people: People;
   readonly smartLists: SmartLists;
@@ -95,7 +97,7 @@ export interface MusicOptions {
   readonly network: Pick<OtherNetworks, 'living' | 'lives'>;
   readonly isDistant: (peer: PeerId) => boolean;
   readonly keepsLastCopies: (peer: PeerId) => boolean;
-  /** Called when the trash was emptied, or the cache of any machine was resized. */
+  /** Called when the trash has changed, or the cache of any machine was resized. */
   readonly onCacheChange: () => void;
   readonly trouble: (what: string) => (error: unknown) => void;
 }
@@ -176,9 +178,10 @@ export class Music {
       clock,
       store,
       catalog,
-      cache: { payloads: () => chunks.payloads(), delete: (payload) => this.copies.retention.discard(payload) },
+      cache: { has: (payload) => chunks.has(payload), delete: (payload) => this.copies.retention.discard(payload) },
       write: (changes) => replica.writeForUser(changes),
-      onEmptied: options.onCacheChange,
+      seen: options.seenDeletions,
+      onChange: options.onCacheChange,
       onError: trouble('cannot empty the trash'),
     });
     this.#favourites = new Favourites({ clock, catalog, people });
@@ -313,7 +316,6 @@ export class Music {
   /** Registers have changed. Call this after the catalog and the user data were told. */
   refresh(changed: readonly Operation[]): void {
     this.copies.refresh(changed);
-    this.trash.refresh(changed);
     const areFavouritesChanged = changesFavourites(changed);
     void this.#options.people.settled().then(() => {
       if (areFavouritesChanged) this.#favourites.invalidate();
@@ -324,7 +326,7 @@ export class Music {
   /** Everything that is replicated is another network's. */
   dropped(): void {
     this.copies.dropped();
-    this.trash.load();
+    this.trash.dropped();
     this.#favourites.invalidate();
   }
 

@@ -83,6 +83,7 @@ export class Session {
   readonly #dutyTraffic: DutyTraffic;
   readonly #settled: Settled;
   readonly #sharedTrust: SharedTrust;
+  readonly #seenDeletions: NetworkStores['seenDeletions'];
   #stopped = false;
 
   static async start(options: SessionOptions): Promise<Session> {
@@ -104,7 +105,7 @@ export class Session {
 
   private constructor(options: SessionOptions, stores: NetworkStores) {
     const { network, clock, log } = options;
-    const { keys, cache, store, replica, bootId, random } = stores;
+    const { keys, cache, store, replica, seenDeletions, bootId, random } = stores;
     const self = options.identity.peer;
     const trouble = this.#trouble;
     this.#options = options;
@@ -112,12 +113,14 @@ export class Session {
     this.replica = replica;
     this.eventLog = store.eventLog;
     this.store = store;
+    this.#seenDeletions = seenDeletions;
     this.#views = new TableViews({
       self,
       dataFolder: options.music.caches.data,
       clock,
       store,
       replica,
+      seenDeletions,
       open: network.open,
       lives: this.lives,
       duties: () => this.duties,
@@ -258,6 +261,7 @@ export class Session {
       cache,
       replica,
       store,
+      seenDeletions,
       catalog: this.catalog,
       people: this.people,
       smartLists: this.smartLists,
@@ -325,6 +329,8 @@ export class Session {
         const after = changes.map((change) => change.after);
         recordDeletedPlaylists(after, this).catch(this.#trouble('cannot record a deleted playlist'));
         this.#views.refresh(after);
+        this.#views.playlistDeletions.refresh(changes);
+        this.music.trash.refresh(changes);
         this.people.plays.completeClearings(changes).catch(this.#trouble('cannot clear a listening history'));
         this.#names.learn(after);
         if (after.some(({ key, value }) => value !== null && key.startsWith('late-like/'))) this.#lateLikes.changed();
@@ -395,6 +401,8 @@ export class Session {
       () => this.replica.close(),
       () => this.catalog.close(),
       () => this.people.close(),
+      () => this.#views.playlistDeletions.settled(),
+      () => this.#seenDeletions.close(),
       // A full disk refuses this, so it comes late.
       () => this.neighbours.remember(),
       () => this.music.close(),

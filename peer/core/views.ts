@@ -8,10 +8,13 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Clock } from '../../lib/time.ts';
 import { Catalog } from '../../storage/library/catalog.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
+import type { SeenDeletions } from '../../storage/seen-deletions.ts';
 import type { Duties } from '../coordination/duties.ts';
 import { SongList } from '../library/song-list.ts';
 import type { KindName } from '../user-data/kinds.ts';
 import { openPeople, type People } from '../user-data/user-data.ts';
+import { DeletionWatcher } from '../user-data/playlists/deletion-watcher.ts';
+import { playlistKey } from '../user-data/playlists/playlist-records.ts';
 import { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import { Regrouping } from '../user-data/regrouping.ts';
 import { Summaries } from '../user-data/summaries.ts';
@@ -24,6 +27,7 @@ export interface TableViewsOptions {
   readonly dataFolder: string;
   readonly store: OperationStore;
   readonly replica: Replica;
+  readonly seenDeletions: SeenDeletions;
   /** Is the network an open one? */
   readonly open: boolean;
   readonly duties: () => Pick<Duties, 'call' | 'holder'>;
@@ -48,6 +52,7 @@ export class TableViews {
   readonly smartLists: SmartLists;
   readonly songList: SongList;
   readonly privacySupport: FeatureSupport;
+  readonly playlistDeletions: DeletionWatcher;
   readonly #options: TableViewsOptions;
 
   constructor(options: TableViewsOptions) {
@@ -68,6 +73,15 @@ export class TableViews {
     });
     this.privacySupport = new FeatureSupport('privacy', { store, replica, catalog: this.catalog });
     const queueSupport = new FeatureSupport('queues', { store, replica, catalog: this.catalog });
+    this.playlistDeletions = new DeletionWatcher({
+      store,
+      seen: options.seenDeletions,
+      origins: replica.origins.keys(),
+      // A separate network's heartbeats don't move this computer's logical clock.
+      networkTime: () =>
+        Math.min(replica.clock.time, Math.max(0, ...Array.from(replica.beats.values(), ({ lamport }) => lamport))),
+      onError: trouble('cannot record a deleted playlist'),
+    });
     this.people = openPeople({
       self,
       hasOlderPeers: async () => (await queueSupport.lacking(options.living())).length > 0,
@@ -80,6 +94,10 @@ export class TableViews {
       write: (changes) => replica.writeForUser(changes),
       lamport: () => replica.clock.time,
       wall,
+      deletionTimes: {
+        of: (playlist, recordedAtMs) => options.seenDeletions.timeOf(playlistKey(playlist), recordedAtMs),
+        settled: () => this.playlistDeletions.settled(),
+      },
       open,
       takeName: (name, account) => this.#takeName(name, account),
       onError: trouble('cannot read user data'),
@@ -121,6 +139,7 @@ export class TableViews {
   /** Begins anew after the whole table was dropped. */
   dropped(): void {
     this.catalog.dropped();
+    this.playlistDeletions.dropped();
     this.people.load();
   }
 

@@ -1,12 +1,12 @@
 // Decides which files a restore writes, and which computers can supply each.
 import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
-import type { WallClock } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { compareFullness } from '../../storage/library/fullest.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Holding, isFile, type Song } from '../../storage/library/song-view.ts';
 import { isCopyOnly } from '../copies/copy-only.ts';
+import type { Trash } from '../copies/trash.ts';
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { FileReader } from '../sharing/file-reader.ts';
 import type { Sources } from '../sharing/sources.ts';
@@ -74,11 +74,13 @@ export function planForCopies(library: Library, leaves: (peer: PeerId) => boolea
   return { files: inOrder([...files, ...others], library) };
 }
 
-/** @param cutoffMs files that were deleted before this time are left out */
-export function planForDeleted(audios: readonly SongId[], library: Library, cutoffMs: WallClock): Plan {
+/** Files that have left the trash are left out. */
+export function planForDeleted(audios: readonly SongId[], library: Library, trash: Pick<Trash, 'isRestorable'>): Plan {
   const files = new Map<FileId, PlannedFile>();
   for (const audio of audios) {
-    const deleted = library.holders.deletedFilesOf(audio).filter(({ goneAtMs }) => goneAtMs > cutoffMs);
+    const deleted = library.holders
+      .deletedFilesOf(audio)
+      .filter((file) => trash.isRestorable({ ...file, song: audio }));
     const copied = deleted.filter(({ file, payload }) =>
       library.holders.copiesOf(payload).some((copy) => copy.files.includes(file)),
     );

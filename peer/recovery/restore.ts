@@ -26,7 +26,7 @@ export interface RestoreRequest {
 export interface RestoreOptions {
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'leaves' | 'library'>;
-    readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'cutoffMs' | 'songs'> };
+    readonly music: { readonly readers: Readers; readonly trash: Pick<Trash, 'isRestorable' | 'settled' | 'songs'> };
   }>;
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
@@ -84,6 +84,7 @@ export class Restore {
     if (copyOnly && (machine || songs)) throw new PeerError('BAD_USAGE', 'copyOnly takes no computer or songs');
     const { catalog, music } = await session();
     await catalog.complete();
+    await music.trash.settled();
     const library = await catalog.library();
     if (copyOnly) {
       const stored = leftBehind(library).map((file) => storedSource(file, self()));
@@ -93,7 +94,7 @@ export class Restore {
     }
     const chosen = songs && new Set(songs);
     const deleted = music.trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));
-    const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, music.trash.cutoffMs);
+    const plan = machine ? planForComputer(machine, library) : planForDeleted(deleted, library, music.trash);
     if (plan.files.length > 0) return plan;
     if (!machine) {
       const hint = isFolderMissing() ? `. ${missingFolderHint(self())}` : '';

@@ -18,7 +18,8 @@ import { Writer, type WriterOptions } from './writer.ts';
 
 export interface PeopleOptions extends Pick<
   WriterOptions,
-  'self' | 'hasOlderPeers' | 'write' | 'knowsSong' | 'formerAlbums' | 'catalogSettled' | 'lamport' | 'wall' | 'takeName'
+  | 'self' | 'hasOlderPeers' | 'write' | 'knowsSong' | 'formerAlbums' | 'catalogSettled' | 'lamport' | 'wall'
+  | 'deletionTimes' | 'takeName'
 > {
   /** Default: every song id is a recording of its own. */
   readonly recordings?: () => SongRelations;

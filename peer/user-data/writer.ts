@@ -1,14 +1,22 @@
 // The writer of all commands that people give. A command reads what is shown, decides, and writes one batch. Commands
 // about the same thing take turns. Otherwise a rename could run beside a deletion, and bring the playlist back.
 import { PeerError } from '../../lib/errors.ts';
-import type { PeerId, SongId } from '../../lib/ids.ts';
+import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
+import type { DeletionTime } from '../../storage/seen-deletions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import { encodeProfile, type NamedProfile, PARTY, type Profile, profileKey } from './profile.ts';
 import type { SongRelations } from './song-relations.ts';
+
+/** When this computer saw playlists being deleted. */
+export interface DeletionTimes {
+  of(playlist: PlaylistId, recordedAtMs: WallClock): DeletionTime;
+  /** Resolves when `of` knows every deletion that has arrived. */
+  settled(): Promise<void>;
+}
 
 export interface WriterOptions {
   readonly self: PeerId;
@@ -29,6 +37,8 @@ export interface WriterOptions {
   readonly lamport: () => Lamport;
   /** Wall time, for display only. */
   readonly wall: () => WallClock;
+  /** Default: the times in the deletion records. */
+  readonly deletionTimes?: DeletionTimes;
   /** Resolves when everything that was written so far is shown. */
   readonly settled: () => Promise<void>;
   /** Names of the profiles, as their owners typed them. */
@@ -85,6 +95,12 @@ export class Writer {
 
   wall(): WallClock {
     return this.#options.wall();
+  }
+
+  async deletionTimeOf(playlist: PlaylistId, recordedAtMs: WallClock): Promise<DeletionTime> {
+    const { deletionTimes } = this.#options;
+    await deletionTimes?.settled();
+    return deletionTimes?.of(playlist, recordedAtMs) ?? { ageMs: this.wall() - recordedAtMs, atMs: recordedAtMs };
   }
 
   /** Runs `command` after all earlier commands about the same thing, when their changes are shown. */

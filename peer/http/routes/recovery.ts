@@ -9,6 +9,8 @@ import { pageOf, written } from './shared.ts';
 export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   'GET /api/trash': async ({ query, core }) => {
     const { catalog, music, lives } = await core.session();
+    await catalog.settled();
+    await music.trash.settled();
     const library = await catalog.library();
     return toTrashJson(music.trash.songs, { library, lives, page: (songs) => pageOf(songs, query) });
   },

@@ -214,16 +214,18 @@ class Playlists {
   async recentlyDeleted(): Promise<readonly DeletedPlaylist[]> {
     const recent: DeletedPlaylist[] = [];
     for (const id of [...this.#shown().deletions.keys()]) {
-      const playlist = this.#restorable(id);
+      const playlist = await this.#restorable(id);
       if (playlist) recent.push({ ...playlist, songs: (await readItems(this.#writer, id)).size });
     }
     return recent.sort((a, b) => b.deletion.at - a.deletion.at || alphabetically(a.id, b.id));
   }
 
-  #restorable(id: PlaylistId): DeletedPlaylist | undefined {
+  async #restorable(id: PlaylistId): Promise<DeletedPlaylist | undefined> {
     const { playlists: shown, gone } = this.#shown();
     const playlist = shown.has(restoredId(id)) || gone.has(restoredId(id)) ? undefined : this.deleted(id);
-    return playlist && this.#writer.wall() - playlist.deletion.at < TRASH_KEPT_MS ? playlist : undefined;
+    if (!playlist) return undefined;
+    const { ageMs, atMs } = await this.#writer.deletionTimeOf(id, playlist.deletion.at);
+    return ageMs < TRASH_KEPT_MS ? { ...playlist, deletion: { ...playlist.deletion, at: atMs } } : undefined;
   }
 
   /** Items in the order of the list. */
@@ -394,7 +396,7 @@ class Playlists {
   /** Restores a recently deleted playlist under a new id. @throws PeerError NOT_FOUND */
   restore(id: PlaylistId): Promise<Omit<Created, 'items'>> {
     return this.#writer.inTurn(playlistKey(id), async () => {
-      const playlist = this.#restorable(id);
+      const playlist = await this.#restorable(id);
       if (!playlist)
         throw new PeerError('NOT_FOUND', 'this playlist is not among the recently deleted; it may have been restored');
       const restored = restoredId(id);

@@ -95,10 +95,10 @@ export class HolderTable {
     });
   }
 
-  /** The audios that have lost a file after this time. They may have other files left. */
-  deletedAfter(time: WallClock): ReadonlySet<SongId> {
+  /** The audios that have lost a file. They may have other files left. */
+  deletedAudios(): ReadonlySet<SongId> {
     const audios = new Set<SongId>();
-    for (const [row, atMs] of this.#goneAt) if (atMs > time) audios.add(this.#holdings.idAt(row, HOLDING.audio));
+    for (const row of this.#goneAt.keys()) audios.add(this.#holdings.idAt(row, HOLDING.audio));
     return audios;
   }
 

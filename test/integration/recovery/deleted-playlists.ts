@@ -60,7 +60,7 @@ t.test(
     await (await MusicApp.of(attic.peer)).ask('deletePlaylist', { id: `pl-${restored.id}` });
     t.same(await deletedOn(attic), ['Road trip, 3, Anna'], 'a music app names its user');
     aheadMs = TRASH_KEPT_MS;
-    t.same(await deletedOn(attic), [], 'after 30 days it is gone');
+    t.same(await deletedOn(attic), ['Road trip, 3, Anna'], 'a clock that jumps ahead does not expire it');
     aheadMs = 0;
     await attic.api.post(`playlists/${restored.id}/restore`, {});
     t.same(...(await eventually(() => contentsOn(hall), contents)));

@@ -4,11 +4,11 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
-import { systemClock } from '../../../lib/time.ts';
 import type { FileRange } from '../../../peer/sharing/file-reader.ts';
 import { BEST_OF, STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { flac, ogg } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
+import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cueSheet } from '../../fixtures/cue.ts';
 import { eventually } from '../../fixtures/listener.ts';
@@ -111,10 +111,10 @@ t.test('the trash survives a restart, expires after 30 days, and can be emptied 
   await eventually(async () => (await trashOf(hall)).length, 4);
 
   await hall.peer.stop();
-  let aheadMs = 0;
-  hall = await computer(t, 'hall', hall, { clock: { ...systemClock, wall: () => Date.now() + aheadMs } });
+  const clock = new SkippingClock();
+  hall = await computer(t, 'hall', hall, { clock });
   t.equal((await trashOf(hall)).length, 4);
-  aheadMs = TRASH_KEPT_MS;
+  await clock.skip(TRASH_KEPT_MS);
   t.same(await trashOf(hall), []);
   t.match(await hall.run('restore', '--deleted', '--to', hall.music), { code: 4 });
   await hall.peer.stop();

@@ -3,6 +3,7 @@
 import type { Mutation } from '../mutation.ts';
 
 const TRASH = 'peer/copies/trash.js';
+const EMPTYINGS = 'peer/copies/emptyings.js';
 const TARGET_FOLDER = 'peer/recovery/target-folder.js';
 const BACKUP_MERGE = 'peer/recovery/backup/merge.js';
 const VIEWER = 'peer/user-data/viewer.js';
@@ -11,14 +12,29 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'trash-takes-live-songs',
     why: 'Emptying the trash also deletes the copies of songs that are still in the library.',
-    patches: [{ file: TRASH, find: '?? Infinity)', replace: '?? 0)' }],
+    patches: [{ file: TRASH, find: 'files.length > 0 && files.every', replace: 'files.every' }],
     trace: { file: 'recovery/trash', claim: 'emptying the trash deletes only the copies of deleted songs' },
   },
   {
     name: 'trash-time-far-ahead',
     why: 'A computer whose clock is far ahead empties the trash for as long as it is ahead.',
-    patches: [{ file: TRASH, find: 'atMs <= clock.wall() + CLOCK_SKEW_MS', replace: 'true' }],
+    patches: [{ file: EMPTYINGS, find: 'atMs <= clock.wall() + CLOCK_SKEW_MS', replace: 'true' }],
     trace: { file: 'recovery/trash', claim: 'a computer whose clock is far ahead cannot empty the trash' },
+  },
+  {
+    name: 'trash-emptied-in-advance',
+    why: "An older release's emptying also takes the songs that a slow clock deletes afterwards.",
+    patches: [{ file: EMPTYINGS, find: ' && record.lamport < lamport', replace: '' }],
+    trace: {
+      file: 'recovery/trash',
+      claim: 'an earlier emptying never takes a song that is deleted with a slow clock',
+    },
+  },
+  {
+    name: 'trash-trusts-deleting-clock',
+    why: 'The clock of the computer that deleted a song decides when its last copy expires.',
+    patches: [{ file: TRASH, find: 'isNews || cache.has(file.payload)', replace: 'false' }],
+    trace: { file: 'recovery/trash', claim: 'a copy is kept for 30 days after its deletion was seen' },
   },
   {
     name: 'same-size-is-restored',

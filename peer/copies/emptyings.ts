@@ -1,0 +1,125 @@
+// Which deletions were emptied from the trash. An emptying names the deletion records that its computer had seen, so it
+// never reaches a song that was deleted later or elsewhere. The time in a record only serves as part of its name.
+//
+// `gone/trash/<random id>` -> [[[song 16, wall ms of its deletion record], …], …]
+// `setting/trash`          -> [wall ms at which the trash was emptied, true if the deletions were named, …]
+//
+// Release 0.3 reads and writes only the time, and ignores the `gone/trash` registers.
+import { checker } from '../../lib/check.ts';
+import { decode, encode } from '../../lib/codec.ts';
+import { idToBytes, randomId, type SongId } from '../../lib/ids.ts';
+import type { Lamport } from '../../lib/lamport.ts';
+import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import { decodeHolding, isGoneKey, parseDescriptionKey } from '../../lib/music/song.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import { TRASH_SETTING } from '../../lib/protocol/setting.ts';
+import type { Clock, Millis, WallClock } from '../../lib/time.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
+import type { Change } from '../replication/transaction.ts';
+import { readable } from '../user-data/merge.ts';
+
+export interface Deletion {
+  readonly song: SongId;
+  readonly goneAtMs: WallClock;
+}
+
+export interface EmptyingsOptions {
+  readonly clock: Pick<Clock, 'wall'>;
+  readonly store: Pick<OperationStore, 'held' | 'registers'>;
+}
+
+/** An emptying by release 0.3. */
+interface EmptyingByTime {
+  readonly atMs: WallClock;
+  readonly lamport: Lamport;
+}
+
+const NAMED_PREFIX = 'gone/trash/';
+/** Each takes 27 bytes of a register. */
+const DELETIONS_PER_REGISTER = 256;
+/** A computer whose clock is further ahead would otherwise empty songs that it has not heard of. */
+const CLOCK_SKEW_MS: Millis = 60_000;
+
+const check = checker('BAD_OPERATION');
+const tupleIn = (value: Value): unknown[] =>
+  check.list(decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 1);
+
+const decodeNamed = (value: Value): Deletion[] =>
+  check.list(tupleIn(value)[0]).map((pair) => {
+    const [song, goneAtMs] = check.list(pair, 2);
+    return { song: check.id<SongId>(song), goneAtMs: check.count(goneAtMs) };
+  });
+
+function decodeTime(value: Value): WallClock | undefined {
+  const [atMs, isNamed] = tupleIn(value);
+  return isNamed === true ? undefined : check.count(atMs);
+}
+
+export const deletionName = ({ song, goneAtMs }: Deletion): string => `song/${song}/${goneAtMs}`;
+
+export class Emptyings {
+  readonly #options: EmptyingsOptions;
+  readonly #named = new Set<string>();
+  #byTime: readonly EmptyingByTime[] = [];
+  readonly #emptiedByTime = new Map<string, Deletion>();
+
+  constructor(options: EmptyingsOptions) {
+    this.#options = options;
+  }
+
+  has(deletion: Deletion): boolean {
+    const name = deletionName(deletion);
+    return this.#named.has(name) || this.#emptiedByTime.has(name);
+  }
+
+  async load(): Promise<void> {
+    const { clock, store } = this.#options;
+    for await (const operations of store.registers(NAMED_PREFIX)) for (const each of operations) this.learn(each);
+    const byTime: EmptyingByTime[] = [];
+    for await (const operations of store.registers(`${TRASH_SETTING}\0`)) {
+      for (const { value, lamport } of operations) {
+        const atMs = value ? readable(value, decodeTime) : undefined;
+        if (atMs !== undefined && atMs <= clock.wall() + CLOCK_SKEW_MS) byTime.push({ atMs, lamport });
+      }
+    }
+    this.#byTime = byTime;
+  }
+
+  /** @returns the songs that a changed register empties; 'unknown' if everything has to be loaded again to tell */
+  learn({ key, value }: Operation): readonly SongId[] | 'unknown' {
+    if (value === null) return [];
+    if (key === TRASH_SETTING) return readable(value, decodeTime) === undefined ? [] : 'unknown';
+    const deletions = key.startsWith(NAMED_PREFIX) ? (readable(value, decodeNamed) ?? []) : [];
+    for (const deletion of deletions) this.#named.add(deletionName(deletion));
+    return deletions.map(({ song }) => song);
+  }
+
+  /** Finds the deletions of these songs that release 0.3 has emptied: those that are earlier in both wall time and
+   *  logical time. By wall time alone, a deletion with a slow clock would fall under an emptying of long ago. */
+  async resolve(songs: readonly SongId[], { holders }: Library): Promise<void> {
+    if (this.#byTime.length === 0) return;
+    const registers = songs.flatMap((song) => holders.registersOf(song)).filter(({ key }) => isGoneKey(key));
+    for (const record of await this.#options.store.held(registers)) {
+      const ids = record && parseDescriptionKey(record.key);
+      if (!ids || !record.value) continue;
+      const goneAtMs = readable(record.value, (value) => decodeHolding(ids, value).goneAtMs);
+      if (goneAtMs === undefined) continue;
+      const deletion = { song: ids.song, goneAtMs };
+      if (this.#byTime.some(({ atMs, lamport }) => goneAtMs <= atMs && record.lamport < lamport))
+        this.#emptiedByTime.set(deletionName(deletion), deletion);
+    }
+  }
+
+  /** The changes that empty these deletions. They also name what was emptied by time, because the last of them may
+   *  replace the record of that. */
+  changesFor(listed: readonly Deletion[]): Change[] {
+    const deletions = [...listed, ...this.#emptiedByTime.values()].filter((one) => !this.#named.has(deletionName(one)));
+    const changes: Change[] = [];
+    for (let i = 0; i < deletions.length; i += DELETIONS_PER_REGISTER) {
+      const pairs = deletions.slice(i, i + DELETIONS_PER_REGISTER).map((one) => [idToBytes(one.song), one.goneAtMs]);
+      changes.push({ key: NAMED_PREFIX + randomId<SongId>(), value: encode([pairs]) });
+    }
+    return [...changes, { key: TRASH_SETTING, value: encode([Math.ceil(this.#options.clock.wall()), true]) }];
+  }
+}

@@ -1,0 +1,58 @@
+// Notices when a playlist that this computer had is deleted. A computer that joins a network also receives all earlier
+// deletions, sometimes after their playlists, and those must not look new.
+import type { PeerId, PlaylistId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { SeenDeletions } from '../../../storage/seen-deletions.ts';
+import type { RegisterChange } from '../../replication/transaction.ts';
+import { parseGoneKey, playlistKey } from './playlist-records.ts';
+
+export interface DeletionWatcherOptions {
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly seen: Pick<SeenDeletions, 'add'>;
+  /** The computers whose changes were here at the start. */
+  readonly origins: Iterable<PeerId>;
+  /** The latest logical time that other computers have announced. */
+  readonly networkTime: () => Lamport;
+  readonly onError: (error: unknown) => void;
+}
+
+export class DeletionWatcher {
+  readonly #options: DeletionWatcherOptions;
+  /** The logical time at which the first change of each computer arrived. */
+  readonly #knownSince: Map<PeerId, Lamport>;
+  #work: Promise<void> = Promise.resolve();
+
+  constructor(options: DeletionWatcherOptions) {
+    this.#options = options;
+    this.#knownSince = new Map(Array.from(options.origins, (origin) => [origin, 0]));
+  }
+
+  refresh(changes: readonly RegisterChange[]): void {
+    for (const { before, after } of changes) {
+      if (!this.#knownSince.has(after.origin))
+        this.#knownSince.set(after.origin, Math.max(after.lamport, this.#options.networkTime()));
+      const gone = before === undefined && after.key.startsWith('gone/') ? parseGoneKey(after.key) : undefined;
+      if (gone && gone.item === undefined)
+        this.#work = this.#work.then(() => this.#check(gone.playlist, after)).catch(this.#options.onError);
+    }
+  }
+
+  /** The whole table was dropped, so everything arrives again. */
+  dropped(): void {
+    this.#knownSince.clear();
+  }
+
+  settled(): Promise<void> {
+    return this.#work;
+  }
+
+  async #check(playlist: PlaylistId, deletion: Operation): Promise<void> {
+    const { store, seen } = this.#options;
+    for await (const versions of store.registers(`${playlistKey(playlist)}\0`)) {
+      if (versions.some(({ origin }) => (this.#knownSince.get(origin) ?? Infinity) < deletion.lamport))
+        seen.add(playlistKey(playlist), { isNews: true });
+    }
+  }
+}

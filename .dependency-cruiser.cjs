@@ -23,6 +23,7 @@ const PEER_ORDER = [
   'coordination',
   'services',
   'copies',
+  'verification',
   'sharing',
   'doctor',
   'user-data',

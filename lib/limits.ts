@@ -174,6 +174,8 @@ export const BACKUP_LINE_CHARACTERS_MAX = 40 * MiB;
 export const BACKUP_PLAYLIST_ITEMS_MAX = 80_000;
 /** Songs that `safe` lists of one machine; their number is told. */
 export const VANISHING_SONGS_MAX = 1_000;
+/** Time for another computer to verify one file: 32 GiB at 10 MB/s. A computer that goes offline is noticed sooner. */
+export const VERIFY_TIMEOUT_MS = 3_600_000;
 
 // --- people's texts
 

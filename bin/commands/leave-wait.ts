@@ -12,22 +12,32 @@ type Facts = Pick<LeavingJson, 'total' | 'unconfirmed' | 'others' | 'inSync' | '
 
 export class LeaveWait {
   #least = Number.POSITIVE_INFINITY;
+  #leastTotal = Number.POSITIVE_INFINITY;
   #progressAt: Millis = 0;
 
   /** What the machine says now. `stuck`: it will not come to an end by waiting. `withdrawn`: it does not say any more that it leaves. */
-  step(leaving: Facts & Pick<LeavingJson, 'leaving' | 'underWay'>, now: Millis): 'done' | 'waiting' | 'stuck' | 'withdrawn' {
+  step(leaving: Facts & Pick<LeavingJson, 'leaving' | 'underWay' | 'verification'>, now: Millis): 'done' | 'waiting' | 'stuck' | 'withdrawn' {
     const { total, unconfirmed, underWay, scanning } = leaving;
     // others rely on it again, whatever they have
     if (!leaving.leaving) return 'withdrawn';
     if (isDone(leaving)) return 'done';
+    if (isOnlyDamageLeft(leaving)) return 'stuck';
     // only the sum says that it goes on: that others have room, or fetch something, does not
     const left = total + unconfirmed;
     if (left < this.#least) this.#progressAt = now;
+    // A song that has been copied may wait a long time to be verified, so copying it is progress too.
+    if (total < this.#leastTotal) this.#progressAt = now;
+    this.#leastTotal = scanning ? Number.POSITIVE_INFINITY : Math.min(this.#leastTotal, total);
     // what a scan finds is more to do, and no step back
     this.#least = scanning ? Number.POSITIVE_INFINITY : Math.min(this.#least, left);
-    return now - this.#progressAt > (underWay > 0 ? SLOW_MS : STUCK_MS) ? 'stuck' : 'waiting';
+    const isWorking = underWay > 0 || (leaving.verification?.waiting ?? 0) > 0;
+    return now - this.#progressAt > (isWorking ? SLOW_MS : STUCK_MS) ? 'stuck' : 'waiting';
   }
 }
 
 /** May the machine be switched off? Without another one there is nobody to have what it has. */
 export const isDone = ({ total, unconfirmed, others, inSync, scanning }: Facts): boolean => others > 0 && inSync > 0 && total === 0 && unconfirmed === 0 && !scanning;
+
+/** Damaged originals on another computer take a person to fix, so there is no point in waiting for them. */
+export const isOnlyDamageLeft = ({ total, unconfirmed, verification }: Pick<LeavingJson, 'total' | 'unconfirmed' | 'verification'>): boolean =>
+  total === 0 && unconfirmed > 0 && unconfirmed === verification?.damaged;

@@ -2,7 +2,7 @@
 import type { LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
-import { isDone } from '../commands/leave-wait.ts';
+import { isDone, isOnlyDamageLeft } from '../commands/leave-wait.ts';
 import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { formatBytes, plural, printable } from './text.ts';
@@ -132,15 +132,41 @@ export function safeText(safe: SafeJson, name?: string): string {
 /** Why others that are here are not relied on. */
 const unreliable = ({ foldersMissing }: LeavingJson): string => (foldersMissing.length === 0 ? '' : `. ${foldersOf(foldersMissing)}, and a computer that can't read its music can't confirm copies`);
 
+function doneText({ verification }: LeavingJson): string {
+  const elsewhere = 'Everything on this computer is also on another one';
+  // After an upgrade, this command may be newer than the running peer.
+  if (!verification) return `${elsewhere}, but nothing was verified. To do that, restart spotify-peer and run this again.`;
+  if (verification.unchecked === 0) return `${elsewhere}, and was verified there. It is safe to switch it off.`;
+  return [
+    `${elsewhere}, but ${plural(verification.unchecked, 'song')} could not be verified there.`,
+    'Before you erase this computer, update spotify-peer on the others, download any online-only files there, and run this again.',
+  ].join('\n');
+}
+
+function damageLines({ verification }: LeavingJson): string[] {
+  if (!verification?.damaged) return [];
+  const { damaged, damagedSongs } = verification;
+  const computers = [...new Set(damagedSongs.map(({ computer }) => printable(computer) || 'another computer'))].join(', ');
+  return [
+    `${plural(damaged, 'song')} ${damaged === 1 ? 'is' : 'are'} damaged on ${computers}, so this computer may have the only good copy:`,
+    ...songLines({ songs: damagedSongs, total: damaged }),
+    'Download these songs on this computer, use them to replace the damaged files, and run this again.',
+  ];
+}
+
 /** What is left to be done before a machine can be switched off. */
 export function leavingText(leaving: LeavingJson): string {
-  const { total, bytes, unconfirmed, others, localOnly, underWay, scanning } = leaving;
-  if (isDone(leaving)) return 'Everything on this computer is also on another one. It is safe to switch it off.';
+  const { total, bytes, unconfirmed, others, localOnly, underWay, scanning, verification } = leaving;
+  if (isDone(leaving)) return doneText(leaving);
   const only = `${plural(total, 'song')} (${formatBytes(bytes)}) ${total === 1 ? 'is' : 'are'} still only on this computer`;
   if (others === 0) return `No other computers are online to copy to${total > 0 ? `. ${only}` : ''}`;
   const why = unreliable(leaving);
   if (total > 0) return `${only}${underWay > 0 ? `, ${underWay.toLocaleString('en')} being copied` : ''}${why}`;
   if (scanning) return `Still scanning the music folders, which may contain songs that are only on this computer${why}`;
+  if (verification?.waiting) {
+    const done = verification.verified + verification.unchecked;
+    return `Verifying songs on the other computers: ${done.toLocaleString('en')} of ${(done + unconfirmed).toLocaleString('en')}${why}`;
+  }
   if (unconfirmed > 0) return `Waiting for other computers to confirm that they will keep ${plural(unconfirmed, 'song')}${why}`;
   return `Waiting for another computer to sync all changes from this one${localOnly > 0 ? ` (${plural(localOnly, 'change')} initially saved on this computer only)` : ''}${why}`;
 }
@@ -153,14 +179,17 @@ export const withdrawnText = ({ elsewhere }: { readonly elsewhere: boolean }): s
 
 /** Why it does not go on. */
 export function stuckText(leaving: LeavingJson): string {
+  if (isOnlyDamageLeft(leaving)) return damageLines(leaving).join('\n');
   const why = whyStuck(leaving);
-  return leaving.total > 0 ? [`${why}${unreliable(leaving)}. These songs would be lost without this computer:`, ...songLines(leaving)].join('\n') : why;
+  const lines = leaving.total > 0 ? [`${why}${unreliable(leaving)}. These songs would be lost without this computer:`, ...songLines(leaving)] : [why];
+  return [...lines, ...damageLines(leaving)].join('\n');
 }
 
 function whyStuck(leaving: LeavingJson): string {
   const { total, others, silent, busy, underWay, room } = leaving;
   if (others === 0) return 'No other computers are online';
   if (silent === others) return `No other computers are responding (${others.toLocaleString('en')} online)`;
+  if (total === 0 && leaving.verification?.waiting) return `The other computers couldn't verify ${plural(leaving.verification.waiting, 'song')} (check that their disks can be read)`;
   if (total === 0) return `${leavingText(leaving)}${silent > 0 ? ` (${plural(silent, 'computer')} not responding)` : ''}`;
   if (busy > 0 && busy + silent === others) return "The other computers don't copy songs while they are playing music";
   if (!room) return `No other computer${silent + busy > 0 ? ' that is responding and idle' : ''} has enough space (to make room, run this on one: ${program} storage --cache SIZE)`;

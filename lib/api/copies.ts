@@ -195,37 +195,54 @@ const StorageSchema = object(
 );
 export type StorageJson = Infer<typeof StorageSchema>;
 
-const LeavingSchema = object({
-  leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' },
-  ...vanishing,
-  unconfirmed: {
+const LeavingVerificationSchema = object({
+  verified: { ...count, description: 'Songs that were read on a remaining computer, and are intact there' },
+  waiting: { ...count, description: 'Songs that a remaining computer will keep, but that have not been read yet' },
+  unchecked: {
     ...count,
-    description: 'Songs that other computers have but have not yet confirmed they will keep',
+    description: 'Songs that were not read, because their computer runs an older release or the file is online-only',
   },
-  others: { ...count, description: 'Other online computers that are not also leaving' },
-  silent: { ...count, description: 'Remaining computers that did not respond' },
-  busy: {
-    ...count,
-    description: 'Remaining computers that are not downloading because they have been playing music for a long time',
-  },
-  foldersMissing: {
-    ...foldersMissing,
-    description:
-      'Remaining computers with a missing music folder. They cannot confirm any songs until the folder is back.',
-  },
-  inSync: {
-    ...count,
-    description: "Remaining computers that have all of this computer's shared data (user data and announcements)",
-  },
-  localOnly: {
-    ...count,
-    description:
-      'Changes made on this computer since it started that no other computer confirmed in time. The computers in `inSync` now have them.',
-  },
-  underWay: { ...count, description: 'Songs that the remaining computers are downloading' },
-  room: { ...flag, description: 'Whether any remaining computer has space for at least one of the songs' },
-  scanning,
+  damaged: { ...count, description: 'Songs whose original file is damaged on the computer that would keep them' },
+  damagedSongs: array(object({ id, title: text, artist: text, computer: text }), { maxItems: VANISHING_SONGS_MAX }),
 });
+export type LeavingVerificationJson = Infer<typeof LeavingVerificationSchema>;
+
+const LeavingSchema = object(
+  {
+    leaving: { ...flag, description: 'Whether this computer has announced that it is leaving' },
+    ...vanishing,
+    unconfirmed: {
+      ...count,
+      description: 'Songs that other computers have but have not yet verified and confirmed they will keep',
+    },
+    others: { ...count, description: 'Other online computers that are not also leaving' },
+    silent: { ...count, description: 'Remaining computers that did not respond' },
+    busy: {
+      ...count,
+      description: 'Remaining computers that are not downloading because they have been playing music for a long time',
+    },
+    foldersMissing: {
+      ...foldersMissing,
+      description:
+        'Remaining computers with a missing music folder. They cannot confirm any songs until the folder is back.',
+    },
+    inSync: {
+      ...count,
+      description: "Remaining computers that have all of this computer's shared data (user data and announcements)",
+    },
+    localOnly: {
+      ...count,
+      description:
+        'Changes made on this computer since it started that no other computer confirmed in time. The computers in `inSync` now have them.',
+    },
+    underWay: { ...count, description: 'Songs that the remaining computers are downloading' },
+    room: { ...flag, description: 'Whether any remaining computer has space for at least one of the songs' },
+    scanning,
+  },
+  {
+    verification: { ...LeavingVerificationSchema, description: 'Only present while this computer is leaving' },
+  },
+);
 export type LeavingJson = Infer<typeof LeavingSchema>;
 
 const SettingSchema = object({ copies: count, acknowledged: oneOf(['replicated', 'local only']) });

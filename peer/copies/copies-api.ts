@@ -5,6 +5,7 @@ import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
+import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
 import type { Counted } from './survey.ts';
 
@@ -13,6 +14,7 @@ const SPACE_WAIT_MS = 300;
 
 export interface CopiesApiOptions {
   readonly copies: Copies;
+  readonly departureCheck: DepartureCheck;
   readonly catalog: Pick<Catalog, 'settled' | 'encoding' | 'library' | 'recordings'>;
   /** Was this machine ever here? */
   readonly knows: (peer: PeerId) => boolean;
@@ -102,8 +104,13 @@ export class CopiesApi {
     const { copies } = this.#options;
     // Checked before counting, because a scan that ends meanwhile may have found songs that the count missed.
     const wasScanning = this.#options.scanning();
-    const { only: { total, bytes, songs }, foldersMissing, ...facts } = await copies.leaving();
-    return { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: wasScanning || this.#options.scanning() };
+    const { only: { total, bytes, songs }, foldersMissing, keepersOf, ...facts } = await copies.leaving();
+    const progress = facts.leaving ? await this.#options.departureCheck.update(keepersOf) : undefined;
+    const leaving = { ...facts, foldersMissing: this.#named(foldersMissing), total, bytes, songs: [...songs], scanning: wasScanning || this.#options.scanning() };
+    if (!progress) return leaving;
+    const { unsettled, ...verification } = progress;
+    // Unverified songs count as unconfirmed, so that scripts that don't know `verification` wait for them too.
+    return { ...leaving, unconfirmed: Math.max(facts.unconfirmed, unsettled - total), verification };
   }
 
   #named(peers: readonly PeerId[]): LeavingJson['foldersMissing'] {
@@ -111,7 +118,10 @@ export class CopiesApi {
   }
 
   async setLeaving(leaving: boolean): Promise<LeavingJson> {
-    await this.#options.copies.setLeaving(leaving);
+    const { copies, departureCheck } = this.#options;
+    await copies.setLeaving(leaving);
+    if (leaving) departureCheck.begin();
+    else departureCheck.cancel();
     return this.leaving();
   }
 

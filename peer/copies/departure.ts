@@ -32,6 +32,8 @@ export interface Leaving {
   readonly underWay: number;
   /** Does any of them take more? */
   readonly room: boolean;
+  /** The computers that have confirmed that they will keep a song with these holders. */
+  readonly keepersOf: (holders: Holders) => readonly PeerId[];
 }
 
 export interface DepartureOptions {
@@ -68,6 +70,11 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
   };
   const keptOf = (holders: Holders): ReturnType<typeof keptWithout> =>
     keptWithout(self, { ...holders, stays: machines.stays, confirms });
+  const keepersOf = (holders: Holders): PeerId[] =>
+    [...machinesOf(holders)].filter((keeper) => {
+      const isKeeper = (peer: PeerId): boolean => peer === keeper && confirms(peer);
+      return keptWithout(self, { ...holders, stays: machines.stays, confirms: isKeeper }) === 'yes';
+    });
   const only = await survey.only(self, (holders) => keptOf(holders) !== 'no');
   const unconfirmed = await survey.count((holders) => machinesOf(holders).has(self) && keptOf(holders) === 'unconfirmed');
   // Other LANs only take songs from a computer that is alone on its own.
@@ -76,6 +83,7 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
   return {
     only,
     unconfirmed,
+    keepersOf,
     others: others.length,
     silent: others.length - rooms.size,
     busy: answers.filter(({ busy }) => busy).length,

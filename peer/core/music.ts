@@ -14,6 +14,7 @@ import { machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { SeenDeletions } from '../../storage/seen-deletions.ts';
+import { verifyOriginal } from '../../storage/verify-original.ts';
 import type { Duties } from '../coordination/duties.ts';
 import { Copies } from '../copies/copies.ts';
 import { Pictures } from '../library/artwork.ts';
@@ -43,6 +44,7 @@ import { playbackShown } from '../streaming/status.ts';
 import { Transcoder } from '../streaming/transcoding/transcoder.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import { VERIFY_METHOD, verifyHandler } from '../verification/verify-request.ts';
 import type { People } from '../user-data/user-data.ts';
 import { contentsOf } from '../copies/collections.ts';
 import { changesFavourites, Favourites } from '../copies/favourites.ts';
@@ -250,6 +252,7 @@ export class Music {
   handlers(): ReadonlyMap<string, Handler> {
     const { machine: { local, guard, stats, sent }, cache, clock } = this.#options;
     const handlers = new Map(this.copies.handlers());
+    handlers.set(VERIFY_METHOD, verifyHandler({ files: this.#options.machine.files, cache: cache.chunks, verifyOriginal }));
     const chunks = chunkHandlers({
       local,
       cache: cache.chunks,

@@ -32,6 +32,8 @@ import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
+import { DepartureCheck } from '../verification/departure-check.ts';
+import { verifyRemoteFile } from '../verification/remote-file.ts';
 import { NeighbourTalk } from './membership-events.ts';
 import { Music } from './music.ts';
 import { Household } from './networks/household.ts';
@@ -76,6 +78,7 @@ export class Session {
   readonly #successions: Successions;
   readonly #lateLikes: LateLikeResolver;
   readonly #names: ComputerNames;
+  readonly #departureCheck: DepartureCheck;
   readonly #warnings: CopyWarnings;
   readonly #views: TableViews;
   readonly #talk: NeighbourTalk;
@@ -277,8 +280,15 @@ export class Session {
       keepsLastCopies: (peer) => neighbours.members.some((member) => member.peer === peer && member.programVersion),
       trouble,
     });
+    this.#departureCheck = new DepartureCheck({
+      self,
+      catalog: this.catalog,
+      verify: (file, signal) => verifyRemoteFile(file, neighbours.paths, signal),
+      nameOf: options.nameOf,
+    });
     this.copies = new CopiesApi({
       copies: this.music.copies,
+      departureCheck: this.#departureCheck,
       catalog: this.catalog,
       knows: (peer) => this.knows(peer),
       scanning: options.music.scanning,
@@ -387,6 +397,7 @@ export class Session {
     this.#stopped = true;
     this.selfCheck.stop();
     this.#lateLikes.stop();
+    this.#departureCheck.cancel();
     this.#warnings.stop();
     this.#sharedTrust.stop();
     this.household.addOrigins();

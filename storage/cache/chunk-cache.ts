@@ -12,12 +12,14 @@ import { CACHE_WRITES_MAX, MANIFESTS_CACHED_BYTES } from '../../lib/limits.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
+import type { Pace } from '../read-hashes.ts';
 import { DiskRoom } from './disk-room.ts';
 import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
 import { CacheEntry, type Evictable } from './entry.ts';
 import { CacheFiles } from './files.ts';
 import { type CacheFileSystem, chunksName, edgesName, loadFolder } from './folder.ts';
 import { CachedSongs, type Extras, type Judge } from './songs.ts';
+import { type CopyVerdict, verifyCopy } from './verify-copy.ts';
 
 export interface CacheOptions {
   /** 0 refuses others' music. */
@@ -279,6 +281,14 @@ export class ChunkCache {
     this.#tell('damaged', payload, index);
     if (wasComplete) this.#tell('lost', payload);
     return null;
+  }
+
+  /** Reads a complete copy and its edges. Damage is handled as in `read`; an intact copy doesn't count as used. */
+  async verify(payload: PayloadId, pace: Pace): Promise<CopyVerdict> {
+    const song = this.#songs.all.get(payload);
+    if (!song?.complete || this.#closed) return 'absent';
+    const isCached = (): boolean => this.#songs.holds(song) && !this.#closed;
+    return verifyCopy({ song, files: this.#files, cache: this, isCached }, pace);
   }
 
   /** @returns null where the file cannot be read now */

@@ -79,6 +79,10 @@ export class CacheFiles {
     return sha256(whole).equals(hash) ? whole : null;
   }
 
+  pathOf(name: string): string {
+    return join(this.#folder, name);
+  }
+
   /** Waits for readers. */
   close(name: string): Promise<void> {
     return this.#files.drop(join(this.#folder, name));

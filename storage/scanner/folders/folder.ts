@@ -108,6 +108,9 @@ export const deviceOf = (identity: string): string => identity.slice(0, identity
 /** File systems keep very small files inside their directory records, where they take no blocks either. */
 const INLINE_BYTES_MAX = 4_096;
 
+export const isPlaceholderFile = ({ blocks, size }: { readonly blocks: number; readonly size: number }): boolean =>
+  blocks === 0 && size > INLINE_BYTES_MAX;
+
 /** Stats at once: the thread pool has four threads, and other work waits for them too. */
 const STATS_AT_ONCE = 16;
 
@@ -184,7 +187,7 @@ export async function listFolder({ path: folder, disk }: Place, statOf: StatOf):
       const stats = await statOf(path);
       if (stats.isDirectory()) folders.push({ path, identity: identityOf(stats), link });
       else if (stats.isFile() && isAudioName(entry.name)) {
-        const isPlaceholder = stats.blocks === 0 && stats.size > INLINE_BYTES_MAX;
+        const isPlaceholder = isPlaceholderFile(stats);
         if (await isLookalike(path, isPlaceholder)) return;
         files.push({ path, sizeBytes: stats.size, mtimeMs: stats.mtimeMs, ctimeMs: stats.ctimeMs, inode: stats.ino, device: stats.dev, isPlaceholder, disk });
       }

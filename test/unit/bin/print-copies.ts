@@ -68,6 +68,12 @@ t.test('who leaves waits as long as songs go over, and not for ever', async (t) 
   t.equal(idle.step(says(5), 0), 'waiting');
   t.equal(idle.step(says(5), STUCK_MS), 'waiting');
   t.equal(idle.step(says(5), STUCK_MS + 1), 'stuck');
+  const verifies = new LeaveWait();
+  const verification = { verified: 0, waiting: 2, unchecked: 0, damaged: 0, damagedSongs: [] };
+  t.equal(verifies.step(says(2), 0), 'waiting');
+  t.equal(verifies.step({ ...says(0), unconfirmed: 2, verification }, SLOW_MS), 'waiting');
+  t.equal(verifies.step({ ...says(0), unconfirmed: 2, verification }, 2 * SLOW_MS), 'waiting', 'a large file takes long to verify');
+  t.equal(verifies.step({ ...says(0), unconfirmed: 2, verification }, 2 * SLOW_MS + 1), 'stuck');
   const scans = new LeaveWait();
   for (let i = 0; i < 30; i++) t.equal(scans.step(says(i, 0, true), i * MINUTE_MS), 'waiting', 'what a scan still finds may be only here');
   t.equal(scans.step(says(0, 0, true), 30 * MINUTE_MS), 'waiting');
@@ -82,7 +88,15 @@ t.test('who leaves waits as long as songs go over, and not for ever', async (t) 
 t.test('who leaves hears what is left, that it may go, or why it does not go on', async (t) => {
   const leaving: LeavingJson = { leaving: true, total: 2, bytes: 2_000_000, songs: songs.slice(0, 2), unconfirmed: 0, others: 1, silent: 0, busy: 0, foldersMissing: [], inSync: 1, localOnly: 0, underWay: 1, room: true, scanning: false };
   t.equal(leavingText(leaving), '2 songs (2 MB) are still only on this computer, 1 being copied');
-  t.match(leavingText({ ...leaving, total: 0 }), /It is safe to switch it off\.$/);
+  const verification = { verified: 2, waiting: 0, unchecked: 0, damaged: 0, damagedSongs: [] };
+  t.match(leavingText({ ...leaving, total: 0, verification }), /It is safe to switch it off\.$/);
+  t.notMatch(leavingText({ ...leaving, total: 0 }), /safe/, 'an older peer has verified nothing');
+  const unchecked = leavingText({ ...leaving, total: 0, verification: { ...verification, unchecked: 1 } });
+  t.match(unchecked, /1 song could not be verified/);
+  t.notMatch(unchecked, /safe/);
+  const verifying = { ...leaving, total: 0, unconfirmed: 3, verification: { ...verification, waiting: 3 } };
+  t.equal(leavingText(verifying), 'Verifying songs on the other computers: 2 of 5');
+  t.match(stuckText(verifying), /^The other computers couldn't verify 3 songs/);
   t.match(stuckText({ ...leaving, room: false }), /^No other computer has enough space .*:\n {2}Song 0\n {2}Song 1 by Ann$/s);
   t.match(leavingText({ ...leaving, total: 0, scanning: true }), /^Still scanning/);
   t.match(stuckText({ ...leaving, others: 0 }), /^No other computers are online/);

@@ -1,0 +1,113 @@
+// Before a computer leaves, the files that will be left of its songs are read. A register only says that a file was
+// complete when it was written.
+import type { LeavingVerificationJson } from '../../lib/api/copies.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { HeldSong } from '../../storage/library/library.ts';
+import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import type { RemoteFile } from './remote-file.ts';
+import type { Answer } from './verify-request.ts';
+
+export interface DepartureCheckOptions {
+  readonly self: PeerId;
+  readonly catalog: Pick<Catalog, 'encodings' | 'holderCounts'>;
+  /** Never rejects. */
+  readonly verify: (file: RemoteFile, signal: AbortSignal) => Promise<Answer>;
+  readonly nameOf: (peer: PeerId) => string;
+}
+
+export interface DepartureProgress extends LeavingVerificationJson {
+  /** All songs of this computer that are neither verified nor `unchecked`, even if nobody else has them yet. */
+  readonly unsettled: number;
+}
+
+const keyOf = ({ peer, description }: RemoteFile): string => peer + description.file;
+
+export class DepartureCheck {
+  readonly #options: DepartureCheckOptions;
+  #answers = new Map<string, Answer>();
+  /** For each song that is waiting, the files of which one has to be intact. The next song is the last. */
+  #queue: (readonly RemoteFile[])[] = [];
+  #abort = new AbortController();
+  #isWorking = false;
+  #hasReportedEnd = false;
+
+  constructor(options: DepartureCheckOptions) {
+    this.#options = options;
+  }
+
+  /** Somebody ran `leave`. An interrupted check continues, but the result of a finished one may be out of date. */
+  begin(): void {
+    if (this.#hasReportedEnd) this.cancel();
+  }
+
+  cancel(): void {
+    this.#abort.abort();
+    this.#abort = new AbortController();
+    this.#answers = new Map();
+    this.#queue = [];
+    this.#hasReportedEnd = false;
+  }
+
+  /**
+   * Counts the songs by their state, and starts verifying those that are waiting.
+   * @param keepersOf the computers that have confirmed that they will keep a song
+   */
+  async update(keepersOf: (holders: Holders) => readonly PeerId[]): Promise<DepartureProgress> {
+    const { self, catalog, nameOf } = this.#options;
+    const { signal } = this.#abort;
+    const isHere = (holders: Holders): boolean => machinesOf(holders).has(self);
+    const queue: RemoteFile[][] = [];
+    const damagedSongs: LeavingVerificationJson['damagedSongs'][number][] = [];
+    let [seen, verified, unchecked, damaged] = [0, 0, 0, 0];
+    for await (const songs of catalog.encodings(isHere)) {
+      for (const song of songs) {
+        seen += 1;
+        const files = keepersOf(song).flatMap((peer) => filesOn(peer, song));
+        const answers = files.map((file) => this.#answers.get(keyOf(file)));
+        if (files[0] === undefined) continue;
+        if (answers.includes('intact')) verified += 1;
+        else if (answers.includes(undefined)) queue.push(files);
+        else if (answers.includes('unchecked')) unchecked += 1;
+        else if (++damaged <= VANISHING_SONGS_MAX)
+          damagedSongs.push({ id: song.id, ...song.names, computer: nameOf(files[0].peer) });
+      }
+    }
+    // The loop can miss a song whose holders change meanwhile, as they do when a copy turns out to be damaged.
+    const held = [...(catalog.holderCounts ?? [])].reduce(
+      (sum, [holders, count]) => sum + (isHere(holders) ? count : 0),
+      0,
+    );
+    const unsettled = Math.max(seen, held) - verified - unchecked;
+    const waiting = queue.length;
+    if (!signal.aborted) {
+      this.#hasReportedEnd ||= unsettled === damaged;
+      this.#queue = queue.reverse();
+      void this.#work();
+    }
+    return { verified, waiting, unchecked, damaged, damagedSongs, unsettled };
+  }
+
+  async #work(): Promise<void> {
+    if (this.#isWorking) return;
+    this.#isWorking = true;
+    for (let files = this.#queue.pop(); files; files = this.#queue.pop()) {
+      const [answers, { signal }] = [this.#answers, this.#abort];
+      for (const file of files) {
+        const answer = answers.get(keyOf(file)) ?? (await this.#options.verify(file, signal));
+        if (answer !== 'unavailable') answers.set(keyOf(file), answer);
+        if (answer === 'intact' || signal.aborted) break;
+      }
+    }
+    this.#isWorking = false;
+  }
+}
+
+/** A computer that has an original may evict its copy at any time, so only its originals count. */
+function filesOn(peer: PeerId, song: HeldSong): RemoteFile[] {
+  const isOriginal = song.owners.includes(peer);
+  return song.files
+    .filter(({ owners, providers }) => (isOriginal ? owners : providers).includes(peer))
+    .map(({ description }) => ({ peer, description, isOriginal }));
+}

@@ -1,0 +1,62 @@
+// The request with which a leaving computer has another one read a file that it relies on.
+//
+//     verify   [payload 16, file 16]   one of ANSWERS, as text
+import { checker } from '../../lib/check.ts';
+import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
+import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import { isFileError, type Pace } from '../../storage/read-hashes.ts';
+import { isOriginal, type Original, type OriginalVerdict } from '../../storage/verify-original.ts';
+import type { Handler } from '../transport/stream/connection.ts';
+
+export const VERIFY_METHOD = 'verify';
+
+/** `damaged`: an original is damaged, which takes a person to fix. `unchecked`: the file is there, but was not read.
+ *  `unavailable`: worth asking again, as when a damaged copy is being replaced. */
+const ANSWERS = ['intact', 'damaged', 'unchecked', 'unavailable'] as const;
+export type Answer = (typeof ANSWERS)[number];
+
+export interface FileIds {
+  readonly payload: PayloadId;
+  readonly file: FileId;
+}
+
+export const verifyParams = ({ payload, file }: FileIds): unknown => [idToBytes(payload), idToBytes(file)];
+
+export const decodeAnswer = (value: unknown): Answer => ANSWERS.find((answer) => answer === value) ?? 'unavailable';
+
+export interface VerifyHandlerOptions {
+  readonly files: Pick<FileStore, 'copiesOf'>;
+  readonly cache: Pick<ChunkCache, 'filesOf' | 'verify'>;
+  readonly verifyOriginal: (file: Original, pace: Pace) => Promise<OriginalVerdict>;
+}
+
+const check = checker('BAD_MESSAGE');
+
+export function verifyHandler({ files, cache, verifyOriginal }: VerifyHandlerOptions): Handler {
+  async function answer({ payload, file }: FileIds, pace: Pace): Promise<Answer> {
+    const originals = (await files.copiesOf(file)).filter(isOriginal);
+    if (originals.length === 0) {
+      const isIntact = (await cache.verify(payload, pace)) === 'intact' && cache.filesOf(payload).includes(file);
+      return isIntact ? 'intact' : 'unavailable';
+    }
+    const verdicts = new Set<OriginalVerdict>();
+    for (const original of originals) {
+      verdicts.add(await verifyOriginal(original, pace));
+      if (verdicts.has('intact')) return 'intact';
+    }
+    if (verdicts.has('online-only')) return 'unchecked';
+    return verdicts.has('damaged') ? 'damaged' : 'unavailable';
+  }
+
+  return async (params, { signal }) => {
+    const [payload, file] = check.list(params, 2);
+    const ids = { payload: check.id<PayloadId>(payload), file: check.id<FileId>(file) };
+    const stopIfCancelled = (): void => signal.throwIfAborted();
+    const value = await answer(ids, stopIfCancelled).catch((error: unknown): Answer => {
+      if (signal.aborted || isFileError(error)) return 'unavailable';
+      throw error;
+    });
+    return { kind: 'value', value };
+  };
+}

@@ -1,0 +1,114 @@
+// `leave` only says that it is safe once the files that will be left have been read.
+import { readFile, rm } from 'node:fs/promises';
+import t, { type Test } from 'tap';
+import { BackgroundControl } from '../../fixtures/background.ts';
+import { run } from '../../fixtures/command.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
+import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
+import { GROUP, home, networkOf, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { until } from '../../lab/until.ts';
+
+async function laptopWith(t: Test, titles: readonly string[]): Promise<Computer> {
+  const folders = await home(t);
+  for (const title of titles) await writeSong(folders, title);
+  return computer(t, 'laptop', folders);
+}
+
+const leave = ({ data }: Computer): ReturnType<typeof run> => run('leave', '--data', data);
+
+t.test('damaged copies are replaced before it is safe to leave, and every song can be restored', async (t) => {
+  const laptop = await laptopWith(t, ['A', 'B', 'C', 'D', 'E']);
+  const before = await computer(t, 'nas');
+  await protectedSongs(laptop, 5);
+  await before.peer.stop();
+  const background = new BackgroundControl().hold('copies');
+  const nas = await computer(t, 'nas', before, { background });
+  const [chunks, edges] = [await cacheFiles(nas, '.chunks'), await cacheFiles(nas, '.edges')];
+  damage(chunks[0] as string);
+  damage(edges[1] as string, 84);
+  await rm(chunks[2] as string);
+  // The next start would delete a copy whose header is damaged.
+  damage(chunks[3] as string, 0);
+  damage(edges[3] as string, 20);
+
+  const { copies } = await laptop.peer.core.session();
+  await copies.setLeaving(true);
+  const { value: found } = await until(
+    'the damage is found',
+    SOON_MS,
+    () => copies.leaving(),
+    ({ total, verification }) => total === 3 && verification?.verified === 2,
+  );
+  t.equal(found.verification?.damaged, 0, 'copies can be replaced, so nobody has to step in');
+  background.release('copies');
+  t.match(await leave(laptop), { code: 0, stdout: /verified there\. It is safe to switch it off\.\n$/ });
+
+  await laptop.peer.stop();
+  await nas.peer.stop();
+  const restarted = await computer(t, 'nas', nas);
+  const { music: to } = await home(t);
+  t.match(await restarted.run('restore', '--machine', 'laptop', '--to', to), { code: 0 });
+  t.strictSame(Object.values(await hashesIn(to)).sort(), Object.values(await hashesIn(laptop.music)).sort());
+});
+
+t.test('a damaged original on the remaining computer is named, even if an earlier leave found it intact', async (t) => {
+  const folders = await home(t);
+  const path = await writeSong(folders, 'Rain');
+  const good = await readFile(path);
+  const nas = await computer(t, 'nas', folders);
+  const laptop = await computer(t, 'laptop');
+  await protectedSongs(laptop, 1);
+  const [song] = await songsOf(laptop.peer);
+  t.match(await leave(laptop), { code: 0 });
+
+  damage(path);
+  const refused = await leave(laptop);
+  t.match(refused, { code: 1, stdout: /1 song is damaged on nas, .*\n {2}Rain by Noise\n/ });
+  t.notMatch(refused.stdout, /safe/);
+  t.strictSame(
+    (await songsOf(nas.peer)).map(({ id }) => id),
+    [song?.id],
+    'the damaged file did not become the song',
+  );
+  t.ok((await original(laptop.peer, song?.id as string)).equals(good));
+
+  damage(path);
+  t.match(await leave(laptop), { code: 0, stdout: /It is safe/ });
+});
+
+t.test(
+  `copies on ${THIRD} are read over the network, and its originals are not`,
+  { skip: releasedMissing() },
+  async (t) => {
+    const program = releasedProgram(THIRD);
+    const laptop = await laptopWith(t, ['A', 'B']);
+    const nas = await home(t);
+    const network = ['--network', networkOf(t), '--group', `${GROUP.host}:${GROUP.port}`];
+    await startProgram(t, program, [nas.music, '--data', nas.data, '--name', 'nas', ...network]);
+    await protectedSongs(laptop, 2);
+    const [chunks, edges] = [
+      (await cacheFiles(nas, '.chunks'))[0] as string,
+      (await cacheFiles(nas, '.edges'))[1] as string,
+    ];
+    const read = async (): Promise<Buffer> =>
+      Buffer.concat([(await readFile(chunks)).subarray(-200_000), await readFile(edges)]);
+    const good = await read();
+    damage(chunks);
+    damage(edges, 84);
+    t.match(await leave(laptop), { code: 0, stdout: /It is safe to switch it off\.\n$/ });
+    t.ok((await read()).equals(good), 'the older computer has replaced the damaged parts');
+
+    await writeSong(nas, 'A');
+    const { catalog } = await laptop.peer.core.session();
+    await until(
+      'the older computer has an original',
+      SOON_MS,
+      () => catalog.search('', { limit: 2, offset: 0 }),
+      ({ songs }) => songs.some(({ owners }) => owners.length === 2),
+    );
+    const partly = await leave(laptop);
+    t.match(partly, { code: 0, stdout: /but 1 song could not be verified there/ });
+    t.notMatch(partly.stdout, /safe/);
+  },
+);

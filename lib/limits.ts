@@ -176,6 +176,10 @@ export const BACKUP_PLAYLIST_ITEMS_MAX = 80_000;
 export const VANISHING_SONGS_MAX = 1_000;
 /** Time for another computer to verify one file: 32 GiB at 10 MB/s. A computer that goes offline is noticed sooner. */
 export const VERIFY_TIMEOUT_MS = 3_600_000;
+/** Songs that one request can pick to verify: as many as a search returns. Without a list, all are verified. */
+export const VERIFY_SONGS_MAX = 1_000;
+/** Damaged files that are listed. A failing disk may have far more, and their number is reported too. */
+export const VERIFY_PROBLEMS_MAX = 1_000;
 
 // --- people's texts
 

@@ -184,6 +184,7 @@ export class Peer {
       () => this.core.storage.stop(),
       () => this.core.backups.automatic.stop(),
       () => this.core.restore.cancel(),
+      () => this.core.verification.stop(),
       async () => (session = await this.#current.settle()),
       () => session?.catalog.stopLoading(),
       () => session?.handOver(),

@@ -143,6 +143,11 @@ export class FileStore implements ScannerFiles, LocalIndex {
     }
   }
 
+  /** The next paths in order. Unlike `paths`, this holds no snapshot of the database during a long pass. */
+  pathsAfter(path: string, limit: number): Promise<string[]> {
+    return this.#files.keys({ gt: path, limit }).all();
+  }
+
   /** Whether any known file is in this folder or below it. */
   async hasFilesIn(folder: string): Promise<boolean> {
     const prefix = folder.endsWith(sep) ? folder : folder + sep;

@@ -43,6 +43,20 @@ export function declareKeepSongsSafe(program: Command): void {
     .action(async (peer, options) => (await import('../commands/safe.ts')).safe(peer, all(options)));
 
   program
+    .command('verify')
+    .description("Check this computer's music files and copies for damage, and replace damaged copies")
+    .argument('[words-or-id...]', 'Only songs that match these search terms, or this song ID')
+    .option('--all', 'Everything on this computer (default)')
+    .option('--cancel', 'Stop a check that an earlier command started')
+    .option('--json', 'Output the result as JSON')
+    .addHelpText(
+      'after',
+      "\nMusic files are never changed. The exit code is 1 if damage remains or a file can't be read.",
+    )
+    .addHelpText('after', examples('verify', 'verify blue hour'))
+    .action(async (words, options) => (await import('../commands/verify.ts')).verify(words, all(options)));
+
+  program
     .command('storage')
     .description('Show or change where this computer stores copies, and how much space they may take')
     .option('--cache <size>', 'Set the limit for copies, such as 50GB')

@@ -1,5 +1,5 @@
-// Recovering from accidents: recently deleted songs, restoring files from copies, and backups of user data.
-import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX } from '../limits.ts';
+// Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
+import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX, VERIFY_PROBLEMS_MAX, VERIFY_SONGS_MAX } from '../limits.ts';
 import { acknowledged, count, diskPath, id, paging, peerId, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
 import { array, flag, type Infer, input, nullable, object, oneOf, string } from './schema.ts';
@@ -24,6 +24,27 @@ const TrashSchema = object({
   songs: array(DeletedSongSchema, { description: 'By album, the latest deletion first' }),
 });
 export type TrashJson = Infer<typeof TrashSchema>;
+
+const verifyProblems = array(
+  object({ title: text, artist: text, path: { ...nullable(text), description: 'Null for a copy' } }),
+  { maxItems: VERIFY_PROBLEMS_MAX },
+);
+
+const VerifySchema = object({
+  state: oneOf(['running', 'done', 'cancelled', 'failed']),
+  error: nullable(text),
+  total: { ...count, description: 'Files to look at, including any that turn out not to be songs' },
+  done: count,
+  bytes: { ...count, description: 'Bytes read so far' },
+  intact: count,
+  replaced: { ...count, description: 'Damaged copies that were downloaded again' },
+  damaged: { ...count, description: 'Damaged originals, and damaged copies that could not be replaced' },
+  unreadable: count,
+  skipped: { ...count, description: 'Files that are online-only, or have changed since the last scan' },
+  damagedFiles: verifyProblems,
+  unreadableFiles: verifyProblems,
+});
+export type VerifyJson = Infer<typeof VerifySchema>;
 
 const RestoreProblemSchema = object({
   path: { ...text, description: 'Relative to the target folder' },
@@ -95,6 +116,23 @@ export const recoveryRoutes = {
     summary: 'Permanently delete the copies of all recently deleted songs, on every computer',
     audience: 'owner',
     response: WrittenSchema,
+  },
+  'GET /api/verify': {
+    summary: "Show the progress of the latest request to verify this computer's files; null if there was none",
+    audience: 'machine',
+    response: nullable(VerifySchema),
+  },
+  'POST /api/verify': {
+    summary: "Start checking this computer's originals and copies against their hashes. Damaged copies are replaced.",
+    audience: 'machine',
+    body: input({}, { songs: array(songId, { maxItems: VERIFY_SONGS_MAX, description: 'Verify only these songs' }) }),
+    bodyBytesMax: 40 * VERIFY_SONGS_MAX,
+    response: VerifySchema,
+  },
+  'POST /api/verify/cancel': {
+    summary: 'Stop verifying files',
+    audience: 'machine',
+    response: nullable(VerifySchema),
   },
   'GET /api/restore': {
     summary: 'Show the progress of the latest restore on this computer; null if there was none',

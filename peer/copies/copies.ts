@@ -419,6 +419,16 @@ export class Copies {
     this.#mending.damaged(payload);
   }
 
+  /** Resolves when the download of a damaged copy is queued, if any computer can provide it. */
+  mend(payload: PayloadId): Promise<void> {
+    return this.#mending.mend(payload);
+  }
+
+  /** Whether a download is under way or queued, and has neither failed nor been held up by playback. */
+  isFetching(payload: PayloadId): boolean {
+    return this.#copying.comes(payload) && this.#copying.reasonOf(payload) === undefined;
+  }
+
   readonly #missingTrouble = (error: unknown): void => {
     if (!this.#stopped) this.#options.trouble('cannot fetch missing songs')(error);
   };

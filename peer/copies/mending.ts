@@ -36,6 +36,11 @@ export class Mending {
     this.#run(() => this.#mend(payload, () => true));
   }
 
+  /** Like `damaged`, and resolves when the download is queued. */
+  mend(payload: PayloadId): Promise<void> {
+    return this.#mend(payload, () => true);
+  }
+
   /** A song that was played whole is a copy once it has its edges. */
   surround(payload: PayloadId): void {
     const { cache } = this.#options;

@@ -7,6 +7,7 @@ import type { FileProblem, RoleJson, StatusJson } from '../../lib/api/status.ts'
 import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
+import { FILE_PROBLEMS_MAX, VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
 import { pathShown } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
@@ -26,6 +27,8 @@ import type { AudioOptions } from '../streaming/audio.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
 import { Logins } from '../user-data/accounts/logins.ts';
 import type { People } from '../user-data/user-data.ts';
+import { StoredAudio } from '../verification/stored-audio.ts';
+import { Verification } from '../verification/verification.ts';
 import { EventLogApi } from './event-log.ts';
 import type { OwnMusic } from './local-music.ts';
 import type { Machine } from './machine.ts';
@@ -88,6 +91,7 @@ export class Core {
   /** Playlist files, such as M3U. */
   readonly playlistFiles: PlaylistFiles;
   readonly restore: Restore;
+  readonly verification: Verification;
   readonly backups: Backups;
   readonly imports: Imports;
   readonly storage: StorageSettings;
@@ -190,6 +194,19 @@ export class Core {
       rescan: () => music.rescan(),
     });
     const uploads = new Uploads(music.caches.data);
+    this.verification = new Verification({
+      audio: new StoredAudio({
+        files: music.files,
+        originals: music.originals,
+        network: async () => {
+          const {
+            catalog,
+            music: { cachedCopies },
+          } = await session();
+          return { catalog, copies: cachedCopies };
+        },
+      }),
+    });
     this.backups = new Backups({
       data: music.caches.data,
       uploads,
@@ -250,7 +267,14 @@ export class Core {
 
   /** Files here that cannot be shared, and why. */
   async files(): Promise<readonly FileProblem[]> {
-    return this.#options.music.problems.map(({ path, reason }) => ({ path: pathShown(path), reason }));
+    const { originals, problems } = this.#options.music;
+    const damaged = (await originals.damaged(VERIFY_PROBLEMS_MAX)).files.map(({ path }) => ({
+      path,
+      reason: 'is damaged',
+    }));
+    return [...damaged, ...problems]
+      .slice(0, FILE_PROBLEMS_MAX)
+      .map(({ path, reason }) => ({ path: pathShown(path), reason }));
   }
 
   /** The generated sample, while there is no music at all. */

@@ -15,6 +15,7 @@ import { Scanner, type ScanProgress } from '../../storage/scanner/scanner.ts';
 import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
 import { FileAnnouncer, type ScanChange } from '../replication/file-announcer.ts';
 import { SentBytes } from '../sharing/sent-bytes.ts';
+import { Originals } from '../verification/originals.ts';
 import type { MachineMusic } from './music.ts';
 import { PlaybackGuard } from '../streaming/playback-guard.ts';
 import { Sample } from '../streaming/sample.ts';
@@ -48,6 +49,7 @@ export interface OwnMusicOptions {
 export class OwnMusic implements MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
+  readonly originals: Originals;
   readonly caches: NetworkCacheOptions;
   readonly guard: PlaybackGuard;
   readonly background: Background;
@@ -70,6 +72,7 @@ export class OwnMusic implements MachineMusic {
     this.guard = new PlaybackGuard(clock);
     this.background = options.background;
     this.files = new FileStore(database);
+    this.originals = new Originals(database, this.files);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
     this.caches = {

@@ -14,7 +14,6 @@ import { machinesOf, type Song } from '../../storage/library/song-view.ts';
 import type { LocalFiles } from '../../storage/local-files.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { SeenDeletions } from '../../storage/seen-deletions.ts';
-import { verifyOriginal } from '../../storage/verify-original.ts';
 import type { Duties } from '../coordination/duties.ts';
 import { Copies } from '../copies/copies.ts';
 import { Pictures } from '../library/artwork.ts';
@@ -44,6 +43,8 @@ import { playbackShown } from '../streaming/status.ts';
 import { Transcoder } from '../streaming/transcoding/transcoder.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import { CachedCopies } from '../verification/cached-copies.ts';
+import type { Originals } from '../verification/originals.ts';
 import { VERIFY_METHOD, verifyHandler } from '../verification/verify-request.ts';
 import type { People } from '../user-data/user-data.ts';
 import { contentsOf } from '../copies/collections.ts';
@@ -61,6 +62,7 @@ const PICTURE_EDGES_BYTES = 1024 * 1024;
 export interface MachineMusic {
   readonly files: FileStore;
   readonly local: LocalFiles;
+  readonly originals: Originals;
   readonly caches: NetworkCacheOptions;
   readonly fullCopy: () => FullCopy;
   /** In bytes per second; undefined unless this computer keeps the off-site backup. */
@@ -108,6 +110,7 @@ export class Music {
   readonly ownRegisters: OwnRegisters;
   readonly copies: Copies;
   readonly trash: Trash;
+  readonly cachedCopies: CachedCopies;
   readonly pictures: Pictures;
   readonly transcoder: Transcoder;
   readonly #companions: CompanionReader;
@@ -237,6 +240,7 @@ export class Music {
       background: machine.background,
       trouble,
     });
+    this.cachedCopies = new CachedCopies({ self, clock, cache: chunks, catalog, copies: this.copies });
     this.#prefetch = new Prefetch({
       nextOf: async (song) => {
         await people.settled();
@@ -250,9 +254,9 @@ export class Music {
 
   /** What others may ask of this machine. */
   handlers(): ReadonlyMap<string, Handler> {
-    const { machine: { local, guard, stats, sent }, cache, clock } = this.#options;
+    const { machine: { files, originals, local, guard, stats, sent }, cache, clock } = this.#options;
     const handlers = new Map(this.copies.handlers());
-    handlers.set(VERIFY_METHOD, verifyHandler({ files: this.#options.machine.files, cache: cache.chunks, verifyOriginal }));
+    handlers.set(VERIFY_METHOD, verifyHandler({ files, cache: cache.chunks, originals }));
     const chunks = chunkHandlers({
       local,
       cache: cache.chunks,

@@ -6,8 +6,9 @@ import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isFileError, type Pace } from '../../storage/read-hashes.ts';
-import { isOriginal, type Original, type OriginalVerdict } from '../../storage/verify-original.ts';
+import { isOriginal, type OriginalVerdict } from '../../storage/verify-original.ts';
 import type { Handler } from '../transport/stream/connection.ts';
+import type { Originals } from './originals.ts';
 
 export const VERIFY_METHOD = 'verify';
 
@@ -28,21 +29,21 @@ export const decodeAnswer = (value: unknown): Answer => ANSWERS.find((answer) =>
 export interface VerifyHandlerOptions {
   readonly files: Pick<FileStore, 'copiesOf'>;
   readonly cache: Pick<ChunkCache, 'filesOf' | 'verify'>;
-  readonly verifyOriginal: (file: Original, pace: Pace) => Promise<OriginalVerdict>;
+  readonly originals: Pick<Originals, 'verify'>;
 }
 
 const check = checker('BAD_MESSAGE');
 
-export function verifyHandler({ files, cache, verifyOriginal }: VerifyHandlerOptions): Handler {
+export function verifyHandler({ files, cache, originals }: VerifyHandlerOptions): Handler {
   async function answer({ payload, file }: FileIds, pace: Pace): Promise<Answer> {
-    const originals = (await files.copiesOf(file)).filter(isOriginal);
-    if (originals.length === 0) {
+    const own = (await files.copiesOf(file)).filter(isOriginal);
+    if (own.length === 0) {
       const isIntact = (await cache.verify(payload, pace)) === 'intact' && cache.filesOf(payload).includes(file);
       return isIntact ? 'intact' : 'unavailable';
     }
     const verdicts = new Set<OriginalVerdict>();
-    for (const original of originals) {
-      verdicts.add(await verifyOriginal(original, pace));
+    for (const original of own) {
+      verdicts.add(await originals.verify(original, pace));
       if (verdicts.has('intact')) return 'intact';
     }
     if (verdicts.has('online-only')) return 'unchecked';

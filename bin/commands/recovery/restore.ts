@@ -1,7 +1,6 @@
 // Restores deleted songs or a lost computer's songs from their copies, and empties the trash.
 import { resolve } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
-import type { DeletedSongJson, RestoreJson } from '../../../lib/api/recovery.ts';
+import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { RESTORE_SONGS_MAX } from '../../../lib/limits.ts';
 import { missingFolderHint } from '../../../peer/recovery/missing-folder.ts';
@@ -9,6 +8,7 @@ import { findableWords, matching } from '../../../storage/library/matching.ts';
 import { Client } from '../../client.ts';
 import { confirm } from '../../confirm.ts';
 import { FAILED } from '../../exit.ts';
+import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { COPIES_DISK_MISSING, deletedSongsText, progressText, restoredText } from '../../output/recovery.ts';
 import { lookOf } from '../../output/table.ts';
@@ -16,7 +16,6 @@ import { plural, printable, quoted } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
 import { program } from '../../program.ts';
 import { findComputer } from '../../resolve/peer.ts';
-import { onStopSignal } from '../../stop-signals.ts';
 
 export interface RestoreOptions extends DataOptions {
   readonly deleted?: boolean;
@@ -27,10 +26,6 @@ export interface RestoreOptions extends DataOptions {
   readonly to?: string;
   readonly json?: boolean;
 }
-
-const POLL_MS = 250;
-/** Time between progress lines where there is no terminal. */
-const LINE_MS = 5_000;
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
@@ -76,37 +71,15 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     );
   const body = { to: resolve(to), machine: lost?.id, songs, copyOnly };
   const started = await client.api('POST /api/restore', { body });
-  const result = await follow(client, started, { isQuiet: json === true });
+  const result = await followJob(started, {
+    read: () => client.api('GET /api/restore'),
+    cancel: () => client.api('POST /api/restore/cancel'),
+    textOf: progressText,
+    isQuiet: json === true,
+  });
   print(json ? JSON.stringify(result) : restoredText(result));
   if (!json && result.missing > 0 && (await client.status()).copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
   if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
-}
-
-/** Shows the progress on stderr until the restore has ended. Ctrl-C cancels it. */
-async function follow(
-  client: Client,
-  started: RestoreJson,
-  { isQuiet }: { readonly isQuiet: boolean },
-): Promise<RestoreJson> {
-  const isTerminal = process.stderr.isTTY && process.env['TERM'] !== 'dumb';
-  let isCancelled = false;
-  onStopSignal(() => (isCancelled = true));
-  let shownAt = performance.now();
-  let progress: RestoreJson | null = started;
-  try {
-    while (progress?.state === 'running') {
-      if (!isQuiet && (isTerminal || performance.now() - shownAt > LINE_MS)) {
-        process.stderr.write(isTerminal ? `\r${progressText(progress)}\x1b[K` : `${progressText(progress)}\n`);
-        shownAt = performance.now();
-      }
-      await setTimeout(POLL_MS);
-      progress = await (isCancelled ? client.api('POST /api/restore/cancel') : client.api('GET /api/restore'));
-    }
-  } finally {
-    if (isTerminal && !isQuiet) process.stderr.write('\r\x1b[K');
-  }
-  if (!progress) throw new PeerError('CLOSED', 'spotify-peer was restarted; to continue, run this command again');
-  return progress;
 }
 
 /** @throws PeerError NOT_FOUND if there are words and no song matches them */

@@ -1,4 +1,4 @@
-// Routes for the trash, for restoring files, and for backups.
+// Routes for the trash, for restoring and verifying files, and for backups.
 import type { recoveryRoutes } from '../../../lib/api/recovery.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { backupName } from '../../recovery/backup/automatic.ts';
@@ -16,6 +16,12 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   },
 
   'POST /api/trash/empty': async ({ core }) => written((await core.session()).music.trash.empty()),
+
+  'GET /api/verify': ({ core }) => core.verification.latest,
+
+  'POST /api/verify': ({ body, core }) => core.verification.verify(body.songs),
+
+  'POST /api/verify/cancel': ({ core }) => core.verification.cancel(),
 
   'GET /api/restore': ({ core }) => core.restore.latest,
 

@@ -228,6 +228,8 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/computer', { body: { speaker: false } });
   await api('POST /api/stop');
   await api('POST /api/restore/cancel');
+  await api('POST /api/verify', { body: { songs: [song] } });
+  await api('POST /api/verify/cancel');
   await api('POST /api/trash/empty');
   const backup = await buffer(await peer.core.backups.create());
   await api('POST /api/backup/restore', { body: { file: backup.toString('base64') } });

@@ -1,0 +1,41 @@
+// Checks this computer's originals and copies against their hashes.
+import { PeerError } from '../../lib/errors.ts';
+import { Client } from '../client.ts';
+import { FAILED } from '../exit.ts';
+import { followJob } from '../follow-job.ts';
+import { dataFolder, type DataOptions } from '../options/data-folder.ts';
+import { verifiedText, verifyingText } from '../output/verification.ts';
+import { chooseSongs, SONGS_MAX } from '../resolve/songs.ts';
+
+export interface VerifyOptions extends DataOptions {
+  readonly all?: boolean;
+  readonly cancel?: boolean;
+  readonly json?: boolean;
+}
+
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
+
+export async function verify(
+  words: readonly string[],
+  { all, cancel, json, ...options }: VerifyOptions,
+): Promise<void> {
+  if ([words.length > 0, all, cancel].filter(Boolean).length > 1)
+    throw new PeerError('BAD_USAGE', 'specify only one of search terms, --all and --cancel');
+  const client = await Client.local(dataFolder(options));
+  if (cancel) {
+    const wasRunning = (await client.api('GET /api/verify'))?.state === 'running';
+    const stopped = await client.api('POST /api/verify/cancel');
+    return print(json ? JSON.stringify(stopped) : wasRunning ? 'Stopped verifying.' : 'Nothing is being verified.');
+  }
+  const songs = words.length > 0 ? (await chooseSongs(client, words, { all: true })).map(({ id }) => id) : undefined;
+  if (songs && songs.length >= SONGS_MAX)
+    throw new PeerError('BAD_USAGE', 'too many songs match; add search terms, or use --all');
+  const result = await followJob(await client.api('POST /api/verify', { body: { songs } }), {
+    read: () => client.api('GET /api/verify'),
+    cancel: () => client.api('POST /api/verify/cancel'),
+    textOf: verifyingText,
+    isQuiet: json === true,
+  });
+  print(json ? JSON.stringify(result) : verifiedText(result));
+  if (result.state !== 'done' || result.damaged + result.unreadable > 0) process.exitCode = FAILED;
+}

@@ -1,0 +1,123 @@
+// Verifying single originals and copies on a real disk.
+import { mkdir, readFile, rename, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { CHUNK_BYTES } from '../../../lib/limits.ts';
+import { sha256 } from '../../../lib/music/content.ts';
+import { Originals } from '../../../peer/verification/originals.ts';
+import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
+import { chunksName } from '../../../storage/cache/folder.ts';
+import { openDatabase } from '../../../storage/database.ts';
+import { FileStore } from '../../../storage/file-store.ts';
+import { OpenFiles } from '../../../storage/open-files.ts';
+import { type Original, verifyOriginal } from '../../../storage/verify-original.ts';
+import { damage } from '../../fixtures/damage.ts';
+import { describeFile } from '../../fixtures/description.ts';
+import { fillCache, madeSong, tagged } from '../../fixtures/made-song.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+
+const unpaced = (): void => undefined;
+
+async function originalOf(t: Test, payloadBytes: number): Promise<Original> {
+  const path = join((await home(t)).music, 'song');
+  const song = madeSong(payloadBytes);
+  const { file, prefix, suffix } = tagged(song, Buffer.from('before'), Buffer.from('behind'));
+  await writeFile(path, Buffer.concat([prefix, song.bytes, suffix]));
+  await utimes(path, 1_000, 1_000);
+  const { size, mtimeMs, ino } = await stat(path);
+  const description = {
+    ...describeFile({ file, payload: song.payload }),
+    payloadBytes,
+    prefixBytes: prefix.byteLength,
+    suffixBytes: suffix.byteLength,
+    prefixHash: sha256(prefix),
+    suffixHash: sha256(suffix),
+  };
+  // A ctime in the future stands for a disk that rots, which doesn't change it.
+  const ctimeMs = Date.now() + 86_400_000;
+  return { path, sizeBytes: size, mtimeMs, ctimeMs, inode: ino, description, readAs: '', problem: null, disk: '' };
+}
+
+t.test('damage is found in any part of an original of any length', async (t) => {
+  for (const bytes of [10, CHUNK_BYTES, 8 * CHUNK_BYTES, 16 * CHUNK_BYTES, 24 * CHUNK_BYTES + 5]) {
+    const file = await originalOf(t, bytes);
+    let read = 0;
+    t.equal(await verifyOriginal(file, (block) => void (read += block)), 'intact');
+    t.equal(read, file.sizeBytes);
+    for (const position of [0, 6, 6 + bytes / 2 - (bytes % 2) / 2, -10, -4]) {
+      damage(file.path, position);
+      t.equal(await verifyOriginal(file, unpaced), 'damaged', `at ${position} of ${bytes}`);
+      damage(file.path, position);
+    }
+  }
+});
+
+t.test('files that were edited, are missing or are online-only are not called damaged', async (t) => {
+  const file = await originalOf(t, 100_000);
+  damage(file.path, 0);
+  t.equal(await verifyOriginal({ ...file, ctimeMs: 1 }, unpaced), 'changed', 'retagged, with its time kept');
+  await utimes(file.path, 2_000, 2_000);
+  t.equal(await verifyOriginal(file, unpaced), 'changed');
+  await rm(file.path);
+  t.equal(await verifyOriginal(file, unpaced), 'unreadable');
+  // A sparse file has no blocks, like a cloud drive's placeholder.
+  await writeFile(file.path, '');
+  await truncate(file.path, file.sizeBytes);
+  await utimes(file.path, 1_000, 1_000);
+  if ((await stat(file.path)).blocks === 0)
+    t.equal(await verifyOriginal(file, () => void t.fail('it was read'), 'darwin'), 'online-only');
+});
+
+t.test('a damaged original stays on record when it is moved, until it is intact again', async (t) => {
+  const file = await originalOf(t, 100_000);
+  const { data } = await home(t);
+  await mkdir(data);
+  const database = await openDatabase(data);
+  const files = new FileStore(database);
+  await files.put(file, null);
+  damage(file.path, 50);
+  await new Originals(database, files).verify(file, unpaced);
+
+  const moved = { ...file, path: `${file.path}-moved` };
+  await rename(file.path, moved.path);
+  await files.put(moved, null);
+  await files.delete(file.path);
+  const originals = new Originals(database, files);
+  t.strictSame(
+    (await originals.damaged(10)).files.map(({ path }) => path),
+    [moved.path],
+  );
+  damage(moved.path, 50);
+  await originals.verify(moved, unpaced);
+  t.equal((await new Originals(database, files).damaged(10)).total, 0);
+  await database.close();
+});
+
+t.test('verifying keeps the order of use and the files of intact copies, and drops only damaged chunks', async (t) => {
+  const { music: folder } = await home(t);
+  const files = new OpenFiles();
+  const cache = await ChunkCache.open(folder, { bytesMax: 1e8, files });
+  const [older, newer] = [madeSong(20 * CHUNK_BYTES), madeSong(1_000)];
+  for (const song of [older, newer]) await fillCache(cache, song);
+  const path = join(folder, chunksName(older.payload));
+  const good = await readFile(path);
+  t.equal(await cache.verify(older.payload, unpaced), 'intact');
+  t.strictSame(cache.payloads(), [older.payload, newer.payload]);
+  t.ok((await readFile(path)).equals(good));
+
+  for (const position of [0, 100]) damage(path, position);
+  t.equal(await cache.verify(older.payload, unpaced), 'intact');
+  t.ok((await readFile(path)).equals(good), 'the header and the manifest were rewritten');
+
+  const dropped: unknown[] = [];
+  cache.listen({ damaged: (_payload, part) => void dropped.push(part) });
+  damage(path, -20 * CHUNK_BYTES);
+  await truncate(path, good.byteLength - CHUNK_BYTES - 1);
+  t.equal(await cache.verify(older.payload, unpaced), 'damaged');
+  t.strictSame(dropped, [0, 18, 19]);
+
+  await rm(join(folder, chunksName(newer.payload)));
+  t.equal(await cache.verify(newer.payload, unpaced), 'damaged', 'although the cache still had the file open');
+  await cache.close();
+  await files.close();
+});

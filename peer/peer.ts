@@ -30,6 +30,7 @@ import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server.ts';
 import { damagedDatabase } from './recovery/database-health.ts';
+import { createBatteryCheck } from './recommendations/battery.ts';
 import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
 
@@ -115,6 +116,7 @@ export class Peer {
       cacheLocation,
       log,
       defaultFolder: options.defaultFolder ?? (async () => undefined),
+      isOnBattery: options.isOnBattery ?? createBatteryCheck(),
       lanUrls: () => this.#lanUrls(),
       onStopRequest: () => options.onStopRequest?.(),
     });
@@ -134,6 +136,7 @@ export class Peer {
     const { http, version } = this.#options;
     this.#ownNames.start();
     await this.core.lans.start();
+    await this.core.verification.start();
     this.#http = await openHttp({ core: this.core, address: http, version, names: () => this.#ownNames.all });
     this.#interfaces.start();
     await this.#current.start();
@@ -296,6 +299,7 @@ export class Peer {
       handlers: this.core.house.handlers(),
       music: this.#music,
       isPlaying: (people) => this.#music.guard.isPlaying || this.core.house.isSounding(people),
+      verifies: () => settings.copies.verify !== false,
       clock: this.#clock,
       log,
       onChange: (what, changes) => {

@@ -65,6 +65,8 @@ export function declareKeepSongsSafe(program: Command): void {
     .option('--offsite', "Keep a copy of the other home's songs on this computer, as an off-site backup")
     .option('--no-offsite', 'Stop keeping the off-site backup')
     .option('--offsite-limit <rate>', 'Set the rate limit of the off-site backup, such as 5Mbit (default: 2Mbit)')
+    .option('--verify', "Check this computer's files for damage once a month (default)")
+    .option('--no-verify', 'Turn the monthly check off')
     .option('--folder <dir>', 'Move the copies to this folder, such as one on an external disk', filePath)
     .option('--no-folder', 'Move the copies back to the data folder')
     .option('--yes', 'Do not ask for confirmation')

@@ -15,6 +15,7 @@ export interface StorageOptions extends DataOptions {
   readonly fullCopy?: boolean;
   readonly offsite?: boolean;
   readonly offsiteLimit?: string;
+  readonly verify?: boolean;
   readonly yes?: boolean;
   /** False for --no-folder. */
   readonly folder?: string | false;
@@ -70,6 +71,7 @@ function storageText(storage: StorageJson): string {
     `used       ${formatBytes(usedBytes)}${limit}, with ${formatBytes(freeBytes)} free on the disk`,
     `full copy  ${fullCopyText(storage)}`,
     ...(storage.offsite ? offsiteLines(storage.offsite) : []),
+    ...(storage.verify === undefined ? [] : [`verify     ${storage.verify ? 'once a month' : 'off'}`]),
   ].join('\n');
 }
 
@@ -78,6 +80,7 @@ export async function storage({
   fullCopy,
   offsite,
   offsiteLimit,
+  verify,
   folder,
   json,
   ...options
@@ -103,9 +106,11 @@ export async function storage({
       body: { folder: folder === false ? null : resolve(folder) },
     });
   }
-  if ([cache, fullCopy, offsite, offsiteLimit].some((option) => option !== undefined)) {
+  if ([cache, fullCopy, offsite, offsiteLimit, verify].some((option) => option !== undefined)) {
     const cacheBytes = cache === undefined ? undefined : parseSize(cache, current.freeBytes);
-    current = await client.api('POST /api/storage', { body: { cacheBytes, fullCopy, offsite, offsiteBytesPerSecond } });
+    current = await client.api('POST /api/storage', {
+      body: { cacheBytes, fullCopy, offsite, offsiteBytesPerSecond, verify },
+    });
   }
   process.stdout.write(`${json ? JSON.stringify(current) : storageText(current)}\n`);
 }

@@ -14,6 +14,7 @@ import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } fro
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
 import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText } from './recovery.ts';
+import { verificationLines } from './verification.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
   multicast: 'using multicast',
@@ -219,6 +220,7 @@ export function statusText(status: StatusJson, { width, colors }: { readonly wid
     ...soundLines(status).map((line) => shown('analysis', line)),
     ...(status.copies ? copiesLines(status.copies, colors) : status.copies === null ? ['not counted yet'] : []).map((line, i) => shown(i === 0 ? 'copies' : '', line)),
     ...copyOnlyLines(status).map((line) => shown('', colors.yellow(line))),
+    ...verificationLines(status, { columns: width - LABEL_COLUMNS, colors }).map((line, i) => shown(i === 0 ? 'verified' : '', line)),
     ...trashLines(status, colors).map((line, i) => shown(i === 0 ? 'trash' : '', line)),
     ...(status.disk && status.disk !== 'ok' ? [shown('disk', colors.red(DISK_PROBLEMS[status.disk]))] : []),
     ...databaseNotice(status, printed).map((line, i) => shown(i === 0 ? 'database' : '', line)),

@@ -1,6 +1,11 @@
 // The progress and the results of verifying files, in words.
 import type { VerifyJson } from '../../lib/api/recovery.ts';
-import { formatBytes, plural, printable } from './text.ts';
+import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
+import { shortId } from '../../lib/ids.ts';
+import { program } from '../program.ts';
+import { wrapped } from './doctor.ts';
+import type { Colors } from './table.ts';
+import { formatAge, formatBytes, plural, printable } from './text.ts';
 
 const FILES_SHOWN = 20;
 
@@ -50,4 +55,38 @@ export function verifiedText(result: VerifyJson): string {
       ? [`Skipped ${plural(skipped, 'file that is', 'files that are')} online-only or just changed.`]
       : []),
   ].join('\n');
+}
+
+const STATES: Readonly<Record<VerificationJson['state'], string>> = {
+  off: '; the monthly check is off',
+  idle: '',
+  running: '; checking now',
+  music: '; paused while music is playing',
+  scan: '; paused during a scan',
+  battery: '; paused while on battery',
+};
+
+const REASONS = { 'older-release': 'it runs an older release', off: 'the check is turned off there' } as const;
+
+/** The lines of `status`. An older peer reports nothing. */
+export function verificationLines(
+  { verification }: Pick<StatusJson, 'verification'>,
+  { columns, colors }: { readonly columns: number; readonly colors: Colors },
+): string[] {
+  if (!verification) return [];
+  const { state, verifiedAtMs, skipped, damaged, damagedSongs, notVerifying } = verification;
+  const when = verifiedAtMs === null ? 'not yet' : `${formatAge(Date.now() - verifiedAtMs)} ago`;
+  const more = damaged > damagedSongs.length ? ', …' : '';
+  const damage = [
+    `${plural(damaged, 'damaged original')}: ${damagedSongs.map(nameOf).join(', ')}${more}`,
+    `for details, run: ${program} status --files`,
+  ];
+  const others = notVerifying.map(
+    ({ id, name, reason }) => `${printable(name) || shortId(id)} doesn't verify its files: ${REASONS[reason]}`,
+  );
+  return [
+    ...wrapped(`${when}${skipped > 0 ? `, except for ${plural(skipped, 'file')}` : ''}${STATES[state]}`, columns),
+    ...(damaged > 0 ? damage : []).flatMap((text) => wrapped(text, columns)).map((line) => colors.red(line)),
+    ...others.flatMap((text) => wrapped(text, columns)).map((line) => colors.yellow(line)),
+  ];
 }

@@ -174,6 +174,8 @@ const OffsiteSchema = object({
 });
 export type OffsiteJson = Infer<typeof OffsiteSchema>;
 
+const monthlyCheck = { ...flag, description: 'Whether this computer checks its files for damage once a month' };
+
 const StorageSchema = object(
   {
     folder: { ...text, description: 'The folder in which this computer stores copies' },
@@ -191,7 +193,7 @@ const StorageSchema = object(
     songsElsewhere: count,
     bytesElsewhere: count,
   },
-  { offsite: OffsiteSchema },
+  { offsite: OffsiteSchema, verify: monthlyCheck },
 );
 export type StorageJson = Infer<typeof StorageSchema>;
 
@@ -304,6 +306,7 @@ export const copyRoutes = {
         fullCopy: flag,
         offsite: { ...flag, description: 'Whether this computer keeps a copy of the songs of other LANs' },
         offsiteBytesPerSecond: offsiteRate,
+        verify: monthlyCheck,
       },
     ),
     response: StorageSchema,

@@ -2,7 +2,7 @@
 import { FILE_PROBLEMS_MAX } from '../limits.ts';
 import { ROLES } from '../protocol/roles.ts';
 import { SafetySchema } from './copies.ts';
-import { count, id, maybeId, networkId, peerId, text } from './fields.ts';
+import { count, id, maybeId, networkId, peerId, text, time } from './fields.ts';
 import { ApartSchema, exposureFields } from './network.ts';
 import type { Routes } from './route.ts';
 import { array, extend, flag, type Infer, nullable, number, object, oneOf, record } from './schema.ts';
@@ -156,6 +156,21 @@ const DatabaseSchema = object({
   },
 });
 export type DatabaseJson = Infer<typeof DatabaseSchema>;
+
+const VerificationSchema = object({
+  state: {
+    ...oneOf(['off', 'idle', 'running', 'music', 'scan', 'battery']),
+    description: 'State of the monthly check for damaged files. The last three are reasons why it is paused.',
+  },
+  verifiedAtMs: { ...nullable(time), description: "When the last check of all this computer's files ended" },
+  skipped: { ...count, description: 'Files that were unreadable, online-only or being edited during that check' },
+  damaged: { ...count, description: 'Damaged originals on this computer. GET /api/files lists their paths.' },
+  damagedSongs: array(object({ id, title: text, artist: text }), { description: 'The first few of them' }),
+  notVerifying: array(object({ id, name: text, reason: oneOf(['older-release', 'off']) }), {
+    description: "Other computers that don't check their files",
+  }),
+});
+export type VerificationJson = Infer<typeof VerificationSchema>;
 
 const StatusSchema = object(
   {
@@ -316,6 +331,7 @@ const StatusSchema = object(
       ...flag,
       description: "Whether the disk that was chosen for this computer's copies is disconnected",
     },
+    verification: VerificationSchema,
     playback: PlaybackSchema,
     sample: {
       ...nullable(object({ title: text, artist: text, durationMs: count })),

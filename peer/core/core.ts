@@ -27,6 +27,7 @@ import type { AudioOptions } from '../streaming/audio.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
 import { Logins } from '../user-data/accounts/logins.ts';
 import type { People } from '../user-data/user-data.ts';
+import { ProgressStore } from '../verification/progress-store.ts';
 import { StoredAudio } from '../verification/stored-audio.ts';
 import { Verification } from '../verification/verification.ts';
 import { EventLogApi } from './event-log.ts';
@@ -52,6 +53,7 @@ import type { LeftBehind } from './networks/left-behind.ts';
 import { StorageSettings } from './storage-settings.ts';
 import { ComputerSettings } from './this-computer/computer-settings.ts';
 import { MusicFolders } from './this-computer/music-folders.ts';
+import { verificationStatus } from './verification-status.ts';
 
 export interface CoreOptions {
   readonly version: string;
@@ -60,6 +62,7 @@ export interface CoreOptions {
   readonly defaultFolder: () => Promise<string | undefined>;
   readonly lanUrls: () => readonly string[];
   readonly onStopRequest: () => void;
+  readonly isOnBattery: () => Promise<boolean>;
   readonly cacheLocation: CacheLocation;
   readonly log: Log;
   readonly music: OwnMusic;
@@ -195,6 +198,13 @@ export class Core {
     });
     const uploads = new Uploads(music.caches.data);
     this.verification = new Verification({
+      clock,
+      background: music.background,
+      store: new ProgressStore(machine.database),
+      isOn: () => this.#verifies,
+      busyWith: () => (music.scanning() ? 'scan' : music.isPlaying() ? 'music' : undefined),
+      isOnBattery: options.isOnBattery,
+      onError: (error) => log('trouble', { what: 'cannot verify the music files', why: messageOf(error) }),
       audio: new StoredAudio({
         files: music.files,
         originals: music.originals,
@@ -235,7 +245,15 @@ export class Core {
       current,
       log,
       onChange: () => this.emit('cache'),
+      onVerifyChange: async () => {
+        await this.verification.settingChanged();
+        await (await session()).announceVerification();
+      },
     });
+  }
+
+  get #verifies(): boolean {
+    return this.#options.machine.settings.copies.verify !== false;
   }
 
   /** The current session. Waits if it is still starting. */
@@ -315,6 +333,12 @@ export class Core {
     const { clock, current, machine, music } = this.#options;
     const session = await this.session();
     const [appPassword = null] = await this.appPasswords();
+    const verification = await verificationStatus(session, {
+      isOn: this.#verifies,
+      verification: this.verification,
+      originals: music.originals,
+      nameOf: this.nameOf,
+    });
     const counted = await session.copies.counted({ counting: copies });
     const deleted = session.music.trash.songs;
     const database = await machine.health.toJson();
@@ -326,6 +350,7 @@ export class Core {
       appPassword,
       exposure: exposureOf(session, this.lans),
       copies: counted,
+      verification,
       trash: { songs: deleted.length, massDeletion: massDeletionIn(deleted, clock.wall()) ?? null },
       copyOnly: {
         ...countCopyOnly(session.catalog, this.id),

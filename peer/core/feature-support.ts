@@ -7,8 +7,9 @@ import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Replica } from '../replication/replica.ts';
 
-/** `privacy`: it enforces privacy settings. `queues`: it reads a queue's whole list. */
-export type Feature = 'privacy' | 'queues';
+/** `privacy`: it enforces privacy settings. `queues`: it reads a queue's whole list. `verification-off`: its monthly
+ *  check for damaged files is turned off. */
+export type Feature = 'privacy' | 'queues' | 'verification-off';
 
 /** CBOR true. */
 const VALUE = Uint8Array.of(0xf5);
@@ -32,6 +33,20 @@ export class FeatureSupport {
   async announce(): Promise<void> {
     const { replica } = this.#options;
     if ((await this.#without([replica.self])).length > 0) await replica.write([{ key: this.#key, value: VALUE }]);
+  }
+
+  /** Takes an announcement back, if there was one. */
+  async withdraw(): Promise<void> {
+    const { replica } = this.#options;
+    if ((await this.#without([replica.self])).length === 0) await replica.write([{ key: this.#key, value: null }]);
+  }
+
+  /** The other computers that have announced the feature, whether online or not, except forgotten ones. */
+  async having(): Promise<readonly PeerId[]> {
+    const { replica, catalog } = this.#options;
+    const others = [...replica.origins.keys()].filter((peer) => peer !== replica.self && !catalog.isForgotten(peer));
+    const lacking = await this.#without(others);
+    return others.filter((peer) => !lacking.includes(peer));
   }
 
   /** The computers that have not announced support, whether online or not, except forgotten ones. */

@@ -160,6 +160,11 @@ export class OwnMusic implements MachineMusic {
     return this.#scanner.setFolders(folders);
   }
 
+  /** Players read ahead, so music may be playing although nothing is being read. */
+  isPlaying(): boolean {
+    return this.#options.latest()?.isPlaying ?? false;
+  }
+
   readonly fullCopy = (): FullCopy => this.#options.cacheLocation.fullCopy;
 
   readonly offsiteRate = (): number | undefined => this.#options.cacheLocation.offsiteRate;

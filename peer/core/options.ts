@@ -51,6 +51,8 @@ export interface PeerOptions extends StartRequest {
   readonly clock?: Clock;
   /** Only tests set it. */
   readonly background?: Background;
+  /** Only tests set it. */
+  readonly isOnBattery?: () => Promise<boolean>;
 }
 
 export interface SessionOptions {
@@ -72,6 +74,8 @@ export interface SessionOptions {
   readonly music: MachineMusic;
   /** Whether somebody listens on this machine. */
   readonly isPlaying: (people: People) => boolean;
+  /** Whether the monthly check for damaged files is on. */
+  readonly verifies: () => boolean;
   readonly known: Known;
   readonly lans: TrustedLans;
   readonly ownNames: OwnNames;

@@ -34,6 +34,7 @@ import { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
 import { DepartureCheck } from '../verification/departure-check.ts';
 import { verifyRemoteFile } from '../verification/remote-file.ts';
+import { FeatureSupport } from './feature-support.ts';
 import { NeighbourTalk } from './membership-events.ts';
 import { Music } from './music.ts';
 import { Household } from './networks/household.ts';
@@ -69,6 +70,7 @@ export class Session {
   readonly suggestions: Suggestions;
   readonly music: Music;
   readonly copies: CopiesApi;
+  readonly verificationOff: FeatureSupport;
   readonly duties: Duties;
   readonly otherNetworks: OtherNetworks;
   readonly household: Household;
@@ -280,6 +282,7 @@ export class Session {
       keepsLastCopies: (peer) => neighbours.members.some((member) => member.peer === peer && member.programVersion),
       trouble,
     });
+    this.verificationOff = new FeatureSupport('verification-off', { store, replica, catalog: this.catalog });
     this.#departureCheck = new DepartureCheck({
       self,
       catalog: this.catalog,
@@ -357,6 +360,7 @@ export class Session {
         this.music.dropped();
         this.suggestions.dropped();
         this.#settled.dropped();
+        void this.announceVerification();
         this.#options.onDropped();
       },
     });
@@ -386,6 +390,13 @@ export class Session {
     this.#lateLikes.changed();
     this.music.start();
     this.suggestions.start();
+    void this.announceVerification();
+  }
+
+  /** Tells the other computers whether this one has turned its monthly check off. */
+  announceVerification(): Promise<void> {
+    const announcing = this.#options.verifies() ? this.verificationOff.withdraw() : this.verificationOff.announce();
+    return announcing.catch(this.#trouble('cannot announce whether files are verified'));
   }
 
   /** Passes the roles of this machine to others. Wait for this before `stop`: the machine still has to answer. */
@@ -428,6 +439,11 @@ export class Session {
   /** Whether a member is in a separate network, or could be until its first beat says otherwise. */
   readonly mayBeApart = (peer: PeerId): boolean =>
     this.otherNetworks.mayBeApart(peer, { isKnown: this.household.has(peer) });
+
+  /** Whether somebody is listening on this computer. */
+  get isPlaying(): boolean {
+    return this.#options.isPlaying(this.people);
+  }
 
   /** Whether a member is on another LAN. */
   isDistant(peer: PeerId): boolean {

@@ -40,6 +40,8 @@ export interface CopySettings {
   /** Whether this computer keeps a copy of the songs of other LANs, and how fast it may download them. */
   readonly offsite?: boolean | undefined;
   readonly offsiteBytesPerSecond?: number | undefined;
+  /** Whether originals and copies are checked for damage once a month. Default: true. */
+  readonly verify?: boolean | undefined;
 }
 
 export interface Stored {
@@ -90,6 +92,7 @@ const FIELDS: readonly (readonly [field: string, test: Test, expected: string])[
   ['copies', isObject, 'an object'],
   ['copies.folder', isPath, 'a full path such as "/mnt/backup"'],
   ['copies.full', isBoolean, 'true or false'],
+  ['copies.verify', isBoolean, 'true or false'],
   ['copies.offsite', isBoolean, 'true or false'],
   [
     'copies.offsiteBytesPerSecond',

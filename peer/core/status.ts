@@ -1,7 +1,7 @@
 // The state of a peer at one moment, as `status` shows it.
 import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { ExposureJson } from '../../lib/api/network.ts';
-import type { StatusJson } from '../../lib/api/status.ts';
+import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import { ROLES } from '../../lib/protocol/roles.ts';
@@ -19,6 +19,7 @@ export interface StatusFacts {
   readonly appPassword: string | null;
   readonly exposure: ExposureJson;
   readonly copies: StatusJson['copies'];
+  readonly verification: VerificationJson;
   readonly trash: StatusJson['trash'];
   readonly copyOnly: StatusJson['copyOnly'];
   readonly disk: StatusJson['disk'];
@@ -76,6 +77,7 @@ export function statusOf(session: Session, facts: StatusFacts): StatusJson {
     },
     sounds: session.suggestions.describedSoFar,
     copies,
+    verification: facts.verification,
     trash: facts.trash,
     trashAtRisk: session.music.trashAtRisk,
     copyOnly: facts.copyOnly,

@@ -28,6 +28,8 @@ export interface StorageSettingsOptions {
   readonly current: Pick<CurrentNetwork, 'restart' | 'session'>;
   readonly log: Log;
   readonly onChange: () => void;
+  /** Called after the monthly check for damage has been turned on or off. */
+  readonly onVerifyChange: () => Promise<void>;
 }
 
 export class StorageSettings {
@@ -85,6 +87,7 @@ export class StorageSettings {
       ...music.cacheUse,
       freeBytes: disk ? disk.bavail * disk.bsize : 0,
       fullCopy: settings.copies.full === true,
+      verify: settings.copies.verify !== false,
       ...totals,
       offsite: {
         ...music.copies.offsite,
@@ -100,11 +103,13 @@ export class StorageSettings {
     fullCopy,
     offsite,
     offsiteBytesPerSecond,
+    verify,
   }: {
     readonly cacheBytes?: number;
     readonly fullCopy?: boolean;
     readonly offsite?: boolean;
     readonly offsiteBytesPerSecond?: number;
+    readonly verify?: boolean;
   }): Promise<StorageJson> {
     const { location, settings, current } = this.#options;
     return this.#change(async () => {
@@ -115,6 +120,10 @@ export class StorageSettings {
       if (fullCopy !== undefined) await settings.saveCopies({ full: fullCopy });
       if (offsiteBytesPerSecond !== undefined) await settings.saveCopies({ offsiteBytesPerSecond });
       if (offsite !== undefined) await settings.saveCopies({ offsite });
+      if (verify !== undefined) {
+        await settings.saveCopies({ verify });
+        await this.#options.onVerifyChange();
+      }
       if (cacheBytes !== undefined) {
         await settings.changeStart({ cacheBytes });
         location.cacheBytes = cacheBytes;

@@ -11,15 +11,17 @@ export class VerifyJob {
   /** Never rejects. */
   readonly ended: Promise<void>;
   readonly #audio: StoredAudio;
+  readonly #onDone: (result: VerifyJson) => Promise<void>;
   readonly #abort = new AbortController();
   readonly #counts = { total: 0, done: 0, bytes: 0, intact: 0, replaced: 0, damaged: 0, unreadable: 0, skipped: 0 };
   readonly #problems = { damaged: [] as Problem[], unreadable: [] as Problem[] };
   #state: VerifyJson['state'] = 'running';
   #error: string | null = null;
 
-  /** @param items undefined for everything on this computer */
-  constructor(audio: StoredAudio, items: readonly Item[] | undefined) {
+  /** @param items undefined for everything on this computer @param onDone called after the last item */
+  constructor(audio: StoredAudio, items: readonly Item[] | undefined, onDone: (result: VerifyJson) => Promise<void>) {
     this.#audio = audio;
+    this.#onDone = onDone;
     this.ended = this.#run(items);
   }
 
@@ -56,6 +58,7 @@ export class VerifyJob {
         counts.total = Math.max(counts.total, counts.done);
       }
       counts.total = counts.done;
+      await this.#onDone(this.progress);
       this.#state = 'done';
     } catch (error) {
       this.#state = signal.aborted ? 'cancelled' : 'failed';

@@ -1,0 +1,45 @@
+// The part of `status` that says when files were verified, what is damaged, and which computers don't verify theirs.
+import type { VerificationJson } from '../../lib/api/status.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Originals } from '../verification/originals.ts';
+import type { Verification } from '../verification/verification.ts';
+import type { Session } from './session.ts';
+
+const DAMAGED_SONGS_SHOWN = 5;
+/** Releases up to 0.3, as program-version.ts names them. */
+const OLDER_RELEASE = /^0\.[123](?:\/0\.2)?$/;
+
+export interface VerificationFacts {
+  readonly isOn: boolean;
+  readonly verification: Pick<Verification, 'monthly'>;
+  readonly originals: Pick<Originals, 'damaged'>;
+  readonly nameOf: (peer: PeerId) => string;
+}
+
+export async function verificationStatus(session: Session, facts: VerificationFacts): Promise<VerificationJson> {
+  const { isOn, verification, originals, nameOf } = facts;
+  const { state, finished } = verification.monthly;
+  const damaged = await originals.damaged(DAMAGED_SONGS_SHOWN);
+  const older = session
+    .members()
+    .filter(({ peer, apart }) => apart === undefined && !session.catalog.isForgotten(peer))
+    .filter(({ programVersion = '' }) => OLDER_RELEASE.test(programVersion))
+    .map(({ peer }) => peer);
+  // The registers can't be read while the database is being reopened.
+  const off = (await session.verificationOff.having().catch(() => [])).filter((peer) => !older.includes(peer));
+  return {
+    state: isOn ? state : 'off',
+    verifiedAtMs: finished?.atMs ?? null,
+    skipped: finished?.skipped ?? 0,
+    damaged: damaged.total,
+    damagedSongs: damaged.files.map(({ description: { song, tags } }) => ({
+      id: song,
+      title: tags.title,
+      artist: tags.artist,
+    })),
+    notVerifying: [
+      ...older.map((id) => ({ id, name: nameOf(id), reason: 'older-release' as const })),
+      ...off.map((id) => ({ id, name: nameOf(id), reason: 'off' as const })),
+    ],
+  };
+}

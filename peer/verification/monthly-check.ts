@@ -1,0 +1,154 @@
+// Verifies all files slowly in the background, about once a month. It gives way to anything that people are doing,
+// and continues with the same file later, also after a restart.
+import type { Background } from '../../lib/background.ts';
+import { type Clock, type Millis, sleep } from '../../lib/time.ts';
+import type { Progress, ProgressStore } from './progress-store.ts';
+import type { Item, StoredAudio } from './stored-audio.ts';
+
+export const PERIOD_MS: Millis = 30 * 86_400_000;
+/** The time after a start, which has work of its own, and after a pause. */
+export const DELAY_MS: Millis = 20 * 60_000;
+/** Timers stand still while a computer sleeps, so the date is checked this often. */
+export const IDLE_MS: Millis = 6 * 3_600_000;
+/** 8 MB/s is a small part of what a hard disk can read, and covers a terabyte in 35 hours. */
+const BYTES_PER_MS = 8_000;
+/** Asking for the power source starts a program on some systems. */
+const BATTERY_MS: Millis = 60_000;
+
+export type PauseReason = 'music' | 'scan' | 'battery';
+
+export interface MonthlyCheckOptions {
+  readonly clock: Clock;
+  readonly background: Background;
+  readonly audio: Pick<StoredAudio, 'after' | 'verify'>;
+  readonly store: Pick<ProgressStore, 'load' | 'save'>;
+  readonly isOn: () => boolean;
+  /** Asked before each file and after each block. */
+  readonly busyWith: () => Exclude<PauseReason, 'battery'> | undefined;
+  readonly isOnBattery: () => Promise<boolean>;
+  readonly onError: (error: unknown) => void;
+}
+
+export class MonthlyCheck {
+  readonly #options: MonthlyCheckOptions;
+  #progress: Progress = {};
+  #state: 'idle' | 'running' | PauseReason = 'idle';
+  #abort = new AbortController();
+  #work: Promise<void> = Promise.resolve();
+  #cancelTimer: (() => void) | undefined;
+  #batteryCheckedAt: Millis = -Infinity;
+
+  constructor(options: MonthlyCheckOptions) {
+    this.#options = options;
+  }
+
+  get state(): 'idle' | 'running' | PauseReason {
+    return this.#state;
+  }
+
+  get finished(): Progress['finished'] {
+    return this.#progress.finished;
+  }
+
+  async load(): Promise<void> {
+    this.#progress = await this.#options.store.load();
+  }
+
+  /** Does nothing while the check is turned off. */
+  start(): void {
+    if (this.#abort.signal.aborted) this.#abort = new AbortController();
+    if (this.#state !== 'running') this.#schedule(DELAY_MS, this.#abort.signal);
+  }
+
+  async stop(): Promise<void> {
+    this.#abort.abort();
+    this.#cancelTimer?.();
+    this.#state = 'idle';
+    await this.#work;
+  }
+
+  /** All files have just been verified, so the next pass is due in a month. */
+  finish(skipped: number): Promise<void> {
+    if (this.#state !== 'running') this.#state = 'idle';
+    return this.#save({ finished: { atMs: Math.round(this.#options.clock.wall()), skipped } });
+  }
+
+  #schedule(delayMs: Millis, signal: AbortSignal): void {
+    const { clock, isOn } = this.#options;
+    this.#cancelTimer?.();
+    if (signal.aborted || !isOn()) return;
+    this.#cancelTimer = clock.after(delayMs, () => (this.#work = this.#wake(signal)), { ref: false });
+  }
+
+  async #wake(signal: AbortSignal): Promise<void> {
+    const { background, onError } = this.#options;
+    let pause: PauseReason | undefined;
+    try {
+      if (this.#isDue) {
+        this.#state = 'running';
+        pause = await background.run('verification', () => this.#pass(signal), signal);
+      }
+    } catch (error) {
+      if (!signal.aborted) onError(error);
+    }
+    if (signal.aborted) return;
+    this.#state = pause ?? 'idle';
+    this.#schedule(pause ? DELAY_MS : IDLE_MS, signal);
+  }
+
+  /** A time far in the future was recorded by a wrong clock, and must not put the check off. */
+  get #isDue(): boolean {
+    const { finished, current } = this.#progress;
+    if (current || !finished) return true;
+    return Math.abs(this.#options.clock.wall() - finished.atMs) >= PERIOD_MS;
+  }
+
+  /** @returns why it was paused; undefined if it has reached the end */
+  async #pass(signal: AbortSignal): Promise<PauseReason | undefined> {
+    const { audio, busyWith } = this.#options;
+    let skipped = this.#progress.current?.skipped ?? 0;
+    // During a scan, the list of files may still be incomplete.
+    const busy = busyWith();
+    if (busy) return busy;
+    for await (const item of audio.after(this.#progress.current?.last)) {
+      signal.throwIfAborted();
+      const verdict = (await this.#pauseReason()) ?? (await this.#verify(item, signal));
+      if (verdict === 'music' || verdict === 'scan' || verdict === 'battery') return verdict;
+      if (verdict === 'skipped') skipped += 1;
+      await this.#save({ ...this.#progress, current: { last: item, skipped } });
+    }
+    await this.finish(skipped);
+    return undefined;
+  }
+
+  async #pauseReason(): Promise<PauseReason | undefined> {
+    const { clock, busyWith, isOnBattery } = this.#options;
+    if (clock.now() - this.#batteryCheckedAt >= BATTERY_MS) {
+      if (await isOnBattery()) return 'battery';
+      this.#batteryCheckedAt = clock.now();
+    }
+    return busyWith();
+  }
+
+  /** A pause closes the file, so that its disk can be ejected. It is read from its start next time. */
+  async #verify(item: Item, signal: AbortSignal): Promise<'read' | 'skipped' | PauseReason> {
+    const { clock, audio, busyWith } = this.#options;
+    let pause: PauseReason | undefined;
+    try {
+      const verdict = await audio.verify(item, async (bytes) => {
+        await sleep(clock, bytes / BYTES_PER_MS, signal);
+        pause = busyWith();
+        if (pause) throw new Error('paused');
+      });
+      return verdict === 'intact' || verdict === 'damaged' || verdict === 'absent' ? 'read' : 'skipped';
+    } catch (error) {
+      if (pause) return pause;
+      throw error;
+    }
+  }
+
+  #save(progress: Progress): Promise<void> {
+    this.#progress = progress;
+    return this.#options.store.save(progress);
+  }
+}

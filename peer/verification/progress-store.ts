@@ -1,0 +1,70 @@
+// When this computer's files were last verified, and how far the current pass has come.
+//
+//     verification   'progress' -> [[time, files skipped] or null, [kind, path or payload, files skipped] or null]
+import { checker } from '../../lib/check.ts';
+import { decode, encode } from '../../lib/codec.ts';
+import { codeOf } from '../../lib/errors.ts';
+import type { PayloadId } from '../../lib/ids.ts';
+import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
+import type { WallClock } from '../../lib/time.ts';
+import { type Database, type Section, section, written } from '../../storage/database.ts';
+import type { Item } from './stored-audio.ts';
+
+const KEY = 'progress';
+const check = checker('BAD_FILE');
+
+/** `skipped` counts the files that could not be compared with their hashes. */
+export interface Progress {
+  readonly finished?: { readonly atMs: WallClock; readonly skipped: number } | undefined;
+  readonly current?: { readonly last: Item; readonly skipped: number } | undefined;
+}
+
+export class ProgressStore {
+  readonly #database: Database;
+  readonly #rows: Section;
+
+  constructor(database: Database) {
+    this.#database = database;
+    this.#rows = section(database, 'verification');
+  }
+
+  /** A damaged row counts as no row, so everything is verified again. */
+  async load(): Promise<Progress> {
+    const row = await this.#rows.get(KEY);
+    try {
+      return row ? decodeProgress(row) : {};
+    } catch (error) {
+      if (codeOf(error) === 'BAD_FILE') return {};
+      throw error;
+    }
+  }
+
+  /** Not synced: after a power cut, a few files are verified twice. */
+  save({ finished, current }: Progress): Promise<void> {
+    const nameOf = (item: Item): string => (item.kind === 'original' ? item.path : item.payload);
+    const row = encode([
+      finished ? [finished.atMs, finished.skipped] : null,
+      current ? [current.last.kind, nameOf(current.last), current.skipped] : null,
+    ]);
+    return written(this.#database, () => this.#rows.put(KEY, row));
+  }
+}
+
+function decodeProgress(row: Uint8Array): Progress {
+  const [finished, current] = check.list(decode(row, { bytesMax: 4 * VALUE_BYTES_MAX, code: 'BAD_FILE' }), 2);
+  return {
+    finished: finished === null ? undefined : decodeFinished(check.list(finished, 2)),
+    current: current === null ? undefined : decodeCurrent(check.list(current, 3)),
+  };
+}
+
+const decodeFinished = ([atMs, skipped]: readonly unknown[]): Progress['finished'] => ({
+  atMs: check.count(atMs),
+  skipped: check.count(skipped),
+});
+
+function decodeCurrent([kind, value, skipped]: readonly unknown[]): Progress['current'] {
+  const name = check.text(value, VALUE_BYTES_MAX);
+  const last: Item = kind === 'copy' ? { kind, payload: name as PayloadId } : { kind: 'original', path: name };
+  return { last, skipped: check.count(skipped) };
+}

@@ -1,0 +1,106 @@
+// When the background check runs, pauses and continues.
+import t from 'tap';
+import { unrestricted } from '../../../lib/background.ts';
+import { DELAY_MS, IDLE_MS, MonthlyCheck, PERIOD_MS } from '../../../peer/verification/monthly-check.ts';
+import type { Progress } from '../../../peer/verification/progress-store.ts';
+import type { Item } from '../../../peer/verification/stored-audio.ts';
+import { ManualClock } from '../../fixtures/clocks.ts';
+
+const PATHS = ['a', 'b', 'c'];
+/** Each file has two blocks, which take a second each. */
+const BLOCK_BYTES = 8e6;
+const FILE_MS = 2_000;
+
+class Computer {
+  readonly clock = new ManualClock(10 * PERIOD_MS);
+  /** The files that were read to their end. */
+  readonly read: string[] = [];
+  saved: Progress = {};
+  isOn = true;
+  isOnBattery = false;
+  busyWith: 'music' | 'scan' | undefined;
+  unreadable = '';
+
+  async start(): Promise<MonthlyCheck> {
+    const check = new MonthlyCheck({
+      clock: this.clock,
+      background: unrestricted,
+      audio: {
+        async *after(last?: Item): AsyncGenerator<Item> {
+          for (const path of PATHS) if (last?.kind !== 'original' || path > last.path) yield { kind: 'original', path };
+        },
+        verify: async (item, pace) => {
+          const path = item.kind === 'original' ? item.path : '';
+          if (path === this.unreadable) return 'unreadable';
+          await pace(BLOCK_BYTES);
+          await pace(BLOCK_BYTES);
+          this.read.push(path);
+          return 'intact';
+        },
+      },
+      store: { load: async () => this.saved, save: async (progress) => void (this.saved = progress) },
+      isOn: () => this.isOn,
+      busyWith: () => this.busyWith,
+      isOnBattery: async () => this.isOnBattery,
+      onError: (error) => t.fail(String(error)),
+    });
+    await check.load();
+    check.start();
+    return check;
+  }
+}
+
+t.test('the check waits after a start, reads slowly, and repeats after a month', async (t) => {
+  const it = new Computer();
+  const check = await it.start();
+  await it.clock.advance(DELAY_MS + FILE_MS - 1);
+  t.strictSame(it.read, []);
+  await it.clock.advance(2 * FILE_MS + 1);
+  t.strictSame(it.read, PATHS);
+  t.strictSame([check.state, check.finished], ['idle', { atMs: it.clock.wall(), skipped: 0 }]);
+  await it.clock.advance(PERIOD_MS - 1);
+  t.strictSame(it.read, PATHS);
+  await it.clock.advance(IDLE_MS);
+  t.strictSame(it.read, [...PATHS, ...PATHS]);
+});
+
+t.test('it pauses within a file for music or a scan, and does not start on battery', async (t) => {
+  for (const reason of ['music', 'scan'] as const) {
+    const it = new Computer();
+    const check = await it.start();
+    await it.clock.advance(DELAY_MS + FILE_MS + 1);
+    it.busyWith = reason;
+    await it.clock.advance(IDLE_MS);
+    t.strictSame([check.state, it.read], [reason, ['a']]);
+    [it.busyWith, it.isOnBattery] = [undefined, true];
+    await it.clock.advance(IDLE_MS);
+    t.strictSame([check.state, it.read, check.finished], ['battery', ['a'], undefined]);
+    it.isOnBattery = false;
+    await it.clock.advance(2 * DELAY_MS);
+    t.strictSame(it.read, PATHS);
+  }
+});
+
+t.test('it keeps its place and its count of skipped files across a restart', async (t) => {
+  const it = new Computer();
+  it.unreadable = 'a';
+  const first = await it.start();
+  await it.clock.advance(DELAY_MS + FILE_MS + 1);
+  await first.stop();
+  t.equal(it.clock.pendingTimers, 0);
+  const second = await it.start();
+  await it.clock.advance(2 * DELAY_MS);
+  t.strictSame([it.read, second.finished?.skipped], [['b', 'c'], 1]);
+});
+
+t.test('it sets no timer while it is off, and ignores a date far in the future', async (t) => {
+  const it = new Computer();
+  it.isOn = false;
+  await it.start();
+  t.equal(it.clock.pendingTimers, 0);
+  it.isOn = true;
+  it.saved = { finished: { atMs: 100 * PERIOD_MS, skipped: 0 } };
+  await it.start();
+  await it.clock.advance(2 * DELAY_MS);
+  t.strictSame(it.read, PATHS);
+});

@@ -49,6 +49,20 @@ const RECOVERY: readonly Mutation[] = [
     trace: { file: 'recovery/target-folder', claim: 'a file that appears while a song is being restored' },
   },
   {
+    name: 'damaged-original-passes',
+    why: 'An original with damaged audio counts as intact, so the last good copy may leave.',
+    patches: [
+      { file: 'storage/verify-original.js', find: 'payloadIdOf(manifest) === description.payload', replace: 'true' },
+    ],
+    trace: { file: 'verification/files', claim: 'damage is found in any part of an original' },
+  },
+  {
+    name: 'damaged-copy-passes',
+    why: 'A copy with damaged audio counts as intact, so the computer with the original may leave.',
+    patches: [{ file: 'storage/cache/verify-copy.js', find: '!found?.hashes.equals(manifest)', replace: '!found' }],
+    trace: { file: 'verification/files', claim: 'verifying keeps the order of use' },
+  },
+  {
     name: 'no-daily-backups',
     why: 'Daily backups never start.',
     patches: [{ file: 'peer/peer.js', find: 'this.core.backups.automatic.start();', replace: '' }],

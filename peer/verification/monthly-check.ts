@@ -8,7 +8,7 @@ import type { Item, StoredAudio } from './stored-audio.ts';
 export const PERIOD_MS: Millis = 30 * 86_400_000;
 /** The time after a start, which has work of its own, and after a pause. */
 export const DELAY_MS: Millis = 20 * 60_000;
-/** Timers stand still while a computer sleeps, so the date is checked this often. */
+/** Timers pause while a computer sleeps, so the date is checked this often. */
 export const IDLE_MS: Millis = 6 * 3_600_000;
 /** 8 MB/s is a small part of what a hard disk can read, and covers a terabyte in 35 hours. */
 const BYTES_PER_MS = 8_000;

@@ -55,7 +55,7 @@ export interface Controlled {
   readonly followed: string;
 }
 
-/** Sound that had to get in step with other devices. */
+/** A recording of playback that had to sync with other devices. */
 export interface Stepped {
   /** Milliseconds that it was away from them in the end. */
   readonly errorMs: number;

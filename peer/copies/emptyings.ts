@@ -56,7 +56,7 @@ function decodeTime(value: Value): WallClock | undefined {
   return isNamed === true ? undefined : check.count(atMs);
 }
 
-export const deletionName = ({ song, goneAtMs }: Deletion): string => `song/${song}/${goneAtMs}`;
+export const deletionName = ({ song, goneAtMs }: Deletion): string => `song:${song}:${goneAtMs}`;
 
 export class Emptyings {
   readonly #options: EmptyingsOptions;

@@ -40,13 +40,13 @@ const RECOVERY: readonly Mutation[] = [
     name: 'last-copy-swept',
     why: 'The last copy of a song expires with the cache of a previous network.',
     patches: [{ file: 'storage/cache/other-caches.js', find: 'kept.size === 0', replace: 'true' }],
-    trace: { file: 'cache/network-cache', claim: 'a cache that was left keeps its last copies' },
+    trace: { file: 'storage/cache/network-cache', claim: 'a cache that was left keeps its last copies' },
   },
   {
     name: 'part-replaces-whole-copy',
     why: 'Moving the storage replaces a complete copy with a newer part of it.',
     patches: [{ file: 'storage/cache/move-caches.js', find: 'surplus !== 0', replace: 'false' }],
-    trace: { file: 'cache/network-cache', claim: 'moving caches to another disk never replaces a whole copy' },
+    trace: { file: 'storage/cache/network-cache', claim: 'moving caches to another disk never replaces a whole copy' },
   },
   {
     name: 'same-size-is-restored',

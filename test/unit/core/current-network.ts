@@ -32,7 +32,7 @@ function machine({ onSave = (): void => undefined, retryMs = RETRY_MAX_MS } = {}
         openNow.splice(openNow.indexOf(name), 1);
         step('stop', name);
       },
-      music: { ownRegisters: { reconcile: async () => step('reconcile', name) } },
+      music: { prepareToLeave: async () => {}, ownRegisters: { reconcile: async () => step('reconcile', name) } },
     };
     return session as unknown as Session;
   };

@@ -57,6 +57,12 @@ t.test('attributes in front of a title are no part of it', async (t) => {
   t.strictSame(described('#EXTINF:-1,"Boats" - by "Ivo"')[0]?.title, 'by "Ivo"');
 });
 
+t.test('a description that is padded with megabytes of spaces is read like any other', async (t) => {
+  const padding = ' '.repeat(2_000_000);
+  const entries = entriesOf(`#EXTM3U\n#EXTINF:${padding}3,Boats\na.mp3\n#EXTINF:${padding}Quay\nb.mp3`);
+  t.match(entries, [{ title: 'Boats', durationMs: 3_000 }, { title: 'Quay' }]);
+});
+
 t.test('"Title - Artist" of Apple is turned round where the folders show it', async (t) => {
   const [apple, other] = entriesOf(
     '#EXTM3U\r#EXTINF:213,Lantern Street - Nora Feld\r/Users/ann/Music/Nora Feld/Blue Hour/01 Lantern Street.m4a\r' +

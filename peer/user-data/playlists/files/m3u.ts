@@ -6,6 +6,7 @@
 //     Nora Feld/Blue Hour/01 Lantern Street.mp3
 //
 // There is no standard. Radio programs put attributes between the length and the comma.
+import { PATH_CHARACTERS_MAX } from '../../../../lib/limits.ts';
 import { creditIn } from './credit.ts';
 import { Entries, type Listing, tidy } from './entries.ts';
 import { pathIn } from './location.ts';
@@ -23,7 +24,9 @@ const DIRECTIVE = /^#(EXTINF|EXTALB|EXTART|PLAYLIST)\s*:(.*)$/i;
 const DESCRIPTION = /^\s*(-?[\d.]*)((?:\s+[^\s",=]+=(?:"[^"]*"|[^\s",]*))*)\s*,(.*)$/;
 
 function described(value: string): Description {
-  const [, seconds, , text = value] = DESCRIPTION.exec(value) ?? [];
+  // The pattern takes quadratic time on leading spaces, and only the start of a huge line would be kept.
+  const start = value.trimStart().slice(0, PATH_CHARACTERS_MAX);
+  const [, seconds, , text = start] = DESCRIPTION.exec(start) ?? [];
   return { text: tidy(text), durationMs: Math.round(Number(seconds) * 1_000) || 0 };
 }
 

@@ -27,7 +27,7 @@ interface Kept extends Holders {
 
 export interface KeepingOptions {
   readonly self: PeerId;
-  readonly cache: Pick<ChunkCache, 'complete' | 'has' | 'payloads' | 'songs'>;
+  readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'payloads' | 'songs'>;
   readonly catalog: Pick<Catalog, 'complete' | 'encoding' | 'audiosOf'>;
   readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
   /** Machines for each song. */
@@ -90,7 +90,8 @@ export class Keeping {
 
   judge = (payload: PayloadId): Worth => {
     const { self, cache, clock, machines, wanted } = this.#options;
-    const complete = cache.complete(payload);
+    // A copy that has its tags was whole once. If a chunk is damaged, the rest may still be all that is left of a song.
+    const complete = cache.complete(payload) || cache.filesOf(payload).length > 0;
     if (!this.#loaded || this.#stale.has(payload)) return complete ? 'last' : 'free';
     const kept = this.#kept.get(payload);
     if (kept)

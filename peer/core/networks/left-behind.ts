@@ -35,6 +35,9 @@ interface Survey {
   readonly files: readonly LeftBehindFile[];
 }
 
+/** Tags are only stored with a whole song, so this includes copies in which a chunk was found damaged. */
+const wasComplete = (song: CacheEntry): boolean => song.complete || song.edges.size > 0;
+
 /** The holdings of each cached payload. An Ogg payload has another id than its audio, so files are matched too. */
 async function holdingsOf(songs: readonly CacheEntry[], store: OperationStore): Promise<Map<PayloadId, Holding[]>> {
   const wanted = new Set<string>(songs.flatMap(({ payload, edges }) => [payload, ...edges.keys()]));
@@ -107,7 +110,7 @@ export class LeftBehind {
     const cache = join(cachesFolder(this.#caches), network);
     const songs = await loadFolder(fileSystem, cache);
     const store = new OperationStore(database, await stateOf(database, network));
-    const complete = songs.filter((song) => song.complete);
+    const complete = songs.filter(wasComplete);
     const described = complete.length > 0 ? await holdingsOf(complete, store) : new Map<PayloadId, Holding[]>();
     const departed = await departedIn(store);
     const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
@@ -117,8 +120,8 @@ export class LeftBehind {
     for (const song of songs) {
       const holdings = described.get(song.payload) ?? [];
       const originals = holdings.filter(isFile);
-      const isElsewhereHere = song.complete && (await this.#isElsewhereHere(song, originals, current));
-      const fate = fateAfterLeaving({ isComplete: song.complete, holdings, confirmed, isElsewhereHere });
+      const isElsewhereHere = wasComplete(song) && (await this.#isElsewhereHere(song, originals, current));
+      const fate = fateAfterLeaving({ isComplete: wasComplete(song), holdings, confirmed, isElsewhereHere });
       fates.set(song.payload, fate);
       if (fate !== 'keep') continue;
       const owners = [...new Set(originals.map(({ origin }) => origin))];

@@ -7,6 +7,7 @@ import { STANDARD, writeAlbum } from '../../fixtures/album-files.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { SkippingClock } from '../../fixtures/clocks.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 import { wav } from '../../lab/music.ts';
@@ -173,6 +174,19 @@ t.test('before it changes networks, a computer hands its last copies to one that
   await eventually(async () => (await statusOf(attic)).copyOnly?.songs, 4);
   t.match(await hall.run('network', 'join', partnersCode(t)), { code: 0, stderr: /Handing over .* 4 songs/ });
   await restoresAll(t, attic, originals);
+});
+
+t.test('a last copy is not evicted when part of it turns out to be damaged', async (t) => {
+  const folders = await home(t);
+  await writeSong(folders, 'Rain');
+  const [laptop, hall] = [await computer(t, 'laptop', folders), await computer(t, 'hall')];
+  await protectedSongs(hall, 1);
+  await laptop.peer.stop();
+  for (const path of await cacheFiles(hall, '.chunks')) damage(path);
+  t.match(await hall.run('verify'), { code: 1 });
+  await eventually(async () => (await statusOf(hall)).copies?.missing, 1);
+  t.match(await hall.run('storage', '--cache', '0'), { code: 0 });
+  t.equal(await cachedSongs(hall), 1);
 });
 
 t.test('after a music disk is replaced with an empty one, restore says how to get its songs back', async (t) => {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { decode, encode } from '../../../lib/codec.ts';
-import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
+import { contentId, type FileId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { descriptionKey, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
@@ -29,7 +29,12 @@ const [HERE, ATTIC] = [contentId<PeerId>('here'), contentId<PeerId>('attic')];
 
 const audioOf = (title: string) => madeSong(80, noise(title, 80));
 const live = (title: string): FileDescription =>
-  describeFile({ song: contentId<SongId>(title), payload: audioOf(title).payload, title });
+  describeFile({
+    song: contentId<SongId>(title),
+    file: contentId<FileId>(title),
+    payload: audioOf(title).payload,
+    title,
+  });
 const deleted = (title: string, goneAtMs = NOW - HOUR_MS): FileDescription => ({ ...live(title), goneAtMs });
 
 /** A computer that has a copy of each file, and of each of the `unlisted` songs, which its library doesn't know. */
@@ -120,7 +125,8 @@ function groupBySong(files: readonly FileDescription[]): Map<SongId, FileDescrip
 }
 
 t.test('emptying the trash deletes only the copies of deleted songs', async (t) => {
-  const files = [live('Live'), deleted('Deleted'), deleted('One of two files'), live('One of two files')];
+  const otherFile = { ...live('One of two files'), file: contentId<FileId>('other file') };
+  const files = [live('Live'), deleted('Deleted'), deleted('One of two files'), otherFile];
   const { trash, listed, copies } = await computerWith(t, files, ['Not synced yet']);
   t.strictSame(listed(), ['Deleted']);
   await trash().empty();

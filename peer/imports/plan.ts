@@ -290,7 +290,7 @@ export class Plan {
   *#plays(song: SongId, all: readonly Collected[]): Generator<BackupRecord> {
     const { people, who } = this.#options;
     const { profile } = who;
-    const { clearedAt } = people.plays.historyOf(profile);
+    const clearedAt = people.plays.clearedUpTo(profile);
     let known = people.plays.timesOfRecording(profile, song);
     const added: Play[] = [];
     const add = (plays: readonly Play[], offered: number): void => {

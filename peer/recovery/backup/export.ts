@@ -92,7 +92,7 @@ async function* plays(type: 'play' | 'skip', { people, store }: UserData): Async
       parsePlayKey(key, type),
       isDeleted(winners) ? undefined : newest(winners, decodePlay)?.record,
     ];
-    if (parts && play && play.at > people.plays.historyOf(parts.profile).clearedAt)
+    if (parts && play && play.at > 0 && !winners.some((winner) => people.plays.isCleared(winner)))
       yield {
         type,
         profile: parts.profile,

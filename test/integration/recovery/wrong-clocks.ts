@@ -1,6 +1,8 @@
 // A computer with a wrong clock neither destroys nor hides anything, on real peers and across restarts.
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { gunzipSync } from 'node:zlib';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
@@ -113,6 +115,8 @@ t.test('a history that was cleared with a clock years ahead shows new plays, and
   t.equal(await playsOn(attic), 0, 'a repeated report stays cleared');
   await play(Date.now());
   t.equal(await playsOn(attic), 1);
+  const backup = gunzipSync(await buffer(await attic.peer.core.backups.create())).toString();
+  t.equal(backup.match(/"type":"play"/g)?.length, 1, 'a backup has the new play, and not the cleared one');
   await restart();
   const hall = await computer(t, 'hall');
   for (const each of [attic, hall]) t.equal(...(await eventually(() => playsOn(each), 1)));

@@ -77,9 +77,7 @@ export class TableViews {
       store,
       seen: options.seenDeletions,
       origins: replica.origins.keys(),
-      // A separate network's heartbeats don't move this computer's logical clock.
-      networkTime: () =>
-        Math.min(replica.clock.time, Math.max(0, ...Array.from(replica.beats.values(), ({ lamport }) => lamport))),
+      networkTime: () => replica.announcedTime,
       onError: trouble('cannot record a deleted playlist'),
     });
     this.people = openPeople({

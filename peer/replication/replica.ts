@@ -146,6 +146,11 @@ export class Replica {
     return this.#machine.beats;
   }
 
+  /** The latest logical time that a member of the network has announced. */
+  get announcedTime(): Lamport {
+    return this.#machine.announcedTime;
+  }
+
   /** Where large deltas lie on their way in. */
   get aside(): Aside {
     return this.#store.aside;

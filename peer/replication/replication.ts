@@ -118,6 +118,8 @@ export class Replication {
   readonly #told = new Set<string>();
   /** Who said of the network that was entered that it has user data, until that peer beats in it, or is gone. */
   #invitedBy: PeerId | null = null;
+  /** From the beat that led into the network. Its changes can arrive before the next beat does. */
+  #timeOnEntering = 0;
   /** `of` is the peer whose network is entered; null for one's own. */
   #entering: { readonly user: boolean; readonly of: PeerId | null } | null = null;
   /** Peers of another network that holds user data as ours does. */
@@ -145,6 +147,12 @@ export class Replication {
   /** The latest beat of each living member of our network. */
   get beats(): ReadonlyMap<PeerId, ReplicaBeat> {
     return this.#gossip.beats;
+  }
+
+  /** The latest logical time that a member of the network has announced, except a broken clock's. */
+  get announcedTime(): number {
+    const times = [this.#timeOnEntering, ...Array.from(this.beats.values(), ({ lamport }) => lamport)];
+    return Math.max(0, ...times.filter((time) => time <= this.ledger.clock.time + LAMPORT_LEAP_MAX));
   }
 
   /** Writes of users that no other peer confirmed in time, since the start. */
@@ -287,6 +295,7 @@ export class Replication {
         ];
       case 'take':
       case 'adopt':
+        this.#timeOnEntering = beat.lamport;
         return [...left, ...this.#enter(network, { user: beat.user, of: peer }, now)];
       case 'apart':
         this.#apart.add(peer);

@@ -10,7 +10,7 @@ import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { CacheEntry } from '../../../storage/cache/entry.ts';
-import { edgesName, loadFolder } from '../../../storage/cache/folder.ts';
+import { type CacheFileSystem, edgesName, loadFolder } from '../../../storage/cache/folder.ts';
 import { hasCompleteCopy } from '../../../storage/cache/move-caches.ts';
 import { cachesFolder, type NetworkCacheOptions, sweepNetworkCaches } from '../../../storage/cache/network-cache.ts';
 import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
@@ -29,6 +29,9 @@ export interface LeftBehindFile extends StoredFile {
    *  only didn't confirm their files. */
   readonly departedOwners: readonly PeerId[];
 }
+
+/** Opening a cache removes files whose headers make no sense, but here they may be what is left of a last copy. */
+const READ_ONLY: CacheFileSystem = { ...fileSystem, unlink: async () => undefined };
 
 interface Survey {
   readonly fates: ReadonlyMap<PayloadId, Fate>;
@@ -83,10 +86,13 @@ export class LeftBehind {
     networks: { readonly network: string; readonly left: ReadonlySet<string> },
     now: WallClock,
   ): Promise<void> {
-    const others = await fileSystem.readdir(cachesFolder(this.#caches)).catch(() => []);
+    const entries = await fileSystem.readdir(cachesFolder(this.#caches), { withFileTypes: true }).catch(() => []);
+    const others = entries.flatMap((entry) =>
+      entry.isDirectory() && entry.name !== networks.network ? entry.name : [],
+    );
     const fates = new Map<string, Survey['fates']>();
     const files: (readonly LeftBehindFile[])[] = [];
-    for (const other of others.filter((name) => name !== networks.network && !name.includes('.'))) {
+    for (const other of others) {
       try {
         const survey = await this.#survey(other, networks.network);
         fates.set(other, survey.fates);
@@ -108,7 +114,7 @@ export class LeftBehind {
   async #survey(network: string, current: string): Promise<Survey> {
     const { database } = this.#caches;
     const cache = join(cachesFolder(this.#caches), network);
-    const songs = await loadFolder(fileSystem, cache);
+    const songs = await loadFolder(READ_ONLY, cache);
     const store = new OperationStore(database, await stateOf(database, network));
     const complete = songs.filter(wasComplete);
     const described = complete.length > 0 ? await holdingsOf(complete, store) : new Map<PayloadId, Holding[]>();

@@ -537,8 +537,12 @@ t.test('with each change of networks what is too much of the caches of others go
   const folder = join(one.data, 'cache');
   const [left] = await readdir(folder) as [string];
   for (const network of [left, 'f'.repeat(64)]) {
-    await mkdir(join(folder, network), { recursive: true });
-    await writeFile(join(folder, network, `${randomId()}.chunks`), Buffer.alloc(400_000, 1));
+    const files = new OpenFiles();
+    const cache = await ChunkCache.open(join(folder, network), { bytesMax: 10e6, files });
+    // Part of a song, because a whole one might be its last copy.
+    await fillCache(cache, madeSong(500_000), [0, 1, 2, 3, 4, 5]);
+    await cache.close();
+    await files.close();
   }
   await a.core.network.join(networkCodeOf(closeNetwork('another')));
   const songs = async (network: string): Promise<number> => (await readdir(join(folder, network))).filter((name) => name.endsWith('.chunks')).length;

@@ -277,11 +277,11 @@ export const IMPORT_SERVER_RESPONSE_VALUES_MAX = 8_000_000;
 export const IMPORT_SERVER_RESPONSE_MS = 120_000;
 /** Songs or albums on a Subsonic server. It ends the import from a server whose pages never end. */
 export const IMPORT_SERVER_ITEMS_MAX = 2_000_000;
-/** One track or playlist of an export, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
+/** The size of an export's track or playlist, which is held whole. A Spotify playlist of 10,000 songs takes 4 MB. */
 export const IMPORT_ITEM_CHARACTERS_MAX = 8 * MiB;
 /** Nested lists and objects in an export or a backup. Exports have some 8 levels, and smart playlists 20. */
 export const PARSED_DEPTH_MAX = 64;
-/** One text or number in them, or one row of a table. The longest is a backup's cover: 700 kB in Base64. */
+/** The length of a single JSON value or table row. The longest is a backup's cover: 700 kB in Base64. */
 export const PARSED_VALUE_CHARACTERS_MAX = 1 * MiB;
 /** Values in one entry, which take up to 100 MB once parsed. A playlist has about 12 for each song. */
 export const PARSED_VALUES_MAX = 1_000_000;

@@ -1,4 +1,4 @@
-// What `start` and `status` say about a database that is damaged or has lost changes.
+// Messages of `start` and `status` about a database that is damaged or has lost changes.
 import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
 import { printable, quoted } from './text.ts';

@@ -40,7 +40,7 @@ export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): strin
   ];
 }
 
-/** What is left to do once `leave` has handed over the library. */
+/** The steps that remain once `leave` has handed over the library. */
 export function afterLeavingLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): string[] {
   const { songs = 0, leftBehind = 0 } = copyOnly ?? {};
   return [

@@ -420,8 +420,8 @@ export class Copies {
   }
 
   /** Resolves when the download of a damaged copy is queued, if any computer can provide it. */
-  mend(payload: PayloadId): Promise<void> {
-    return this.#mending.mend(payload);
+  repair(payload: PayloadId): Promise<void> {
+    return this.#mending.repair(payload);
   }
 
   /** Whether a download is under way or queued, and has neither failed nor been held up by playback. */

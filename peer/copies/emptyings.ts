@@ -1,4 +1,4 @@
-// Which deletions were emptied from the trash. An emptying names the deletion records that its computer had seen, so it
+// Tracks the deletions emptied from the trash. An emptying names the deletion records that its computer had seen, so it
 // never reaches a song that was deleted later or elsewhere. The time in a record only serves as part of its name.
 //
 // `gone/trash/<random id>` -> [[[song 16, wall ms of its deletion record], …], …]

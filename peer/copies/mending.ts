@@ -37,7 +37,7 @@ export class Mending {
   }
 
   /** Like `damaged`, and resolves when the download is queued. */
-  mend(payload: PayloadId): Promise<void> {
+  repair(payload: PayloadId): Promise<void> {
     return this.#mend(payload, () => true);
   }
 

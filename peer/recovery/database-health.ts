@@ -60,7 +60,7 @@ export class DatabaseHealth {
     return health;
   }
 
-  /** What is wrong with the database, if a read or write has failed because of it. */
+  /** A description of the damage, if a read or write has failed because of it. */
   get damage(): string | undefined {
     return this.#damage;
   }

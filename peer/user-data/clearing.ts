@@ -1,4 +1,4 @@
-// Which plays a cleared listening history hides. A clearing records a logical position: how far the plays of each
+// Decides which plays a cleared history hides. A clearing records a logical position: how far the plays of each
 // computer had arrived. Later plays are beyond that position, whatever any clock says.
 //
 // [wall ms of the clearing, cleared by time up to wall ms, wall ms of the latest play, [[computer 16, lamport], …]]

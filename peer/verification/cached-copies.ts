@@ -17,7 +17,7 @@ export interface CachedCopiesOptions {
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'payloads' | 'verify'>;
   readonly catalog: Pick<Catalog, 'audiosOf' | 'complete' | 'encoding' | 'recordings'>;
   readonly copies: {
-    mend(payload: PayloadId): Promise<void>;
+    repair(payload: PayloadId): Promise<void>;
     isFetching(payload: PayloadId): boolean;
   };
 }
@@ -47,7 +47,7 @@ export class CachedCopies {
   async replace(payload: PayloadId, signal: AbortSignal): Promise<'replaced' | 'damaged' | 'absent'> {
     const { self, clock, cache, copies } = this.#options;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      await copies.mend(payload);
+      await copies.repair(payload);
       while (copies.isFetching(payload)) await sleep(clock, POLL_MS, signal);
       const verdict = await cache.verify(payload, () => signal.throwIfAborted());
       if (verdict === 'intact' && cache.filesOf(payload).length > 0) return 'replaced';

@@ -1,4 +1,4 @@
-// One run of `verify`, which reads at full speed because somebody is waiting for it.
+// A job of the `verify` command, which reads at full speed because somebody is waiting for it.
 import type { VerifyJson } from '../../lib/api/recovery.ts';
 import { messageOf } from '../../lib/errors.ts';
 import { VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';

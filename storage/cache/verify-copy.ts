@@ -1,4 +1,4 @@
-// Compares a complete copy with its hashes. The files are opened anew, because a handle that is still open would hide
+// Compares a complete copy with its hashes. The files are reopened, because a handle that is still open would hide
 // that they were deleted. A part that looks wrong is read again through the cache, which then drops and reports it.
 import { type FileHandle, open } from 'node:fs/promises';
 import type { FileId, PayloadId } from '../../lib/ids.ts';

@@ -100,6 +100,9 @@ export const EDGE_SUMS_CACHED_BYTES = 1 * MiB;
 export const KEY_BYTES_MAX = 256;
 /** All of one song's tags; longer texts are cut at the scanner. */
 export const VALUE_BYTES_MAX = 8 * KiB;
+/** Unreadable folders that a computer names to the others, and the length of each name. Together they fit one value. */
+export const UNREADABLE_FOLDERS_MAX = 16;
+export const UNREADABLE_FOLDER_CHARACTERS_MAX = 64;
 /** Operations of one frame of a delta. */
 export const OPERATIONS_PER_FRAME = 256;
 /** Epochs of a vector, 16 bytes each, that fit one frame. Released versions accept no more than this for an origin. */

@@ -88,7 +88,7 @@ export class Peer {
       latest: () => this.#latest,
       onChange: (what) => this.core.emit(what),
     });
-    const leftBehind = new LeftBehind(music.caches, music.files);
+    const leftBehind = new LeftBehind(music.caches, music.files, music.originals);
     const belongings = new Belongings({ settings, former, caches: music.caches, leftBehind, log });
     const current = new CurrentNetwork(machine.network, {
       settings,

@@ -21,7 +21,6 @@ export class LeaveWait {
     // others rely on it again, whatever they have
     if (!leaving.leaving) return 'withdrawn';
     if (isDone(leaving)) return 'done';
-    if (isOnlyDamageLeft(leaving)) return 'stuck';
     // only the sum says that it goes on: that others have room, or fetch something, does not
     const left = total + unconfirmed;
     if (left < this.#least) this.#progressAt = now;
@@ -38,6 +37,6 @@ export class LeaveWait {
 /** May the machine be switched off? Without another one there is nobody to have what it has. */
 export const isDone = ({ total, unconfirmed, others, inSync, scanning }: Facts): boolean => others > 0 && inSync > 0 && total === 0 && unconfirmed === 0 && !scanning;
 
-/** Damaged originals on another computer take a person to fix, so there is no point in waiting for them. */
+/** This normally passes, because a computer reports its damaged originals and is then given copies of them. */
 export const isOnlyDamageLeft = ({ total, unconfirmed, verification }: Pick<LeavingJson, 'total' | 'unconfirmed' | 'verification'>): boolean =>
   total === 0 && unconfirmed > 0 && unconfirmed === verification?.damaged;

@@ -1,5 +1,5 @@
 // How safe the music is, in words.
-import type { LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson } from '../../lib/api/copies.ts';
+import type { LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone, isOnlyDamageLeft } from '../commands/leave-wait.ts';
@@ -39,6 +39,14 @@ export const shortfallLines = ({ songs, bytes, computers }: ShortfallJson): stri
   ...computers.slice(0, COMPUTERS_SHOWN).map(remedy),
 ];
 
+function unreadableText({ id, name, songs, folders, folderNames }: UnreadableJson): string {
+  const computer = printable(name) || shortId(id);
+  if (folders === 0) return `${plural(songs, 'song')} on ${computer} ${songs === 1 ? 'is' : 'are'} damaged or unreadable, and not counted there`;
+  const names = folderNames.map((folder) => ` "${printable(folder)}"`).join(',');
+  const uncounted = songs > 0 ? `, so ${plural(songs, 'song')} ${songs === 1 ? "isn't" : "aren't"} counted there` : '';
+  return `${computer} can't read its music folder${folders === 1 ? '' : 's'}${names}${uncounted}`;
+}
+
 /** The copies that are still to come. Those that lack space are not. */
 const pendingIn = ({ toDo, shortfall }: Pick<Counted, 'shortfall' | 'toDo'>): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
 
@@ -65,6 +73,7 @@ export function copiesLines(counted: Counted, colors: Colors): string[] {
   return [
     on.length === 0 ? 'no songs' : `${plural(sum(enough), 'song')} ${wanted > 1 ? 'protected ' : ''}on ${machines(wanted)}${more}${fewer > 0 ? `, ${fewer.toLocaleString('en')} on fewer` : ''}`,
     ...(left.length > 0 ? [left.join(', ')] : []),
+    ...(counted.unreadable ?? []).map((computer) => colors.yellow(unreadableText(computer))),
     ...(shortfall ? shortfallLines(shortfall).map((line) => colors.yellow(line)) : []),
   ];
 }
@@ -94,8 +103,14 @@ function foldersOf(some: LeavingJson['foldersMissing']): string {
   return some.length === 1 ? `A music folder on ${names} is missing` : `Music folders on ${names} are missing`;
 }
 
-/** What is counted, and cannot be played. */
-const outOfReach = ({ foldersMissing }: SafeJson): string[] => (foldersMissing.length === 0 ? [] : [`${foldersOf(foldersMissing)}, so the songs stored there can't be played.`]);
+/** The files that can't be read. Older releases only report that a folder is missing, so theirs are still counted. */
+function outOfReach({ foldersMissing, unreadable = [] }: SafeJson): string[] {
+  const counted = foldersMissing.filter((computer) => !unreadable.some(({ id }) => id === computer.id));
+  return [
+    ...unreadable.map((computer) => `${unreadableText(computer)}.`),
+    ...(counted.length === 0 ? [] : [`${foldersOf(counted)}, so the songs stored there can't be played.`]),
+  ];
+}
 
 /** What is not counted of the machine that was asked about. */
 function unreadThere({ scanning }: NonNullable<SafeJson['vanishing']>, name: string): string[] {

@@ -31,7 +31,7 @@ export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): strin
   if (songs + leftBehind === 0) return [];
   return [
     ...(songs > 0
-      ? [`${plural(songs, 'song')} from computers that have left ${songs === 1 ? 'has' : 'have'} only copies`]
+      ? [`${plural(songs, 'song')} ${songs === 1 ? 'has' : 'have'} only copies, and no readable original file`]
       : []),
     ...(leftBehind > 0
       ? [`${plural(leftBehind, 'song')} from a previous network may exist only on this computer`]

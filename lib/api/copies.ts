@@ -40,6 +40,15 @@ const ShortfallSchema = object({
 });
 export type ShortfallJson = Infer<typeof ShortfallSchema>;
 
+const UnreadableSchema = object({
+  id,
+  name: text,
+  songs: { ...count, description: "Songs whose files on this computer are damaged, or in a folder that can't be read" },
+  folders: { ...count, description: "Its folders that can't be read" },
+  folderNames: array(text, { description: "Their names, without paths. Empty without this computer's own login." }),
+});
+export type UnreadableJson = Infer<typeof UnreadableSchema>;
+
 /** Totals that say how safe the music is. */
 export const SafetySchema = object(
   {
@@ -47,7 +56,7 @@ export const SafetySchema = object(
     songs: {
       ...record(count),
       description:
-        'Number of songs by copy count, such as {"1": 20, "2": 300}. Only complete copies on online computers count.',
+        'Number of songs by copy count, such as {"1": 20, "2": 300}. Only readable files and complete copies on online computers count.',
     },
     toDo: {
       ...count,
@@ -59,6 +68,7 @@ export const SafetySchema = object(
   {
     protected: { ...count, description: 'Songs with a complete copy on at least two online computers' },
     shortfall: { ...nullable(ShortfallSchema), description: 'Null if there is enough space for all copies' },
+    unreadable: array(UnreadableSchema, { description: "Computers with files that don't count as protection" }),
     machines: array(
       object({
         id,
@@ -85,8 +95,7 @@ const scanning = {
 };
 
 const foldersMissing = array(object({ id, name: text }), {
-  description:
-    'Online computers that report a missing music folder. Its songs still count as theirs, but cannot be played.',
+  description: 'Online computers that report a missing music folder. Before 0.4.0, its songs still count as theirs.',
 });
 
 const SafeSchema = extend(SafetySchema, {

@@ -318,7 +318,7 @@ const StatusSchema = object(
         'Deleted songs whose last copy is on this computer, and goes if a song in the library needs the space',
     },
     copyOnly: object({
-      songs: { ...count, description: 'Songs that exist only as copies, because their computers have left' },
+      songs: { ...count, description: 'Songs that exist only as copies, because their files are gone or unreadable' },
       onlyHere: { ...count, description: 'Those of them that no other computer has a copy of' },
       leftBehind: { ...count, description: 'Unshared copies from previous networks that may exist nowhere else' },
     }),

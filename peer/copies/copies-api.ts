@@ -1,6 +1,6 @@
 // Copies as the web address serves them.
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson, ShortfallJson } from '../../lib/api/copies.ts';
+import type { LeavingJson, PinJson, PinnedJson, SafeJson, SettingJson, ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { PeerId, SongId } from '../../lib/ids.ts';
@@ -8,6 +8,7 @@ import type { Catalog } from '../../storage/library/catalog.ts';
 import type { DepartureCheck } from '../verification/departure-check.ts';
 import type { Copies } from './copies.ts';
 import type { Counted } from './survey.ts';
+import { unreadableOf } from './unreadable-json.ts';
 
 /** The status doesn't wait longer for other computers to report their space. */
 const SPACE_WAIT_MS = 300;
@@ -15,7 +16,7 @@ const SPACE_WAIT_MS = 300;
 export interface CopiesApiOptions {
   readonly copies: Copies;
   readonly departureCheck: DepartureCheck;
-  readonly catalog: Pick<Catalog, 'settled' | 'encoding' | 'library' | 'recordings'>;
+  readonly catalog: Pick<Catalog, 'settled' | 'current' | 'encoding' | 'isForgotten' | 'leaves' | 'library' | 'recordings'>;
   /** Was this machine ever here? */
   readonly knows: (peer: PeerId) => boolean;
   /** Are the music folders of this machine still being read? Until then not all that it has is known. */
@@ -38,10 +39,10 @@ export class CopiesApi {
     if (counting) {
       const counted = await copies.counted();
       await Promise.race([copies.space.update(), pause(SPACE_WAIT_MS, undefined, { ref: false })]);
-      return counted ? { ...toJson(copies.wanted, counted), shortfall: this.#shortfall } : null;
+      return counted ? { ...toJson(copies.wanted, counted), shortfall: this.#shortfall, unreadable: this.#unreadable } : null;
     }
     const last = copies.lastCounted;
-    return last ? { ...toJson(copies.wanted, last), shortfall: this.#shortfall, ageMs: 0 } : null;
+    return last ? { ...toJson(copies.wanted, last), shortfall: this.#shortfall, unreadable: this.#unreadable, ageMs: 0 } : null;
   }
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
@@ -50,15 +51,22 @@ export class CopiesApi {
     if (peer !== undefined && !knows(peer)) throw new PeerError('NOT_FOUND', 'there is no known computer with that ID');
     const missing = await copies.foldersMissing();
     const counted = { ...toJson(copies.wanted, await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
-    if (peer === undefined) return { ...counted, vanishing: null };
-    const { total, bytes, songs } = await copies.vanishingWith(peer, new Set(missing));
-    return { ...counted, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
+    const unreadable = this.#unreadable;
+    if (peer === undefined) return { ...counted, unreadable, vanishing: null };
+    // Older releases don't say which files are affected, so none of their originals is relied on.
+    const unknown = missing.filter((other) => !unreadable.some(({ id, folders }) => id === other && folders > 0));
+    const { total, bytes, songs } = await copies.vanishingWith(peer, new Set(unknown));
+    return { ...counted, unreadable, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
   }
 
   /** Null if the computers that are online have enough space for all copies. */
   async shortfall(): Promise<ShortfallJson | null> {
     await this.#options.copies.space.update();
     return this.#shortfall;
+  }
+
+  get #unreadable(): UnreadableJson[] {
+    return unreadableOf(this.#options.catalog, this.#options.nameOf);
   }
 
   get #shortfall(): ShortfallJson | null {

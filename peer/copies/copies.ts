@@ -8,6 +8,7 @@ import { OFFSITE_RATE } from '../../lib/limits.ts';
 import type { Log } from '../../lib/log.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { FencingToken } from '../../lib/protocol/roles.ts';
+import { UNREADABLE_FOLDERS_KEY } from '../../lib/protocol/unreadable.ts';
 import { COPIES_SETTING, encodeCopies, mergeCopies } from '../../lib/protocol/setting.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
@@ -144,6 +145,7 @@ export class Copies {
       catalog,
       machines,
       wanted,
+      keepsLastCopies: options.keepsLastCopies,
       deletedWorth: (payload) => options.trash.worthOf(payload),
       onFound: (payload) => this.#mending.surround(payload),
       onRead: (song, payload) => this.#missingCompanions.look(song, payload),
@@ -312,6 +314,8 @@ export class Copies {
 
   /** Registers have these winners now. */
   refresh(changed: readonly Operation[]): void {
+    for (const { origin, key, value } of changed)
+      if (key === UNREADABLE_FOLDERS_KEY && value) this.machines.folderWent(origin);
     this.keeping.refresh(changed);
     this.pins.refresh(changed).catch(this.#missingTrouble);
     if (changed.some(({ key }) => key === COPIES_SETTING)) this.#readSetting();

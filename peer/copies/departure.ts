@@ -4,7 +4,7 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
 import { keptWithout } from './judge.ts';
 import type { Machines } from './machines.ts';
 import { decodeRoom, type Room, ROOM_METHOD } from './messages.ts';
@@ -76,7 +76,7 @@ export async function lookAtDeparture(options: DepartureOptions): Promise<Omit<L
       return keptWithout(self, { ...holders, stays: machines.stays, confirms: isKeeper }) === 'yes';
     });
   const only = await survey.only(self, (holders) => keptOf(holders) !== 'no');
-  const unconfirmed = await survey.count((holders) => machinesOf(holders).has(self) && keptOf(holders) === 'unconfirmed');
+  const unconfirmed = await survey.count((holders) => isStoredOn(holders, self) && keptOf(holders) === 'unconfirmed');
   // Other LANs only take songs from a computer that is alone on its own.
   const isAlone = others.every(machines.isDistant);
   const answers = [...rooms].filter(([peer]) => isAlone || !machines.isDistant(peer)).map(([, room]) => room);

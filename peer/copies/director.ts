@@ -33,7 +33,7 @@ export interface DirectorOptions {
   readonly clock: Clock;
   readonly background: Background;
   readonly catalog: Pick<Catalog, 'settled' | 'encodings'>;
-  readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'leaves' | 'lives'>;
+  readonly machines: Pick<Machines, 'awaitsFolders' | 'counts' | 'isDistant' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
   /** Machines for each song. */
@@ -176,7 +176,10 @@ export class Director {
     const nearby = nearbyHolders(holders, machines);
     const isNearby = (peer: PeerId): boolean => machines.lives(peer) && !machines.isDistant(peer);
     if (isOurs(holders, machines) && nearby.some(isNearby)) {
-      return { count: nearby.filter(machines.counts).length, goal: Math.max(1, wanted()), isSource: isNearby };
+      const awaited = holders.unreadable?.filter((peer) => machines.awaitsFolders(peer) && !nearby.includes(peer)) ?? [];
+      const staying = nearby.filter(machines.counts).length;
+      // A song whose last copy is leaving can't wait for a folder to return.
+      return { count: staying > 0 ? staying + awaited.length : 0, goal: Math.max(1, wanted()), isSource: isNearby };
     }
     // Any other song is only copied if it would otherwise be lost, and only once.
     const count = [...machinesOf(holders)].filter(machines.counts).length;
@@ -224,7 +227,9 @@ export class Director {
     const { count: counted, goal: reach, isSource } = this.#needOf(song);
     if (counted >= reach) return undefined;
     // a copy keeps the tags that are shown, should its owner never return
-    const file = [song.shown, ...song.files].find(({ providers }) => providers.some(isSource));
+    const file = [song.shown, ...song.files].find(({ providers }) =>
+      providers.some((peer) => holders.has(peer) && isSource(peer)),
+    );
     if (!file) return undefined;
     const { description } = file;
     const except = new Set<number>();

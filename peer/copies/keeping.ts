@@ -6,6 +6,7 @@ import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
 import { LEAVING_KEY } from '../../lib/protocol/leaving.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import { UNREADABLE_PREFIX, unreadableKey } from '../../lib/protocol/unreadable.ts';
 import { decodeHolding, parseCopyKey, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -30,6 +31,8 @@ export interface KeepingOptions {
   readonly cache: Pick<ChunkCache, 'complete' | 'filesOf' | 'has' | 'payloads' | 'songs'>;
   readonly catalog: Pick<Catalog, 'complete' | 'encoding' | 'audiosOf'>;
   readonly machines: Pick<Machines, 'isDistant' | 'stays'>;
+  /** Whether a computer knows about unreadable files. Releases before 0.4 still count on them, and may drop a copy. */
+  readonly keepsLastCopies: (peer: PeerId) => boolean;
   /** Machines for each song. */
   readonly wanted: () => number;
   readonly clock: Pick<Clock, 'now'>;
@@ -89,7 +92,7 @@ export class Keeping {
   }
 
   judge = (payload: PayloadId): Worth => {
-    const { self, cache, clock, machines, wanted } = this.#options;
+    const { self, cache, clock, machines, keepsLastCopies, wanted } = this.#options;
     // A copy that has its tags was whole once. If a chunk is damaged, the rest may still be all that is left of a song.
     const complete = cache.complete(payload) || cache.filesOf(payload).length > 0;
     if (!this.#loaded || this.#stale.has(payload)) return complete ? 'last' : 'free';
@@ -100,7 +103,7 @@ export class Keeping {
         complete,
         owners: kept.owners,
         copiers: kept.copiers,
-        stays: machines.stays,
+        stays: (peer) => machines.stays(peer) && (!kept.unreadable || peer === self || keepsLastCopies(peer)),
         isDistant: machines.isDistant,
         wanted: wanted(),
       }));
@@ -155,6 +158,15 @@ export class Keeping {
       if (key === LEAVING_KEY) this.judgeAnew();
       if (key === HERE_KEY || forgottenPeer(key) !== undefined) return this.load();
     }
+    this.#refreshUnreadable(new Set(changed.flatMap(({ key }) => (key.startsWith(UNREADABLE_PREFIX) ? key : []))));
+  }
+
+  #refreshUnreadable(keys: ReadonlySet<string>): void {
+    if (keys.size === 0) return;
+    // A load that is under way may have read these songs already. One that is still waiting will see the change.
+    if (this.#loads === 1) this.load();
+    for (const payload of this.#options.cache.payloads())
+      if (keys.has(unreadableKey(this.songOf(payload)))) this.#read(payload);
   }
 
   #refreshSong(holding: { readonly song: SongId; readonly file: FileId }, value: Value | null): void {
@@ -197,11 +209,11 @@ export class Keeping {
   }
 
   #take(song: Song): void {
-    const { id, files, owners, copiers } = song;
+    const { id, files, owners, copiers, unreadable } = song;
     for (const { description: { payload } } of files) {
       if (!this.#options.cache.has(payload)) continue;
       if (this.#unknown.delete(payload)) this.#options.onFound(payload);
-      this.#kept.set(payload, { song: id, owners, copiers, worth: undefined });
+      this.#kept.set(payload, { song: id, owners, copiers, ...(unreadable && { unreadable }), worth: undefined });
       this.#payloads.set(id, (this.#payloads.get(id) ?? new Set()).add(payload));
       this.#options.onRead(song, payload);
     }

@@ -25,6 +25,8 @@ export class Machines {
   readonly #options: MachinesOptions;
   /** Each until its grace is over. */
   readonly #gone = new Map<PeerId, () => void>();
+  /** Computers that have just lost a music folder, likewise. */
+  readonly #unplugged = new Map<PeerId, () => void>();
   readonly #graceMs: Millis;
   /** Whoever is known may be on its way, as after a power cut. */
   #starting: (() => void) | undefined;
@@ -54,23 +56,36 @@ export class Machines {
   /** Likewise, or it may be here in a moment: it went, or has not been heard since this machine started. */
   counts = (peer: PeerId): boolean => !this.#options.leaves(peer) && (this.lives(peer) || this.#gone.has(peer) || this.#starting !== undefined);
 
+  /** Whether its unreadable folders may be back in a moment, so that no new copies are needed yet. */
+  awaitsFolders = (peer: PeerId): boolean =>
+    !this.#options.leaves(peer) && (this.#unplugged.has(peer) || this.#starting !== undefined);
+
+  folderWent(peer: PeerId): void {
+    this.#startGrace(this.#unplugged, peer);
+  }
+
   came(peer: PeerId): void {
     this.#gone.get(peer)?.();
     this.#gone.delete(peer);
   }
 
   went(peer: PeerId): void {
-    if (this.#gone.has(peer) || this.#gone.size >= MEMBERS_MAX) return;
+    this.#startGrace(this.#gone, peer);
+  }
+
+  #startGrace(waiting: Map<PeerId, () => void>, peer: PeerId): void {
+    if (waiting.has(peer) || waiting.size >= MEMBERS_MAX) return;
     const over = (): void => {
-      this.#gone.delete(peer);
+      waiting.delete(peer);
       this.#options.onOver();
     };
-    this.#gone.set(peer, this.#options.clock.after(this.#graceMs, over, { ref: false }));
+    waiting.set(peer, this.#options.clock.after(this.#graceMs, over, { ref: false }));
   }
 
   stop(): void {
     this.#starting?.();
-    for (const cancel of this.#gone.values()) cancel();
+    for (const cancel of [...this.#gone.values(), ...this.#unplugged.values()]) cancel();
     this.#gone.clear();
+    this.#unplugged.clear();
   }
 }

@@ -115,6 +115,8 @@ export interface FormerCopy {
   readonly isComplete: boolean;
   /** Everything that was known about its audio when this computer left the network. */
   readonly holdings: readonly Holding[];
+  /** Whether its computer had reported that it couldn't read a file. */
+  readonly isUnreadable: (holding: Holding) => boolean;
   /** The computers that were staying, and had just confirmed that they could read their music folders. */
   readonly confirmed: ReadonlySet<PeerId>;
   /** Whether this computer also has it as a file, or in the cache of its current network. */
@@ -122,9 +124,10 @@ export interface FormerCopy {
 }
 
 /** Decides what may become of a copy in the cache of a network that this computer has left. */
-export function fateAfterLeaving({ isComplete, holdings, confirmed, isElsewhereHere }: FormerCopy): Fate {
+export function fateAfterLeaving(copy: FormerCopy): Fate {
+  const { isComplete, holdings, isUnreadable, confirmed, isElsewhereHere } = copy;
   if (!isComplete || isElsewhereHere) return 'spare';
   const originals = holdings.filter(isFile);
   if (originals.length === 0) return holdings.length > 0 ? 'deleted' : 'keep';
-  return originals.some(({ origin }) => confirmed.has(origin)) ? 'spare' : 'keep';
+  return originals.some((holding) => confirmed.has(holding.origin) && !isUnreadable(holding)) ? 'spare' : 'keep';
 }

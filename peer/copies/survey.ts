@@ -6,7 +6,7 @@ import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
 import { sizeOf } from '../../lib/music/song.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import { type Holders, isStoredOn, machinesOf } from '../../storage/library/song-view.ts';
 import { isCopiedHere, nearbyHolders } from './lans.ts';
 import type { Machines } from './machines.ts';
 
@@ -98,7 +98,7 @@ export class Survey {
       songs.toSorted((a, b) => byTitle(a.title, b.title) || (a.id < b.id ? -1 : 1)).slice(0, VANISHING_SONGS_MAX);
     let first: Vanishing['songs'][number][] = [];
     let [total, bytes, smallestBytes] = [0, 0, Infinity];
-    const isVanishing = (holders: Holders): boolean => machinesOf(holders).has(peer) && !isElsewhere(holders);
+    const isVanishing = (holders: Holders): boolean => isStoredOn(holders, peer) && !isElsewhere(holders);
     for await (const songs of this.#options.catalog.encodings(isVanishing)) {
       const last = first[VANISHING_SONGS_MAX - 1];
       for (const { id, names, files } of songs) {

@@ -96,6 +96,7 @@ export class OwnMusic implements MachineMusic {
       onFound: (file) => this.#share({ after: file }),
       onChanged: (before, after) => this.#share({ before, after }),
       onLost: (file) => this.#share({ before: file }),
+      onFolderProblems: () => this.#tellUnreadable(),
       onProgress: (progress) => {
         this.#announcer.setScanning(progress.scanning);
         log('scan', { ...progress });
@@ -170,6 +171,8 @@ export class OwnMusic implements MachineMusic {
   readonly offsiteRate = (): number | undefined => this.#options.cacheLocation.offsiteRate;
   readonly scanning = (): boolean => this.#scanner.progress.scanning || !this.#scanned;
   readonly folderMissing = (): boolean | undefined => this.#scanner.isFolderMissing;
+  readonly unreadableFolders = (): readonly string[] | undefined =>
+    this.folderMissing() === undefined ? undefined : this.folderProblems.map(({ path }) => path);
   readonly lookForFolders = (): Promise<boolean | undefined> => this.#scanner.lookAtRoots();
 
   async #readFolders(): Promise<void> {
@@ -193,8 +196,15 @@ export class OwnMusic implements MachineMusic {
   }
 
   async #share(change: ScanChange): Promise<void> {
-    const { ownRegisters } = (await this.#options.session()).music;
+    const { ownRegisters, unreadable } = (await this.#options.session()).music;
     await this.#announcer.announce(change, ownRegisters);
+    unreadable.scanned([change.before, change.after].flatMap((file) => file?.description ?? []));
+  }
+
+  /** A session that fails to start needs no notice, because the next one looks for itself. */
+  #tellUnreadable(): void {
+    const telling = this.#options.session().then(({ music }) => music.unreadable.changed());
+    telling.catch(() => undefined);
   }
 
   /** Looks again at a file that is not what the last scan saw. */

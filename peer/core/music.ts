@@ -50,6 +50,7 @@ import type { People } from '../user-data/user-data.ts';
 import { contentsOf } from '../copies/collections.ts';
 import { changesFavourites, Favourites } from '../copies/favourites.ts';
 import { Trash } from '../copies/trash.ts';
+import { UnreadableFiles } from '../copies/unreadable-files.ts';
 import type { Readers } from '../recovery/restore-plan.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
@@ -76,6 +77,8 @@ export interface MachineMusic {
   readonly scanning: () => boolean;
   /** Was one of them missing at the last look? Undefined as long as nobody has looked. */
   readonly folderMissing: () => boolean | undefined;
+  /** The paths of those that were. */
+  readonly unreadableFolders: () => readonly string[] | undefined;
   /** Is one of them missing now? Undefined where that is to be found out first. */
   readonly lookForFolders: () => Promise<boolean | undefined>;
   /** Of a machine that went, before its songs are copied elsewhere; tests are quicker. */
@@ -108,6 +111,7 @@ export interface MusicOptions {
 
 export class Music {
   readonly ownRegisters: OwnRegisters;
+  readonly unreadable: UnreadableFiles;
   readonly copies: Copies;
   readonly trash: Trash;
   readonly cachedCopies: CachedCopies;
@@ -139,6 +143,15 @@ export class Music {
       onCopyGone: (payload) => this.copies.copyGone(payload),
       hasCopyElsewhere: async (song) => (await catalog.encoding(song))?.copiers.some((peer) => peer !== self) === true,
       onError: trouble('cannot write the catalog'),
+    });
+    this.unreadable = new UnreadableFiles({
+      clock,
+      replica,
+      store,
+      files: machine.files,
+      originals: machine.originals,
+      folders: machine.unreadableFolders,
+      onError: trouble("cannot tell the other computers which files can't be read"),
     });
     this.transcoder = new Transcoder(cache.transcoded);
     this.#sources = new Sources({ self, linkTo: (peer) => paths.chunkLink(peer), songOf: (id) => catalog.song(id) });
@@ -286,12 +299,14 @@ export class Music {
 
   /** The catalog is being read, and others can be asked. */
   start(): void {
-    const { machine: { guard }, catalog, trouble } = this.#options;
+    const { machine: { guard, originals }, catalog, trouble } = this.#options;
     this.#endings.push(
       catalog.onChange(() => void this.#sources.refresh().catch(trouble('cannot look up which computers have the song being played'))),
       catalog.onChange(() => this.trash.catalogChanged()),
       guard.onChange((playing) => this.copies.playing(playing)),
+      originals.onChange(() => this.unreadable.changed()),
     );
+    this.unreadable.changed();
     this.trash.load();
     this.copies.start();
   }
@@ -303,6 +318,7 @@ export class Music {
     await this.#cueTracks.close();
     this.#prefetch.stop();
     this.#payloads.close();
+    await this.unreadable.stop();
     await this.copies.stop();
     await this.trash.settled();
   }
@@ -323,6 +339,7 @@ export class Music {
   /** Registers have changed. Call this after the catalog and the user data were told. */
   refresh(changed: readonly Operation[]): void {
     this.copies.refresh(changed);
+    this.unreadable.refresh(changed);
     const areFavouritesChanged = changesFavourites(changed);
     void this.#options.people.settled().then(() => {
       if (areFavouritesChanged) this.#favourites.invalidate();
@@ -333,6 +350,7 @@ export class Music {
   /** Everything that is replicated is another network's. */
   dropped(): void {
     this.copies.dropped();
+    this.unreadable.announceAgain();
     this.trash.dropped();
     this.#favourites.invalidate();
   }

@@ -1,8 +1,9 @@
 // One run of a restore: fetches the planned files from their copies, and writes them into a folder.
 import type { RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
-import { type FileId, type PeerId, shortId } from '../../lib/ids.ts';
+import { type PeerId, shortId } from '../../lib/ids.ts';
 import { sizeOf } from '../../lib/music/song.ts';
+import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { songPathOf } from './file-names.ts';
 import { type Plan, type PlannedFile, type Readers, type Source, sourceOf } from './restore-plan.ts';
@@ -17,7 +18,7 @@ export interface RestoreJobOptions {
   readonly to: string;
   readonly isShared: boolean;
   /** Whether a music folder has this file. It is not written into a music folder again. */
-  readonly isOnDisk: (file: FileId) => Promise<boolean>;
+  readonly isOnDisk: (file: FileIds) => Promise<boolean>;
   /** The parts of the current session, which may change during a long restore. */
   readonly session: () => Promise<{
     readonly catalog: Pick<Catalog, 'holdingsOf' | 'library'>;
@@ -112,7 +113,7 @@ export class RestoreJob {
       const source = await this.#sourceOf(planned);
       const name = source && songPathOf({ ...source.planned, suffix: source.description.suffix }, source.cueTracks);
       const place = name && (await this.#target.placeOf(name, source.description));
-      if (place && (place.exists || !isShared || !(await isOnDisk(source.description.file)))) {
+      if (place && (place.exists || !isShared || !(await isOnDisk(source.description)))) {
         yield { planned, source, ...place };
       } else {
         this.#counts[source ? 'existing' : 'missing'] += 1;

@@ -116,7 +116,8 @@ export async function sourceOf(
   if (!planned) return undefined;
 
   const files = whole(all).map((description) => {
-    const owners = all.flatMap((each) =>
+    const readable = all.filter(({ origin }) => !holders.unreadable.has(origin, description));
+    const owners = readable.flatMap((each) =>
       isFile(each) && !each.forgotten && each.origin !== lost && each.description.file === description.file
         ? each.origin
         : [],

@@ -3,8 +3,9 @@ import { existsSync } from 'node:fs';
 import type { RestoreJson } from '../../lib/api/recovery.ts';
 import { command } from '../../lib/command.ts';
 import { PeerError } from '../../lib/errors.ts';
-import { type FileId, type PeerId, shortId, type SongId } from '../../lib/ids.ts';
+import { type PeerId, shortId, type SongId } from '../../lib/ids.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
+import type { FileIds } from '../../lib/protocol/unreadable.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
@@ -73,9 +74,11 @@ export class Restore {
     return this.latest;
   }
 
-  /** The scanner also remembers the files of a disk that has failed. */
-  async #isOnDisk(file: FileId): Promise<boolean> {
-    return (await this.#options.files.pathsOfFile(file)).some(({ path }) => existsSync(pathOnDisk(path)));
+  /** The scanner also remembers damaged files, and those of a disk that has failed. */
+  async #isOnDisk(ids: FileIds): Promise<boolean> {
+    const { session, self, files } = this.#options;
+    if ((await (await session()).catalog.library()).holders.unreadable.has(self(), ids)) return false;
+    return (await files.pathsOfFile(ids.file)).some(({ path }) => existsSync(pathOnDisk(path)));
   }
 
   async #plan({ machine, songs, copyOnly }: RestoreRequest): Promise<Plan> {

@@ -138,7 +138,8 @@ export class PayloadReader {
   }: PayloadFill): Promise<boolean> {
     const letGo = this.#cache.hold(payload);
     try {
-      const own = await this.#local.manifestOf(payload).catch(() => null);
+      // A computer is also asked to copy the songs whose files it can't read any more.
+      const own = isCopy ? null : await this.#local.manifestOf(payload).catch(() => null);
       if (own !== null || this.#cache.complete(payload)) return true;
       const fetch = await this.#join(payload, payloadBytes, reach);
       const fill = (from: number, chunks?: number): Promise<boolean> =>

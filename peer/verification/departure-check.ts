@@ -5,7 +5,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import { VANISHING_SONGS_MAX } from '../../lib/limits.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { HeldSong } from '../../storage/library/library.ts';
-import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
+import { type Holders, isStoredOn } from '../../storage/library/song-view.ts';
 import type { RemoteFile } from './remote-file.ts';
 import type { Answer } from './verify-request.ts';
 
@@ -22,7 +22,8 @@ export interface DepartureProgress extends LeavingVerificationJson {
   readonly unsettled: number;
 }
 
-const keyOf = ({ peer, description }: RemoteFile): string => peer + description.file;
+/** A computer with a damaged original gets a copy of the same file, which is verified separately. */
+const keyOf = ({ peer, description, isOriginal }: RemoteFile): string => `${peer} ${description.file} ${isOriginal}`;
 
 export class DepartureCheck {
   readonly #options: DepartureCheckOptions;
@@ -57,7 +58,7 @@ export class DepartureCheck {
   async update(keepersOf: (holders: Holders) => readonly PeerId[]): Promise<DepartureProgress> {
     const { self, catalog, nameOf } = this.#options;
     const { signal } = this.#abort;
-    const isHere = (holders: Holders): boolean => machinesOf(holders).has(self);
+    const isHere = (holders: Holders): boolean => isStoredOn(holders, self);
     const queue: RemoteFile[][] = [];
     const damagedSongs: LeavingVerificationJson['damagedSongs'][number][] = [];
     let [seen, verified, unchecked, damaged] = [0, 0, 0, 0];

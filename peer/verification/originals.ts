@@ -23,12 +23,19 @@ export class Originals {
   readonly #database: Database;
   readonly #files: FileStore;
   readonly #rows: Section;
+  readonly #listeners = new Set<() => void>();
   #loading: Promise<Map<string, Version>> | undefined;
 
   constructor(database: Database, files: FileStore) {
     this.#database = database;
     this.#files = files;
     this.#rows = section(database, 'damaged');
+  }
+
+  /** Calls the listener whenever a file is added to the damaged ones, or removed from them. */
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /** @throws whatever `pace` throws */
@@ -77,6 +84,7 @@ export class Originals {
 
   /** On a full disk, which `status` reports, the damage is only remembered until the next start. */
   async #save(write: () => Promise<void>): Promise<void> {
+    for (const listener of this.#listeners) listener();
     await written(this.#database, write).catch(() => undefined);
   }
 

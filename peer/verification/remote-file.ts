@@ -26,7 +26,9 @@ export async function verifyRemoteFile(
   try {
     const options = { signal, timeoutMs: VERIFY_TIMEOUT_MS };
     return decodeAnswer(
-      await paths.sync(peer, (link) => link.request(VERIFY_METHOD, verifyParams(description), options)),
+      await paths.sync(peer, (link) =>
+        link.request(VERIFY_METHOD, verifyParams(description, { isCopy: !isOriginal }), options),
+      ),
     );
   } catch (error) {
     if (codeOf(error) !== 'UNSUPPORTED') return 'unavailable';

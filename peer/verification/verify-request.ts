@@ -1,6 +1,6 @@
 // The request with which a leaving computer has another one read a file that it relies on.
 //
-//     verify   [payload 16, file 16]   one of ANSWERS, as text
+//     verify   [payload 16, file 16, whether to read the copy even if there is an original]   one of ANSWERS, as text
 import { checker } from '../../lib/check.ts';
 import { type FileId, idToBytes, type PayloadId } from '../../lib/ids.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
@@ -12,7 +12,7 @@ import type { Originals } from './originals.ts';
 
 export const VERIFY_METHOD = 'verify';
 
-/** `damaged`: an original is damaged, which takes a person to fix. `unchecked`: the file is there, but was not read.
+/** `damaged`: an original is damaged. `unchecked`: the file is there, but was not read.
  *  `unavailable`: worth asking again, as when a damaged copy is being replaced. */
 const ANSWERS = ['intact', 'damaged', 'unchecked', 'unavailable'] as const;
 export type Answer = (typeof ANSWERS)[number];
@@ -22,7 +22,11 @@ export interface FileIds {
   readonly file: FileId;
 }
 
-export const verifyParams = ({ payload, file }: FileIds): unknown => [idToBytes(payload), idToBytes(file)];
+export const verifyParams = ({ payload, file }: FileIds, { isCopy }: { readonly isCopy: boolean }): unknown => [
+  idToBytes(payload),
+  idToBytes(file),
+  isCopy,
+];
 
 export const decodeAnswer = (value: unknown): Answer => ANSWERS.find((answer) => answer === value) ?? 'unavailable';
 
@@ -35,8 +39,11 @@ export interface VerifyHandlerOptions {
 const check = checker('BAD_MESSAGE');
 
 export function verifyHandler({ files, cache, originals }: VerifyHandlerOptions): Handler {
-  async function answer({ payload, file }: FileIds, pace: Pace): Promise<Answer> {
-    const own = (await files.copiesOf(file)).filter(isOriginal);
+  async function answer(
+    { payload, file, isCopy }: FileIds & { readonly isCopy: boolean },
+    pace: Pace,
+  ): Promise<Answer> {
+    const own = isCopy ? [] : (await files.copiesOf(file)).filter(isOriginal);
     if (own.length === 0) {
       const isIntact = (await cache.verify(payload, pace)) === 'intact' && cache.filesOf(payload).includes(file);
       return isIntact ? 'intact' : 'unavailable';
@@ -51,8 +58,8 @@ export function verifyHandler({ files, cache, originals }: VerifyHandlerOptions)
   }
 
   return async (params, { signal }) => {
-    const [payload, file] = check.list(params, 2);
-    const ids = { payload: check.id<PayloadId>(payload), file: check.id<FileId>(file) };
+    const [payload, file, isCopy] = check.list(params, 2);
+    const ids = { payload: check.id<PayloadId>(payload), file: check.id<FileId>(file), isCopy: isCopy === true };
     const stopIfCancelled = (): void => signal.throwIfAborted();
     const value = await answer(ids, stopIfCancelled).catch((error: unknown): Answer => {
       if (signal.aborted || isFileError(error)) return 'unavailable';

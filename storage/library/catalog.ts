@@ -14,7 +14,7 @@ import { LibraryUpdater, type UpdaterOptions } from './library-updater.ts';
 import type { HeldSong, HolderCount, Library } from './library.ts';
 import type { Recordings } from './recordings.ts';
 import { SongOrders } from './song-orders.ts';
-import { type Copy, type Holders, type Holding, isFile, mergeSong, type Song } from './song-view.ts';
+import { type Copy, type Holders, type Holding, isFile, mergeSong, type Song, withoutUnreadable } from './song-view.ts';
 
 export interface CatalogCounts {
   /** Tracks: a song counts once for each album, however many encodings it has. */
@@ -293,7 +293,8 @@ export class Catalog {
       const isKnown = this.#updater.knowsCopies(payload);
       copies.set(payload, isKnown ? this.#library.holders.copiesOf(payload) : await this.#holdings.copiesOf(payload));
     }
-    return mergeSong(audio, files, { self: this.#options.self, copies });
+    const merged = mergeSong(audio, files, { self: this.#options.self, copies });
+    return merged && withoutUnreadable(merged, this.#library.holders.unreadable);
   }
 
   async #entriesOf(audio: SongId, holdings: readonly Holding[]): Promise<Entries> {

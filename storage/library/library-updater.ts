@@ -5,6 +5,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { isId, type PayloadId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { parseCopyKey, parseDescriptionKey } from '../../lib/music/song.ts';
 import { forgottenPeer, HERE_KEY } from '../../lib/protocol/forget.ts';
+import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { RegisterId } from '../operation-batch.ts';
 import type { OperationStore } from '../operation-store.ts';
@@ -26,6 +27,8 @@ export interface UpdaterOptions {
 
 /** Songs put into the library before the event loop gets its turn: some 10 ms. */
 const SONGS_PER_TURN = 256;
+/** Registers that list unreadable files, likewise. Each names some 50 songs of a disk with 200,000. */
+const UNREADABLE_PER_TURN = 16;
 /** A snapshot is saved once this many operations, and this share of the library, would have to be replayed. */
 const UNSAVED_MIN = 500;
 const UNSAVED_SHARE = 1 / 100;
@@ -92,6 +95,7 @@ export class LibraryUpdater {
   readonly #audios = new Backlog<SongId>();
   readonly #payloads = new Backlog<PayloadId>();
   readonly #corrected = new Backlog<SongId>();
+  readonly #unreadable = new Backlog<string>();
   #areMachinesChanged = false;
   /** False while the library lacks registers that the backlogs don't name. */
   #isComplete = false;
@@ -177,7 +181,7 @@ export class LibraryUpdater {
     await this.#work;
     // Another save may begin while this one waits.
     for (let saving: Promise<void> | undefined; saving !== this.#saving;) await (saving = this.#saving);
-    const isPending = this.#areMachinesChanged || this.#audios.size + this.#payloads.size + this.#corrected.size > 0;
+    const isPending = this.#areMachinesChanged || this.#backlogs.some(({ size }) => size > 0);
     if (!this.#snapshots || !this.#isComplete || this.#tasks > 0 || isPending || this.#unsaved === 0) return;
     this.#unsaved = 0;
     this.#saving = this.#snapshots.save(this.library).catch(this.#options.onError);
@@ -211,6 +215,10 @@ export class LibraryUpdater {
     this.#retry = setTimeout(() => void retry(), RETRY_MS).unref();
   }
 
+  get #backlogs(): readonly Pick<Backlog<unknown>, 'clear' | 'size'>[] {
+    return [this.#audios, this.#payloads, this.#corrected, this.#unreadable];
+  }
+
   get #isWorthSaving(): boolean {
     return this.#unsaved >= Math.max(UNSAVED_MIN, UNSAVED_SHARE * this.library.size);
   }
@@ -234,6 +242,7 @@ export class LibraryUpdater {
     const [kind, corrected] = key.split('/');
     if (audio) this.#audios.add(audio, register);
     else if (payload) this.#payloads.add(payload, register);
+    else if (key.startsWith(UNREADABLE_PREFIX)) this.#unreadable.add(key, register);
     else if (kind === 'correction' && isId(corrected)) this.#corrected.add(corrected as SongId);
     else if (key === HERE_KEY || forgottenPeer(key) !== undefined) this.#areMachinesChanged = true;
     else return false;
@@ -258,13 +267,15 @@ export class LibraryUpdater {
     let read = 0;
     try {
       this.#areMachinesChanged = false;
-      for (const backlog of [this.#audios, this.#payloads, this.#corrected]) backlog.clear();
+      for (const backlog of this.#backlogs) backlog.clear();
       library.holders.forgotten = await this.#holdings.readForgotten();
       await this.#options.corrections?.settled?.();
       for await (const operations of this.#options.store.registers('copy/')) {
         for (const { payload, peer, files } of operations.flatMap((operation) => copyIn(operation) ?? []))
           library.holders.setCopy(payload, peer, files);
       }
+      for await (const operations of this.#options.store.registers(UNREADABLE_PREFIX))
+        for (const operation of operations) library.holders.unreadable.set(operation);
       for await (const [audio, holdings] of this.#holdings.all()) {
         if (this.#isClosed) throw stopping();
         for (const heir of library.put(audio, holdings)) this.#audios.add(heir);
@@ -315,6 +326,7 @@ export class LibraryUpdater {
         this.#onChange('all');
       }
     }
+    while (this.#unreadable.size > 0) await this.#applyUnreadable();
     while (this.#payloads.size > 0) await this.#applyCopies();
     try {
       for (let done = 0; this.#audios.size + this.#corrected.size > 0; done += SONGS_PER_TURN) {
@@ -327,6 +339,18 @@ export class LibraryUpdater {
     } finally {
       this.#setProgress(null);
     }
+  }
+
+  /** Only the holders of the songs change, so their descriptions are not read again. */
+  async #applyUnreadable(): Promise<void> {
+    const { library } = this;
+    const batch = this.#unreadable.take(UNREADABLE_PER_TURN);
+    const operations = await this.#options.store.held([...batch.values()].flat());
+    for (const key of batch.keys()) this.#unreadable.done(key);
+    const marks = operations.flatMap((operation) => (operation ? library.holders.unreadable.set(operation) : []));
+    const audios = new Set(marks.flatMap((mark) => library.holders.audiosMarked(mark)));
+    for (const audio of audios) library.updateHolders(audio);
+    this.#onChange(audios);
   }
 
   async #applyCopies(): Promise<void> {

@@ -11,7 +11,16 @@ import { bestFirst } from './quality.ts';
 import { Recordings } from './recordings.ts';
 import { SongIndex } from './search/song-index.ts';
 import type { Archive } from './snapshot/archive.ts';
-import { type Holders, type Holding, isFile, machinesOf, mergeFiles, mergeSong, type Song } from './song-view.ts';
+import {
+  type Holders,
+  type Holding,
+  isFile,
+  machinesOf,
+  mergeFiles,
+  mergeSong,
+  type Song,
+  withoutUnreadable,
+} from './song-view.ts';
 import { cellOf } from './table/cells.ts';
 import { COLUMN } from './table/columns.ts';
 import { describeRow } from './table/describe-row.ts';
@@ -156,7 +165,8 @@ export class Library {
     const shownFirst = (a: HeldFile, b: HeldFile): number => Number(cellOf(b.file) === shown) - Number(cellOf(a.file) === shown);
     const { audio } = song;
     const files = this.holders.filesOf(audio);
-    return mergeFiles(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) }, shownFirst);
+    const merged = mergeFiles(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) }, shownFirst);
+    return merged && withoutUnreadable(merged, this.holders.unreadable);
   }
 
   /** The machines that can play a song, in this encoding or another. */
@@ -185,7 +195,7 @@ export class Library {
     }
   }
 
-  /** Call this after the copies of an audio have changed. */
+  /** Call this after the copies of an audio have changed, or which of its files can be read. */
   updateHolders(audio: SongId): void {
     const songs = this.#table.ofAudio(audio);
     if (songs[0]) this.#setHolders(songs, this.filesOf(songs[0]));
@@ -213,7 +223,7 @@ export class Library {
       const correction = this.correctionOf(entry.id);
       return correction === assumed ? song : this.#write(entry, { correction, isOwn }, song);
     });
-    this.#setHolders(songs, encoding);
+    this.#setHolders(songs, encoding && withoutUnreadable(encoding, this.holders.unreadable));
     const heirs = this.#heirsOf(songs);
     return [...heirsBefore, ...heirs].flatMap(([pair, heir]) => (heirsBefore.has(pair) && heirs.has(pair) ? [] : heir));
   }
@@ -251,8 +261,12 @@ export class Library {
   }
 
   #setHolders(songs: readonly LibrarySong[], encoding: Holders | undefined): void {
-    const { owners = [], copiers = [] } = encoding ?? {};
-    const holders = this.#table.columns.holders.numberOf({ owners: owners.toSorted(), copiers: copiers.toSorted() });
+    const { owners = [], copiers = [], unreadable } = encoding ?? {};
+    const holders = this.#table.columns.holders.numberOf({
+      owners: owners.toSorted(),
+      copiers: copiers.toSorted(),
+      ...(unreadable && { unreadable: unreadable.toSorted() }),
+    });
     for (const song of songs.filter((each) => each.exists && each.cell(COLUMN.holders) !== holders)) {
       this.#countHolders(song, -1);
       this.#table.update(song, 'holders', holders);

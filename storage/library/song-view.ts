@@ -6,6 +6,7 @@
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { compareFullness } from './fullest.ts';
+import type { UnreadableTable } from './table/unreadable-table.ts';
 
 export interface Holding<File = FileDescription> {
   readonly origin: PeerId;
@@ -30,10 +31,12 @@ export interface SongFile<File = FileDescription> {
 
 /** The machines that hold a song so that all of it plays, whether they are online or not. */
 export interface Holders {
-  /** Machines with a file of it on their disk. */
+  /** Machines with a readable file of it on their disk. */
   readonly owners: readonly PeerId[];
   /** Machines that copied one of its files whole: they can play it and give the file when all owners are gone. */
   readonly copiers: readonly PeerId[];
+  /** Computers that have announced files of it, but can read none of them. Absent if there are none. */
+  readonly unreadable?: readonly PeerId[];
 }
 
 export interface Song<File = FileDescription> extends Holders {
@@ -118,6 +121,29 @@ function soleFile<File extends Pick<FileDescription, 'file' | 'payload'>>(
   const shown = { description, owners, providers: withOwner(copiers) };
   return { id, shown, files: [shown], providers: withOwner(cached.map(({ peer }) => peer)), owners, copiers, copies };
 }
+
+/** Stops counting the files that their computers can't read. These computers remain providers, so the song stays in the
+ *  library, and a player may still try them. */
+export function withoutUnreadable<File extends Pick<FileDescription, 'file'>>(
+  song: Song<File>,
+  table: Pick<UnreadableTable, 'has' | 'hasFiles'>,
+): Song<File> {
+  if (!table.hasFiles) return song;
+  const readable = (file: SongFile<File>): SongFile<File> => ({
+    ...file,
+    owners: file.owners.filter((peer) => !table.has(peer, { song: song.id, file: file.description.file })),
+  });
+  const [first, ...rest] = song.files;
+  const files = [readable(first), ...rest.map(readable)] as const;
+  const owners = song.owners.filter((peer) => files.some((file) => file.owners.includes(peer)));
+  const unreadable = song.owners.filter((peer) => !owners.includes(peer));
+  const shown = files[song.files.indexOf(song.shown)] ?? song.shown;
+  return { ...song, shown, files, owners, ...(unreadable.length > 0 && { unreadable }) };
+}
+
+/** Whether a computer has a song, even if only on a disk that it can't read at the moment. */
+export const isStoredOn = ({ owners, copiers, unreadable = [] }: Holders, peer: PeerId): boolean =>
+  owners.includes(peer) || copiers.includes(peer) || unreadable.includes(peer);
 
 /** Machines that hold the song so that all of it plays, each once. */
 export function machinesOf({ owners, copiers }: Holders): ReadonlySet<PeerId> {

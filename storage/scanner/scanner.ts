@@ -51,6 +51,8 @@ export interface ScannerOptions extends FileListener {
   readonly cloudFiles?: boolean;
   /** Default: this system. */
   readonly platform?: NodeJS.Platform;
+  /** Called after the first look, and whenever `folderProblems` has changed. */
+  onFolderProblems?(): void;
   onProgress?(progress: ScanProgress): void;
   /** One line for a person: a folder that is missing, watching that failed. */
   onTrouble?(line: string): void;
@@ -392,7 +394,9 @@ export class Scanner {
       if (known?.reason !== reason) this.#trouble(`the music folder ${pathShown(path)} ${reason} (checking again about once a minute)`);
     }
     if (problems.length > 0 && !this.isFolderMissing) this.#scheduleLook(LOOK_SOON_MS);
+    const isSame = isDeepStrictEqual(problems, this.#rootProblems);
     this.#rootProblems = problems;
+    if (!isSame) this.#options.onFolderProblems?.();
   }
 
   #reportPlaceholders(): void {

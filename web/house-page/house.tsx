@@ -25,6 +25,8 @@ function Say({ all }: { readonly all: readonly Room[] }) {
   const unreachable = all.filter(({ isOn, isUnreachable }) => !isOn && isUnreachable).length;
   const missing = status.value?.copies?.missing ?? 0;
   const shortfall = status.value?.copies?.shortfall;
+  const unreadable = status.value?.copies?.unreadable ?? [];
+  const isExplained = unreadable.length > 0 && on === all.length;
   const people = peopleIn(all);
   return (
     <>
@@ -33,11 +35,17 @@ function Say({ all }: { readonly all: readonly Room[] }) {
         <br />
         {missing === 0 ? words.nothingLost : words.away(missing)}
       </h1>
-      {missing > 0 && (
+      {missing > 0 && !isExplained && (
         <p class="house-away">
           {unreachable > 0 ? words.awayUnreachable : on < all.length ? words.awayMore : words.awayElsewhere}
         </p>
       )}
+      {unreadable.map(({ id, name, songs, folders, folderNames }) => (
+        <p key={id} class="house-away" dir="auto">
+          {folders > 0 ? words.unreadableFolders(name, folders, folderNames) : words.damagedFiles(name)}{' '}
+          {songs > 0 && words.uncounted(songs)}
+        </p>
+      ))}
       {shortfall && <p class="house-away">{copyWords.shortfall(shortfall.songs, size(shortfall.bytes))}</p>}
       <NetworkTrouble />
       <Unreachable />

@@ -2,6 +2,8 @@
 import { common } from '../i18n/common.ts';
 import { inLanguage, number } from '../i18n/language.ts';
 
+const listed = (names: readonly string[]): string => (names.length > 0 ? ` (${names.join(', ')})` : '');
+
 const rate = (bytesPerSecond: number): string => {
   const [value, unit] = bytesPerSecond < 999_500 ? [bytesPerSecond / 1e3, 'kB/s'] : [bytesPerSecond / 1e6, 'MB/s'];
   return `${number(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))} ${unit}`;
@@ -79,6 +81,10 @@ const en = {
   keeps: 'Copies',
   keepsMore: (songs: string, wanted: number): string =>
     `${songs} in your library. The goal is to keep each one on ${common.computers(wanted)}.`,
+  unreadableFolders: (computer: string, count: number, names: readonly string[]): string =>
+    `${computer} can’t read ${count === 1 ? 'a music folder' : `${count} music folders`}${listed(names)}.`,
+  damagedFiles: (computer: string): string => `${computer} has damaged music files.`,
+  uncounted: (songs: number): string => `${common.songs(songs)} ${songs === 1 ? 'isn’t' : 'aren’t'} counted there.`,
   counting: 'Counting songs…',
   work: 'Roles',
   workMore: 'If a computer goes offline, another one takes over its roles.',
@@ -149,6 +155,10 @@ const es: typeof en = {
   keeps: 'Copias',
   keepsMore: (songs, wanted) =>
     `${songs} en tu biblioteca. El objetivo es guardar cada una en ${common.computers(wanted)}.`,
+  unreadableFolders: (computer, count, names) =>
+    `${computer} no puede leer ${count === 1 ? 'una carpeta' : `${count} carpetas`} de música${listed(names)}.`,
+  damagedFiles: (computer) => `${computer} tiene archivos de música dañados.`,
+  uncounted: (songs) => `${common.songs(songs)} no ${songs === 1 ? 'cuenta' : 'cuentan'} en ese ordenador.`,
   counting: 'Contando canciones…',
   work: 'Funciones',
   workMore: 'Si un ordenador se desconecta, otro asume sus funciones.',

@@ -12,6 +12,7 @@
 import { decodeCopy, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { forgottenPeer, HERE_KEY } from '../../../lib/protocol/forget.ts';
 import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
+import { UNREADABLE_FOLDERS_KEY, UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
 import { type EpochId, type FileId, type NetworkId, type PeerId, randomEpochId } from '../../../lib/ids.ts';
 import { kindOf, uniteKey } from '../../../lib/protocol/kinds.ts';
 import { type Operation, retold } from '../../../lib/protocol/operation.ts';
@@ -273,12 +274,15 @@ async function* portable(store: OperationStore, { copiedBy, songs }: Exceptions)
   yield* store.registers(`${HERE_KEY}\0`);
 }
 
-/** The descriptions of these songs, and the registers that say that their owners won't return. */
+/** The descriptions of these songs, and the registers that say that their owners won't return or can't read them. */
 async function* registersOf({ files, owners }: BroughtSongs, store: OperationStore): AsyncGenerator<Operation[]> {
   for await (const operations of store.registers('holding/'))
     yield operations.filter(({ origin, key }) => owners.has(origin) && files.has(parseDescriptionKey(key)?.file));
   for await (const operations of store.registers('forget/'))
     yield operations.filter(({ key }) => owners.has(forgottenPeer(key)));
+  // The names of folders are not shared with another household.
+  for await (const operations of store.registers(UNREADABLE_PREFIX))
+    yield operations.filter(({ origin, key }) => owners.has(origin) && key !== UNREADABLE_FOLDERS_KEY);
   for (const key of [HERE_KEY, LEAVING_KEY])
     for await (const operations of store.registers(`${key}\0`)) yield operations.filter(({ origin }) => owners.has(origin));
 }

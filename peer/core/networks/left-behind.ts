@@ -8,6 +8,7 @@ import { type FileId, isId, type PayloadId, type PeerId } from '../../../lib/ids
 import { type FileDescription, parseDescriptionKey } from '../../../lib/music/song.ts';
 import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { LEAVING_KEY } from '../../../lib/protocol/leaving.ts';
+import { UNREADABLE_PREFIX } from '../../../lib/protocol/unreadable.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { CacheEntry } from '../../../storage/cache/entry.ts';
 import { type CacheFileSystem, edgesName, loadFolder } from '../../../storage/cache/folder.ts';
@@ -17,21 +18,30 @@ import { type Fate, USED_FILE } from '../../../storage/cache/other-caches.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { Holdings } from '../../../storage/library/holdings.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import { type Holding, isFile } from '../../../storage/library/song-view.ts';
+import { type Holding, isFile, machinesOf } from '../../../storage/library/song-view.ts';
+import { UnreadableTable } from '../../../storage/library/table/unreadable-table.ts';
 import { stateOf } from '../../../storage/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { fateAfterLeaving } from '../../copies/retention.ts';
 import type { StoredFile } from '../../recovery/stored-files.ts';
+import type { Originals } from '../../verification/originals.ts';
 
 export interface LeftBehindFile extends StoredFile {
   readonly network: string;
-  /** The computers that had the original, if all of them have left or were forgotten. Otherwise it is empty, and they
-   *  only didn't confirm their files. */
+  /** The computers that had the original, if all of them have left, were forgotten or can't read it. Otherwise it is
+   *  empty, and they only didn't confirm their files. */
   readonly departedOwners: readonly PeerId[];
 }
 
 /** Opening a cache removes files whose headers make no sense, but here they may be what is left of a last copy. */
 const READ_ONLY: CacheFileSystem = { ...fileSystem, unlink: async () => undefined };
+
+interface Here {
+  /** The current network. */
+  readonly current: string;
+  /** The paths of this computer's damaged originals. */
+  readonly damaged: ReadonlySet<string>;
+}
 
 interface Survey {
   readonly fates: ReadonlyMap<PayloadId, Fate>;
@@ -65,19 +75,36 @@ async function departedIn(store: OperationStore): Promise<ReadonlySet<PeerId>> {
   return departed;
 }
 
+async function unreadableIn(store: OperationStore): Promise<(holding: Holding) => boolean> {
+  const table = new UnreadableTable();
+  for await (const operations of store.registers(UNREADABLE_PREFIX))
+    for (const operation of operations) table.set(operation);
+  return ({ origin, description }) => table.has(origin, description);
+}
+
 export class LeftBehind {
   readonly #caches: NetworkCacheOptions;
   readonly #ownFiles: Pick<FileStore, 'pathsOfFile'>;
+  readonly #originals: Pick<Originals, 'damaged'>;
   #files: readonly LeftBehindFile[] = [];
 
-  constructor(caches: NetworkCacheOptions, ownFiles: Pick<FileStore, 'pathsOfFile'>) {
+  constructor(
+    caches: NetworkCacheOptions,
+    ownFiles: Pick<FileStore, 'pathsOfFile'>,
+    originals: Pick<Originals, 'damaged'>,
+  ) {
+    this.#originals = originals;
     this.#caches = caches;
     this.#ownFiles = ownFiles;
   }
 
-  /** The kept files whose songs are not in the current library. */
+  /** The kept files whose songs are not in the current library, or only as files that can't be read. */
   missingFrom(library: Library | undefined): readonly LeftBehindFile[] {
-    return library ? this.#files.filter(({ description }) => !library.entry(description.song)?.exists) : [];
+    if (!library) return [];
+    return this.#files.filter(({ description }) => {
+      const entry = library.entry(description.song);
+      return !entry?.exists || machinesOf(entry.holders).size === 0;
+    });
   }
 
   /** Frees the space of copies that can go, and finds those that can't. Call this while no session is running.
@@ -119,6 +146,8 @@ export class LeftBehind {
     const complete = songs.filter(wasComplete);
     const described = complete.length > 0 ? await holdingsOf(complete, store) : new Map<PayloadId, Holding[]>();
     const departed = await departedIn(store);
+    const isUnreadable = await unreadableIn(store);
+    const damaged = new Set((await this.#originals.damaged(Infinity)).files.map(({ path }) => path));
     const used = await fileSystem.readFile(join(cache, USED_FILE), 'utf8').catch(() => '');
     const confirmed = new Set(used.split('\n').filter(isId) as PeerId[]);
     const fates = new Map<PayloadId, Fate>();
@@ -126,12 +155,14 @@ export class LeftBehind {
     for (const song of songs) {
       const holdings = described.get(song.payload) ?? [];
       const originals = holdings.filter(isFile);
-      const isElsewhereHere = wasComplete(song) && (await this.#isElsewhereHere(song, originals, current));
-      const fate = fateAfterLeaving({ isComplete: wasComplete(song), holdings, confirmed, isElsewhereHere });
+      const readable = originals.filter((holding) => !isUnreadable(holding));
+      const isComplete = wasComplete(song);
+      const isElsewhereHere = isComplete && (await this.#isElsewhereHere(song, originals, { current, damaged }));
+      const fate = fateAfterLeaving({ isComplete, holdings, isUnreadable, confirmed, isElsewhereHere });
       fates.set(song.payload, fate);
       if (fate !== 'keep') continue;
       const owners = [...new Set(originals.map(({ origin }) => origin))];
-      const departedOwners = owners.every((owner) => departed.has(owner)) ? owners : [];
+      const departedOwners = readable.every(({ origin }) => departed.has(origin)) ? owners : [];
       const stored = new Map<FileId, FileDescription>(
         originals.map(({ description }) => [description.file, description]),
       );
@@ -143,10 +174,14 @@ export class LeftBehind {
     return { fates, files };
   }
 
-  async #isElsewhereHere(song: CacheEntry, originals: readonly Holding[], current: string): Promise<boolean> {
+  async #isElsewhereHere(
+    song: CacheEntry,
+    originals: readonly Holding[],
+    { current, damaged }: Here,
+  ): Promise<boolean> {
     for (const { description } of originals) {
       const paths = await this.#ownFiles.pathsOfFile(description.file);
-      if (paths.some(({ path }) => existsSync(pathOnDisk(path)))) return true;
+      if (paths.some(({ path }) => existsSync(pathOnDisk(path)) && !damaged.has(path))) return true;
     }
     const cache = join(cachesFolder(this.#caches), current);
     const hasTags = [...song.edges.keys()].every((file) => existsSync(join(cache, edgesName(song.payload, file))));

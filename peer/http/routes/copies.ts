@@ -1,6 +1,7 @@
 // Routes for copies of songs, the space for them, pins, and machines that leave.
 import type { copyRoutes, PinnedCollectionJson } from '../../../lib/api/copies.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
+import { withoutFolderNames } from '../../copies/unreadable-json.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
@@ -14,7 +15,10 @@ function visibleTo(viewer: Viewer, pins: readonly PinnedCollectionJson[]): Pinne
 }
 
 export const copyHandlers: Handlers<typeof copyRoutes> = {
-  'GET /api/safe': async ({ query, core }) => (await core.session()).copies.safe(query.peer),
+  'GET /api/safe': async ({ query, core, access, request }) => {
+    const safe = await (await core.session()).copies.safe(query.peer);
+    return access.isMachine(request) ? safe : withoutFolderNames(safe);
+  },
 
   'GET /api/pins': async ({ core }) => (await core.session()).copies.pins(),
 

@@ -1,5 +1,6 @@
 // Routes for the state of a peer: health, metrics, members and roles.
 import type { statusRoutes } from '../../../lib/api/status.ts';
+import { withoutFolderNames } from '../../copies/unreadable-json.ts';
 import { metricsOf } from '../metrics.ts';
 import { openapiOf } from '../openapi.ts';
 import type { Handlers } from '../route.ts';
@@ -16,9 +17,11 @@ export const statusHandlers: Handlers<typeof statusRoutes> = {
     return reply.type(type).send(text);
   },
 
-  'GET /api/status': async ({ core }) => {
+  'GET /api/status': async ({ core, access, request }) => {
     await (await core.session()).reachability.refresh();
-    return core.status();
+    const status = await core.status();
+    if (!status.copies || access.isMachine(request)) return status;
+    return { ...status, copies: withoutFolderNames(status.copies) };
   },
 
   'GET /api/roles': ({ core }) => core.roles(),

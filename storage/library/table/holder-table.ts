@@ -8,6 +8,7 @@ import type { Copy, Holding } from '../song-view.ts';
 import { cellOf, Cells } from './cells.ts';
 import { RowIndex } from './row-index.ts';
 import { SharedValues } from './shared-values.ts';
+import { UnreadableTable } from './unreadable-table.ts';
 import type { WallClock } from '../../../lib/time.ts';
 
 export type HeldFile = Pick<FileDescription, 'file' | 'payload' | 'prefixBytes' | 'payloadBytes' | 'suffixBytes'>;
@@ -43,6 +44,7 @@ export class HolderTable {
   #goneAt = new Map<number, WallClock>();
   /** Machines that will not return. They hold nothing, but what they said about a file is still true. */
   forgotten: readonly PeerId[] = [];
+  readonly unreadable = new UnreadableTable();
 
   setHoldings(audio: SongId, holdings: readonly Holding[]): void {
     const cells = this.#holdings;
@@ -129,6 +131,12 @@ export class HolderTable {
     return [...new Set(matching.map((row) => this.#holdings.idAt<SongId>(row, HOLDING.audio)))];
   }
 
+  /** The audios that a mark of an unreadable file may refer to. */
+  audiosMarked(mark: string): SongId[] {
+    const rows = this.#byAudio.rowsWith(cellOf(mark) || 1);
+    return [...new Set(rows.map((row) => this.#holdings.idAt<SongId>(row, HOLDING.audio)))];
+  }
+
   /** @param files those that the machine can give whole; undefined if it has no copy */
   setCopy(payload: PayloadId, peer: PeerId, files: readonly FileId[] | undefined): void {
     const cells = this.#copies;
@@ -172,7 +180,7 @@ export class HolderTable {
 
   persist(archive: Archive): void {
     const parts = [this.#peers, this.#holdings, this.#byAudio, this.#byPayload, this.#copies, this.#copiesByPayload];
-    for (const part of parts) part.persist(archive);
+    for (const part of [...parts, this.unreadable]) part.persist(archive);
     this.forgotten = archive.value(this.forgotten);
     this.#goneAt = new Map(archive.value([...this.#goneAt]));
   }

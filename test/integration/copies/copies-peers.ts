@@ -193,18 +193,19 @@ t.test('who waits to leave is told when that is over because the machine changed
 t.test('whose music folder is missing confirms nothing: who leaves is told so, and may go when it is back', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
   await writeFile(join(one.music, 'x.wav'), wav({ seconds: 1, frequency: 400, tags: tags('Unplugged') }));
-  const [a, b] = [await start(t, one, { name: 'a' }), await start(t, two, { name: 'b' })];
+  // With space for it, a would get a copy of its own song.
+  const [a, b] = [await start(t, one, { name: 'a', cacheBytes: 0 }), await start(t, two, { name: 'b' })];
   for (const peer of [a, b]) await onMachines(peer, 1, 2);
   const says = (missing: number): Promise<unknown> =>
     until('b knows of the folder', SOON_MS, async () => (await b.core.session()).copies.safe(b.core.id), ({ foldersMissing, vanishing }) => foldersMissing.length === missing && vanishing?.total === missing);
   await rename(one.music, `${one.music}-unplugged`);
   await says(1);
   await (await b.core.session()).copies.setLeaving(true);
-  await until('b is in sync', SOON_MS, async () => (await b.core.session()).copies.leaving(), ({ inSync }) => inSync === 1);
-  t.match(await (await b.core.session()).copies.leaving(), { total: 0, unconfirmed: 1, foldersMissing: [{ id: a.core.id, name: 'a' }] });
+  await until('b is in sync', SOON_MS, async () => (await b.core.session()).copies.leaving(), ({ inSync, total }) => inSync === 1 && total === 1);
+  t.match(await (await b.core.session()).copies.leaving(), { total: 1, unconfirmed: 0, foldersMissing: [{ id: a.core.id, name: 'a' }] });
   await rename(`${one.music}-unplugged`, one.music);
   await says(0);
-  await until('b may go', SOON_MS, async () => (await b.core.session()).copies.leaving(), ({ unconfirmed, foldersMissing }) => unconfirmed === 0 && foldersMissing.length === 0);
+  await until('b may go', SOON_MS, async () => (await b.core.session()).copies.leaving(), ({ total, unconfirmed, foldersMissing }) => total + unconfirmed + foldersMissing.length === 0);
 });
 
 t.test('a pinned song is there without its owner, also after a restart', { buffered: true }, async (t) => {

@@ -109,7 +109,7 @@ t.test('a computer that has left can be restarted and wiped, and its songs are o
 
   const hall = await monthLater(t, first, { cacheBytes: 0 });
   t.same(await titlesOn(hall), TITLES);
-  t.match((await hall.run('status')).stdout, /4 songs from computers that have left have only copies\n.*--copy-only/);
+  t.match((await hall.run('status')).stdout, /4 songs have only copies, and no readable original file\n.*--copy-only/);
   await restoresAll(t, hall, originals);
   t.same(...(await eventually(async () => (await statusOf(hall)).copyOnly?.songs, 0)));
   t.match(await hall.run('restore', '--copy-only', '--to', hall.music), { code: 4 });

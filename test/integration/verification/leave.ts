@@ -6,7 +6,7 @@ import { run } from '../../fixtures/command.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { cacheFiles, damage, writeSong } from '../../fixtures/damage.ts';
 import { releasedMissing, releasedProgram, startProgram, THIRD } from '../../fixtures/released.ts';
-import { GROUP, home, networkOf, original, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
+import { GROUP, home, networkOf, SOON_MS, songsOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 
 async function laptopWith(t: Test, titles: readonly string[]): Promise<Computer> {
@@ -52,30 +52,31 @@ t.test('damaged copies are replaced before it is safe to leave, and every song c
   t.strictSame(Object.values(await hashesIn(to)).sort(), Object.values(await hashesIn(laptop.music)).sort());
 });
 
-t.test('a damaged original on the remaining computer is named, even if an earlier leave found it intact', async (t) => {
-  const folders = await home(t);
-  const path = await writeSong(folders, 'Rain');
-  const good = await readFile(path);
-  const nas = await computer(t, 'nas', folders);
-  const laptop = await computer(t, 'laptop');
-  await protectedSongs(laptop, 1);
-  const [song] = await songsOf(laptop.peer);
-  t.match(await leave(laptop), { code: 0 });
+t.test(
+  'a damaged original on the remaining computer gets a copy, even if an earlier leave found it intact',
+  async (t) => {
+    const folders = await home(t);
+    const path = await writeSong(folders, 'Rain');
+    const good = Object.values(await hashesIn(folders.music));
+    const nas = await computer(t, 'nas', folders);
+    const laptop = await computer(t, 'laptop');
+    await protectedSongs(laptop, 1);
+    const [song] = await songsOf(laptop.peer);
+    t.match(await leave(laptop), { code: 0 });
 
-  damage(path);
-  const refused = await leave(laptop);
-  t.match(refused, { code: 1, stdout: /1 song is damaged on nas, .*\n {2}Rain by Noise\n/ });
-  t.notMatch(refused.stdout, /safe/);
-  t.strictSame(
-    (await songsOf(nas.peer)).map(({ id }) => id),
-    [song?.id],
-    'the damaged file did not become the song',
-  );
-  t.ok((await original(laptop.peer, song?.id as string)).equals(good));
-
-  damage(path);
-  t.match(await leave(laptop), { code: 0, stdout: /It is safe/ });
-});
+    damage(path);
+    t.match(await leave(laptop), { code: 0, stdout: /It is safe/ });
+    await laptop.peer.stop();
+    t.strictSame(
+      (await songsOf(nas.peer)).map(({ id }) => id),
+      [song?.id],
+      'the damaged file did not become the song',
+    );
+    const { music: to } = await home(t);
+    t.match(await nas.run('restore', '--copy-only', '--to', to), { code: 0 });
+    t.strictSame(Object.values(await hashesIn(to)), good);
+  },
+);
 
 t.test(
   `copies on ${THIRD} are read over the network, and its originals are not`,

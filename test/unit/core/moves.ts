@@ -11,6 +11,7 @@ import { takeAlong } from '../../../peer/core/networks/pending-migrations.ts';
 import { Settings } from '../../../peer/core/settings.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
+import { Originals } from '../../../peer/verification/originals.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
@@ -139,7 +140,8 @@ t.test('what belongs here and cannot come is tried again at the next start, and 
   const database = await openDatabase(folder);
   t.teardown(() => database.close());
   const caches = { data: folder, bytesMax: 0, database, files: new OpenFiles(), log: () => undefined };
-  const leftBehind = new LeftBehind(caches, new FileStore(database));
+  const files = new FileStore(database);
+  const leftBehind = new LeftBehind(caches, files, new Originals(database, files));
   const belongings = new Belongings({ settings, former: former as unknown as FormerNetworks, caches, leftBehind, log: () => undefined });
   const left = await belongings.gather(here);
   await settings.saveMoves(left);

@@ -1,0 +1,189 @@
+// Tells the network which of this computer's files can't be read, because their folder is away or they are damaged.
+// Their songs stay in the library, but no computer counts on these files until they are back.
+import { basename, dirname } from 'node:path';
+import type { FileId, SongId } from '../../lib/ids.ts';
+import { pathShown } from '../../lib/path-bytes.ts';
+import type { Operation, Value } from '../../lib/protocol/operation.ts';
+import {
+  encodeFolderNames,
+  encodeMarks,
+  type FileIds,
+  markOf,
+  UNREADABLE_FOLDERS_KEY,
+  UNREADABLE_PREFIX,
+  unreadableKey,
+} from '../../lib/protocol/unreadable.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { FileStore } from '../../storage/file-store.ts';
+import type { OperationStore } from '../../storage/operation-store.ts';
+import type { Replica } from '../replication/replica.ts';
+import type { Change } from '../replication/transaction.ts';
+import type { Originals } from '../verification/originals.ts';
+
+/** Registers in one write: some 100 kB for a disk with 200,000 songs. */
+const CHANGES_MAX = 256;
+/** A scan reports each file, and an update takes longer the more files are unreadable. So it rests between updates. */
+const REST_MS_PER_FILE: Millis = 0.05;
+/** The pause after a failure, such as a full disk. */
+const RETRY_MS: Millis = 60_000;
+
+export interface UnreadableFilesOptions {
+  readonly clock: Clock;
+  readonly replica: Pick<Replica, 'self' | 'write'>;
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly files: Pick<FileStore, 'all' | 'pathsOfFile'>;
+  readonly originals: Pick<Originals, 'damaged'>;
+  /** The paths of the folders that can't be read; undefined before the first look. */
+  readonly folders: () => readonly string[] | undefined;
+  readonly onError: (error: unknown) => void;
+}
+
+function isInside(path: string, folders: ReadonlySet<string>): boolean {
+  for (let at = path; at !== dirname(at); at = dirname(at)) if (folders.has(dirname(at))) return true;
+  return false;
+}
+
+export class UnreadableFiles {
+  readonly #options: UnreadableFilesOptions;
+  /** The files that have no path outside the unreadable folders, and the folders that this was worked out for. */
+  #away = { folders: '[]', files: new Map<FileId, SongId>() };
+  /** Files that have gained or lost a path since. */
+  #moved = new Map<FileId, SongId>();
+  /** This computer's registers; undefined until they have been read. */
+  #announced: Map<string, Value> | undefined;
+  #work: Promise<void> = Promise.resolve();
+  #isQueued = false;
+  #cancelTimer: (() => void) | undefined;
+  #restMs: Millis = 0;
+  #stopped = false;
+
+  constructor(options: UnreadableFilesOptions) {
+    this.#options = options;
+  }
+
+  /** These files have gained or lost a path. */
+  scanned(files: readonly FileIds[]): void {
+    for (const { file, song } of files) this.#moved.set(file, song);
+    if (this.#restMs === 0) this.changed();
+    else this.#changeAfter(this.#restMs);
+  }
+
+  /** A folder has gone or returned, or damage was found or repaired. */
+  changed(): void {
+    if (this.#isQueued || this.#stopped) return;
+    this.#isQueued = true;
+    this.#work = this.#work.then(() => this.#update()).catch((error: unknown) => this.#failed(error));
+  }
+
+  /** A restored data folder gets its later registers back from other computers, and they may no longer be true. */
+  refresh(changed: readonly Operation[]): void {
+    const isUnexpected = ({ origin, key, value }: Operation): boolean =>
+      origin === this.#options.replica.self && key.startsWith(UNREADABLE_PREFIX) && !this.#isAnnounced(key, value);
+    if (changed.some(isUnexpected)) this.announceAgain();
+  }
+
+  announceAgain(): void {
+    this.#announced = undefined;
+    this.changed();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    this.#cancelTimer?.();
+    await this.#work;
+  }
+
+  async #update(): Promise<void> {
+    this.#isQueued = false;
+    const folders = this.#options.folders();
+    // Until the first look, the registers of the previous run are the best that is known.
+    if (!folders || this.#stopped) return;
+    const truth = new Map<string, Value>();
+    // Paths never leave a computer. The names go first, because they start the grace period for making new copies.
+    const names = folders.map((folder) => pathShown(basename(folder) || folder));
+    if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, encodeFolderNames(names));
+    const groups = new Map<string, string[]>();
+    const found = await this.#find(new Set(folders));
+    this.#restMs = Math.floor(found.size * REST_MS_PER_FILE);
+    for (const [file, song] of found) {
+      const key = unreadableKey(song);
+      if (!groups.has(key)) groups.set(key, []);
+      groups.get(key)?.push(markOf({ song, file }));
+    }
+    for (const [key, marks] of groups) truth.set(key, encodeMarks(marks));
+    if (!this.#stopped) await this.#announce(truth);
+  }
+
+  /** A file is readable as long as one of its paths is. */
+  async #find(folders: ReadonlySet<string>): Promise<ReadonlyMap<FileId, SongId>> {
+    const { files, originals } = this.#options;
+    const isEvery = async (file: FileId, isBad: (path: string) => boolean): Promise<boolean> => {
+      const paths = await files.pathsOfFile(file);
+      return paths.length > 0 && paths.every(({ path }) => isBad(path));
+    };
+    const moved = this.#moved;
+    this.#moved = new Map();
+    const key = JSON.stringify([...folders].sort());
+    if (key !== this.#away.folders) this.#away = { folders: key, files: await this.#filesOnlyIn(folders) };
+    for (const [file, song] of folders.size > 0 ? moved : []) {
+      if (await isEvery(file, (path) => isInside(path, folders))) this.#away.files.set(file, song);
+      else this.#away.files.delete(file);
+    }
+    const found = new Map(this.#away.files);
+    const damaged = (await originals.damaged(Infinity)).files;
+    const damagedPaths = new Set(damaged.map(({ path }) => path));
+    for (const { file, song } of damaged.map(({ description }) => description))
+      if (await isEvery(file, (path) => damagedPaths.has(path) || isInside(path, folders))) found.set(file, song);
+    return found;
+  }
+
+  async #filesOnlyIn(folders: ReadonlySet<string>): Promise<Map<FileId, SongId>> {
+    const inside = new Map<FileId, SongId>();
+    if (folders.size === 0) return inside;
+    const outside: FileId[] = [];
+    for await (const { path, description } of this.#options.files.all()) {
+      if (this.#stopped) break;
+      if (description && isInside(path, folders)) inside.set(description.file, description.song);
+      else if (description) outside.push(description.file);
+    }
+    for (const file of outside) inside.delete(file);
+    return inside;
+  }
+
+  async #announce(truth: ReadonlyMap<string, Value>): Promise<void> {
+    const { replica, store } = this.#options;
+    if (!this.#announced) {
+      const own = new Map<string, Value>();
+      for await (const operations of store.registers(UNREADABLE_PREFIX))
+        for (const { origin, key, value } of operations) if (origin === replica.self && value) own.set(key, value);
+      this.#announced = own;
+    }
+    const changes: Change[] = [...new Set([...truth.keys(), ...this.#announced.keys()])]
+      .map((key) => ({ key, value: truth.get(key) ?? null }))
+      .filter(({ key, value }) => !this.#isAnnounced(key, value));
+    this.#announced = new Map(truth);
+    for (let i = 0; i < changes.length && !this.#stopped; i += CHANGES_MAX)
+      await replica.write(changes.slice(i, i + CHANGES_MAX));
+  }
+
+  #isAnnounced(key: string, value: Value | null): boolean {
+    const announced = this.#announced?.get(key);
+    return announced && value ? Buffer.compare(announced, value) === 0 : !announced && !value;
+  }
+
+  #failed(error: unknown): void {
+    if (this.#stopped) return;
+    this.#options.onError(error);
+    this.#announced = undefined;
+    this.#away = { folders: '', files: new Map() };
+    this.#changeAfter(RETRY_MS);
+  }
+
+  #changeAfter(ms: Millis): void {
+    const due = (): void => {
+      this.#cancelTimer = undefined;
+      this.changed();
+    };
+    if (!this.#stopped) this.#cancelTimer ??= this.#options.clock.after(ms, due, { ref: false });
+  }
+}

@@ -49,6 +49,12 @@ const RECOVERY: readonly Mutation[] = [
     trace: { file: 'storage/cache/network-cache', claim: 'moving caches to another disk never replaces a whole copy' },
   },
   {
+    name: 'unreadable-files-count',
+    why: 'A file on a dead disk counts as protection, so the last copy of its song can be evicted.',
+    patches: [{ file: 'storage/library/song-view.js', find: '!table.hasFiles', replace: 'true' }],
+    trace: { file: 'storage/library/catalog', claim: "a file that its computer can't read has no owner there" },
+  },
+  {
     name: 'same-size-is-restored',
     why: 'A restore skips a song because a different file has its name and size.',
     patches: [{ file: TARGET_FOLDER, find: ' && (await hasContentsOf(join(this.#root, path), file))', replace: '' }],

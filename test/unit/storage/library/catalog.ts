@@ -4,6 +4,7 @@ import t, { type Test } from 'tap';
 import { type EpochId, type NetworkId, type PayloadId, type PeerId, randomEpochId, type SongId } from '../../../../lib/ids.ts';
 import type { Operation, Value } from '../../../../lib/protocol/operation.ts';
 import { copyKey, encodeCopy, encodeHolding, type FileDescription, holdingKey } from '../../../../lib/music/song.ts';
+import { encodeMarks, markOf, unreadableKey } from '../../../../lib/protocol/unreadable.ts';
 import { Catalog } from '../../../../storage/library/catalog.ts';
 import { OperationStore } from '../../../../storage/operation-store.ts';
 import { describeFile } from '../../../fixtures/description.ts';
@@ -91,6 +92,31 @@ async function world(t: Test): Promise<World> {
     shown: async (from = catalog) => (await from.search('', { limit: 100, offset: 0 })).songs.map(({ shown }) => shown.description.tags.title),
   };
 }
+
+t.test("a file that its computer can't read has no owner there, and stays in the library", async (t) => {
+  const { self, store, catalog, says, holds, shown } = await world(t);
+  const [early, late] = [describeFile({ title: 'early' }), describeFile({ title: 'late' })];
+  const ownersIn = async (from: Catalog): Promise<unknown> => {
+    await from.complete();
+    const read = await Promise.all([early, late].map(async ({ song }) => (await from.encoding(song))?.owners));
+    t.strictSame([early, late].map(({ song }) => from.current?.entry(song)?.holders.owners), read);
+    return read;
+  };
+  for (const peer of [ANN, BEN]) await holds(peer, early);
+  await catalog.encoding(early.song);
+  const marks = encodeMarks([early, late].map(markOf));
+  for (const { song } of [early, late]) await says(ANN, unreadableKey(song), marks);
+  await holds(ANN, late);
+  await says(BEN, unreadableKey(early.song), TRUE);
+  t.strictSame(await ownersIn(catalog), [[BEN], []], 'a register of an unknown form says nothing');
+  t.strictSame((await shown()).sort(), ['early', 'late']);
+
+  const rebuilt = new Catalog({ store, self, onError: (error) => t.fail(String(error)) });
+  rebuilt.load();
+  t.strictSame(await ownersIn(rebuilt), [[BEN], []]);
+  for (const { song } of [early, late]) await says(ANN, unreadableKey(song), null);
+  t.strictSame(await ownersIn(catalog), [[ANN, BEN], [ANN]]);
+});
 
 // --- networks
 

@@ -15,6 +15,7 @@ import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.t
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { listeningOf, type ListenOptions, settingsHere } from '../options/network.ts';
+import { elsewhereLines } from '../output/copies.ts';
 import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
 import { privateNetworkHint } from '../output/locations.ts';
 import { lookOf } from '../output/table.ts';
@@ -53,16 +54,19 @@ export async function doctor({ json, long, ...options }: DoctorOptions): Promise
   }).finally(() => say(''));
   const [first] = findings;
   if (first) process.exitCode = EXIT_CODES[first.id];
-  const hint = privateNetworkHint({ open: network.open, tunnels: tunnelNames() });
+  const hints = [
+    privateNetworkHint({ open: network.open, tunnels: tunnelNames() }),
+    status?.copies ? elsewhereLines(status.copies) : [],
+  ].filter((hint) => hint.length > 0);
   if (json) {
-    process.stdout.write(`${JSON.stringify({ findings, mesh, hints: hint.length > 0 ? [hint.join(' ')] : [] })}\n`);
+    process.stdout.write(`${JSON.stringify({ findings, mesh, hints: hints.map((hint) => hint.join(' ')) })}\n`);
     return;
   }
   const look = lookOf(process.stdout);
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   const verdict = first ? findingLines(findings, look) : [look.colors.green(healthLine(mesh))];
   const lines = [`Network ${network.name}${where && ` on ${where}`}`, '', ...meshTable(mesh, look), ...verdict];
-  if (hint.length > 0) lines.push('', ...hint);
+  for (const hint of hints) lines.push('', ...hint);
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 

@@ -1,5 +1,5 @@
 // How safe the music is, in words.
-import type { LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
+import type { DistantLink, LeavingJson, PinJson, PinnedCollectionJson, SafeJson, ShortfallJson, UnreadableJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { isDone, isOnlyDamageLeft } from '../commands/leave-wait.ts';
@@ -45,6 +45,23 @@ function unreadableText({ id, name, songs, folders, folderNames }: UnreadableJso
   const names = folderNames.map((folder) => ` "${printable(folder)}"`).join(',');
   const uncounted = songs > 0 ? `, so ${plural(songs, 'song')} ${songs === 1 ? "isn't" : "aren't"} counted there` : '';
   return `${computer} can't read its music folder${folders === 1 ? '' : 's'}${names}${uncounted}`;
+}
+
+const LINK_OBSTACLES: Readonly<Record<DistantLink, string>> = {
+  tunnel: 'it is connected through a VPN',
+  internet: 'it is connected over the internet',
+  slow: 'the connection to it is too slow',
+  'older-release': 'it is on another subnet and needs an update',
+};
+
+/** Explains why songs lack copies although other computers are online. Empty if that is not the reason. */
+export function elsewhereLines({ wanted, songs, toDo, elsewhere = [] }: Counted): string[] {
+  const lacking = Object.entries(songs).reduce((sum, [on, count]) => sum + (Number(on) < wanted ? count : 0), 0);
+  if (lacking <= toDo || elsewhere.length === 0) return [];
+  return [
+    ...elsewhere.map(({ id, name, link }) => `No automatic copies are exchanged with ${printable(name) || shortId(id)}, because ${LINK_OBSTACLES[link]}.`),
+    `To copy songs anyway, run this on the computer that should keep the copies: ${program} storage --offsite`,
+  ];
 }
 
 /** The copies that are still to come. Those that lack space are not. */
@@ -132,11 +149,13 @@ export function safeText(safe: SafeJson, name?: string): string {
     if (vanishing.total === 0) return [`Right now, no songs would be lost without ${shown}.`, ...rest, BEFORE_IT_GOES].join('\n');
     return [`Without ${shown}, ${plural(vanishing.total, 'song')} would be lost (${formatBytes(vanishing.bytes)}):`, ...songLines(vanishing), ...rest, ...(shortfall ? shortfallLines(shortfall) : [])].join('\n');
   }
+  const elsewhere = elsewhereLines(safe);
   const lines = [
     ...(Object.keys(safe.songs).length > 0 ? [protectedText(safe)] : []),
     songsByMachines(safe),
-    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall || Object.keys(safe.songs).every((count) => Number(count) >= wanted) ? '' : ', if there are enough computers'}`,
+    `Target: each song on ${machines(wanted)}${wanted === 1 ? ' (no extra copies)' : toDo > 0 ? ` (${toDo.toLocaleString('en')} still to copy)` : shortfall || elsewhere.length > 0 || Object.keys(safe.songs).every((count) => Number(count) >= wanted) ? '' : ', if there are enough computers'}`,
     ...(shortfall ? shortfallLines(shortfall) : []),
+    ...elsewhere,
     ...(missing > 0 ? [`${plural(missing, 'song')} ${missing === 1 ? 'is' : 'are'} unavailable because no online computer has a complete copy.`] : []),
     ...unreadHere(safe),
     ...outOfReach(safe),

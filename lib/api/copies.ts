@@ -49,6 +49,9 @@ const UnreadableSchema = object({
 });
 export type UnreadableJson = Infer<typeof UnreadableSchema>;
 
+const DISTANT_LINKS = ['tunnel', 'internet', 'slow', 'older-release'] as const;
+export type DistantLink = (typeof DISTANT_LINKS)[number];
+
 /** Totals that say how safe the music is. */
 export const SafetySchema = object(
   {
@@ -61,7 +64,7 @@ export const SafetySchema = object(
     toDo: {
       ...count,
       description:
-        'Songs with fewer copies than the target, even though enough computers on this LAN are online to store more',
+        'Songs with fewer copies than the target, even though enough computers in this home are online to store more',
     },
     missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
@@ -69,6 +72,9 @@ export const SafetySchema = object(
     protected: { ...count, description: 'Songs with a complete copy on at least two online computers' },
     shortfall: { ...nullable(ShortfallSchema), description: 'Null if there is enough space for all copies' },
     unreadable: array(UnreadableSchema, { description: "Computers with files that don't count as protection" }),
+    elsewhere: array(object({ id, name: text, link: oneOf(DISTANT_LINKS) }), {
+      description: 'Online computers with which no automatic copies are exchanged, and what is wrong with their link',
+    }),
     machines: array(
       object({
         id,

@@ -39,10 +39,10 @@ export class CopiesApi {
     if (counting) {
       const counted = await copies.counted();
       await Promise.race([copies.space.update(), pause(SPACE_WAIT_MS, undefined, { ref: false })]);
-      return counted ? { ...toJson(copies.wanted, counted), shortfall: this.#shortfall, unreadable: this.#unreadable } : null;
+      return counted ? { ...toJson(copies.wanted, counted), shortfall: this.#shortfall, unreadable: this.#unreadable, elsewhere: this.#elsewhere } : null;
     }
     const last = copies.lastCounted;
-    return last ? { ...toJson(copies.wanted, last), shortfall: this.#shortfall, unreadable: this.#unreadable, ageMs: 0 } : null;
+    return last ? { ...toJson(copies.wanted, last), shortfall: this.#shortfall, unreadable: this.#unreadable, elsewhere: this.#elsewhere, ageMs: 0 } : null;
   }
 
   /** @param peer to ask also which songs only this peer has. Throws NOT_FOUND. */
@@ -52,17 +52,22 @@ export class CopiesApi {
     const missing = await copies.foldersMissing();
     const counted = { ...toJson(copies.wanted, await copies.countedNow()), shortfall: await this.shortfall(), scanning: this.#options.scanning(), foldersMissing: this.#named(missing) };
     const unreadable = this.#unreadable;
-    if (peer === undefined) return { ...counted, unreadable, vanishing: null };
+    if (peer === undefined) return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: null };
     // Older releases don't say which files are affected, so none of their originals is relied on.
     const unknown = missing.filter((other) => !unreadable.some(({ id, folders }) => id === other && folders > 0));
     const { total, bytes, songs } = await copies.vanishingWith(peer, new Set(unknown));
-    return { ...counted, unreadable, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
+    return { ...counted, unreadable, elsewhere: this.#elsewhere, vanishing: { total, bytes, songs: [...songs], scanning: (await copies.isScanning(peer)) ?? null } };
   }
 
   /** Null if the computers that are online have enough space for all copies. */
   async shortfall(): Promise<ShortfallJson | null> {
     await this.#options.copies.space.update();
     return this.#shortfall;
+  }
+
+  get #elsewhere(): NonNullable<SafeJson['elsewhere']> {
+    const { copies, nameOf } = this.#options;
+    return copies.elsewhere.map(({ id, link }) => ({ id, name: nameOf(id), link }));
   }
 
   get #unreadable(): UnreadableJson[] {

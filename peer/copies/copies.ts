@@ -1,7 +1,7 @@
 // All about copies in one network: what this machine holds for others and what it keeps them by, and, where it holds the role
 // `music`, what it has others fetch. Puts the parts together: what happens to cache, catalog, members and role goes to whom it
 // concerns, and what holders and people ask for is answered from them.
-import type { OffsiteJson } from '../../lib/api/copies.ts';
+import type { DistantLink, OffsiteJson } from '../../lib/api/copies.ts';
 import type { Background } from '../../lib/background.ts';
 import type { PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { OFFSITE_RATE } from '../../lib/limits.ts';
@@ -20,17 +20,18 @@ import { type Holders, machinesOf, type Song, type SongFile } from '../../storag
 import type { CompanionReader } from '../sharing/companion-reader.ts';
 import type { EdgeReader } from '../sharing/edge-reader.ts';
 import type { PayloadReader } from '../sharing/payload-reader.ts';
-import { ANYWHERE, NEARBY, RateLimit, type Reach } from '../sharing/reach.ts';
+import { ANYWHERE, RateLimit, type Reach } from '../sharing/reach.ts';
 import type { OwnRegisters } from '../replication/own-registers.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
 import type { Sources } from '../sharing/sources.ts';
+import type { DistantLinks } from '../transport/distant-links.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import { Copying } from './copying.ts';
 import { type Leaving, lookAtDeparture, roomOf } from './departure.ts';
 import { Director } from './director.ts';
 import { Keeping } from './keeping.ts';
-import { isForeign } from './lans.ts';
+import { isForeign, type Lan } from './lans.ts';
 import { Machines } from './machines.ts';
 import { COPY_METHOD, type CopyRequest, encodeRefused, encodeRoom, MORE_ROOM_METHOD, parseCopyParams, type Refused, type Room, ROOM_METHOD } from './messages.ts';
 import { Mending } from './mending.ts';
@@ -65,6 +66,7 @@ export interface CopiesOptions {
   readonly living: () => Iterable<PeerId>;
   readonly isHere: (peer: PeerId) => boolean;
   readonly isDistant: (peer: PeerId) => boolean;
+  readonly distantLinks: Pick<DistantLinks, 'isFast' | 'obstacleTo'>;
   readonly offsiteRate: OfflineOptions['offsiteRate'];
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
@@ -115,6 +117,11 @@ export class Copies {
   readonly #director: Director;
   readonly #survey: Survey;
   readonly #offsiteLimit: RateLimit;
+  /** The off-site backup takes the songs of all other subnets, however fast their link is. */
+  readonly #subnet: Lan;
+  readonly #atHome: Reach = {
+    links: (all) => all.filter(({ peer, distant }) => !distant || this.#options.distantLinks.isFast(peer)),
+  };
   readonly #endings: (() => void)[] = [];
   /** Others that came and did not go. */
   readonly #here = new Set<PeerId>();
@@ -131,12 +138,13 @@ export class Copies {
       self,
       clock,
       lives: (peer) => options.isHere(peer),
-      isDistant: options.isDistant,
+      isDistant: (peer) => options.isDistant(peer) && !options.distantLinks.isFast(peer),
       leaves: (peer) => catalog.leaves(peer),
       onOver: () => this.#changed(),
       graceMs: options.graceMs,
     });
     const { machines } = this;
+    this.#subnet = { isDistant: options.isDistant, leaves: machines.leaves, lives: machines.lives };
     this.#offsiteLimit = new RateLimit(clock, () => options.offsiteRate() ?? OFFSITE_RATE.default);
     this.keeping = new Keeping({
       self,
@@ -196,6 +204,8 @@ export class Copies {
       catalog,
       machines,
       living,
+      isOnOtherSubnet: (peer) => options.distantLinks.isFast(peer),
+      isOlder: (peer) => !options.keepsLastCopies(peer),
       wanted,
       plays: favourites,
       room: () => this.#roomFor(self, this.#options.folderMissing()),
@@ -209,14 +219,14 @@ export class Copies {
     this.offline = new Offline({
       ...options,
       store: options.pinStore,
-      machines,
+      machines: this.#subnet,
       copying: this.#copying,
       isPinned: (payload) => this.pins.has(payload),
       onError: this.#missingTrouble,
     });
     this.retention = new Retention({
       ...options,
-      machines,
+      machines: { counts: machines.counts, stays: machines.stays, isDistant: options.isDistant },
       keeping: this.keeping,
       isPinned: (payload) => this.pins.has(payload) || this.offline.keeps(this.keeping.songOf(payload)),
       mayLackOriginals: () => options.folderMissing() === true || options.ownRegisters.leaving,
@@ -286,24 +296,25 @@ export class Copies {
     ]);
   }
 
-  /** A download only leaves this LAN for a pin, the off-site backup, a full copy, or `leave`. */
+  /** A download only leaves this home for a pin, the off-site backup, a full copy, or `leave`. */
   readonly #reachOf = (song: Song, payload: PayloadId): Reach => {
     const { machines } = this;
     if (this.pins.has(payload) || this.offline.keeps(song.id)) return ANYWHERE;
     const holders = [...machinesOf(song)];
     if (holders.some(machines.lives) && !holders.some(machines.counts)) return ANYWHERE;
     const isFull = this.#options.fullCopy() !== 'off';
-    const isOffsite = this.#options.offsiteRate() !== undefined && isForeign(song, machines);
+    const isOffsite = this.#options.offsiteRate() !== undefined && isForeign(song, this.#subnet);
     if (isOffsite) return this.#offsiteLimit.reach(isFull ? holders : song.owners);
-    return isFull ? ANYWHERE : NEARBY;
+    return isFull ? ANYWHERE : this.#atHome;
   };
 
   readonly #isOutOfReach = (song: Song, payload: PayloadId): boolean => {
-    const { self, isDistant, cache, edges } = this.#options;
+    const { self, cache, edges } = this.#options;
+    const { isDistant } = this.machines;
     const others = [...machinesOf(song)].filter((peer) => peer !== self);
     const online = others.filter(this.machines.lives);
     const isDistantOnly = others.some(isDistant) && online.every(isDistant) && !song.owners.includes(self);
-    if (!isDistantOnly || this.#reachOf(song, payload) !== NEARBY) return false;
+    if (!isDistantOnly || this.#reachOf(song, payload) !== this.#atHome) return false;
     // A song that was just played may have its tags in memory, and then becomes a copy without any download.
     const hasTags = ({ description }: SongFile): boolean =>
       description.payload === payload && edges.holds(description, 'prefix') && edges.holds(description, 'suffix');
@@ -472,6 +483,7 @@ export class Copies {
       log: said && missing === false ? logHash(self) : undefined,
       missing,
       isAlone: this.#staying.every((peer) => peer === self),
+      plans: this.#director.plans,
     };
   }
 
@@ -527,12 +539,21 @@ export class Copies {
     const { self, catalog, cache, living, isDistant, offsiteRate } = this.#options;
     return offsiteProgress({
       self,
-      lan: this.machines,
+      lan: this.#subnet,
       holderCounts: catalog.holderCounts ?? [],
       isOn: offsiteRate() !== undefined,
       hasOtherHome: [...living()].some(isDistant),
       isQueued: this.#copying.jobs.some(({ why }) => why === 'offsite'),
       roomBytes: cache.roomFor('trash'),
+    });
+  }
+
+  /** The online computers that get no automatic copies from this home, and why. */
+  get elsewhere(): { readonly id: PeerId; readonly link: DistantLink }[] {
+    const { living, distantLinks } = this.#options;
+    return [...living()].filter(this.machines.isDistant).flatMap((id) => {
+      const link = distantLinks.obstacleTo(id);
+      return link ? { id, link } : [];
     });
   }
 

@@ -3,7 +3,8 @@
 // service decide who fetches what (placement.ts, in its thread), and asks for it. It keeps nothing that the next holder would
 // need: copies that are there are registers, and copies under way are known where they are made. The requests carry the fencing
 // token, and a machine refuses a smaller one than it has seen, so a holder that has slept asks for nothing.
-// Each LAN has its own holder, which plans copies within that LAN (lans.ts).
+// Each LAN has its own holder, which plans copies within that LAN (lans.ts). In a home with several subnets, the holder
+// with the smallest id plans for all of them.
 import { LRUCache } from 'lru-cache';
 import type { Background } from '../../lib/background.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
@@ -36,6 +37,10 @@ export interface DirectorOptions {
   readonly machines: Pick<Machines, 'awaitsFolders' | 'counts' | 'isDistant' | 'leaves' | 'lives'>;
   /** Others of this network that are here. */
   readonly living: () => Iterable<PeerId>;
+  /** Whether an online computer is on another subnet of this home. */
+  readonly isOnOtherSubnet: (peer: PeerId) => boolean;
+  /** Releases before 0.4 take no requests from another subnet. */
+  readonly isOlder: (peer: PeerId) => boolean;
   /** Machines for each song. */
   readonly wanted: () => number;
   /** The weight of each favourite; see favourites.ts. */
@@ -78,6 +83,7 @@ export class Director {
   #walking: Promise<unknown> = Promise.resolve();
   /** Distant computers that are leaving, and have nobody on their own LAN to take their songs. */
   #stranded: ReadonlySet<PeerId> = new Set();
+  #defers = false;
   #stopped = false;
 
   constructor(options: DirectorOptions) {
@@ -87,6 +93,10 @@ export class Director {
       { state: createRounds(), step },
       { clock: options.clock, carryOut: () => void this.#run(), expired: (timer) => ({ kind: 'expired', timer }) },
     );
+  }
+
+  get plans(): boolean {
+    return this.#options.token() !== undefined && !this.#defers;
   }
 
   held(): void {
@@ -130,6 +140,11 @@ export class Director {
     const idle = { left: 'nothing', walkedMs: 0 } as const;
     if (!this.#options.token() || this.#options.living()[Symbol.iterator]().next().done) return idle;
     const { targets, silent } = await this.#rooms();
+    const { self, isOnOtherSubnet, isOlder } = this.#options;
+    this.#defers =
+      targets.some(({ peer, plans }) => plans && peer < self && isOnOtherSubnet(peer)) &&
+      !targets.some(({ peer }) => peer !== self && isOlder(peer));
+    if (this.#defers) return { left: 'later', walkedMs: 0 };
     const isAlone = [...this.#options.living()].every(this.#options.machines.isDistant);
     if (isAlone && this.#stranded.size === 0 && !silent) return idle;
     if (targets.length === 0) return silent ? { left: 'later', walkedMs: 0 } : idle;

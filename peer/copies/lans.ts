@@ -1,4 +1,5 @@
-// Each LAN protects its own songs with copies on its own computers. These rules say which songs those are.
+// Each LAN protects its own songs with copies on its own computers. These rules say which songs those are. Subnets with
+// a fast link between them count as one LAN here (peer/transport/distant-links.ts).
 import type { PeerId } from '../../lib/ids.ts';
 import { type Holders, machinesOf } from '../../storage/library/song-view.ts';
 import type { Machines } from './machines.ts';

@@ -12,7 +12,7 @@ export interface MachinesOptions {
   readonly clock: Clock;
   /** Is this other machine here, and in this network? */
   readonly lives: (peer: PeerId) => boolean;
-  /** Is it on another LAN, or was it when it was last online? */
+  /** Is it in another home, or was it when it was last online? A subnet behind a fast link is part of this home. */
   readonly isDistant: (peer: PeerId) => boolean;
   /** Has it said that it leaves? */
   readonly leaves: (peer: PeerId) => boolean;

@@ -43,6 +43,8 @@ export interface Room {
   readonly space?: CacheSpace | undefined;
   /** No other computer on its LAN stays, so if it leaves, other LANs have to take its songs. */
   readonly isAlone?: boolean;
+  /** It holds the role `music` on its subnet, and has not left the planning to another subnet's holder. */
+  readonly plans?: boolean;
 }
 
 export interface CacheSpace {
@@ -75,6 +77,7 @@ export const encodeRoom = ({
   missing,
   space,
   isAlone,
+  plans,
 }: Room): unknown => [
   Math.floor(roomBytes),
   Math.floor(uptimeMs),
@@ -86,11 +89,12 @@ export const encodeRoom = ({
   missing ?? null,
   space ? SPACE_FIELDS.map((field) => Math.floor(Math.min(space[field], Number.MAX_SAFE_INTEGER))) : null,
   isAlone === true,
+  plans === true,
 ];
 
 /** What versions of before do not say is as they mean it. @throws PeerError BAD_FRAME */
 export function decodeRoom(answer: unknown): Room {
-  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone] = checkAnswer.list(
+  const [roomBytes, uptimeMs, payloads, busy, slots, scanning, log, missing, space, alone, plans] = checkAnswer.list(
     answer,
     3,
   );
@@ -106,6 +110,7 @@ export function decodeRoom(answer: unknown): Room {
     missing: typeof missing === 'boolean' ? missing : undefined,
     ...(space != null && { space: decodeSpace(space) }),
     ...(alone === true && { isAlone: true }),
+    ...(plans === true && { plans }),
   };
 }
 

@@ -41,6 +41,7 @@ import { Prefetch } from '../streaming/prefetch.ts';
 import { type RendererFormat, rendererFormatOf, type RendererRequest } from '../streaming/renderer-format.ts';
 import { playbackShown } from '../streaming/status.ts';
 import { Transcoder } from '../streaming/transcoding/transcoder.ts';
+import type { DistantLinks } from '../transport/distant-links.ts';
 import type { Paths } from '../transport/paths.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import { CachedCopies } from '../verification/cached-copies.ts';
@@ -103,6 +104,7 @@ export interface MusicOptions {
   /** Others of this network that are here. */
   readonly network: Pick<OtherNetworks, 'living' | 'lives'>;
   readonly isDistant: (peer: PeerId) => boolean;
+  readonly distantLinks: Pick<DistantLinks, 'isFast' | 'obstacleTo'>;
   readonly keepsLastCopies: (peer: PeerId) => boolean;
   /** Called when the trash has changed, or the cache of any machine was resized. */
   readonly onCacheChange: () => void;
@@ -233,6 +235,7 @@ export class Music {
       fullCopy: machine.fullCopy,
       offsiteRate: machine.offsiteRate,
       isDistant: options.isDistant,
+      distantLinks: options.distantLinks,
       onRoomChange: options.onCacheChange,
       ask: (peer, method, params) => paths.sync(peer, (link) => link.request(method, params)),
       writeForUser: (changes) => replica.writeForUser(changes),
@@ -245,6 +248,8 @@ export class Music {
       folderMissing: machine.folderMissing,
       lookForFolders: machine.lookForFolders,
       admit: (token, peer) => {
+        // Another subnet of this home has its own elections, so its tokens can't be compared with those here.
+        if (options.distantLinks.isFast(peer)) return;
         // a claim on a damaged disk may be above all others: whoever is not known to hold the role has no say, and its token does not count
         if (duties.holder('music')?.peer !== peer) throw new PeerError('ROLE_UNAVAILABLE', 'that computer does not currently hold the music role');
         duties.admit('music', token);

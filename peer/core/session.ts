@@ -12,6 +12,7 @@ import type { EventLog } from '../../storage/event-log.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Duties } from '../coordination/duties.ts';
 import type { DutyTraffic } from '../coordination/duty-traffic.ts';
+import { DistantLinks } from '../transport/distant-links.ts';
 import { CopiesApi } from '../copies/copies-api.ts';
 import { examine } from '../doctor/examine.ts';
 import { type Link, Reachability } from '../doctor/reachability.ts';
@@ -88,6 +89,7 @@ export class Session {
   readonly #dutyTraffic: DutyTraffic;
   readonly #settled: Settled;
   readonly #sharedTrust: SharedTrust;
+  readonly #distantLinks: DistantLinks;
   readonly #seenDeletions: NetworkStores['seenDeletions'];
   #stopped = false;
 
@@ -220,8 +222,21 @@ export class Session {
     });
     const logLocation = (peer: PeerId): void =>
       log('located', { peer, name: options.nameOf(peer), distant: this.isDistant(peer) });
-    neighbours.on('moved', logLocation);
+    this.#distantLinks = new DistantLinks({
+      clock,
+      connectionTo: (peer) => neighbours.links.settledWith(peer),
+      onChange: (peer) => {
+        this.music.linksChanged();
+        this.music.copies.moved(peer);
+        options.onChange('members');
+      },
+    });
+    neighbours.on('moved', (peer) => {
+      this.#distantLinks.linked(peer);
+      logLocation(peer);
+    });
     neighbours.on('linked', (peer) => {
+      this.#distantLinks.linked(peer);
       this.reachability.linked(peer);
       if (this.isDistant(peer)) logLocation(peer);
     });
@@ -278,6 +293,7 @@ export class Session {
       duties,
       network: this.otherNetworks,
       isDistant: (peer) => neighbours.presence.isDistant(peer),
+      distantLinks: this.#distantLinks,
       // Computers have announced their version since release 0.4.
       keepsLastCopies: (peer) => neighbours.members.some((member) => member.peer === peer && member.programVersion),
       trouble,
@@ -324,7 +340,7 @@ export class Session {
       onProgress: () => options.onChange('scan'),
       onError: trouble('cannot make recommendations'),
     });
-    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust, this.reachability])
+    for (const part of [this.#traffic, duties, this.music, this.#sharedTrust, this.reachability, this.#distantLinks])
       neighbours.serve(part.handlers());
     neighbours.serve(options.handlers);
   }
@@ -411,6 +427,7 @@ export class Session {
     this.#departureCheck.cancel();
     this.#warnings.stop();
     this.#sharedTrust.stop();
+    this.#distantLinks.stop();
     this.household.addOrigins();
     this.neighbours.rest();
     await eachStep([

@@ -169,6 +169,7 @@ async function machine(
     isInSync: (peer) => it.inSync.has(peer),
     localOnly: () => 3,
     scanning: () => it.scanning,
+    distantLinks: { isFast: () => false, obstacleTo: () => undefined },
     folderMissing: () => it.folderMissing,
     lookForFolders: async () => it.unplugged || it.folderMissing,
     writeForUser: async (changes) => {

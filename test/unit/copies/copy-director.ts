@@ -15,7 +15,7 @@ import { BackgroundControl } from '../../fixtures/background.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';
 import { describeFile } from '../../fixtures/description.ts';
 
-const [SELF, ANN, BEN, CAT] = ['0', 'a', 'b', 'c'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId, PeerId];
+const [SELF, ANN, BEN, CAT] = ['1', 'a', 'b', 'c'].map((digit) => digit.repeat(32)) as [PeerId, PeerId, PeerId, PeerId];
 const MB = 1_000_000;
 
 interface Machine {
@@ -39,6 +39,7 @@ interface World {
   pass(ms: number): Promise<void>;
   readonly leaving: Set<PeerId>;
   readonly distant: Set<PeerId>;
+  readonly otherSubnet: Set<PeerId>;
   readonly plays: Map<SongId, number>;
   /** Gone for less than the grace. */
   readonly away: Set<PeerId>;
@@ -83,6 +84,8 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
         yield [...songs.values()].filter(isWanted).map((song) => ({ ...song, names: song.shown.description.tags }));
       },
     },
+    isOnOtherSubnet: (peer) => it.otherSubnet.has(peer),
+    isOlder: () => false,
     machines: {
       awaitsFolders: () => false,
       counts: (peer) => !it.leaving.has(peer) && (machines.has(peer) || it.away.has(peer)),
@@ -114,6 +117,7 @@ function world(t: Test, others: readonly PeerId[] = [ANN, BEN, CAT]): World {
     pass: (ms) => clock.advance(ms).then(() => background.idle()),
     leaving: new Set(),
     distant: new Set(),
+    otherSubnet: new Set(),
     plays: new Map(),
     away: new Set(),
     token: { term: 3, coordinator: ANN, number: 7 },
@@ -328,3 +332,16 @@ t.test(
     t.same(allGiven(it), [stranded.id]);
   },
 );
+
+t.test('of the holders on the subnets of one home, only the one with the smallest id plans copies', async (t) => {
+  for (const [digit, songs] of [['0', 0], ['f', 1]] as const) {
+    const other = digit.repeat(32) as PeerId;
+    const it = world(t, [other]);
+    it.otherSubnet.add(other);
+    (it.machines.get(other) as Machine).room = roomOf({ plans: true });
+    it.song(SELF);
+    it.director.held();
+    await it.pass(2_000);
+    t.same([it.given(other).length, it.director.plans], [songs, songs > 0]);
+  }
+});

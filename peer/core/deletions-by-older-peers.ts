@@ -17,6 +17,8 @@ export interface DeletionWatcher {
   readonly clock: Pick<Clock, 'wall'>;
   readonly catalog: Pick<Catalog, 'library'>;
   readonly replica: Pick<Replica, 'write'>;
+  /** Whether a computer is known to write its own records. They may arrive just after the deletion. */
+  readonly writesRecords: (peer: PeerId) => boolean;
 }
 
 /** Whether a song was retagged and then deleted while this computer was offline. Its copy has the earlier tags, and
@@ -35,17 +37,18 @@ function isOnlyCopyOutdated(
 /** Call this after the catalog was told about the changes. */
 export async function recordDeletions(
   changes: readonly { readonly before?: Operation | undefined; readonly after: Operation }[],
-  { self, clock, catalog, replica }: DeletionWatcher,
+  { self, clock, catalog, replica, writesRecords }: DeletionWatcher,
 ): Promise<void> {
   const deleted = changes.flatMap(({ before, after: { origin, key, value } }) => {
     const ids = value === null && origin !== self ? parseHoldingKey(key) : undefined;
-    return ids && before?.value ? [{ ...ids, key, description: before.value }] : [];
+    return ids && before?.value ? [{ ...ids, origin, key, description: before.value }] : [];
   });
   if (deleted.length === 0) return;
   const library = await catalog.library();
-  const records = deleted.flatMap(({ song, file, key, description }) => {
+  const records = deleted.flatMap(({ song, file, origin, key, description }) => {
     // The library still knows the audio if the file was only retagged, or if somebody has written a record.
-    const isRecorded = library.entry(song) !== undefined && !isOnlyCopyOutdated(library, { song, file, self });
+    const isKnown = writesRecords(origin) || library.entry(song) !== undefined;
+    const isRecorded = isKnown && !isOnlyCopyOutdated(library, { song, file, self });
     const value = isRecorded ? undefined : recordOf(key, description, clock.wall());
     return value ? [{ key: key + GONE_SUFFIX, value }] : [];
   });

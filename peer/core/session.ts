@@ -107,6 +107,9 @@ export class Session {
       throw error;
     }
   }
+  /** Computers have announced their version since release 0.4. */
+  readonly #isUpdated = (peer: PeerId): boolean =>
+    this.neighbours.members.some((member) => member.peer === peer && member.programVersion);
 
   private constructor(options: SessionOptions, stores: NetworkStores) {
     const { network, clock, log } = options;
@@ -278,8 +281,7 @@ export class Session {
       duties,
       network: this.otherNetworks,
       isDistant: (peer) => neighbours.presence.isDistant(peer),
-      // Computers have announced their version since release 0.4.
-      keepsLastCopies: (peer) => neighbours.members.some((member) => member.peer === peer && member.programVersion),
+      keepsLastCopies: this.#isUpdated,
       trouble,
     });
     this.verificationOff = new FeatureSupport('verification-off', { store, replica, catalog: this.catalog });
@@ -347,7 +349,8 @@ export class Session {
         this.people.plays.completeClearings(changes).catch(this.#trouble('cannot clear a listening history'));
         this.#names.learn(after);
         if (after.some(({ key, value }) => value !== null && key.startsWith('late-like/'))) this.#lateLikes.changed();
-        recordDeletions(changes, { ...this.#options, self, catalog: this.catalog, replica: this.replica }).catch(
+        const { catalog, replica } = this;
+        recordDeletions(changes, { ...this.#options, self, catalog, replica, writesRecords: this.#isUpdated }).catch(
           this.#trouble('cannot record deleted songs'),
         );
         this.music.refresh(after);

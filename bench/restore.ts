@@ -2,7 +2,6 @@
 // It needs the lab's network namespaces.
 //   node build/bench/restore.js [songs]
 import { skip } from '../test/lab/world.ts'; // first: it runs this file again in a world of its own
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { RestoreJson } from '../lib/api/recovery.ts';
@@ -10,6 +9,7 @@ import { Lab } from '../test/lab/lab.ts';
 import { generate, musicFolder } from '../test/lab/music.ts';
 import { apiOf, startPeer, status } from '../test/lab/peers.ts';
 import { until } from '../test/lab/until.ts';
+import { residentMiB } from './resident-memory.ts';
 
 const SONGS = Number(process.argv[2] ?? 150);
 const SONG_BYTES = 4_000_000;
@@ -65,9 +65,4 @@ try {
   console.log(`peak memory in each quarter: ${[1, 2, 3, 4].map((quarter) => memory.get(quarter)).join(', ')} MiB`);
 } finally {
   await lab.close();
-}
-
-function residentMiB(data: string): number {
-  const { pid } = JSON.parse(readFileSync(join(data, 'running.json'), 'utf8')) as { pid: number };
-  return Math.round(Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024);
 }

@@ -1,10 +1,11 @@
 // What this machine knows of its own files: the scanner's memory, and where the parts of a song lie on this disk.
 //   files      path -> [size, mtime, inode, problem, [song, file, description], ctime, how its tags were read, disk,
-//              stamp of the folder's cue sheets, whether it has a row in `cues`]
+//              stamp of the folder's cue sheets, whether it has a row in `cues`, whether it is damaged]
 //   cues       path -> [[description of a cue track, ...], [[path, problem], ...]]; separate, because released versions
 //              cannot read long rows in `files`
 //   places     `payload-or-file-id \0 path` -> nothing: which paths hold it
 //   manifests  payload -> chunk hashes
+//   damaged    path -> nothing: the files that are damaged
 // Local and never replicated. Written unsynced: whatever a power cut takes, the next scan finds again. The same goes for a row
 // that cannot be read any more: it is dropped, and its file is read anew.
 import { sep } from 'node:path';
@@ -39,6 +40,7 @@ const encodeFile = ({ sizeBytes, mtimeMs, ctimeMs, inode, problem, description, 
     file.disk,
     file.sheetStamp ?? null,
     file.cue !== undefined,
+    file.isDamaged === true,
   ]);
 
 const encodeCue = ({ tracks, problems }: CueTracks): Buffer =>
@@ -63,8 +65,9 @@ interface FileRow {
 }
 
 function decodeFile(path: string, row: Uint8Array): FileRow {
-  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', sheetStamp, hasCue] =
+  const [sizeBytes, mtimeMs, inode, problem, described, ctimeMs = 0, readAs = '', disk = '', ...later] =
     check.list(decode(row, { bytesMax: ROW_BYTES_MAX, code: 'BAD_FILE' }), 5);
+  const [sheetStamp, hasCue, isDamaged] = later;
   const description = described === null ? null : decodeDescription(described);
   const file = {
     path,
@@ -77,6 +80,7 @@ function decodeFile(path: string, row: Uint8Array): FileRow {
     problem: description ? null : String(problem),
     description,
     ...(typeof sheetStamp === 'number' && { sheetStamp }),
+    ...(isDamaged === true && { isDamaged }),
   };
   return { file, hasCue: hasCue === true };
 }
@@ -102,6 +106,8 @@ export class FileStore implements ScannerFiles, LocalIndex {
   readonly #cues: Section;
   readonly #places: Section;
   readonly #manifests: Section;
+  readonly #damaged: Section;
+  readonly #damageListeners = new Set<() => void>();
   /** Looked up lately: every chunk of a song asks again. */
   readonly #kept = new LRUCache<PayloadId | FileId, readonly StoredFile[]>({ max: LOOKUPS_KEPT });
   /** Counts changes. */
@@ -113,6 +119,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
     this.#cues = section(database, 'cues');
     this.#places = section(database, 'places');
     this.#manifests = section(database, 'manifests');
+    this.#damaged = section(database, 'damaged');
   }
 
   /** Drops the rows that cannot be read: whoever asks for all files then reads those anew. */
@@ -146,6 +153,16 @@ export class FileStore implements ScannerFiles, LocalIndex {
   /** The next paths in order. Unlike `paths`, this holds no snapshot of the database during a long pass. */
   pathsAfter(path: string, limit: number): Promise<string[]> {
     return this.#files.keys({ gt: path, limit }).all();
+  }
+
+  damagedPaths(): Promise<string[]> {
+    return this.#damaged.keys().all();
+  }
+
+  /** Calls the listener when a file becomes damaged, and when a damaged one changes or goes. */
+  onDamageChange(listener: () => void): () => void {
+    this.#damageListeners.add(listener);
+    return () => void this.#damageListeners.delete(listener);
   }
 
   /** Whether any known file is in this folder or below it. */
@@ -182,9 +199,11 @@ export class FileStore implements ScannerFiles, LocalIndex {
       if (manifest) batch.put(payload, manifest, { sublevel: this.#manifests });
     }
     if (file.cue) batch.put(file.path, encodeCue(file.cue), { sublevel: this.#cues });
+    if (file.isDamaged) batch.put(file.path, NOTHING, { sublevel: this.#damaged });
     batch.put(file.path, encodeFile(file), { sublevel: this.#files });
     await written(this.#database, () => batch.write());
     this.#forget(before?.description, file.description);
+    if (before?.isDamaged || file.isDamaged) for (const listener of this.#damageListeners) listener();
   }
 
   async delete(path: string): Promise<void> {
@@ -197,6 +216,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
     batch.del(path, { sublevel: this.#files });
     await written(this.#database, () => batch.write());
     this.#forget(before.description);
+    if (before.isDamaged) for (const listener of this.#damageListeners) listener();
   }
 
   /** The files of this disk that hold a payload. */
@@ -238,9 +258,10 @@ export class FileStore implements ScannerFiles, LocalIndex {
       const file = await this.get(row.slice(id.length + 1));
       // a place may outlive what it speaks of, where a row could not be read
       if (!file?.description || (file.description.payload !== id && file.description.file !== id)) continue;
-      const { path, sizeBytes, mtimeMs, description } = file;
+      const { path, sizeBytes, mtimeMs, inode, description } = file;
       const { prefixBytes, payloadBytes, suffixBytes, prefixHash: prefix, suffixHash: suffix } = description;
-      files.push({ path, sizeBytes, mtimeMs, prefixBytes, payloadBytes, suffixBytes, edgeHashes: { prefix, suffix } });
+      const edgeHashes = { prefix, suffix };
+      files.push({ path, sizeBytes, mtimeMs, inode, prefixBytes, payloadBytes, suffixBytes, edgeHashes });
     }
     return files;
   }
@@ -257,6 +278,7 @@ export class FileStore implements ScannerFiles, LocalIndex {
   #unplace(batch: Batch, file: KnownFile | undefined): void {
     if (!file?.description) return;
     if (file.cue) batch.del(file.path, { sublevel: this.#cues });
+    if (file.isDamaged) batch.del(file.path, { sublevel: this.#damaged });
     batch.del(place(file.description.payload, file.path), { sublevel: this.#places });
     batch.del(place(file.description.file, file.path), { sublevel: this.#places });
   }
@@ -275,7 +297,9 @@ export class FileStore implements ScannerFiles, LocalIndex {
     for await (const row of this.#places.keys()) {
       if (paths.has(row.slice(row.indexOf('\0') + 1))) batch.del(row, { sublevel: this.#places });
     }
-    for (const path of paths) batch.del(path, { sublevel: this.#files }).del(path, { sublevel: this.#cues });
+    for (const path of paths) {
+      for (const sublevel of [this.#files, this.#cues, this.#damaged]) batch.del(path, { sublevel });
+    }
     // a disk that takes no writes keeps the rows, and they are passed over again
     await written(this.#database, () => batch.write()).catch(() => undefined);
     this.#version += 1;

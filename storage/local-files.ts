@@ -17,6 +17,8 @@ export interface StoredFile {
   readonly path: string;
   readonly sizeBytes: number;
   readonly mtimeMs: number;
+  /** Tells a repaired file from the damaged one, which had the same size and time. */
+  readonly inode?: number;
   readonly prefixBytes: number;
   readonly payloadBytes: number;
   readonly suffixBytes: number;
@@ -77,6 +79,16 @@ export class LocalFiles {
     });
   }
 
+  /** Reads a chunk of a damaged file as it is, for a listener. It must never be stored or given to another computer.
+   *  @returns null if the file was edited, or ends before the chunk does */
+  async readUnverified(payload: PayloadId, index: number): Promise<Uint8Array | null> {
+    const [file] = await this.#index.pathsOf(payload);
+    if (!file || file.sizeBytes > file.prefixBytes + file.payloadBytes + file.suffixBytes) return null;
+    const length = chunkLength(file.payloadBytes, index);
+    const chunk = await this.#readFrom(file, file.prefixBytes + index * CHUNK_BYTES, length).catch(() => null);
+    return chunk?.byteLength === length ? chunk : null;
+  }
+
   /**
    * @returns the verified bytes of an edge from `offset` on, at most 128 KiB; null when that file is not here
    * @throws PeerError FILE_CHANGED
@@ -124,4 +136,5 @@ export class LocalFiles {
 }
 
 /** So that a file scanned anew is not read through the handle of its predecessor, or taken for what that was. */
-const versionOf = ({ path, mtimeMs, sizeBytes }: StoredFile): string => `${path}\0${mtimeMs}\0${sizeBytes}`;
+const versionOf = ({ path, mtimeMs, sizeBytes, inode }: StoredFile): string =>
+  `${path}\0${mtimeMs}\0${sizeBytes}\0${inode}`;

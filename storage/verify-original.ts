@@ -1,7 +1,8 @@
-// Compares a file in a music folder with the hashes from its scan. Unlike local-files.ts, this never reports the file
-// to the scanner, which would take damaged bytes for a new version of the song.
+// Compares a file in a music folder with the hashes from its scan.
 import type { Stats } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
+import { codeOf } from '../lib/errors.ts';
+import { CHUNK_BYTES } from '../lib/limits.ts';
 import { payloadIdOf } from '../lib/music/content.ts';
 import type { FileDescription } from '../lib/music/song.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
@@ -16,6 +17,10 @@ export type Original = KnownFile & { readonly description: FileDescription };
 
 export const isOriginal = (file: KnownFile | undefined): file is Original => Boolean(file?.description);
 
+/** The file could be opened, so its disk is still there. */
+const isBadSector = (error: unknown): boolean =>
+  codeOf(error) === 'EIO' && (error as NodeJS.ErrnoException).syscall === 'read';
+
 /** @throws whatever `pace` throws */
 export async function verifyOriginal(
   file: Original,
@@ -29,32 +34,57 @@ export async function verifyOriginal(
     const before = await stat(path);
     if (isEdited(before)) return 'changed';
     if ((platform === 'win32' || platform === 'darwin') && isPlaceholderFile(before)) return 'online-only';
-    const { isAudioIntact, areEdgesIntact } = await compare(file, pace);
+    const { isAudioIntact, areEdgesIntact } = await compareWithScan(file, pace);
     if (isAudioIntact && areEdgesIntact) return 'intact';
     const after = await stat(path);
     // Some tag editors keep a file's size and time. The scanner notices that by the ctime, and reads the tags again.
     const isRetagged = isAudioIntact && file.ctimeMs > 0 && after.ctimeMs > file.ctimeMs;
     return isEdited(after) || isRetagged ? 'changed' : 'damaged';
   } catch (error) {
+    if (isBadSector(error)) return 'damaged';
     if (isFileError(error)) return 'unreadable';
     throw error;
   }
 }
 
-async function compare(
-  { path, description }: Original,
-  pace: Pace,
-): Promise<{ readonly isAudioIntact: boolean; readonly areEdgesIntact: boolean }> {
+export interface Comparison {
+  readonly isPrefixIntact: boolean;
+  readonly isAudioIntact: boolean;
+  readonly areEdgesIntact: boolean;
+}
+
+/** Reads each part from the position that the scan found it at. @throws the errors of the disk */
+export async function compareWithScan({ path, description }: Original, pace: Pace): Promise<Comparison> {
   const { prefixBytes, payloadBytes, suffixBytes } = description;
   const handle = await open(pathOnDisk(path), 'r');
   try {
     const prefixHash = await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace);
     const manifest = await manifestOfPart(handle, { position: prefixBytes, bytes: payloadBytes }, pace);
     const suffixHash = await hashOfPart(handle, { position: prefixBytes + payloadBytes, bytes: suffixBytes }, pace);
+    const isPrefixIntact = prefixHash.equals(description.prefixHash);
     return {
+      isPrefixIntact,
       isAudioIntact: payloadIdOf(manifest) === description.payload,
-      areEdgesIntact: prefixHash.equals(description.prefixHash) && suffixHash.equals(description.suffixHash),
+      areEdgesIntact: isPrefixIntact && suffixHash.equals(description.suffixHash),
     };
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Whether a file is empty, or now ends within its audio and is unchanged up to there. The last, partial chunk has no
+ *  hash to compare it with. @param manifest the chunk hashes from the scan @throws the errors of the disk */
+export async function isTruncated({ path, description }: Original, manifest: Uint8Array, pace: Pace): Promise<boolean> {
+  const { prefixBytes, payloadBytes, prefixHash } = description;
+  const handle = await open(pathOnDisk(path), 'r');
+  try {
+    const { size } = await handle.stat();
+    if (size === 0) return true;
+    if (size < prefixBytes || size >= prefixBytes + payloadBytes) return false;
+    if (!(await hashOfPart(handle, { position: 0, bytes: prefixBytes }, pace)).equals(prefixHash)) return false;
+    const bytes = Math.floor((size - prefixBytes) / CHUNK_BYTES) * CHUNK_BYTES;
+    const hashes = await manifestOfPart(handle, { position: prefixBytes, bytes }, pace);
+    return hashes.equals(manifest.subarray(0, hashes.byteLength));
   } finally {
     await handle.close();
   }

@@ -47,13 +47,15 @@ export function declareKeepSongsSafe(program: Command): void {
     .description("Check this computer's music files and copies for damage, and replace damaged copies")
     .argument('[words-or-id...]', 'Only songs that match these search terms, or this song ID')
     .option('--all', 'Everything on this computer (default)')
+    .option('--repair', 'Repair damaged music files from their copies, and keep each old file as NAME.damaged')
+    .option('--accept', 'Keep deliberate changes that look like damage, and move the previous audio to the trash')
     .option('--cancel', 'Stop a check that an earlier command started')
     .option('--json', 'Output the result as JSON')
     .addHelpText(
       'after',
-      "\nMusic files are never changed. The exit code is 1 if damage remains or a file can't be read.",
+      "\nOnly --repair writes to a music folder. The exit code is 1 if damage remains or a file can't be read.",
     )
-    .addHelpText('after', examples('verify', 'verify blue hour'))
+    .addHelpText('after', examples('verify', 'verify --repair', 'verify --accept blue hour'))
     .action(async (words, options) => (await import('../commands/verify.ts')).verify(words, all(options)));
 
   program

@@ -9,6 +9,8 @@ import { chooseSongs, SONGS_MAX } from '../resolve/songs.ts';
 
 export interface VerifyOptions extends DataOptions {
   readonly all?: boolean;
+  readonly repair?: boolean;
+  readonly accept?: boolean;
   readonly cancel?: boolean;
   readonly json?: boolean;
 }
@@ -17,10 +19,14 @@ const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 export async function verify(
   words: readonly string[],
-  { all, cancel, json, ...options }: VerifyOptions,
+  { all, repair, accept, cancel, json, ...options }: VerifyOptions,
 ): Promise<void> {
   if ([words.length > 0, all, cancel].filter(Boolean).length > 1)
     throw new PeerError('BAD_USAGE', 'specify only one of search terms, --all and --cancel');
+  if ([repair, accept, cancel].filter(Boolean).length > 1)
+    throw new PeerError('BAD_USAGE', 'specify only one of --repair, --accept and --cancel');
+  if (accept && words.length === 0 && !all)
+    throw new PeerError('BAD_USAGE', 'name the songs whose changes you want to keep, or add --all');
   const client = await Client.local(dataFolder(options));
   if (cancel) {
     const wasRunning = (await client.api('GET /api/verify'))?.state === 'running';
@@ -30,7 +36,10 @@ export async function verify(
   const songs = words.length > 0 ? (await chooseSongs(client, words, { all: true })).map(({ id }) => id) : undefined;
   if (songs && songs.length >= SONGS_MAX)
     throw new PeerError('BAD_USAGE', 'too many songs match; add search terms, or use --all');
-  const result = await followJob(await client.api('POST /api/verify', { body: { songs } }), {
+  const started = accept
+    ? await client.api('POST /api/verify/accept', { body: { songs, all } })
+    : await client.api(repair ? 'POST /api/verify/repair' : 'POST /api/verify', { body: { songs } });
+  const result = await followJob(started, {
     read: () => client.api('GET /api/verify'),
     cancel: () => client.api('POST /api/verify/cancel'),
     textOf: verifyingText,

@@ -20,6 +20,9 @@ export const massDeletionText = ({ songs, atMs }: { readonly songs: number; read
   `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago. ` +
   `If that was a mistake, run: ${program} restore --deleted`;
 
+export const wipedTagsText = (songs: number): string =>
+  `The tags of ${plural(songs, 'song')} were wiped. If that was a mistake, run: ${program} restore --deleted`;
+
 export const trashAtRiskText = (songs: number): string =>
   `The last copies of ${plural(songs, 'deleted song')} will be removed if songs in your library need the space`;
 
@@ -63,11 +66,11 @@ export function deletedSongsText(
     { name: 'DELETED', share: 0 },
     { name: 'COPY', share: 0 },
   ];
-  const rows = songs.map(({ title, artist, album, format, deletedAtMs, copy }) => [
+  const rows = songs.map(({ title, artist, album, format, deletedAtMs, copy, tagsOnly }) => [
     title,
     artist || '-',
     album || '-',
-    format.toUpperCase(),
+    `${format.toUpperCase()}${tagsOnly ? ' tags' : ''}`,
     `${formatAge(Date.now() - deletedAtMs)} ago`,
     COPIES[copy],
   ]);

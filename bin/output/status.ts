@@ -13,7 +13,7 @@ import { exposureNotices } from './exposure.ts';
 import { privateNetworkHint, remoteMembers, ROLES_PER_LOCATION, VPN_ADVICE } from './locations.ts';
 import { type Colors, type Column, table } from './table.ts';
 import { fit, formatAge, formatBytes, formatSpan, plural, printable, widthOf } from './text.ts';
-import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText } from './recovery.ts';
+import { COPIES_DISK_MISSING, copyOnlyLines, massDeletionText, trashAtRiskText, wipedTagsText } from './recovery.ts';
 import { verificationLines } from './verification.ts';
 
 const MODES: Readonly<Record<StatusJson['network']['mode'], string>> = {
@@ -168,9 +168,10 @@ const databaseNotice = (status: StatusJson, { width, colors }: Printed): string[
 
 function trashLines({ trash, trashAtRisk }: StatusJson, colors: Colors): string[] {
   if (!trash?.songs) return [];
-  const { songs, massDeletion } = trash;
+  const { songs, wipedTags = 0, massDeletion } = trash;
   return [
-    plural(songs, 'recently deleted song'),
+    ...(songs > wipedTags ? [plural(songs - wipedTags, 'recently deleted song')] : []),
+    ...(wipedTags > 0 ? [colors.yellow(wipedTagsText(wipedTags))] : []),
     ...(massDeletion ? [colors.yellow(massDeletionText(massDeletion))] : []),
     ...(trashAtRisk ? [colors.yellow(trashAtRiskText(trashAtRisk))] : []),
   ];

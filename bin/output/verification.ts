@@ -1,5 +1,5 @@
 // The progress and the results of verifying files, in words.
-import type { VerifyJson } from '../../lib/api/recovery.ts';
+import type { RepairFailure, VerifyJson } from '../../lib/api/recovery.ts';
 import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
@@ -14,6 +14,19 @@ type Problem = VerifyJson['damagedFiles'][number];
 const nameOf = ({ title, artist }: Pick<Problem, 'artist' | 'title'>): string =>
   printable(artist ? `${title} by ${artist}` : title || 'an unknown song');
 
+const FAILURES: Readonly<Record<RepairFailure, string>> = {
+  'no-copy': 'no computer has a good copy',
+  offline: 'its copy is on an offline computer',
+  'disk-full': 'its disk is full',
+  unwritable: "its folder can't be written to",
+};
+
+const REPAIR = `To repair damaged originals from their copies, run: ${program} verify --repair`;
+const ACCEPT = `If you changed them on purpose, as with mp3gain, run: ${program} verify --accept --all`;
+
+const problemText = ({ path, reason, ...song }: Problem): string =>
+  path === null ? `the copy of ${nameOf(song)}` : `${printable(path)}${reason ? ` (${FAILURES[reason]})` : ''}`;
+
 export const verifyingText = ({ done, total, bytes }: VerifyJson): string =>
   `Verifying: ${done.toLocaleString('en')} of ${plural(total, 'file')}, ${formatBytes(bytes)} read`;
 
@@ -22,15 +35,14 @@ function problemLines(heading: string, problems: readonly Problem[], total: numb
   const shown = problems.slice(0, FILES_SHOWN);
   return [
     heading,
-    ...shown.map(
-      (problem) => `  ${problem.path === null ? `the copy of ${nameOf(problem)}` : printable(problem.path)}`,
-    ),
+    ...shown.map((problem) => `  ${problemText(problem)}`),
     ...(total > shown.length ? [`  … and ${(total - shown.length).toLocaleString('en')} more`] : []),
   ];
 }
 
-function summaryOf({ state, error, intact, replaced, damaged, unreadable, skipped, bytes }: VerifyJson): string {
-  const read = intact + replaced + damaged;
+function summaryOf(result: VerifyJson): string {
+  const { state, error, intact, replaced, repaired, accepted, damaged, unreadable, skipped, bytes } = result;
+  const read = intact + replaced + repaired + accepted + damaged;
   const files = `${plural(read, 'file')} (${formatBytes(bytes)})`;
   if (state === 'cancelled') return `Stopped after ${files}.`;
   if (state === 'failed') return `Failed after ${files}: ${printable(error ?? '')}`;
@@ -39,13 +51,21 @@ function summaryOf({ state, error, intact, replaced, damaged, unreadable, skippe
 }
 
 export function verifiedText(result: VerifyJson): string {
-  const { replaced, damaged, damagedFiles, unreadable, unreadableFiles, skipped } = result;
+  const { replaced, repaired, accepted, damaged, damagedFiles, unreadable, unreadableFiles, skipped } = result;
+  const originals = damagedFiles.filter(({ path }) => path !== null);
   return [
     summaryOf(result),
     ...(replaced > 0 ? [`Replaced ${plural(replaced, 'damaged copy', 'damaged copies')}.`] : []),
+    ...(repaired > 0
+      ? [`Repaired ${plural(repaired, 'original')}. Each damaged file was kept beside it, as NAME.damaged.`]
+      : []),
+    ...(accepted > 0
+      ? [`Accepted ${plural(accepted, 'changed file')}. Any copies of the previous audio are in the trash.`]
+      : []),
     ...problemLines(`${plural(damaged, 'file is', 'files are')} damaged:`, damagedFiles, damaged),
-    ...(damagedFiles.some(({ path }) => path !== null)
-      ? ['Before you play a damaged original, replace it from a backup or with a download from another computer.']
+    ...(originals.some(({ reason }) => reason === null) ? [REPAIR, ACCEPT] : []),
+    ...(originals.some(({ reason }) => reason === 'no-copy')
+      ? [`Replace files without a good copy from a backup, or keep them with: ${program} verify --accept WORDS`]
       : []),
     ...(damagedFiles.some(({ path }) => path === null)
       ? ['A damaged copy can be replaced while a computer that has the song is online and no music is playing.']
@@ -80,6 +100,7 @@ export function verificationLines(
   const damage = [
     `${plural(damaged, 'damaged original')}: ${damagedSongs.map(nameOf).join(', ')}${more}`,
     `for details, run: ${program} status --files`,
+    `to repair the damage, run: ${program} verify --repair`,
   ];
   const others = notVerifying.map(
     ({ id, name, reason }) => `${printable(name) || shortId(id)} doesn't verify its files: ${REASONS[reason]}`,

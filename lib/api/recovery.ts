@@ -15,6 +15,7 @@ const DeletedSongSchema = object({
   deletedAtMs: time,
   copy: { ...oneOf(['online', 'offline', 'none']), description: 'Whether a computer has a copy to restore it from' },
   replaced: { ...flag, description: 'Whether the library still has the song in another encoding' },
+  tagsOnly: { ...flag, description: 'Whether the song is still in the library, and only its tags were wiped' },
 });
 export type DeletedSongJson = Infer<typeof DeletedSongSchema>;
 
@@ -25,8 +26,18 @@ const TrashSchema = object({
 });
 export type TrashJson = Infer<typeof TrashSchema>;
 
+export const REPAIR_FAILURES = ['no-copy', 'offline', 'disk-full', 'unwritable'] as const;
+export type RepairFailure = (typeof REPAIR_FAILURES)[number];
+
+const verifySongs = array(songId, { maxItems: VERIFY_SONGS_MAX, description: 'Only these songs' });
+
 const verifyProblems = array(
-  object({ title: text, artist: text, path: { ...nullable(text), description: 'Null for a copy' } }),
+  object({
+    title: text,
+    artist: text,
+    path: { ...nullable(text), description: 'Null for a copy' },
+    reason: { ...nullable(oneOf(REPAIR_FAILURES)), description: 'Why a repair failed; null if none was attempted' },
+  }),
   { maxItems: VERIFY_PROBLEMS_MAX },
 );
 
@@ -38,7 +49,9 @@ const VerifySchema = object({
   bytes: { ...count, description: 'Bytes read so far' },
   intact: count,
   replaced: { ...count, description: 'Damaged copies that were downloaded again' },
-  damaged: { ...count, description: 'Damaged originals, and damaged copies that could not be replaced' },
+  repaired: { ...count, description: 'Damaged originals that got their good bytes back' },
+  accepted: { ...count, description: 'Changed originals that are now the song' },
+  damaged: { ...count, description: 'Originals and copies that are still damaged' },
   unreadable: count,
   skipped: { ...count, description: 'Files that are online-only, or have changed since the last scan' },
   damagedFiles: verifyProblems,
@@ -107,7 +120,7 @@ export type BackupsJson = Infer<typeof BackupsSchema>;
 
 export const recoveryRoutes = {
   'GET /api/trash': {
-    summary: 'List the songs whose last original file was deleted in the last 30 days',
+    summary: 'List the songs whose last original file was deleted, or lost its tags, in the last 30 days',
     audience: 'member',
     query: input({}, paging),
     response: TrashSchema,
@@ -125,7 +138,24 @@ export const recoveryRoutes = {
   'POST /api/verify': {
     summary: "Start checking this computer's originals and copies against their hashes. Damaged copies are replaced.",
     audience: 'machine',
-    body: input({}, { songs: array(songId, { maxItems: VERIFY_SONGS_MAX, description: 'Verify only these songs' }) }),
+    body: input({}, { songs: verifySongs }),
+    bodyBytesMax: 40 * VERIFY_SONGS_MAX,
+    response: VerifySchema,
+  },
+  'POST /api/verify/repair': {
+    summary: 'Verify, and also repair damaged originals from their copies. Each is kept as NAME.damaged.',
+    audience: 'machine',
+    body: input(
+      {},
+      { songs: verifySongs, knownOnly: { ...flag, description: 'Only the originals that are known to be damaged' } },
+    ),
+    bodyBytesMax: 40 * VERIFY_SONGS_MAX,
+    response: VerifySchema,
+  },
+  'POST /api/verify/accept': {
+    summary: 'Verify, and keep originals that look damaged as they are. Their previous audio moves to the trash.',
+    audience: 'machine',
+    body: input({}, { songs: verifySongs, all: { ...flag, description: 'Instead of `songs`, every original' } }),
     bodyBytesMax: 40 * VERIFY_SONGS_MAX,
     response: VerifySchema,
   },

@@ -307,6 +307,7 @@ const StatusSchema = object(
     },
     trash: object({
       songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
+      wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
       massDeletion: {
         ...nullable(object({ songs: count, atMs: count })),
         description: 'The last time in the past week that many songs left the library at once',

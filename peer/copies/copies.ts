@@ -69,7 +69,7 @@ export interface CopiesOptions {
   readonly favourites: () => ReadonlyMap<SongId, number>;
   readonly isLikedOrListed: RetentionOptions['isLikedOrListed'];
   readonly keepsLastCopies: RetentionOptions['keepsLastCopies'];
-  readonly trash: Pick<Trash, 'ageOf' | 'worthOf'>;
+  readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags' | 'worthOf'>;
   /** Resolves when likes, playlists and the trash are known. Nothing is evicted before. */
   readonly loaded: () => Promise<void>;
   readonly contentsOf: OfflineOptions['contentsOf'];

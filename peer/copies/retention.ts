@@ -21,7 +21,7 @@ export interface RetentionOptions {
   readonly cache: Pick<ChunkCache, 'complete' | 'delete'>;
   readonly machines: Pick<Machines, 'counts' | 'isDistant' | 'stays'>;
   readonly keeping: Pick<Keeping, 'judge' | 'songOf'>;
-  readonly trash: Pick<Trash, 'ageOf'>;
+  readonly trash: Pick<Trash, 'ageOf' | 'hasWipedTags'>;
   readonly isPinned: (payload: PayloadId) => boolean;
   /** The weight of each song that anyone has liked, listed or played. */
   readonly favourites: () => ReadonlyMap<SongId, number>;
@@ -54,7 +54,10 @@ export class Retention {
     if (isPinned(payload)) return 'last';
     const worth = keeping.judge(payload);
     if (worth === 'wanted') return favourites().has(keeping.songOf(payload)) ? 'wanted' : 'ordinary';
-    if (worth === 'free') return this.#judgeSurplus(payload);
+    if (worth === 'free') {
+      const surplus = this.#judgeSurplus(payload);
+      return surplus === 'free' && this.#options.trash.hasWipedTags(payload) ? 'trash' : surplus;
+    }
     if (worth !== 'trash') return worth;
     const deleted = this.#judgeDeleted(payload);
     return deleted === 'trash' && incoming && !this.#mayEvictTrash(incoming) ? 'last' : deleted;

@@ -1,9 +1,9 @@
-// Recently deleted songs: the encodings whose last original was deleted. Each computer lists them for 30 days after it
-// saw the deletion, and keeps its cached copies of them until it needs the space for a song in the library.
+// Recently deleted songs: the encodings whose last original was deleted, or lost its tags. Each computer lists them for
+// 30 days after it saw the deletion, and keeps its cached copies of them as retention.ts decides.
 import { setImmediate } from 'node:timers/promises';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { TRASH_KEPT_MS } from '../../lib/limits.ts';
-import { isGoneKey, parseDescriptionKey, sizeOf } from '../../lib/music/song.ts';
+import { type FileDescription, isGoneKey, parseDescriptionKey, sizeOf } from '../../lib/music/song.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -13,6 +13,7 @@ import type { DeletionTime, SeenDeletions } from '../../storage/seen-deletions.t
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change, RegisterChange } from '../replication/transaction.ts';
 import { type Deletion, deletionName, Emptyings, type EmptyingsOptions } from './emptyings.ts';
+import { wipedFilesIn } from './wiped-tags.ts';
 
 export interface DeletedSong {
   readonly id: SongId;
@@ -22,6 +23,8 @@ export interface DeletedSong {
   readonly copiers: readonly PeerId[];
   /** The number of songs that left the library: 0 if another encoding remains, several for a cue sheet's image. */
   readonly vanished: number;
+  /** The previous tags, if the song is still in the library and only they were wiped. */
+  readonly wipedTags?: FileDescription['tags'] | undefined;
 }
 
 /** Many songs that left the library at about the same time. */
@@ -32,7 +35,7 @@ export interface MassDeletion {
 }
 
 export interface TrashOptions extends EmptyingsOptions {
-  readonly catalog: Pick<Catalog, 'complete' | 'current' | 'settled'>;
+  readonly catalog: Pick<Catalog, 'complete' | 'current' | 'holdingsOf' | 'settled'>;
   readonly cache: Pick<ChunkCache, 'delete' | 'has'>;
   readonly seen: Pick<SeenDeletions, 'add' | 'timeOf'>;
   readonly write: (changes: readonly Change[]) => Promise<Acknowledgement>;
@@ -59,8 +62,7 @@ const recordsOf = (library: Library, song: SongId): DeletedFile[] =>
 const deletionsOf = (library: Library, song: SongId): DeletedFile[] =>
   library.entry(song)?.exists ? [] : recordsOf(library, song);
 
-function describe(library: Library, id: SongId, deletedAtMs: WallClock): DeletedSong {
-  const files = library.holders.deletedFilesOf(id);
+function describe(library: Library, id: SongId, files: readonly HeldFile[], deletedAtMs: WallClock): DeletedSong {
   const copiers = files.flatMap(({ file, payload }) =>
     library.holders.copiesOf(payload).flatMap(({ peer, files: whole }) => (whole.includes(file) ? peer : [])),
   );
@@ -94,6 +96,8 @@ export class Trash {
   #isAllStale = false;
   /** Files that this computer has just seen disappear. Their records are news, unlike those that it gets on joining. */
   readonly #withdrawn = new Map<SongId, Set<FileId>>();
+  /** The records of the files that had each song's wiped tags. */
+  readonly #wiped = new Map<SongId, readonly FileDescription[]>();
   #work: Promise<void> = Promise.resolve();
 
   constructor(options: TrashOptions) {
@@ -113,9 +117,12 @@ export class Trash {
   #list(library: Library): DeletedSong[] {
     return [...library.holders.deletedAudios()]
       .flatMap((id) => {
-        const files = deletionsOf(library, id).filter((file) => this.isRestorable(file));
-        const times = files.map((file) => this.#timeOf(file).atMs);
-        return times.length === 0 ? [] : describe(library, id, Math.max(...times));
+        const wiped = this.#wipedFilesOf(library, id);
+        const files = wiped.length > 0 ? wiped : deletionsOf(library, id);
+        const times = files.filter((file) => this.isRestorable(file)).map((file) => this.#timeOf(file).atMs);
+        if (times.length === 0) return [];
+        const song = describe(library, id, files, Math.max(...times));
+        return wiped.length > 0 ? { ...song, wipedTags: this.#wiped.get(id)?.[0]?.tags } : song;
       })
       .sort((a, b) => b.deletedAtMs - a.deletedAtMs || (a.id < b.id ? -1 : 1));
   }
@@ -130,6 +137,13 @@ export class Trash {
     const files = this.#deletionsOf(payload);
     if (files.length === 0) return undefined;
     return files.some((file) => this.isRestorable(file)) ? 'trash' : 'free';
+  }
+
+  /** Whether a cached payload belongs to a file whose wiped tags can still be restored. */
+  hasWipedTags(payload: PayloadId): boolean {
+    const library = this.#wiped.size > 0 ? this.#options.catalog.current : undefined;
+    const files = library?.holders.audiosOf(payload).flatMap((audio) => this.#wipedFilesOf(library, audio)) ?? [];
+    return files.some((file) => file.payload === payload && this.isRestorable(file));
   }
 
   /** How long ago this computer saw the deletion of a cached payload; undefined unless its song was deleted. */
@@ -161,6 +175,7 @@ export class Trash {
   dropped(): void {
     this.#emptyings = new Emptyings(this.#options);
     this.#withdrawn.clear();
+    this.#wiped.clear();
     this.load();
   }
 
@@ -176,7 +191,7 @@ export class Trash {
       else if (after.value === null && before?.value) {
         this.#withdrawn.set(ids.song, (this.#withdrawn.get(ids.song) ?? new Set<FileId>()).add(ids.file));
         this.#stale.add(ids.song);
-      }
+      } else if (this.#options.catalog.current?.holders.deletedFilesOf(ids.song).length) this.#stale.add(ids.song);
     }
     this.#schedule();
   }
@@ -227,16 +242,27 @@ export class Trash {
   }
 
   /** Starts the 30 days of a song's deletions, and deletes its copy if it was emptied.
-   *  @returns whether the song is deleted */
+   *  @returns whether the song is deleted, or has or had wiped tags */
   async #review(library: Library, song: SongId): Promise<boolean> {
-    const { cache } = this.#options;
+    const { cache, catalog } = this.#options;
     const records = recordsOf(library, song);
     for (const record of records) this.#notice(record);
     // For a deletion by a release before 0.3, the record is still to be written.
     if (library.entry(song) !== undefined && !this.#stale.has(song)) this.#withdrawn.delete(song);
     for (const payload of new Set(records.map((record) => record.payload)))
       if (cache.has(payload) && this.#isEmptied(payload)) await cache.delete(payload);
-    return records.length > 0 && !library.entry(song)?.exists;
+    const exists = library.entry(song)?.exists === true;
+    const mayBeWiped = exists && records.some((record) => this.isRestorable(record));
+    const wiped = mayBeWiped ? wipedFilesIn(await catalog.holdingsOf(song)) : [];
+    const wasWiped = this.#wiped.delete(song);
+    if (wiped.length > 0) this.#wiped.set(song, wiped);
+    return wasWiped || wiped.length > 0 || (records.length > 0 && !exists);
+  }
+
+  #wipedFilesOf(library: Library, song: SongId): DeletedFile[] {
+    const wiped = this.#wiped.get(song);
+    if (!wiped || !library.entry(song)?.exists) return [];
+    return recordsOf(library, song).filter((record) => wiped.some(({ file }) => file === record.file));
   }
 
   #isEmptied(payload: PayloadId): boolean {

@@ -211,9 +211,9 @@ export class Core {
         network: async () => {
           const {
             catalog,
-            music: { cachedCopies },
+            music: { cachedCopies, readers },
           } = await session();
-          return { catalog, copies: cachedCopies };
+          return { self: this.id, catalog, readers, copies: cachedCopies };
         },
       }),
     });
@@ -351,7 +351,11 @@ export class Core {
       exposure: exposureOf(session, this.lans),
       copies: counted,
       verification,
-      trash: { songs: deleted.length, massDeletion: massDeletionIn(deleted, clock.wall()) ?? null },
+      trash: {
+        songs: deleted.length,
+        wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
+        massDeletion: massDeletionIn(deleted, clock.wall()) ?? null,
+      },
       copyOnly: {
         ...countCopyOnly(session.catalog, this.id),
         leftBehind: this.#options.leftBehind.missingFrom(session.catalog.current).length,

@@ -62,6 +62,7 @@ export class OwnMusic implements MachineMusic {
   readonly #openFiles = new OpenFiles();
   readonly #scanner: Scanner;
   readonly #announcer: FileAnnouncer;
+  readonly #checking = new Set<string>();
   #scan: Promise<void> | undefined;
   #scanned = false;
 
@@ -72,7 +73,6 @@ export class OwnMusic implements MachineMusic {
     this.guard = new PlaybackGuard(clock);
     this.background = options.background;
     this.files = new FileStore(database);
-    this.originals = new Originals(database, this.files);
     this.#announcer = new FileAnnouncer(this.files, clock);
     this.local = new LocalFiles(this.files, this.#openFiles, (path, change) => this.#fileChanged(path, change));
     this.caches = {
@@ -103,6 +103,8 @@ export class OwnMusic implements MachineMusic {
       },
       onTrouble: (line) => log('trouble', { what: line }),
     });
+    this.originals = new Originals(this.files, this.#scanner);
+    this.originals.onChange(() => onChange('scan'));
     this.sample = new Sample({
       clock,
       songs: () => latest()?.catalog.counts.songs ?? 0,
@@ -200,8 +202,20 @@ export class OwnMusic implements MachineMusic {
   /** Looks again at a file that is not what the last scan saw. */
   #fileChanged(path: string, change: FileChange): void {
     this.#options.log('file-changed', { path });
-    const looked = change === 'unseen' ? this.#scanner.suspect(path) : this.#scanner.rescan();
+    const looked = change === 'unseen' ? this.#checkForDamage(path) : this.#scanner.rescan();
     looked.catch((error: unknown) => this.#cannotRead(error));
+  }
+
+  /** A player may hit many damaged chunks of one file, which is read only once for them. */
+  async #checkForDamage(path: string): Promise<void> {
+    if (this.#checking.has(path)) return;
+    this.#checking.add(path);
+    try {
+      const file = await this.files.get(path);
+      if (file && !file.isDamaged) await this.#scanner.scanAgain(file).catch(() => this.rescan());
+    } finally {
+      this.#checking.delete(path);
+    }
   }
 
   #cannotRead(error: unknown): void {

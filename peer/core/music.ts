@@ -431,11 +431,12 @@ export class Music {
 
   /** Prepares to read a song, and returns what that takes. */
   #meansFor(song: Song) {
-    const { clock, machine: { guard, stats } } = this.#options;
+    const { self, clock, machine: { guard, stats } } = this.#options;
     // its payload may not tell which song it is, once it is cached
     this.copies.keeping.note(song);
     const readers = { files: this.#files, chosen: this.#chosen, cueTracks: this.#cueTracks, sources: this.#sources };
-    return { ...readers, prefetch: this.#prefetch, guard, stats, now: () => clock.now() };
+    const isOnlyHere = [...machinesOf(song)].every((peer) => peer === self);
+    return { ...readers, prefetch: this.#prefetch, guard, stats, isOnlyHere, now: () => clock.now() };
   }
 
   /** Its part of `status`. @param nameOf a peer; empty where it is not known */

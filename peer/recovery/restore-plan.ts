@@ -21,6 +21,8 @@ export interface PlannedFile {
   readonly audio: SongId;
   readonly file: FileId;
   readonly bytes: number;
+  /** Only this very file will do, because its wiped tags are what is wanted. */
+  readonly isExact?: boolean;
   /** Only for a file that the current network doesn't describe. */
   readonly source?: Source;
 }
@@ -84,9 +86,10 @@ export function planForDeleted(audios: readonly SongId[], library: Library, tras
     const copied = deleted.filter(({ file, payload }) =>
       library.holders.copiesOf(payload).some((copy) => copy.files.includes(file)),
     );
+    const isExact = library.entry(audio)?.exists === true;
     // The files differ only in their tags, so those without a copy would be duplicates of the others.
     for (const held of copied.length > 0 ? copied : deleted)
-      files.set(held.file, { audio, file: held.file, bytes: sizeOf(held) });
+      files.set(held.file, { audio, file: held.file, bytes: sizeOf(held), isExact });
   }
   return { files: inOrder([...files.values()], library) };
 }
@@ -103,7 +106,7 @@ export function cueTracksOf(holdings: readonly Holding[]): FileDescription[] {
 
 /** @returns undefined if the catalog no longer describes the file */
 export async function sourceOf(
-  { audio, file }: PlannedFile,
+  { audio, file, isExact }: PlannedFile,
   { lost }: Plan,
   catalog: Pick<Catalog, 'holdingsOf' | 'library'>,
 ): Promise<Source | undefined> {
@@ -126,7 +129,7 @@ export async function sourceOf(
   });
   const available = files.filter(({ providers }) => providers.length > 0);
   const exact = available.find(({ description }) => description.file === file);
-  const chosen = exact ?? available[0];
+  const chosen = exact ?? (isExact ? undefined : available[0]);
   const description = exact || !chosen ? planned : chosen.description;
   const providers = chosen?.providers ?? [];
   return {

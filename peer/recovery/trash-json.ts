@@ -10,8 +10,8 @@ interface Context {
   readonly page: (songs: readonly DeletedSong[]) => readonly DeletedSong[];
 }
 
-function toJson({ id, deletedAtMs, bytes, copiers, vanished }: DeletedSong, context: Context): DeletedSongJson {
-  const { library, lives } = context;
+function toJson(song: DeletedSong, { library, lives }: Context): DeletedSongJson {
+  const { id, deletedAtMs, bytes, copiers, vanished, wipedTags: tags } = song;
   const entry = library.entry(id);
   // The image of a cue sheet often has no tags of its own, so it goes by the name of its album.
   const track = library.entriesOf(id).find((each) => each.is('cueTrack'));
@@ -22,11 +22,13 @@ function toJson({ id, deletedAtMs, bytes, copiers, vanished }: DeletedSong, cont
     artist: (track ?? entry)?.credit.text ?? '',
     album,
     albumArtist: (track ?? entry)?.albumCredit.text ?? '',
+    ...(tags && { title: tags.title, artist: tags.artist, album: tags.album, albumArtist: tags.albumArtist }),
     format: entry?.format.suffix ?? '',
     bytes,
     deletedAtMs,
     copy: copiers.some(lives) ? 'online' : copiers.length > 0 ? 'offline' : 'none',
-    replaced: vanished === 0,
+    replaced: vanished === 0 && !tags,
+    tagsOnly: tags !== undefined,
   };
 }
 
@@ -35,8 +37,8 @@ function byAlbum(songs: readonly DeletedSong[], library: Library): DeletedSong[]
   const albums = new Map<string, { readonly song: DeletedSong; readonly place: number }[]>();
   for (const song of songs) {
     const entry = library.entry(song.id);
-    const key = `${entry?.albumCredit.text}\0${entry?.albumTags.name}\0${entry?.format.suffix}`;
-    const track = { song, place: entry?.place ?? 0 };
+    const key = `${entry?.albumCredit.text}\0${song.wipedTags?.album ?? entry?.albumTags.name}\0${entry?.format.suffix}`;
+    const track = { song, place: song.wipedTags?.track ?? entry?.place ?? 0 };
     if (!albums.get(key)?.push(track)) albums.set(key, [track]);
   }
   return [...albums.values()].flatMap((tracks) => tracks.sort((a, b) => a.place - b.place).map(({ song }) => song));

@@ -2,7 +2,7 @@
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { fullestOf } from '../../storage/library/fullest.ts';
+import { fullestOf, hasTitleTag } from '../../storage/library/fullest.ts';
 import type { KnownFile } from '../../storage/scanner/known-files.ts';
 import { fullerTracks, type OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';
@@ -50,7 +50,7 @@ export class FileAnnouncer {
       if (remaining !== shared) this.#announceFile(remaining, registers);
       registers.lostTracks(announced, remaining.tracks.length);
     } else if (shared?.whole.song === old.song) {
-      registers.replaced(announced, shared.tracks.length);
+      registers.replaced(announced, shared.tracks.length, { isWiped: hasTitleTag(old) && !hasTitleTag(shared.whole) });
     } else {
       this.#losses.add(old, cueTracks);
       await registers.lost(old, cueTracks);
@@ -64,7 +64,8 @@ export class FileAnnouncer {
   /** A new file may be one that was just reported as deleted. A further copy of a known file is not. */
   #recogniseEdit({ whole, tracks, paths }: Shared, registers: OwnRegisters): void {
     const loss = paths === 1 ? this.#losses.take(whole) : undefined;
-    if (loss && loss.file !== whole.file) registers.replaced(loss, tracks.length);
+    if (!loss || loss.file === whole.file) return;
+    registers.replaced(loss, tracks.length, { isWiped: loss.hasTitleTag && !hasTitleTag(whole) });
   }
 
   async #sharedOf({ file }: FileDescription): Promise<Shared | undefined> {

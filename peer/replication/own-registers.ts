@@ -122,10 +122,11 @@ export class OwnRegisters {
     for (let i = remaining + 1; i <= cueTracks; i++) this.#report(`${holdingKey(song, file)}/${i}`, DELETED);
   }
 
-  /** Withdraws a file that lives on with other tags. Only cue tracks that its successor lacks leave a record. */
-  replaced(before: Announced, successorTracks: number): void {
+  /** Withdraws a file that lives on with other tags. Only wiped tags, and cue tracks that its successor lacks, leave a
+   *  record. */
+  replaced(before: Announced, successorTracks: number, { isWiped = false } = {}): void {
     const key = holdingKey(before.song, before.file);
-    this.#report(key, null);
+    this.#report(key, isWiped ? DELETED : null);
     for (let i = 1; i <= Math.min(before.cueTracks, successorTracks); i++) this.#report(`${key}/${i}`, null);
     this.lostTracks(before, successorTracks);
   }

@@ -3,6 +3,7 @@
 import type { FileId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
+import { hasTitleTag } from '../../storage/library/fullest.ts';
 
 /** How long after a deletion a scan may begin and still find the same file under its new name. */
 const EDIT_WINDOW_MS = 60_000;
@@ -12,6 +13,7 @@ export interface Loss {
   readonly file: FileId;
   readonly cueTracks: number;
   readonly album: string;
+  readonly hasTitleTag: boolean;
   readonly atMs: number;
 }
 
@@ -33,9 +35,11 @@ export class RecentLosses {
     this.#isScanning = isScanning;
   }
 
-  add({ song, file, tags }: FileDescription, cueTracks: number): void {
+  add(description: FileDescription, cueTracks: number): void {
+    const { song, file, tags } = description;
+    const loss = { song, file, cueTracks, album: tags.album, hasTitleTag: hasTitleTag(description) };
     const others = this.#bySong.get(song)?.filter((loss) => loss.file !== file) ?? [];
-    this.#bySong.set(song, [...others, { song, file, cueTracks, album: tags.album, atMs: this.#clock.now() }]);
+    this.#bySong.set(song, [...others, { ...loss, atMs: this.#clock.now() }]);
   }
 
   forget({ song, file }: FileDescription): void {

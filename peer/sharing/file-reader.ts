@@ -18,6 +18,8 @@ export interface FileRange {
   readonly aheadBytes?: number | undefined;
   /** Adds nothing to the cache. */
   readonly isUncached?: boolean;
+  /** As in `PayloadRange`. */
+  readonly isDamageAllowed?: boolean;
   readonly signal?: AbortSignal;
 }
 
@@ -61,7 +63,7 @@ export class FileReader {
   }
 
   /** @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
-  async *open({ file, start, end, aheadBytes, isUncached, signal }: FileRange): AsyncGenerator<Uint8Array, void, undefined> {
+  async *open({ file, start, end, signal, ...how }: FileRange): AsyncGenerator<Uint8Array, void, undefined> {
     const size = sizeOf(file);
     if (!(0 <= start && start <= end && end <= size)) throw new RangeError(`not a range of ${size} bytes: ${start} to ${end}`);
     if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
@@ -75,7 +77,7 @@ export class FileReader {
     const range = { start: Math.max(0, start - payloadStart), end: Math.min(payloadBytes, end - payloadStart) };
     const audio =
       start < payloadEnd && end > payloadStart
-        ? this.#payloads.open({ payload, payloadBytes, ...range, aheadBytes, isUncached, signal: stop })
+        ? this.#payloads.open({ ...how, payload, payloadBytes, ...range, signal: stop })
         : undefined;
     let first: Promise<IteratorResult<Uint8Array, void>> | undefined;
     const startAudio = (): void => void (first ??= audio?.next())?.catch(() => {});

@@ -26,6 +26,8 @@ export interface PayloadRange {
   readonly aheadBytes?: number | undefined;
   /** Adds nothing to the cache, and so evicts nothing. */
   readonly isUncached?: boolean | undefined;
+  /** Gives the damaged chunks of an own file as they are, because no other computer has the song. */
+  readonly isDamageAllowed?: boolean | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -108,12 +110,12 @@ export class PayloadReader {
     const first = Math.floor(start / CHUNK_BYTES);
     let isOver = false;
     try {
-      let next = this.#chunk(reading, first);
+      let next = this.#chunk(reading, first, range);
       for (let index = first; index <= reading.last; index++) {
         const chunk = await unlessAborted(next, signal);
         if (index < reading.last) {
           // The disk reads the next chunk while the player takes this one.
-          next = this.#chunk(reading, index + 1);
+          next = this.#chunk(reading, index + 1, range);
           next.catch(() => {});
         }
         isOver = index === reading.last;
@@ -179,7 +181,7 @@ export class PayloadReader {
     for (const [payload, { users }] of [...this.#fetches]) if (users === 0) this.#end(payload);
   }
 
-  async #chunk(reading: Reading, index: number): Promise<Uint8Array> {
+  async #chunk(reading: Reading, index: number, { isDamageAllowed }: PayloadRange): Promise<Uint8Array> {
     const { payload } = reading;
     if (reading.isOwn) {
       // Files that have changed are reported by LocalFiles. Here they are only one source less.
@@ -187,6 +189,9 @@ export class PayloadReader {
       if (own) return this.#gave('own', own);
       // The next chunk may be readable where this one is not.
       if (own === null) reading.isOwn = false;
+      const isDamageNeeded = isDamageAllowed && reading.isOwn && !this.#cache.hasChunk(payload, index);
+      const damaged = isDamageNeeded && (await this.#local.readUnverified(payload, index));
+      if (damaged) return this.#gave('own', damaged);
     }
     const near = reading.isCached && this.#cache.bytesMax > 0 ? NEAR_CHUNKS : READ_AHEAD_CHUNKS;
     // The chunk before this one may still be with the player.

@@ -42,6 +42,8 @@ export interface AudioMeans {
   readonly guard: Pick<PlaybackGuard, 'touch'>;
   readonly stats: ExchangeStats;
   readonly now: () => Millis;
+  /** Whether no other computer has the song. If its file is damaged, a glitch is then better than silence. */
+  readonly isOnlyHere?: boolean;
 }
 
 interface FetchMeans {
@@ -119,9 +121,10 @@ export async function audioOf(song: Song, request: AudioRequest, means: AudioMea
       const listens = bytesPerMs !== undefined && bytesPerMs > 0 && playsMs >= Math.min(LOOK_MS_MAX, file.durationMs || LOOK_MS_MAX);
       const leftBytes = soundIn(file, { ...wanted, end: range.end });
       const reading = listens ? prefetch.began(requested, leftBytes / bytesPerMs, next) : undefined;
+      const isDamageAllowed = !original && means.isOnlyHere === true;
       let at = wanted.start;
       try {
-        for await (const part of (track ?? files).open({ file, ...wanted, signal })) {
+        for await (const part of (track ?? files).open({ file, ...wanted, isDamageAllowed, signal })) {
           guard.touch();
           // once the sound has begun: the one machine that has them may leave before the player asks
           if (at === wanted.start && !original) void files.bringEdges(stored).finally(sources.want(song));

@@ -1,5 +1,6 @@
 // All audio on this computer as one sequence: the originals by path, which is close to their order on the disk, and
 // then the copies.
+import type { RepairFailure } from '../../lib/api/recovery.ts';
 import type { PayloadId, SongId } from '../../lib/ids.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -7,6 +8,7 @@ import { isFileError, type Pace } from '../../storage/read-hashes.ts';
 import { isOriginal, type OriginalVerdict } from '../../storage/verify-original.ts';
 import type { CachedCopies } from './cached-copies.ts';
 import type { Originals } from './originals.ts';
+import { type RepairContext, repairOriginal } from './repair.ts';
 
 const PATHS_AT_ONCE = 512;
 
@@ -19,12 +21,14 @@ export type Verdict = OriginalVerdict | 'absent';
 
 export interface StoredAudioOptions {
   readonly files: Pick<FileStore, 'get' | 'pathsAfter' | 'pathsOf'>;
-  readonly originals: Pick<Originals, 'verify'>;
+  readonly originals: Pick<Originals, 'accept' | 'damaged' | 'repair' | 'verify'>;
   /** The parts that belong to the current network. */
-  readonly network: () => Promise<{
-    readonly catalog: Pick<Catalog, 'complete' | 'recordings' | 'songs'>;
-    readonly copies: CachedCopies;
-  }>;
+  readonly network: () => Promise<
+    Pick<RepairContext, 'readers' | 'self'> & {
+      readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'library' | 'recordings' | 'songs'>;
+      readonly copies: CachedCopies;
+    }
+  >;
 }
 
 export class StoredAudio {
@@ -45,6 +49,11 @@ export class StoredAudio {
     for (const payload of (await network()).copies.payloads) {
       if (last?.kind !== 'copy' || payload > last.payload) yield { kind: 'copy', payload };
     }
+  }
+
+  /** The originals that are known to be damaged. */
+  async damaged(): Promise<Item[]> {
+    return (await this.#options.originals.damaged(Infinity)).files.map(({ path }) => ({ kind: 'original', path }));
   }
 
   /** The items that hold these songs, in any of their formats. */
@@ -76,6 +85,22 @@ export class StoredAudio {
 
   async replace(payload: PayloadId, signal: AbortSignal): ReturnType<CachedCopies['replace']> {
     return (await this.#options.network()).copies.replace(payload, signal);
+  }
+
+  async repair(path: string, signal: AbortSignal): Promise<'repaired' | 'absent' | RepairFailure> {
+    const { files, originals, network } = this.#options;
+    const file = await files.get(path);
+    return isOriginal(file) ? repairOriginal(file, { ...(await network()), files, originals, signal }) : 'absent';
+  }
+
+  async accept(path: string): Promise<'accepted' | 'absent' | 'unreadable'> {
+    const { files, originals } = this.#options;
+    const file = await files.get(path);
+    if (!isOriginal(file)) return 'absent';
+    return originals.accept(file).then(
+      () => 'accepted',
+      () => 'unreadable',
+    );
   }
 
   async namesOf(item: Item): ReturnType<CachedCopies['namesOf']> {

@@ -4,7 +4,7 @@ import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import { MonthlyCheck, type MonthlyCheckOptions } from './monthly-check.ts';
 import type { StoredAudio } from './stored-audio.ts';
-import { VerifyJob } from './verify-job.ts';
+import { VerifyJob, type VerifyTask } from './verify-job.ts';
 
 export interface VerificationOptions extends MonthlyCheckOptions {
   readonly audio: StoredAudio;
@@ -50,14 +50,14 @@ export class Verification {
   }
 
   /** @param songs undefined for everything @throws PeerError BUSY, NOT_FOUND */
-  async verify(songs?: readonly SongId[]): Promise<VerifyJson> {
+  async verify(songs?: readonly SongId[] | 'damaged', action?: VerifyTask['action']): Promise<VerifyJson> {
     const { audio, onError } = this.#options;
-    const items = songs && (await audio.ofSongs(songs));
-    if (items?.length === 0)
+    const items = songs === 'damaged' ? await audio.damaged() : songs && (await audio.ofSongs(songs));
+    if (items?.length === 0 && songs !== 'damaged')
       throw new PeerError('NOT_FOUND', 'this computer has no file or copy of those songs; verify them on one that has');
     if (this.#job?.isRunning)
       throw new PeerError('BUSY', 'files are already being verified; wait for that, or stop it with verify --cancel');
-    this.#job = new VerifyJob(audio, items, async ({ skipped, unreadable }) => {
+    this.#job = new VerifyJob(audio, { items, action }, async ({ skipped, unreadable }) => {
       if (!items) await this.#monthly.finish(skipped + unreadable).catch(onError);
     });
     return this.#job.progress;

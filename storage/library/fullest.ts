@@ -23,3 +23,7 @@ export function compareFullness(a: FileDescription, b: FileDescription): number 
 
 export const fullestOf = (descriptions: readonly FileDescription[]): FileDescription | undefined =>
   descriptions.reduce<FileDescription | undefined>((best, each) => (best === undefined || compareFullness(each, best) < 0 ? each : best), undefined);
+
+/** Whether a file's title comes from its tags, rather than from its name. */
+export const hasTitleTag = (file: FileDescription): boolean =>
+  !file.details.guessed.includes('title') && filledIn(file) > 1;

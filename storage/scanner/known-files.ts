@@ -1,12 +1,14 @@
 // What is known of the files in the music folders: in memory, in the store, and as it was told to everybody. Store and callbacks get one
 // change after the other. A change that the store did not take is taken back, so that a later look finds it once more.
 import { LRUCache } from 'lru-cache';
-import type { SongId } from '../../lib/ids.ts';
+import type { PayloadId, SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
+import { isOriginal } from '../verify-original.ts';
 import type { CueTracks } from './cue/cue-tracks.ts';
 import { UNREAD_SHEETS } from './cue/sheet-stamp.ts';
-import { FileIndex, UNKNOWN_TIME } from './folders/file-index.ts';
+import { recordToKeep } from './damage.ts';
+import { FileIndex, isAlike, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
 import type { ScannedFile } from './scan-file.ts';
@@ -28,6 +30,13 @@ export interface KnownFile {
   /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
   readonly sheetStamp?: number | undefined;
   readonly cue?: CueTracks;
+  /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
+  readonly isDamaged?: boolean;
+}
+
+export interface Acceptance {
+  /** A person wants to keep the file as it is now, even if that looks like damage. */
+  readonly isAccepted?: boolean;
 }
 
 /** Where known files are kept over a restart. */
@@ -37,6 +46,7 @@ export interface FileStore {
   /** @param manifest null: the payload's manifest is known already (the file was renamed), or there is none */
   put(file: KnownFile, manifest: Uint8Array | null): Promise<void>;
   delete(path: string): Promise<void>;
+  manifestOf(payload: PayloadId): Promise<Uint8Array | null>;
 }
 
 export interface FileListener {
@@ -128,21 +138,31 @@ export class KnownFiles {
   }
 
   /** A file was read, and is a song. */
-  learn(seen: SeenFile, { description, manifest, hasUnreadSheets, ...scanned }: ScannedFile): void {
+  learn(seen: SeenFile, { description, manifest, hasUnreadSheets, ...scanned }: ScannedFile, how?: Acceptance): void {
     const { path, ctimeMs, disk } = seen;
     const sheetStamp = hasUnreadSheets ? UNREAD_SHEETS : seen.sheetStamp;
     const { readAs } = this.#options;
-    this.#keep({ path, ctimeMs, disk, sheetStamp, ...scanned, description, readAs, problem: null }, manifest);
+    this.#keep({ path, ctimeMs, disk, sheetStamp, ...scanned, description, readAs, problem: null }, manifest, how);
   }
 
   /** A file was read, and as long as it does not change it is none. */
-  refuse({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk }: SeenFile, problem: string): void {
-    this.#keep({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk, description: null, readAs: this.#options.readAs, problem }, null);
+  refuse({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk }: SeenFile, problem: string, how?: Acceptance): void {
+    const { readAs } = this.#options;
+    this.#keep({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk, description: null, readAs, problem }, null, how);
   }
 
   /** A song's tags cannot be read any more: it stays what it was, and is not read for that again. */
   leave(before: KnownFile, { ctimeMs, disk, sheetStamp }: SeenFile): void {
     this.#keep({ ...before, ctimeMs, disk, sheetStamp, readAs: this.#options.readAs }, null);
+  }
+
+  /** Records the result of verifying a file, unless it has been scanned again meanwhile. */
+  setDamaged(file: KnownFile, isDamaged: boolean): void {
+    this.#tell([file.path], async () => {
+      const now = await this.get(file.path);
+      if (now && now.description?.file === file.description?.file && isAlike(now, file))
+        await this.#options.store.put({ ...now, isDamaged }, null);
+    });
   }
 
   /** A file is gone, or could not be read. @param problem why it could not */
@@ -179,14 +199,20 @@ export class KnownFiles {
     });
   }
 
-  #keep(file: KnownFile, manifest: Uint8Array | null): void {
+  #keep(file: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
     this.#remember(file);
-    this.#tell([file.path], () => this.#record(file, manifest));
+    this.#tell([file.path], async () => {
+      const before = await this.get(file.path);
+      const { store } = this.#options;
+      const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
+      if (!kept) return this.#record(before, file, manifest);
+      if (this.index.get(file.path)) this.#remember(kept);
+      await store.put(kept, null);
+    });
   }
 
-  async #record(file: KnownFile, manifest: Uint8Array | null): Promise<void> {
+  async #record(before: KnownFile | undefined, file: KnownFile, manifest: Uint8Array | null): Promise<void> {
     const { store, listener } = this.#options;
-    const before = await store.get(file.path);
     const description = before ? before.description : file.description && this.#lost.get(file.description.song);
     const after = withHistory(file, description, before?.cue);
     await store.put(after, manifest);

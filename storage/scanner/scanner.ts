@@ -1,23 +1,24 @@
 // Keeps the catalog's picture of the music folders true: looks at the folders, reads what is new or different in workers, the
 // newest first, and tells its caller file by file. Watching only says where to look again; what is believed is always what a
 // look saw, so a missed event costs time and never truth. What was read is kept (known-files.ts): a restart reads only changes.
+import { stat } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { dirname, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { codeOf, messageOf } from '../../lib/errors.ts';
+import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { FILE_PROBLEMS_MAX } from '../../lib/limits.ts';
-import { pathShown } from '../../lib/path-bytes.ts';
+import { pathOnDisk, pathShown } from '../../lib/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { NO_SHEETS } from './cue/sheet-stamp.ts';
-import { isUnchanged, UNKNOWN_TIME } from './folders/file-index.ts';
+import { isUnchanged } from './folders/file-index.ts';
 import type { SeenFile } from './folders/folder.ts';
 import { isBelow, type Look, ONLINE_ONLY, type Problem } from './folders/folder-look.ts';
 import { FolderTree, rootsOf } from './folders/folder-tree.ts';
 import { FolderWatch } from './folders/folder-watch.ts';
 import { LookPace } from './folders/look-pace.ts';
-import { type FileListener, type FileStore, KnownFiles } from './known-files.ts';
+import { type Acceptance, type FileListener, type FileStore, type KnownFile, KnownFiles } from './known-files.ts';
 import { ScanPool } from './pool.ts';
 import { Rereader } from './rereader.ts';
 import { RootLook } from './folders/root-look.ts';
@@ -196,11 +197,23 @@ export class Scanner {
     return this.#tree?.foundAs(folder);
   }
 
-  /** A file is not what it was when it was read, and neither its size nor its time shows it: the next look reads it anew. */
-  suspect(path: string): Promise<void> {
-    const stamp = this.#known.index.get(path);
-    if (stamp !== undefined) this.#known.index.set(path, { ...stamp, mtimeMs: UNKNOWN_TIME });
-    return this.rescan();
+  /** Records the result of verifying a file. */
+  setDamaged(file: KnownFile, isDamaged: boolean): Promise<void> {
+    this.#known.setDamaged(file, isDamaged);
+    return this.#known.settled;
+  }
+
+  /** Reads a known file again now, ahead of the queue. @throws if it can't be read */
+  async scanAgain({ path, disk, sheetStamp }: KnownFile, how?: Acceptance): Promise<void> {
+    const { size: sizeBytes, mtimeMs, ctimeMs, ino: inode, dev: device } = await stat(pathOnDisk(path));
+    const stamp = { path, sizeBytes, mtimeMs, ctimeMs, inode, device, disk, isPlaceholder: false };
+    const file = sheetStamp === undefined ? stamp : { ...stamp, sheetStamp };
+    const result = await this.#read(file);
+    if (this.#closed) throw new PeerError('CLOSED', 'spotify-peer is stopping');
+    if (!('error' in result)) this.#known.learn(file, result, how);
+    else if (isLasting(result.error)) this.#known.refuse(file, messageOf(result.error), how);
+    else throw result.error;
+    await this.#known.settled;
   }
 
   /** While music plays from this machine, reading takes a quarter of its time. */
@@ -491,7 +504,8 @@ export class Scanner {
     const { path } = file;
     const before = await this.#known.get(path).catch(() => undefined);
     if (this.#closed || !before?.description) return;
-    const result = await this.#read(file, before.description);
+    // The audio of a damaged file is read too, because it may have been replaced from a backup with the same time.
+    const result = await this.#read(file, before.isDamaged ? undefined : before.description);
     if (this.#closed || this.#known.index.get(path) === undefined) return;
     if (!('error' in result)) this.#known.learn(file, result);
     else if (isLasting(result.error)) this.#known.leave(before, file);

@@ -38,6 +38,7 @@ function DeletedAlbum({ songs }: { readonly songs: Album }): VNode {
     withoutCopy > 0 && (withoutCopy === songs.length ? words.noCopy : words.withoutCopy(withoutCopy)),
     songs.some(({ copy }) => copy === 'offline') && words.offline,
     songs.every(({ replaced }) => replaced) && words.replaced,
+    songs.some(({ tagsOnly }) => tagsOnly) && words.tagsOnly,
   ].filter(Boolean);
   return (
     <li class="setting">

@@ -1,4 +1,4 @@
-// The Recovery page: recently deleted songs, lost computers and backups.
+// The Recovery page: recently deleted songs, damaged files, lost computers and backups.
 import type { VNode } from 'preact';
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import { command } from '../../lib/command.ts';
@@ -10,6 +10,7 @@ import { common } from '../i18n/common.ts';
 import { Part } from '../settings/part.tsx';
 import '../settings/settings.css';
 import { Backups } from './backups.tsx';
+import { DamagedFiles } from './damaged-files.tsx';
 import { DeletedSongs } from './deleted-songs.tsx';
 import './recovery.css';
 import { askWhereToRestore, RestoreProgress } from './restore.tsx';
@@ -87,6 +88,7 @@ export function Recovery(): VNode {
           )}
           <CopyOnlySongs hasLogin={hasLogin} />
           <DeletedSongs />
+          <DamagedFiles hasLogin={hasLogin} />
           {hasLogin && <LostComputers />}
           {hasLogin && <Backups />}
         </div>

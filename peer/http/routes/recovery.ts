@@ -21,6 +21,16 @@ export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
 
   'POST /api/verify': ({ body, core }) => core.verification.verify(body.songs),
 
+  'POST /api/verify/repair': ({ body: { songs, knownOnly }, core }) => {
+    if (songs && knownOnly) throw new PeerError('BAD_USAGE', 'specify either songs or knownOnly, not both');
+    return core.verification.verify(knownOnly ? 'damaged' : songs, 'repair');
+  },
+
+  'POST /api/verify/accept': ({ body: { songs, all = false }, core }) => {
+    if (all === (songs !== undefined)) throw new PeerError('BAD_USAGE', 'specify either songs or all');
+    return core.verification.verify(songs, 'accept');
+  },
+
   'POST /api/verify/cancel': ({ core }) => core.verification.cancel(),
 
   'GET /api/restore': ({ core }) => core.restore.latest,

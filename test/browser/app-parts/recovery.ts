@@ -1,9 +1,10 @@
 // Undoing accidents, and finding space for copies, without a terminal.
-import { rm } from 'node:fs/promises';
+import { readFile, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { writeSong } from '../../fixtures/damage.ts';
 import { home, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';
@@ -84,4 +85,23 @@ appTest('a shortfall is fixed in Settings, and a deleted album and playlist are 
   await page.locator('input[type=file]').setInputFiles(backup);
   await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
   await page.getByText('already has everything in that backup').waitFor();
+});
+
+appTest('a damaged file is announced, and repaired with a button', async (t, watch) => {
+  const page = await watch.open();
+  const folders = await home(t);
+  const rain = await writeSong(folders, 'Rain');
+  const good = await readFile(rain);
+  const [attic] = [await computer(t, 'attic', folders), await computer(t, 'hall')];
+  await protectedSongs(attic, 1);
+  await logIn(page, attic, '/');
+  await truncate(rain, 300_000);
+  await page.getByText('Some music files on attic are damaged').waitFor();
+  await page.getByRole('link', { name: 'Review and restore' }).first().click();
+  await page.getByText('1 file is damaged').waitFor();
+  await page.getByRole('button', { name: 'Repair' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Repair' }).click();
+  await page.getByText('Repaired 1 file').waitFor();
+  await page.getByText('1 file is damaged').waitFor({ state: 'detached' });
+  t.ok((await readFile(rain)).equals(good));
 });

@@ -150,7 +150,7 @@ async function machine(
     companions: { bring: async () => {}, lacks: () => false },
     living: () => here,
     isHere: (peer) => here.has(peer),
-    trash: { worthOf: () => undefined, ageOf: () => undefined },
+    trash: { worthOf: () => undefined, ageOf: () => undefined, hasWipedTags: () => false },
     isLikedOrListed: () => false,
     keepsLastCopies: () => true,
     loaded: async () => undefined,

@@ -230,6 +230,10 @@ t.test('every JSON route answers, as its schema says', async (t) => {
   await api('POST /api/restore/cancel');
   await api('POST /api/verify', { body: { songs: [song] } });
   await api('POST /api/verify/cancel');
+  await api('POST /api/verify/repair', { body: { knownOnly: true } });
+  await api('POST /api/verify/cancel');
+  await api('POST /api/verify/accept', { body: { songs: [song] } });
+  await api('POST /api/verify/cancel');
   await api('POST /api/trash/empty');
   const backup = await buffer(await peer.core.backups.create());
   await api('POST /api/backup/restore', { body: { file: backup.toString('base64') } });

@@ -89,6 +89,8 @@ const API: Readonly<Record<string, Row>> = {
   'POST /api/storage/folder': ['machine', DRY],
   'GET /api/verify': ['machine'],
   'POST /api/verify': ['machine', DRY],
+  'POST /api/verify/repair': ['machine', DRY],
+  'POST /api/verify/accept': ['machine', DRY],
   'POST /api/verify/cancel': ['machine'],
   'GET /api/restore': ['machine'],
   'POST /api/restore': ['machine', DRY],

@@ -72,7 +72,7 @@ async function computerWith(t: Test, files: readonly FileDescription[], unlisted
     trash = new Trash({
       clock,
       store,
-      catalog: { current: library, complete: async () => {}, settled: async () => {} },
+      catalog: { current: library, complete: async () => {}, settled: async () => {}, holdingsOf: async () => [] },
       cache,
       seen,
       write: async (changes) => {

@@ -1,14 +1,11 @@
 // Verifying single originals and copies on a real disk.
-import { mkdir, readFile, rename, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
+import { readFile, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
 import { sha256 } from '../../../lib/music/content.ts';
-import { Originals } from '../../../peer/verification/originals.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { chunksName } from '../../../storage/cache/folder.ts';
-import { openDatabase } from '../../../storage/database.ts';
-import { FileStore } from '../../../storage/file-store.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { type Original, verifyOriginal } from '../../../storage/verify-original.ts';
 import { damage } from '../../fixtures/damage.ts';
@@ -68,29 +65,11 @@ t.test('files that were edited, are missing or are online-only are not called da
     t.equal(await verifyOriginal(file, () => void t.fail('it was read'), 'darwin'), 'online-only');
 });
 
-t.test('a damaged original stays on record when it is moved, until it is intact again', async (t) => {
+t.test('a read error counts as damage, because a bad sector can be repaired', async (t) => {
+  const failing = (syscall: string) => () => Promise.reject(Object.assign(new Error('EIO'), { code: 'EIO', syscall }));
   const file = await originalOf(t, 100_000);
-  const { data } = await home(t);
-  await mkdir(data);
-  const database = await openDatabase(data);
-  const files = new FileStore(database);
-  await files.put(file, null);
-  damage(file.path, 50);
-  await new Originals(database, files).verify(file, unpaced);
-
-  const moved = { ...file, path: `${file.path}-moved` };
-  await rename(file.path, moved.path);
-  await files.put(moved, null);
-  await files.delete(file.path);
-  const originals = new Originals(database, files);
-  t.strictSame(
-    (await originals.damaged(10)).files.map(({ path }) => path),
-    [moved.path],
-  );
-  damage(moved.path, 50);
-  await originals.verify(moved, unpaced);
-  t.equal((await new Originals(database, files).damaged(10)).total, 0);
-  await database.close();
+  t.equal(await verifyOriginal(file, failing('read')), 'damaged');
+  t.equal(await verifyOriginal(file, failing('open')), 'unreadable');
 });
 
 t.test('verifying keeps the order of use and the files of intact copies, and drops only damaged chunks', async (t) => {

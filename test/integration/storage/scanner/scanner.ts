@@ -158,32 +158,6 @@ t.test('a file added, retagged, renamed or deleted is noticed, and keeps its son
   t.equal(watched.scanner.progress.songs, 0);
 });
 
-t.test('a file that is altered without a trace, as by a disk that rots, is read anew when it is suspected', async (t) => {
-  const folder = t.testdir({ 'a.mp3': await mp3({ seconds: 0.5 }), 'b.mp3': await mp3({ seconds: 0.3 }) });
-  const [a, b] = ['a.mp3', 'b.mp3'].map((name) => join(folder, name)) as [string, string];
-  const files = new MemoryFileStore();
-  const first = new Watched(t, [folder], files);
-  await first.scanner.start();
-  await first.scanner.close();
-  const before = files.files.get(a)!;
-  const altered = readFileSync(a);
-  altered[altered.byteLength - 10]! ^= 1;
-  writeFileSync(a, altered);
-  // What the disk says now is what was recorded.
-  const { mtimeMs, ctimeMs } = statSync(a);
-  files.files.set(a, { ...before, mtimeMs, ctimeMs });
-
-  const watched = new Watched(t, [folder], files);
-  await watched.scanner.start();
-  await watched.scanner.suspect(b);
-  t.strictSame(names(watched.told), [], 'nothing shows it; another one is suspected, and is as it was');
-  await watched.scanner.suspect(a);
-  const { file } = await watched.until('changed', a);
-  t.not(file.description?.payload, before.description?.payload, 'it is what it now is');
-  t.equal(watched.scanner.progress.songs, 2);
-  await watched.scanner.suspect(join(folder, 'none.mp3'));
-});
-
 t.test('another title is noticed although the tag editor puts the time back, also after a restart', async (t) => {
   const song = (title: string): Promise<Buffer> => mp3({ seconds: 0.2, tags: { title } });
   const folder = t.testdir({});

@@ -1,0 +1,52 @@
+// Puts good bytes in the place of a damaged music file, which stays beside it as `NAME.damaged`. Nothing is touched
+// until all of the good bytes are on the disk.
+import { link, lstat, open, realpath, rm, stat } from 'node:fs/promises';
+import { codeOf } from '../lib/errors.ts';
+import { pathOnDisk } from '../lib/path-bytes.ts';
+import { rename } from './rename.ts';
+
+const withEnding = (path: Buffer, ending: string): Buffer => Buffer.concat([path, Buffer.from(ending)]);
+
+const exists = (path: Buffer): Promise<boolean> =>
+  lstat(path).then(
+    () => true,
+    (error: unknown) => (codeOf(error) === 'ENOENT' ? false : Promise.reject(error)),
+  );
+
+/** @throws whatever `contents` or the disk throws */
+export async function replaceDamagedFile(
+  path: string,
+  contents: AsyncIterable<Uint8Array>,
+  mtimeMs: number,
+): Promise<void> {
+  // A symbolic link stays, and its target is repaired.
+  const target = await realpath(pathOnDisk(path), 'buffer');
+  const { mode, uid, gid } = await stat(target);
+  // The name is the same in every run, so that the next one removes what a kill has left.
+  const temporary = withEnding(target, '.repairing');
+  await rm(temporary, { force: true });
+  try {
+    const handle = await open(temporary, 'wx');
+    try {
+      for await (const bytes of contents) await handle.appendFile(bytes);
+      // Some disks have no owners or permissions, and refuse these.
+      await handle.chown(uid, gid).catch(() => undefined);
+      await handle.chmod(mode).catch(() => undefined);
+      await handle.utimes(new Date(), new Date(mtimeMs)).catch(() => undefined);
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
+    await keepAside(target);
+    await rename(temporary, target);
+  } finally {
+    await rm(temporary, { force: true });
+  }
+}
+
+async function keepAside(path: Buffer): Promise<void> {
+  let aside = withEnding(path, '.damaged');
+  for (let number = 2; await exists(aside); number++) aside = withEnding(path, `.damaged-${number}`);
+  // With a link, the song's name is never missing. FAT disks and some network drives have no links.
+  await link(path, aside).catch(() => rename(path, aside));
+}

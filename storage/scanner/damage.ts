@@ -1,0 +1,72 @@
+// Tells damage from an edit when a known file no longer has the bytes of its scan. A damaged file keeps its
+// description, so the song goes on playing from its copies until a person repairs the file or accepts the change.
+import { stat } from 'node:fs/promises';
+import { HASH_BYTES } from '../../lib/music/content.ts';
+import { pathOnDisk } from '../../lib/path-bytes.ts';
+import { isFileError } from '../read-hashes.ts';
+import { compareWithScan, isTruncated, type Original } from '../verify-original.ts';
+import { isAlike } from './folders/file-index.ts';
+import type { FileStore, KnownFile } from './known-files.ts';
+
+export interface Rescan {
+  readonly before: Original;
+  readonly after: KnownFile;
+  /** The chunk hashes of `after`; null if it is not a song, or its audio was not read again. */
+  readonly manifest: Uint8Array | null;
+  readonly store: Pick<FileStore, 'manifestOf'>;
+}
+
+const unpaced = (): void => undefined;
+
+/** @returns the record to keep instead of the new scan; undefined if the scan counts */
+export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefined> {
+  const { before, after } = rescan;
+  try {
+    if (await isOutdated(rescan)) return before;
+    if (!(await isDamage(rescan))) return undefined;
+  } catch (error) {
+    // A file that can't be read a second time is not trusted either.
+    if (!isFileError(error)) throw error;
+  }
+  const { sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, readAs } = after;
+  return { ...before, sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, readAs, isDamaged: true };
+}
+
+/** A scan of a damaged file may end after the file was repaired. */
+async function isOutdated({ before, after }: Rescan): Promise<boolean> {
+  if (after.inode === before.inode || after.description?.file === before.description.file) return false;
+  const { size, mtimeMs, ino } = await stat(pathOnDisk(before.path));
+  return ino === before.inode && isAlike(before, { sizeBytes: size, mtimeMs });
+}
+
+async function isDamage({ before, after, manifest, store }: Rescan): Promise<boolean> {
+  const [good, found] = [before.description, after.description];
+  const wasDamaged = before.isDamaged === true;
+  if (found?.file === good.file) return wasDamaged && manifest === null;
+
+  const hasSameAudio = found?.song === good.song;
+  if (isAlike(before, after)) {
+    // Some tag editors keep a file's size and time, but they can't keep its ctime.
+    if (hasSameAudio && !wasDamaged && after.ctimeMs !== before.ctimeMs) return false;
+    // A new release may find other boundaries in the same bytes, so different ids are no proof.
+    const { isPrefixIntact, isAudioIntact, areEdgesIntact } = await compareWithScan(before, unpaced);
+    const isOtherFile = after.inode !== before.inode && !isPrefixIntact && !isAudioIntact && found !== null;
+    return !(isAudioIntact && areEdgesIntact) && (wasDamaged || !isOtherFile);
+  }
+  if (hasSameAudio) return false;
+
+  // Tags have one hash, so it can't be checked whether a file that ends within them is their beginning.
+  if (!found?.durationMs && after.sizeBytes < good.prefixBytes) return true;
+  const oldManifest = await store.manifestOf(good.payload);
+  if (!oldManifest) return false;
+  if (await isTruncated(before, oldManifest, unpaced)) return true;
+  // Retagging or touching a damaged file doesn't make its audio good.
+  return wasDamaged && (!found || found.payloadBytes === good.payloadBytes || sharesChunk(oldManifest, manifest));
+}
+
+function sharesChunk(a: Uint8Array, b: Uint8Array | null): boolean {
+  for (let at = 0; b && at < Math.min(a.byteLength, b.byteLength); at += HASH_BYTES) {
+    if (Buffer.compare(a.subarray(at, at + HASH_BYTES), b.subarray(at, at + HASH_BYTES)) === 0) return true;
+  }
+  return false;
+}

@@ -1,0 +1,131 @@
+// The scanner holds back changes that look like damage, and accepts edits, with real files and a real store.
+import { copyFileSync, readFileSync, renameSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import t, { type Test } from 'tap';
+import { CHUNK_BYTES } from '../../../lib/limits.ts';
+import { eachStep } from '../../../lib/steps.ts';
+import { systemClock } from '../../../lib/time.ts';
+import { Originals } from '../../../peer/verification/originals.ts';
+import { openDatabase } from '../../../storage/database.ts';
+import { FileStore } from '../../../storage/file-store.ts';
+import { recordToKeep } from '../../../storage/scanner/damage.ts';
+import { Scanner } from '../../../storage/scanner/scanner.ts';
+import type { Original } from '../../../storage/verify-original.ts';
+import { damage, writeSong } from '../../fixtures/damage.ts';
+import { home } from '../../fixtures/whole-peer.ts';
+import { wav } from '../../lab/music.ts';
+
+async function scannedSong(t: Test) {
+  const folders = await home(t);
+  const path = await writeSong(folders, 'Rain');
+  await mkdir(folders.data);
+  const database = await openDatabase(folders.data);
+  const files = new FileStore(database);
+  const told: string[] = [];
+  const scanner = new Scanner({
+    folders: [folders.music],
+    files,
+    clock: systemClock,
+    onFound: () => {},
+    onChanged: () => void told.push('changed'),
+    onLost: () => void told.push('lost'),
+  });
+  await scanner.start();
+  const good = (await files.get(path)) as Original;
+  const originals = new Originals(files, scanner);
+  return {
+    path,
+    good,
+    bytes: readFileSync(path),
+    files,
+    scanner,
+    originals,
+    told,
+    close: () => eachStep([() => scanner.close(), () => database.close()]),
+    /** Reads the file again, and says what became of it. */
+    rescan: async (at = path): Promise<string> => {
+      await scanner.scanAgain((await files.get(at)) as Original);
+      const { description, isDamaged } = (await files.get(at)) as Original;
+      const isSame = description?.file === good.description.file;
+      t.equal((await originals.damaged(1)).total, isDamaged ? 1 : 0);
+      return isSame ? (isDamaged ? 'damaged' : 'intact') : 'edited';
+    },
+  };
+}
+
+const touch = (path: string, seconds: number): void => utimesSync(path, seconds, seconds);
+
+/** Replaces a file in one step, so that no scan sees it half written. */
+function replace(path: string, bytes: Buffer, seconds: number): void {
+  writeFileSync(`${path}.new`, bytes);
+  touch(`${path}.new`, seconds);
+  renameSync(`${path}.new`, path);
+}
+
+t.test('damaged and truncated files keep their song until the good bytes are back', async (t) => {
+  const { path, good, bytes, told, rescan, close } = await scannedSong(t);
+  const changes = {
+    'audio that changed while size and time stayed': () => damage(path),
+    'a header that can no longer be read': () => damage(path, 0),
+    'a file that ends within its audio': () => truncateSync(path, 3 * CHUNK_BYTES + 1_000),
+    'a file that ends within its first chunk': () => truncateSync(path, 5_000),
+    'a file that ends within its header': () => truncateSync(path, 20),
+    'an empty file': () => truncateSync(path, 0),
+  };
+  for (const [name, change] of Object.entries(changes)) {
+    change();
+    t.equal(await rescan(), 'damaged', name);
+    touch(path, 5_000);
+    t.equal(await rescan(), 'damaged', 'also after it was touched');
+    replace(path, bytes, good.mtimeMs / 1_000);
+    t.equal(await rescan(), 'intact', 'until it is restored from a backup');
+  }
+  t.notOk(told.includes('lost'));
+  await close();
+});
+
+t.test('edits are not taken for damage', async (t) => {
+  const { path, good, bytes, rescan, close } = await scannedSong(t);
+  const tags = { title: 'Hail', artist: 'Noise', album: 'Static' };
+  const edited = Buffer.from(bytes).fill(0, 300_000, 300_100);
+  const shorter = wav({ ...tags, title: 'Rain' }, 'another take', 200_000);
+  const changes = {
+    'changed audio with a new time': () => replace(path, edited, 5_000),
+    'a shorter recording': () => replace(path, shorter, 5_000),
+    'new tags with the old time': () => replace(path, wav(tags, 'Rain', 700_000), good.mtimeMs / 1_000),
+  };
+  for (const [name, change] of Object.entries(changes)) {
+    change();
+    t.equal(await rescan(), 'edited', name);
+    replace(path, bytes, 6_000);
+    await rescan();
+    touch(path, good.mtimeMs / 1_000);
+    t.equal(await rescan(), 'intact');
+  }
+  damage(path);
+  t.equal(await rescan(), 'damaged');
+  replace(path, shorter, 7_000);
+  t.equal(await rescan(), 'edited', 'a damaged file that is replaced by another recording');
+  await close();
+});
+
+t.test('a damaged file stays on record when it is renamed, and goes when it is accepted', async (t) => {
+  const { path, files, scanner, originals, rescan, close } = await scannedSong(t);
+  damage(path);
+  t.equal(await rescan(), 'damaged');
+  const moved = path.replace('Rain.wav', 'Drizzle.wav');
+  renameSync(path, moved);
+  await scanner.rescan();
+  t.equal(await rescan(moved), 'damaged');
+  await originals.accept((await files.get(moved)) as Original);
+  t.equal(await rescan(moved), 'edited');
+  await close();
+});
+
+t.test('a scan of the damaged bytes that ends after the repair is ignored', async (t) => {
+  const { path, good, files, close } = await scannedSong(t);
+  copyFileSync(path, `${path}.damaged`);
+  const after = { ...good, inode: statSync(`${path}.damaged`).ino, description: null };
+  t.equal(await recordToKeep({ before: good, after, manifest: null, store: files }), good);
+  await close();
+});

@@ -15,7 +15,6 @@ import {
   type Holders,
   type Holding,
   isFile,
-  machinesOf,
   mergeFiles,
   mergeSong,
   type Song,
@@ -172,10 +171,15 @@ export class Library {
   /** The machines that can play a song, in this encoding or another. */
   machinesOf(song: LibrarySong): readonly PeerId[] {
     const { recordings } = this;
-    const { owners, copiers } = song.holders;
-    if (recordings.standsAlone(song)) return owners.concat(copiers.filter((peer) => !owners.includes(peer)));
+    if (recordings.standsAlone(song)) return this.#playersOf(song.holders);
     const encodings = recordings.encodingsOf(song.id).flatMap((id) => this.song(id) ?? []);
-    return [...new Set(encodings.flatMap(({ holders }) => [...machinesOf(holders)]))];
+    return [...new Set(encodings.flatMap(({ holders }) => this.#playersOf(holders)))];
+  }
+
+  /** A damaged file protects nothing, but it is still played when there is no other. */
+  #playersOf({ owners, copiers, unreadable = [] }: Holders): PeerId[] {
+    const peers = owners.concat(copiers.filter((peer) => !owners.includes(peer)));
+    return peers.length > 0 ? peers : unreadable.filter((peer) => !this.holders.unreadable.folders.has(peer));
   }
 
   get holderCounts(): readonly HolderCount[] {

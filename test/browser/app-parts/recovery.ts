@@ -1,6 +1,6 @@
 // Undoing accidents, and finding space for copies, without a terminal.
-import { readFile, rm, truncate } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile, rename, rm, truncate } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { DELUXE, writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
@@ -104,4 +104,18 @@ appTest('a damaged file is announced, and repaired with a button', async (t, wat
   await page.getByText('Repaired 1 file').waitFor();
   await page.getByText('1 file is damaged').waitFor({ state: 'detached' });
   t.ok((await readFile(rain)).equals(good));
+});
+
+appTest("the house page names a folder that another computer can't read", async (t, watch) => {
+  const page = await watch.open();
+  const folders = await home(t);
+  await writeSong(folders, 'Rain');
+  const [attic, hall] = [await computer(t, 'attic', folders, { cacheBytes: 0 }), await computer(t, 'hall')];
+  await protectedSongs(hall, 1);
+  await logIn(page, hall, '/house');
+  await rename(attic.music, `${attic.music}-away`);
+  await attic.peer.core.folders.rescan();
+  const warning = `attic can’t read a music folder (${basename(attic.music)}). 1 song isn’t counted there.`;
+  await page.getByText(warning).waitFor();
+  await page.getByText('There’s no original file for 1 song').waitFor();
 });

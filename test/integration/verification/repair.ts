@@ -82,6 +82,9 @@ t.test('a damaged song that has no copy still plays on its own computer, and is 
   damage(rain);
   t.ok((await play(laptop, ids[0] as string)).equals(await readFile(rain)));
   t.equal(...(await eventually(() => damagedOn(laptop), 1)));
+  await eventually(async () => (await laptop.peer.core.status()).copies?.unreadable?.length, 1);
+  t.equal((await songsOf(laptop.peer))[0]?.machines, 1, 'it is not shown as unavailable');
+  t.ok((await play(laptop, ids[0] as string)).equals(await readFile(rain)));
   t.match(await laptop.run('verify', '--repair'), { code: 1, stdout: /no computer has a good copy/ });
   t.strictSame(await readdir(folders.music), ['Rain.wav']);
   t.strictSame(await idsOn(laptop), ids);

@@ -69,6 +69,20 @@ const RECOVERY: readonly Mutation[] = [
     trace: { file: 'verification/files', claim: 'damage is found in any part of an original' },
   },
   {
+    name: 'damaged-original-wins',
+    why: 'A damaged original becomes the song, and its good copy goes to the trash.',
+    patches: [{ file: 'storage/scanner/known-files.js', find: 'if (!kept)', replace: 'if (true)' }],
+    trace: { file: 'verification/damage-or-edit', claim: 'damaged and truncated files keep their song' },
+  },
+  {
+    name: 'truncated-original-wins',
+    why: 'A file that was cut short is taken for a new version of its song.',
+    patches: [
+      { file: 'storage/scanner/damage.js', find: 'await isTruncated(before, oldManifest, unpaced)', replace: 'false' },
+    ],
+    trace: { file: 'verification/damage-or-edit', claim: 'damaged and truncated files keep their song' },
+  },
+  {
     name: 'damaged-copy-passes',
     why: 'A copy with damaged audio counts as intact, so the computer with the original may leave.',
     patches: [{ file: 'storage/cache/verify-copy.js', find: '!found?.hashes.equals(manifest)', replace: '!found' }],

@@ -76,7 +76,7 @@ t.test('what was put is there after a restart, songs and files that are none', a
   t.equal(await again.get('/c.mp3'), undefined);
   t.strictSame(await again.manifestOf(payloadOf('a')), manifestOf('a'));
   const { prefixHash: prefix, suffixHash: suffix } = song('/a.mp3', 'a').description as FileDescription;
-  t.same(await again.pathsOf(payloadOf('a')), [{ path: '/a.mp3', sizeBytes: 1_010, mtimeMs: 1, prefixBytes: 10, payloadBytes: 1_000, suffixBytes: 0, edgeHashes: { prefix, suffix } }]);
+  t.same(await again.pathsOf(payloadOf('a')), [{ path: '/a.mp3', sizeBytes: 1_010, mtimeMs: 1, inode: 1, prefixBytes: 10, payloadBytes: 1_000, suffixBytes: 0, edgeHashes: { prefix, suffix } }]);
 });
 
 t.test('a file that an earlier version recorded names no disk', async (t) => {

@@ -268,9 +268,9 @@ t.test('a file that becomes music is found, and one that becomes none is lost', 
   place(path, wav({ seconds: 0.2 }));
   await watched.until('found', path);
   t.strictSame(watched.scanner.problems(), []);
-  place(path, Buffer.alloc(0));
+  place(path, Buffer.alloc(1_000, 'text'));
   await watched.until('lost', path);
-  t.strictSame(watched.scanner.problems(), [{ path, reason: 'is empty' }]);
+  t.strictSame(watched.scanner.problems(), [{ path, reason: 'is not in a supported audio format' }]);
 });
 
 t.test('a restart reads only what changed', async (t) => {

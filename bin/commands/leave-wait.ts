@@ -1,11 +1,9 @@
 // How long somebody waits who wants to switch a machine off: as long as songs go over to others, and not much longer.
 import type { LeavingJson } from '../../lib/api/copies.ts';
+import { STUCK_MS } from '../../lib/hand-over.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Nothing has gone over for so long, and nobody is fetching: whoever coordinates copies has looked again by then, for the first time that
- *  nobody had room. */
-export const STUCK_MS: Millis = 45_000;
-/** Likewise while others are fetching, from wherever: one large song takes long. */
+/** Like STUCK_MS, while others are fetching, from wherever: one large song takes long. */
 export const SLOW_MS: Millis = 300_000;
 
 type Facts = Pick<LeavingJson, 'total' | 'unconfirmed' | 'others' | 'inSync' | 'scanning'>;

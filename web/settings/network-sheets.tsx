@@ -3,12 +3,14 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { NetworkJson } from '../../lib/api/network.ts';
 import type { InputArguments } from '../../lib/api/request.ts';
+import { handOver } from '../../lib/hand-over.ts';
 import { api, type RequestOptions } from '../api/client.ts';
 import { changes, returns } from '../api/live.ts';
 import { beCalled, openSession, session } from '../api/session.ts';
-import { computers } from '../api/status.ts';
+import { computers, status } from '../api/status.ts';
 import { Button } from '../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../components/sheet.tsx';
+import { tell } from '../components/toast.tsx';
 import { useAttempt } from './attempt.tsx';
 import { openFirstOwner } from './person-sheets.tsx';
 import { network as words } from './words/network.ts';
@@ -32,6 +34,13 @@ export async function change<H extends How>(
   ...input: InputArguments<`POST /api/network/${H}`, RequestOptions>
 ): Promise<void> {
   const { user } = session.value ?? {};
+  if (how !== 'close' && !(how === 'open' && status.value?.network.open)) {
+    await handOver({
+      status: () => api('GET /api/status'),
+      setLeaving: (leaving) => api('POST /api/leave', { body: { leaving } }),
+      onStart: (songs) => tell(words.handingOver(songs)),
+    });
+  }
   const network = await api(`POST /api/network/${how}` as const, ...input);
   changed.value = { how, network };
   // A login ends with its network. The name goes on.

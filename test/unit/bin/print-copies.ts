@@ -1,7 +1,8 @@
 // Copies in words: what people read of how safe their music is.
 import pc from 'picocolors';
 import t from 'tap';
-import { LeaveWait, SLOW_MS, STUCK_MS } from '../../../bin/commands/leave-wait.ts';
+import { LeaveWait, SLOW_MS } from '../../../bin/commands/leave-wait.ts';
+import { STUCK_MS } from '../../../lib/hand-over.ts';
 import { copiesLines, isSafe, leavingText, pinsText, safeText, stuckText } from '../../../bin/output/copies.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
 import { findPeer } from '../../../bin/resolve/peer.ts';

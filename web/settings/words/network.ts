@@ -37,6 +37,7 @@ const networkEn = {
   stayed: 'Your playlists and likes are still on the previous network.',
   bring: 'Copy them to this network',
   brought: 'Playlists and likes copied',
+  handingOver: (songs: number): string => `Copying ${common.songs(songs)} to the computers that stay…`,
   back: 'Return to previous network',
   apart: (name: string): string =>
     `${name} is on a separate network with the same name. Each network has its own playlists.`,
@@ -78,6 +79,7 @@ export const network = inLanguage({
     stayed: 'Tus listas y tus «Me gusta» siguen en la red anterior.',
     bring: 'Copiarlos a esta red',
     brought: 'Se han copiado las listas y los «Me gusta»',
+    handingOver: (songs) => `Copiando ${common.songs(songs)} a los ordenadores que se quedan…`,
     back: 'Volver a la red anterior',
     apart: (name) => `${name} está en otra red con el mismo nombre. Cada red tiene sus propias listas.`,
     unite: 'Fusionar las redes',

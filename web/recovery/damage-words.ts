@@ -7,7 +7,7 @@ const archivos = (count: number): string => (count === 1 ? '1 archivo' : `${numb
 
 const en = {
   title: 'Damaged files',
-  notChecked: (computer: string): string => `The files on ${computer} haven’t been checked for damage yet.`,
+  notChecked: (computer: string): string => `The files on ${computer} haven’t had a full check yet.`,
   checked: (computer: string, date: string): string => `The files on ${computer} were last checked on ${date}.`,
   damaged: (count: number): string => `${files(count)} ${count === 1 ? 'is' : 'are'} damaged:`,
   more: (count: number): string => `And ${number(count)} more.`,
@@ -36,7 +36,7 @@ const en = {
 
 const es: typeof en = {
   title: 'Archivos dañados',
-  notChecked: (computer) => `Todavía no se ha comprobado si hay archivos dañados en ${computer}.`,
+  notChecked: (computer) => `Todavía no se han comprobado todos los archivos de ${computer}.`,
   checked: (computer, date) => `Los archivos de ${computer} se comprobaron por última vez el ${date}.`,
   damaged: (count) => `Hay ${archivos(count)} ${count === 1 ? 'dañado' : 'dañados'}:`,
   more: (count) => `Y ${number(count)} más.`,

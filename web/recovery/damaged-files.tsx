@@ -117,7 +117,9 @@ export function DamagedFiles({ hasLogin }: { readonly hasLogin: boolean }): VNod
       {hasLogin && <Controls damaged={damaged} />}
       {damaged > 0 && (
         <p class="soft small">
-          {words.deliberate} <code>{command()} verify --accept --all</code>
+          {words.deliberate}
+          <br />
+          <code>{command()} verify --accept --all</code>
         </p>
       )}
     </Part>

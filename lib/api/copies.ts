@@ -40,6 +40,18 @@ const ShortfallSchema = object({
 });
 export type ShortfallJson = Infer<typeof ShortfallSchema>;
 
+const UnreadableSchema = object({
+  id,
+  name: text,
+  songs: { ...count, description: "Songs whose files on this computer are damaged, or in a folder that can't be read" },
+  folders: { ...count, description: "Its folders that can't be read" },
+  folderNames: array(text, { description: "Their names, without paths. Empty without this computer's own login." }),
+});
+export type UnreadableJson = Infer<typeof UnreadableSchema>;
+
+const DISTANT_LINKS = ['tunnel', 'internet', 'slow', 'older-release'] as const;
+export type DistantLink = (typeof DISTANT_LINKS)[number];
+
 /** Totals that say how safe the music is. */
 export const SafetySchema = object(
   {
@@ -47,18 +59,22 @@ export const SafetySchema = object(
     songs: {
       ...record(count),
       description:
-        'Number of songs by copy count, such as {"1": 20, "2": 300}. Only complete copies on online computers count.',
+        'Number of songs by copy count, such as {"1": 20, "2": 300}. Only readable files and complete copies on online computers count.',
     },
     toDo: {
       ...count,
       description:
-        'Songs with fewer copies than the target, even though enough computers on this LAN are online to store more',
+        'Songs with fewer copies than the target, even though enough computers in this home are online to store more',
     },
     missing: { ...count, description: 'Songs with no complete copy on any online computer' },
   },
   {
     protected: { ...count, description: 'Songs with a complete copy on at least two online computers' },
     shortfall: { ...nullable(ShortfallSchema), description: 'Null if there is enough space for all copies' },
+    unreadable: array(UnreadableSchema, { description: "Computers with files that don't count as protection" }),
+    elsewhere: array(object({ id, name: text, link: oneOf(DISTANT_LINKS) }), {
+      description: 'Online computers with which no automatic copies are exchanged, and what is wrong with their link',
+    }),
     machines: array(
       object({
         id,
@@ -85,8 +101,7 @@ const scanning = {
 };
 
 const foldersMissing = array(object({ id, name: text }), {
-  description:
-    'Online computers that report a missing music folder. Its songs still count as theirs, but cannot be played.',
+  description: 'Online computers that report a missing music folder. Before 0.4.0, its songs still count as theirs.',
 });
 
 const SafeSchema = extend(SafetySchema, {

@@ -139,7 +139,8 @@ t.test('what belongs here and cannot come is tried again at the next start, and 
   const database = await openDatabase(folder);
   t.teardown(() => database.close());
   const caches = { data: folder, bytesMax: 0, database, files: new OpenFiles(), log: () => undefined };
-  const leftBehind = new LeftBehind(caches, new FileStore(database));
+  const files = new FileStore(database);
+  const leftBehind = new LeftBehind(caches, files, { damaged: async () => ({ total: 0, files: [] }) });
   const belongings = new Belongings({ settings, former: former as unknown as FormerNetworks, caches, leftBehind, log: () => undefined });
   const left = await belongings.gather(here);
   await settings.saveMoves(left);

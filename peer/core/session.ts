@@ -92,6 +92,9 @@ export class Session {
   readonly #distantLinks: DistantLinks;
   readonly #seenDeletions: NetworkStores['seenDeletions'];
   #stopped = false;
+  /** Computers have announced their version since release 0.4. */
+  readonly #isUpdated = (peer: PeerId): boolean =>
+    this.neighbours.members.some((member) => member.peer === peer && member.programVersion);
 
   static async start(options: SessionOptions): Promise<Session> {
     let session: Session | undefined;
@@ -109,9 +112,6 @@ export class Session {
       throw error;
     }
   }
-  /** Computers have announced their version since release 0.4. */
-  readonly #isUpdated = (peer: PeerId): boolean =>
-    this.neighbours.members.some((member) => member.peer === peer && member.programVersion);
 
   private constructor(options: SessionOptions, stores: NetworkStores) {
     const { network, clock, log } = options;

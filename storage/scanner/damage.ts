@@ -2,6 +2,7 @@
 // description, so the song goes on playing from its copies until a person repairs the file or accepts the change.
 import { stat } from 'node:fs/promises';
 import { HASH_BYTES } from '../../lib/music/content.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import { isFileError } from '../read-hashes.ts';
 import { compareWithScan, isTruncated, type Original } from '../verify-original.ts';
@@ -47,7 +48,8 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
   const hasSameAudio = found?.song === good.song;
   if (isAlike(before, after)) {
     // Some tag editors keep a file's size and time, but they can't keep its ctime.
-    if (hasSameAudio && !wasDamaged && after.ctimeMs !== before.ctimeMs) return false;
+    const mayBeRetagged = hasSameAudio && !wasDamaged && after.ctimeMs !== before.ctimeMs;
+    if (mayBeRetagged && !(before.readAs === after.readAs && isGarbled(good, found))) return false;
     // A new release may find other boundaries in the same bytes, so different ids are no proof.
     const { isPrefixIntact, isAudioIntact, areEdgesIntact } = await compareWithScan(before, unpaced);
     const isOtherFile = after.inode !== before.inode && !isPrefixIntact && !isAudioIntact && found !== null;
@@ -63,6 +65,16 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
   // Retagging or touching a damaged file doesn't make its audio good.
   return wasDamaged && (!found || found.payloadBytes === good.payloadBytes || sharesChunk(oldManifest, manifest));
 }
+
+const formatOf = ({ codec, durationMs, details }: FileDescription): string =>
+  [codec, durationMs, details.samplesPerSecond, details.channels, details.bitsPerSample].join();
+
+const hasBrokenText = ({ tags }: FileDescription): boolean => JSON.stringify(tags).includes('\ufffd');
+
+/** Whether a header has changed in a way that no tag editor would cause. Renaming a damaged file changes its ctime
+ *  too. Descriptions are only comparable if the same release has read them. */
+const isGarbled = (good: FileDescription, found: FileDescription): boolean =>
+  formatOf(found) !== formatOf(good) || (hasBrokenText(found) && !hasBrokenText(good));
 
 function sharesChunk(a: Uint8Array, b: Uint8Array | null): boolean {
   for (let at = 0; b && at < Math.min(a.byteLength, b.byteLength); at += HASH_BYTES) {

@@ -67,6 +67,7 @@ t.test('damaged and truncated files keep their song until the good bytes are bac
   const changes = {
     'audio that changed while size and time stayed': () => damage(path),
     'a header that can no longer be read': () => damage(path, 0),
+    'a header with another sample rate': () => damage(path, bytes.indexOf('fmt ') + 12),
     'a file that ends within its audio': () => truncateSync(path, 3 * CHUNK_BYTES + 1_000),
     'a file that ends within its first chunk': () => truncateSync(path, 5_000),
     'a file that ends within its header': () => truncateSync(path, 20),

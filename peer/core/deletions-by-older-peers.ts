@@ -1,6 +1,6 @@
 // Releases before 0.3 leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
 // They leave none of a deleted playlist either. A computer that sees such a deletion writes the record on their behalf.
-import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
+import type { PeerId } from '../../lib/ids.ts';
 import { GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Clock } from '../../lib/time.ts';
@@ -10,7 +10,6 @@ import type { Replica } from '../replication/replica.ts';
 import { parseDeletionKey } from '../user-data/playlists/deleted.ts';
 import { parsePlaylistKey } from '../user-data/playlists/playlist-records.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { Library } from '../../storage/library/library.ts';
 
 export interface DeletionWatcher {
   readonly self: PeerId;
@@ -21,35 +20,20 @@ export interface DeletionWatcher {
   readonly writesRecords: (peer: PeerId) => boolean;
 }
 
-/** Whether a song was retagged and then deleted while this computer was offline. Its copy has the earlier tags, and
- *  can only be restored if their description is kept. */
-function isOnlyCopyOutdated(
-  library: Library,
-  { song, file, self }: { readonly song: SongId; readonly file: FileId; readonly self: PeerId },
-): boolean {
-  const recorded = library.entry(song)?.exists ? [] : library.holders.deletedFilesOf(song);
-  const copied = recorded.flatMap(
-    ({ payload }) => library.holders.copiesOf(payload).find(({ peer }) => peer === self)?.files ?? [],
-  );
-  return copied.includes(file) && !recorded.some((each) => copied.includes(each.file));
-}
-
 /** Call this after the catalog was told about the changes. */
 export async function recordDeletions(
   changes: readonly { readonly before?: Operation | undefined; readonly after: Operation }[],
   { self, clock, catalog, replica, writesRecords }: DeletionWatcher,
 ): Promise<void> {
   const deleted = changes.flatMap(({ before, after: { origin, key, value } }) => {
-    const ids = value === null && origin !== self ? parseHoldingKey(key) : undefined;
-    return ids && before?.value ? [{ ...ids, origin, key, description: before.value }] : [];
+    const ids = value === null && origin !== self && !writesRecords(origin) ? parseHoldingKey(key) : undefined;
+    return ids && before?.value ? [{ ...ids, key, description: before.value }] : [];
   });
   if (deleted.length === 0) return;
   const library = await catalog.library();
-  const records = deleted.flatMap(({ song, file, origin, key, description }) => {
+  const records = deleted.flatMap(({ song, key, description }) => {
     // The library still knows the audio if the file was only retagged, or if somebody has written a record.
-    const isKnown = writesRecords(origin) || library.entry(song) !== undefined;
-    const isRecorded = isKnown && !isOnlyCopyOutdated(library, { song, file, self });
-    const value = isRecorded ? undefined : recordOf(key, description, clock.wall());
+    const value = library.entry(song) ? undefined : recordOf(key, description, clock.wall());
     return value ? [{ key: key + GONE_SUFFIX, value }] : [];
   });
   if (records.length > 0) await replica.write(records);

@@ -50,6 +50,7 @@ import { VERIFY_METHOD, verifyHandler } from '../verification/verify-request.ts'
 import type { People } from '../user-data/user-data.ts';
 import { contentsOf } from '../copies/collections.ts';
 import { changesFavourites, Favourites } from '../copies/favourites.ts';
+import { OutdatedCopies } from '../copies/outdated-copies.ts';
 import { Trash } from '../copies/trash.ts';
 import { UnreadableFiles } from '../copies/unreadable-files.ts';
 import type { Readers } from '../recovery/restore-plan.ts';
@@ -116,6 +117,7 @@ export class Music {
   readonly unreadable: UnreadableFiles;
   readonly copies: Copies;
   readonly trash: Trash;
+  readonly outdatedCopies: OutdatedCopies;
   readonly cachedCopies: CachedCopies;
   readonly pictures: Pictures;
   readonly transcoder: Transcoder;
@@ -203,6 +205,14 @@ export class Music {
       seen: options.seenDeletions,
       onChange: options.onCacheChange,
       onError: trouble('cannot empty the trash'),
+    });
+    this.outdatedCopies = new OutdatedCopies({
+      clock,
+      catalog,
+      cache: chunks,
+      replica,
+      isOnline: (peer) => peer === self || network.lives(peer),
+      onError: trouble('cannot record the tags of a copy'),
     });
     this.#favourites = new Favourites({ clock, catalog, people });
     this.copies = new Copies({
@@ -299,6 +309,7 @@ export class Music {
       if (chunks.complete(payload)) this.ownRegisters.cached(payload, chunks.filesOf(payload));
     };
     chunks.listen({ completed: announceCopy, edges: announceCopy, lost: (payload) => this.ownRegisters.evicted(payload) });
+    chunks.listen({ edges: (payload) => this.outdatedCopies.tagsChanged(payload) });
     await this.ownRegisters.reconcileCopies().catch(trouble('cannot compare the catalog with the cache'));
   }
 
@@ -325,6 +336,7 @@ export class Music {
     this.#payloads.close();
     await this.unreadable.stop();
     await this.copies.stop();
+    await this.outdatedCopies.stop();
     await this.trash.settled();
   }
 
@@ -357,6 +369,7 @@ export class Music {
     this.copies.dropped();
     this.unreadable.announceAgain();
     this.trash.dropped();
+    this.outdatedCopies.dropped();
     this.#favourites.invalidate();
   }
 
@@ -381,6 +394,7 @@ export class Music {
   went(peer: PeerId): void {
     this.linksChanged();
     this.copies.went(peer);
+    this.outdatedCopies.went(peer);
   }
 
   // --- what is asked of it here

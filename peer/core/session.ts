@@ -362,6 +362,7 @@ export class Session {
         this.#views.refresh(after);
         this.#views.playlistDeletions.refresh(changes);
         this.music.trash.refresh(changes);
+        this.music.outdatedCopies.refresh(changes);
         this.people.plays.completeClearings(changes).catch(this.#trouble('cannot clear a listening history'));
         this.#names.learn(after);
         if (after.some(({ key, value }) => value !== null && key.startsWith('late-like/'))) this.#lateLikes.changed();

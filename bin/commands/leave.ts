@@ -5,7 +5,7 @@ import { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
 import { leavingText, stuckText, withdrawnText } from '../output/copies.ts';
-import { afterLeavingLines } from '../output/recovery.ts';
+import { handedOverText, NOT_HANDED_OVER } from '../output/leaving.ts';
 import { program } from '../program.ts';
 import { onStopSignal } from '../stop-signals.ts';
 import { LeaveWait } from './leave-wait.ts';
@@ -35,7 +35,11 @@ export async function leave({ cancel, json, ...options }: LeaveOptions): Promise
   let leaving = await client.api('POST /api/leave', { body: { leaving: true } });
   for (;;) {
     const how = wait.step(leaving, performance.now());
-    if (how === 'done') return say(leaving, [...afterLeavingLines(await client.status()), leavingText(leaving)].join('\n'));
+    if (how === 'done') {
+      const status = await client.status();
+      if (status.copiesDiskMissing) process.exitCode = FAILED;
+      return say(leaving, status.copiesDiskMissing ? NOT_HANDED_OVER : handedOverText(leaving, status));
+    }
     // a script that switches off what it waited for must see that it may not
     if (how !== 'waiting' || stop.signal.aborted) process.exitCode = FAILED;
     if (how === 'withdrawn') return say(leaving, withdrawnText({ elsewhere: (await network()) !== left }));

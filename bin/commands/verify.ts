@@ -45,6 +45,7 @@ export async function verify(
     textOf: verifyingText,
     isQuiet: json === true,
   });
-  print(json ? JSON.stringify(result) : verifiedText(result));
+  const isDiskMissing = !json && result.damaged > 0 && (await client.status()).copiesDiskMissing === true;
+  print(json ? JSON.stringify(result) : verifiedText(result, { isDiskMissing }));
   if (result.state !== 'done' || result.damaged + result.unreadable > 0) process.exitCode = FAILED;
 }

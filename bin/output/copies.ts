@@ -166,8 +166,8 @@ export function safeText(safe: SafeJson, name?: string): string {
 /** Why others that are here are not relied on. */
 const unreliable = ({ foldersMissing }: LeavingJson): string => (foldersMissing.length === 0 ? '' : `. ${foldersOf(foldersMissing)}, and a computer that can't read its music can't confirm copies`);
 
-function doneText({ verification }: LeavingJson): string {
-  const elsewhere = 'Everything on this computer is also on another one';
+export function doneText({ verification }: LeavingJson, what = 'Everything'): string {
+  const elsewhere = `${what} on this computer is also on another one`;
   // After an upgrade, this command may be newer than the running peer.
   if (!verification) return `${elsewhere}, but nothing was verified. To do that, restart spotify-peer and run this again.`;
   if (verification.unchecked === 0) return `${elsewhere}, and was verified there. It is safe to switch it off.`;

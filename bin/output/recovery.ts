@@ -43,17 +43,6 @@ export function copyOnlyLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): strin
   ];
 }
 
-/** The steps that remain once `leave` has handed over the library. */
-export function afterLeavingLines({ copyOnly }: Pick<StatusJson, 'copyOnly'>): string[] {
-  const { songs = 0, leftBehind = 0 } = copyOnly ?? {};
-  return [
-    songs > 0 &&
-      `The other computers keep ${plural(songs, 'song')} as copies. To turn them into files, run this on one of them: ${RESTORE_COPIES}`,
-    leftBehind > 0 &&
-      `Not handed over: ${plural(leftBehind, 'song')} from a previous network. Before you erase this computer, run this here: ${RESTORE_COPIES}`,
-  ].filter((line) => line !== false);
-}
-
 export function deletedSongsText(
   songs: readonly DeletedSongJson[],
   look: { readonly width: number; readonly colors: Colors },

@@ -4,6 +4,7 @@ import type { StatusJson, VerificationJson } from '../../lib/api/status.ts';
 import { shortId } from '../../lib/ids.ts';
 import { program } from '../program.ts';
 import { wrapped } from './doctor.ts';
+import { COPIES_DISK_MISSING } from './recovery.ts';
 import type { Colors } from './table.ts';
 import { formatAge, formatBytes, plural, printable } from './text.ts';
 
@@ -15,7 +16,7 @@ const nameOf = ({ title, artist }: Pick<Problem, 'artist' | 'title'>): string =>
   printable(artist ? `${title} by ${artist}` : title || 'an unknown song');
 
 const FAILURES: Readonly<Record<RepairFailure, string>> = {
-  'no-copy': 'no computer has a good copy',
+  'no-copy': 'no good copy was found',
   offline: 'its copy is on an offline computer',
   'disk-full': 'its disk is full',
   unwritable: "its folder can't be written to",
@@ -50,7 +51,8 @@ function summaryOf(result: VerifyJson): string {
   return `Verified ${files}.${read > 0 && read === intact ? ' No damage was found.' : ''}`;
 }
 
-export function verifiedText(result: VerifyJson): string {
+/** @param options.isDiskMissing whether the disk for copies is disconnected */
+export function verifiedText(result: VerifyJson, { isDiskMissing = false } = {}): string {
   const { replaced, repaired, accepted, damaged, damagedFiles, unreadable, unreadableFiles, skipped } = result;
   const originals = damagedFiles.filter(({ path }) => path !== null);
   return [
@@ -64,11 +66,12 @@ export function verifiedText(result: VerifyJson): string {
       : []),
     ...problemLines(`${plural(damaged, 'file is', 'files are')} damaged:`, damagedFiles, damaged),
     ...(originals.some(({ reason }) => reason === null) ? [REPAIR, ACCEPT] : []),
-    ...(originals.some(({ reason }) => reason === 'no-copy')
+    ...(isDiskMissing ? [COPIES_DISK_MISSING] : []),
+    ...(!isDiskMissing && originals.some(({ reason }) => reason === 'no-copy')
       ? [`Replace files without a good copy from a backup, or keep them with: ${program} verify --accept WORDS`]
       : []),
     ...(damagedFiles.some(({ path }) => path === null)
-      ? ['A damaged copy can be replaced while a computer that has the song is online and no music is playing.']
+      ? ['Damaged copies are replaced in the background, while a computer with the song is online and no music plays.']
       : []),
     ...problemLines(`${plural(unreadable, 'file')} couldn't be read:`, unreadableFiles, unreadable),
     ...(skipped > 0

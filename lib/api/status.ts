@@ -307,6 +307,7 @@ const StatusSchema = object(
     },
     trash: object({
       songs: { ...count, description: 'Songs that were deleted in the last 30 days' },
+      onlyHere: { ...count, description: 'Those of them whose only copy is on this computer' },
       wipedTags: { ...count, description: 'Those of them that are still in the library, and only lost their tags' },
       massDeletion: {
         ...nullable(object({ songs: count, atMs: count })),

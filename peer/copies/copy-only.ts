@@ -7,6 +7,10 @@ import type { Holders } from '../../storage/library/song-view.ts';
 export const isCopyOnly = ({ owners, copiers }: Holders, leaves: (peer: PeerId) => boolean): boolean =>
   copiers.length > 0 && owners.every(leaves);
 
+/** Whether a computer has a copy, and no other one that is staying has. */
+export const isLastCopier = (self: PeerId, copiers: readonly PeerId[], catalog: Pick<Catalog, 'leaves'>): boolean =>
+  copiers.includes(self) && copiers.every((peer) => peer === self || catalog.leaves(peer));
+
 /** @returns their number, and how many of them no other computer that is staying has a copy of */
 export function countCopyOnly(
   catalog: Pick<Catalog, 'holderCounts' | 'leaves'>,
@@ -17,8 +21,7 @@ export function countCopyOnly(
   for (const [holders, songs] of catalog.holderCounts ?? []) {
     if (!isCopyOnly(holders, leaves)) continue;
     counts.songs += songs;
-    const { copiers } = holders;
-    if (copiers.includes(self) && copiers.every((peer) => peer === self || leaves(peer))) counts.onlyHere += songs;
+    if (isLastCopier(self, holders.copiers, catalog)) counts.onlyHere += songs;
   }
   return counts;
 }

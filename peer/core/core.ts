@@ -42,7 +42,7 @@ import { statusOf } from './status.ts';
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { Log } from '../../lib/log.ts';
 import { writeFailureOf } from '../../storage/database.ts';
-import { countCopyOnly } from '../copies/copy-only.ts';
+import { countCopyOnly, isLastCopier } from '../copies/copy-only.ts';
 import { Uploads } from '../../storage/uploads.ts';
 import { massDeletionIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
@@ -190,6 +190,7 @@ export class Core {
       session,
       self: () => this.id,
       musicFolders: folders,
+      isCopiesDiskMissing: () => options.cacheLocation.isMissing,
       isFolderMissing: music.folderMissing,
       leftBehind: (library) => leftBehind.missingFrom(library),
       nameOf,
@@ -353,6 +354,7 @@ export class Core {
       verification,
       trash: {
         songs: deleted.length,
+        onlyHere: deleted.filter(({ copiers }) => isLastCopier(this.id, copiers, session.catalog)).length,
         wipedTags: deleted.filter(({ wipedTags }) => wipedTags).length,
         massDeletion: massDeletionIn(deleted, clock.wall()) ?? null,
       },

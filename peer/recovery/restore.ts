@@ -32,6 +32,7 @@ export interface RestoreOptions {
   readonly self: () => PeerId;
   readonly musicFolders: () => readonly string[];
   readonly isFolderMissing: () => boolean | undefined;
+  readonly isCopiesDiskMissing: () => boolean;
   /** The files in the caches of previous networks that this library lacks. */
   readonly leftBehind: (library: Library) => readonly StoredFile[];
   readonly files: Pick<FileStore, 'pathsOfFile'>;
@@ -93,7 +94,8 @@ export class Restore {
       const stored = leftBehind(library).map((file) => storedSource(file, self()));
       const plan = planForCopies(library, (peer) => catalog.leaves(peer), stored);
       if (plan.files.length > 0) return plan;
-      throw new PeerError('NOT_FOUND', 'there are no songs that exist only as copies');
+      const hint = this.#options.isCopiesDiskMissing() ? ", unless they are on this computer's disconnected disk" : '';
+      throw new PeerError('NOT_FOUND', `there are no songs that exist only as copies${hint}`);
     }
     const chosen = songs && new Set(songs);
     const deleted = music.trash.songs.flatMap(({ id }) => (chosen?.has(id) === false ? [] : id));

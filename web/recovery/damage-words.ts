@@ -27,7 +27,7 @@ const en = {
   failed: (why: string): string => `The check stopped: ${why}.`,
   damagedCopy: 'The copy is damaged. It will be replaced when a computer that has the song is online.',
   failures: {
-    'no-copy': 'No computer has a good copy. Replace the file from a backup.',
+    'no-copy': 'No good copy was found. Replace the file from a backup.',
     offline: 'The good copy is on an offline computer. Turn it on, then try again.',
     'disk-full': 'The music disk is full.',
     unwritable: 'Can’t write to the music folder.',
@@ -57,7 +57,7 @@ const es: typeof en = {
   failed: (why) => `La comprobación se ha detenido (${why}).`,
   damagedCopy: 'La copia está dañada. Se sustituirá cuando haya en línea un ordenador con la canción.',
   failures: {
-    'no-copy': 'Ningún ordenador tiene una copia correcta. Recupera el archivo de una copia de seguridad.',
+    'no-copy': 'No se ha encontrado ninguna copia correcta. Recupera el archivo de una copia de seguridad.',
     offline: 'La copia correcta está en un ordenador sin conexión. Enciéndelo y vuelve a intentarlo.',
     'disk-full': 'El disco de música está lleno.',
     unwritable: 'No se puede escribir en la carpeta de música.',

@@ -53,7 +53,10 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     return print(json ? JSON.stringify(stopped) : wasRunning ? 'Cancelled the restore.' : 'No restore is running.');
   }
   if (to === undefined) {
-    listDeleted(await deletedSongs(client, words), words, options);
+    const deleted = await deletedSongs(client, words);
+    listDeleted(deleted, words, options);
+    if (!json && deleted.some(({ copy }) => copy === 'none') && (await client.status()).copiesDiskMissing)
+      print(COPIES_DISK_MISSING);
     const isFolderMissing = !json && (await client.api('GET /api/folders')).some(({ problem }) => problem !== null);
     if (isFolderMissing) print(missingFolderHint((await client.status()).peer.id));
     return;
@@ -110,9 +113,7 @@ function listDeleted(songs: readonly DeletedSongJson[], words: readonly string[]
   const command = printable([program, 'restore --deleted', ...words.map(quoted), '--to DIR'].join(' '));
   const canRestore = songs.some(({ copy }) => copy !== 'none');
   print(
-    canRestore
-      ? `\nTo restore the songs that have a copy, run: ${command}`
-      : '\nNo computer has a copy of these songs.',
+    canRestore ? `\nTo restore the songs that have a copy, run: ${command}` : '\nNo copy of these songs was found.',
   );
 }
 

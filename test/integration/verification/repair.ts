@@ -85,7 +85,7 @@ t.test('a damaged song that has no copy still plays on its own computer, and is 
   await eventually(async () => (await laptop.peer.core.status()).copies?.unreadable?.length, 1);
   t.equal((await songsOf(laptop.peer))[0]?.machines, 1, 'it is not shown as unavailable');
   t.ok((await play(laptop, ids[0] as string)).equals(await readFile(rain)));
-  t.match(await laptop.run('verify', '--repair'), { code: 1, stdout: /no computer has a good copy/ });
+  t.match(await laptop.run('verify', '--repair'), { code: 1, stdout: /no good copy was found/ });
   t.strictSame(await readdir(folders.music), ['Rain.wav']);
   t.strictSame(await idsOn(laptop), ids);
 });

@@ -66,7 +66,7 @@ t.test('an album that was deleted by mistake comes back with its cover, lyrics a
   });
   t.same(...(await eventually(() => titlesOn(hall), REEDS.titles.toSorted())));
   t.same(await trashOf(hall), []);
-  t.same((await hall.peer.core.status()).trash, { songs: 0, massDeletion: null });
+  t.same((await hall.peer.core.status()).trash, { songs: 0, wipedTags: 0, massDeletion: null });
   t.equal((await hall.api.get('stars?profile=Anna')).stars[0].song.title, 'Heron');
 });
 

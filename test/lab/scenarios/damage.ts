@@ -10,7 +10,7 @@ import { makeLiar } from '../liar.ts';
 import { musicFolder, wav } from '../music.ts';
 import { meet } from '../network.ts';
 import { PATIENCE_MS, TEST_MS } from '../patience.ts';
-import { dataOf, NO_COPIES, type Peer, programMissing, startPeer } from '../peers.ts';
+import { dataOf, NO_COPIES, type Peer, programMissing, startPeer, status } from '../peers.ts';
 import { until } from '../until.ts';
 
 /** Twenty chunks, and not a whole number of them. */
@@ -26,7 +26,7 @@ function alter(path: string, from = 0): void {
   const { atimeMs, mtimeMs } = statSync(path);
   const bytes = readFileSync(path);
   for (let at = from; at < bytes.byteLength; at += EVERY_BYTES) bytes[at] = (bytes[at] as number) ^ 0x40;
-  writeFileSync(path, bytes);
+  writeFileSync(path, bytes, { flag: 'r+' });
   utimesSync(path, atimeMs / 1000, mtimeMs / 1000);
 }
 
@@ -43,7 +43,11 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
   const give = (title: string, hosts: readonly Host[]): void => {
     const file = wav({ title, artist: 'Entropy', album: 'Damage' }, title, SOUND_BYTES);
     songs.set(title, file);
-    for (const host of hosts) writeFileSync(join(musicFolder(host), `${title}.wav`), file);
+    for (const path of hosts.map((host) => join(musicFolder(host), `${title}.wav`))) {
+      writeFileSync(path, file);
+      // Only a whole second can be put back exactly, and a file with another time counts as edited.
+      utimesSync(path, 1_600_000_000, 1_600_000_000);
+    }
   };
   give('altered, and elsewhere', [honest, rotten]);
   give('altered', [rotten]);
@@ -93,8 +97,8 @@ t.test('an honest host, one whose disk rots, a listener, and a liar', { skip: sk
     await rottenPeer.process.event('file-changed', PATIENCE_MS);
     t.pass('its peer says so');
     // of the one that it has heard from elsewhere it may have a copy by now
-    const { ms } = await until('nobody takes it for a holder any more', PATIENCE_MS, () => found('altered'), (song) => song === undefined);
-    t.comment(`after ${ms} ms`);
+    await until('nobody counts on the file any more', PATIENCE_MS, () => status(listenerPeer), ({ copies }) => copies?.missing === 1);
+    t.ok(await found('altered'), 'its song stays in the library');
   });
 
   await t.test('a cached song that rots on the disk is not played, and not given on', { timeout: TEST_MS }, async (t: Test) => {

@@ -4,6 +4,8 @@ import type { Clock, Millis } from '../../../lib/time.ts';
 
 /** Of all time, what looking may take when a library is so large that a look takes minutes. */
 const LOOK_SHARE_MAX = 0.05;
+/** A look during which the computer slept seems to have taken hours. */
+const REST_MS_MAX: Millis = 3_600_000;
 
 export class LookPace {
   readonly #clock: Clock;
@@ -23,7 +25,7 @@ export class LookPace {
   /** A look that began at `begun` has just ended. */
   ended(begun: Millis): void {
     const now = this.#clock.now();
-    this.#restedAt = now + (now - begun) / LOOK_SHARE_MAX;
+    this.#restedAt = now + Math.min(REST_MS_MAX, (now - begun) / LOOK_SHARE_MAX);
   }
 
   /** @returns when the next look may begin, or on close. One caller at a time. */

@@ -8,7 +8,7 @@ import type { FileDescription } from '../lib/music/song.ts';
 import { pathOnDisk } from '../lib/path-bytes.ts';
 import { hashOfPart, isFileError, manifestOfPart, type Pace } from './read-hashes.ts';
 import { isPlaceholderFile } from './scanner/folders/folder.ts';
-import type { KnownFile } from './scanner/known-files.ts';
+import type { KnownFile } from './scanner/known-file.ts';
 
 /** `changed`: the file was edited since its scan. `online-only`: reading it would download it from a cloud drive. */
 export type OriginalVerdict = 'intact' | 'damaged' | 'changed' | 'unreadable' | 'online-only';
@@ -16,6 +16,13 @@ export type OriginalVerdict = 'intact' | 'damaged' | 'changed' | 'unreadable' | 
 export type Original = KnownFile & { readonly description: FileDescription };
 
 export const isOriginal = (file: KnownFile | undefined): file is Original => Boolean(file?.description);
+
+type Stamp = Pick<KnownFile, 'mtimeMs' | 'sizeBytes'>;
+
+/** Whether a file has kept its size and time. Programs that put the time back round it to milliseconds or seconds. */
+export const looksUntouched = (before: Stamp, after: Stamp): boolean =>
+  after.sizeBytes === before.sizeBytes &&
+  (Math.abs(after.mtimeMs - before.mtimeMs) <= 1 || after.mtimeMs === Math.floor(before.mtimeMs / 1_000) * 1_000);
 
 /** The file could be opened, so its disk is still there. */
 const isBadSector = (error: unknown): boolean =>
@@ -28,8 +35,7 @@ export async function verifyOriginal(
   platform = process.platform,
 ): Promise<OriginalVerdict> {
   const path = pathOnDisk(file.path);
-  const isEdited = ({ size, mtimeMs }: Stats): boolean =>
-    size !== file.sizeBytes || Math.trunc(mtimeMs) !== Math.trunc(file.mtimeMs);
+  const isEdited = ({ size, mtimeMs }: Stats): boolean => !looksUntouched(file, { sizeBytes: size, mtimeMs });
   try {
     const before = await stat(path);
     if (isEdited(before)) return 'changed';

@@ -46,6 +46,7 @@ import { countCopyOnly, isLastCopier } from '../copies/copy-only.ts';
 import { Uploads } from '../../storage/uploads.ts';
 import { massDeletionIn } from '../copies/trash.ts';
 import { Backups } from '../recovery/backup/backups.ts';
+import { repairOriginal } from '../recovery/repair.ts';
 import { Restore } from '../recovery/restore.ts';
 import type { CacheLocation } from './cache-location.ts';
 import { computersOf } from './computers.ts';
@@ -209,12 +210,17 @@ export class Core {
       audio: new StoredAudio({
         files: music.files,
         originals: music.originals,
+        repair: async (file, signal) => {
+          const { catalog, music: shared } = await session();
+          const { files, originals } = music;
+          return repairOriginal(file, { self: this.id, catalog, readers: shared.readers, files, originals, signal });
+        },
         network: async () => {
           const {
             catalog,
-            music: { cachedCopies, readers },
+            music: { cachedCopies },
           } = await session();
-          return { self: this.id, catalog, readers, copies: cachedCopies };
+          return { catalog, copies: cachedCopies };
         },
       }),
     });

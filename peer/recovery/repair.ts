@@ -7,8 +7,8 @@ import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { isFileError } from '../../storage/read-hashes.ts';
 import type { Original } from '../../storage/verify-original.ts';
-import { type Readers, sourceOf } from '../recovery/restore-plan.ts';
-import type { Originals } from './originals.ts';
+import type { Originals } from '../verification/originals.ts';
+import { type Readers, sourceOf } from './restore-plan.ts';
 
 export interface RepairContext {
   readonly self: PeerId;

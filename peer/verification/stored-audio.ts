@@ -5,10 +5,9 @@ import type { PayloadId, SongId } from '../../lib/ids.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import { isFileError, type Pace } from '../../storage/read-hashes.ts';
-import { isOriginal, type OriginalVerdict } from '../../storage/verify-original.ts';
+import { isOriginal, type Original, type OriginalVerdict } from '../../storage/verify-original.ts';
 import type { CachedCopies } from './cached-copies.ts';
 import type { Originals } from './originals.ts';
-import { type RepairContext, repairOriginal } from './repair.ts';
 
 const PATHS_AT_ONCE = 512;
 
@@ -21,14 +20,13 @@ export type Verdict = OriginalVerdict | 'absent';
 
 export interface StoredAudioOptions {
   readonly files: Pick<FileStore, 'get' | 'pathsAfter' | 'pathsOf'>;
-  readonly originals: Pick<Originals, 'accept' | 'damaged' | 'repair' | 'verify'>;
+  readonly originals: Pick<Originals, 'accept' | 'damaged' | 'verify'>;
+  readonly repair: (file: Original, signal: AbortSignal) => Promise<'repaired' | RepairFailure>;
   /** The parts that belong to the current network. */
-  readonly network: () => Promise<
-    Pick<RepairContext, 'readers' | 'self'> & {
-      readonly catalog: Pick<Catalog, 'complete' | 'holdingsOf' | 'library' | 'recordings' | 'songs'>;
-      readonly copies: CachedCopies;
-    }
-  >;
+  readonly network: () => Promise<{
+    readonly catalog: Pick<Catalog, 'complete' | 'recordings' | 'songs'>;
+    readonly copies: CachedCopies;
+  }>;
 }
 
 export class StoredAudio {
@@ -88,9 +86,9 @@ export class StoredAudio {
   }
 
   async repair(path: string, signal: AbortSignal): Promise<'repaired' | 'absent' | RepairFailure> {
-    const { files, originals, network } = this.#options;
+    const { files, repair } = this.#options;
     const file = await files.get(path);
-    return isOriginal(file) ? repairOriginal(file, { ...(await network()), files, originals, signal }) : 'absent';
+    return isOriginal(file) ? repair(file, signal) : 'absent';
   }
 
   async accept(path: string): Promise<'accepted' | 'absent' | 'unreadable'> {

@@ -5,9 +5,9 @@ import { HASH_BYTES } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import { isFileError } from '../read-hashes.ts';
-import { compareWithScan, isTruncated, type Original } from '../verify-original.ts';
+import { compareWithScan, isTruncated, looksUntouched, type Original } from '../verify-original.ts';
 import { isAlike } from './folders/file-index.ts';
-import type { FileStore, KnownFile } from './known-files.ts';
+import type { FileStore, KnownFile } from './known-file.ts';
 
 export interface Rescan {
   readonly before: Original;
@@ -46,7 +46,7 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
   if (found?.file === good.file) return wasDamaged && manifest === null;
 
   const hasSameAudio = found?.song === good.song;
-  if (isAlike(before, after)) {
+  if (looksUntouched(before, after)) {
     // Some tag editors keep a file's size and time, but they can't keep its ctime.
     const mayBeRetagged = hasSameAudio && !wasDamaged && after.ctimeMs !== before.ctimeMs;
     if (mayBeRetagged && !(before.readAs === after.readAs && isGarbled(good, found))) return false;
@@ -55,7 +55,7 @@ async function isDamage({ before, after, manifest, store }: Rescan): Promise<boo
     const isOtherFile = after.inode !== before.inode && !isPrefixIntact && !isAudioIntact && found !== null;
     return !(isAudioIntact && areEdgesIntact) && (wasDamaged || !isOtherFile);
   }
-  if (hasSameAudio) return false;
+  if (hasSameAudio) return wasDamaged && isGarbled(good, found);
 
   // Tags have one hash, so it can't be checked whether a file that ends within them is their beginning.
   if (!found?.durationMs && after.sizeBytes < good.prefixBytes) return true;

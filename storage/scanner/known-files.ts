@@ -1,7 +1,7 @@
 // What is known of the files in the music folders: in memory, in the store, and as it was told to everybody. Store and callbacks get one
 // change after the other. A change that the store did not take is taken back, so that a later look finds it once more.
 import { LRUCache } from 'lru-cache';
-import type { PayloadId, SongId } from '../../lib/ids.ts';
+import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
 import { encodeHolding, type FileDescription } from '../../lib/music/song.ts';
 import { isOriginal } from '../verify-original.ts';
@@ -11,42 +11,14 @@ import { recordToKeep } from './damage.ts';
 import { FileIndex, isAlike, UNKNOWN_TIME } from './folders/file-index.ts';
 import type { Problem, SeenFile } from './folders/folder.ts';
 import { formerIdsOf } from './former-ids.ts';
+import type { FileStore, KnownFile } from './known-file.ts';
 import type { ScannedFile } from './scan-file.ts';
 
-export interface KnownFile {
-  readonly path: string;
-  readonly sizeBytes: number;
-  readonly mtimeMs: number;
-  /** 0 when it was recorded by a version that did not look at it. */
-  readonly ctimeMs: number;
-  readonly inode: number;
-  readonly description: FileDescription | null;
-  /** How its tags were read: what was read in another way is read again. Empty for a version that did not say. */
-  readonly readAs: string;
-  /** Why it is no song: 'is empty'. */
-  readonly problem: string | null;
-  /** Where its disk was mounted below the music folder. Missing or '' for the disk of the music folder itself. See `Place.disk`. */
-  readonly disk: string;
-  /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
-  readonly sheetStamp?: number | undefined;
-  readonly cue?: CueTracks;
-  /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
-  readonly isDamaged?: boolean;
-}
+export type { FileStore, KnownFile };
 
 export interface Acceptance {
   /** A person wants to keep the file as it is now, even if that looks like damage. */
   readonly isAccepted?: boolean;
-}
-
-/** Where known files are kept over a restart. */
-export interface FileStore {
-  all(): AsyncIterable<KnownFile>;
-  get(path: string): Promise<KnownFile | undefined>;
-  /** @param manifest null: the payload's manifest is known already (the file was renamed), or there is none */
-  put(file: KnownFile, manifest: Uint8Array | null): Promise<void>;
-  delete(path: string): Promise<void>;
-  manifestOf(payload: PayloadId): Promise<Uint8Array | null>;
 }
 
 export interface FileListener {

@@ -85,6 +85,17 @@ t.test('damaged and truncated files keep their song until the good bytes are bac
   await close();
 });
 
+t.test('a time that was put back with less precision counts as unchanged', async (t) => {
+  const { path, bytes, rescan, close } = await scannedSong(t);
+  for (const seconds of [5_000.123, 5_000]) {
+    replace(path, bytes, 5_000.1234);
+    t.equal(await rescan(), 'intact');
+    replace(path, Buffer.from(bytes).fill(0, 300_000, 300_100), seconds);
+    t.equal(await rescan(), 'damaged');
+  }
+  await close();
+});
+
 t.test('edits are not taken for damage', async (t) => {
   const { path, good, bytes, rescan, close } = await scannedSong(t);
   const tags = { title: 'Hail', artist: 'Noise', album: 'Static' };

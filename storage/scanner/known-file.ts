@@ -1,0 +1,35 @@
+// The record of one file in a music folder, and the store that keeps these records.
+import type { PayloadId } from '../../lib/ids.ts';
+import type { FileDescription } from '../../lib/music/song.ts';
+import type { CueTracks } from './cue/cue-tracks.ts';
+
+export interface KnownFile {
+  readonly path: string;
+  readonly sizeBytes: number;
+  readonly mtimeMs: number;
+  /** 0 when it was recorded by a version that did not look at it. */
+  readonly ctimeMs: number;
+  readonly inode: number;
+  readonly description: FileDescription | null;
+  /** The version of the tag reader. A file that another version read is read again. Empty if it wasn't recorded. */
+  readonly readAs: string;
+  /** The reason why it is not a song, such as 'is empty'. */
+  readonly problem: string | null;
+  /** Its disk's mount point below the music folder; empty for the folder's own disk. See `Place.disk`. */
+  readonly disk: string;
+  /** The state of the folder's cue sheets when the file was read. Missing if there were none. */
+  readonly sheetStamp?: number | undefined;
+  readonly cue?: CueTracks;
+  /** The file no longer has the bytes that `description` and `cue` describe. Its size and times are the current ones. */
+  readonly isDamaged?: boolean;
+}
+
+/** Keeps known files across restarts. */
+export interface FileStore {
+  all(): AsyncIterable<KnownFile>;
+  get(path: string): Promise<KnownFile | undefined>;
+  /** @param manifest null: the payload's manifest is known already (the file was renamed), or there is none */
+  put(file: KnownFile, manifest: Uint8Array | null): Promise<void>;
+  delete(path: string): Promise<void>;
+  manifestOf(payload: PayloadId): Promise<Uint8Array | null>;
+}

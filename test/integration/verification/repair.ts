@@ -3,7 +3,7 @@ import { readdir, readFile, rename, stat, truncate, writeFile } from 'node:fs/pr
 import { dirname, join } from 'node:path';
 import t from 'tap';
 import type { DeletedSongJson } from '../../../lib/api/recovery.ts';
-import type { SongId } from '../../../lib/ids.ts';
+import type { PayloadId, SongId } from '../../../lib/ids.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { damage, writeSong } from '../../fixtures/damage.ts';
@@ -120,6 +120,12 @@ t.test('wiped tags are in the trash, unlike edited ones, and can be restored aft
     t.strictSame(...(await eventually(() => trashOn(each), ['Rain true online', 'Snow true online'])));
   t.match((await nas.run('status')).stdout, /The tags of 2 songs were wiped/);
 
+  await nas.api.post('network/set', { copies: 1 });
+  const { retention } = (await nas.peer.core.session()).music.copies;
+  const payloads = [await idOf(nas, '1'), await idOf(nas, 'Hail')] as PayloadId[];
+  const classes = async (): Promise<string[]> => payloads.map((payload) => retention.judge(payload));
+  t.strictSame(...(await eventually(classes, ['trash', 'free'])), 'a copy with wiped tags is never surplus');
+
   const to = join(dirname(nas.music), 'out');
   t.match(await nas.run('restore', '--deleted', 'rain', '--to', to), { code: 0 });
   t.strictSame(Object.values(await hashesIn(to)), [tagged['1.mp3']]);
@@ -128,4 +134,15 @@ t.test('wiped tags are in the trash, unlike edited ones, and can be restored aft
     t.strictSame(...(await eventually(() => titlesOn(each), ['Hail', 'Rain', 'Snow'])));
     t.strictSame(...(await eventually(() => trashOn(each), [])));
   }
+});
+
+t.test('wiped tags that have no copy are not reported as restored', async (t) => {
+  const folders = await home(t);
+  const path = join(folders.music, '1.mp3');
+  await writeFile(path, await mp3({ seconds: 1, tags: { title: 'Rain', artist: 'Noise' } }));
+  await (await computer(t, 'laptop', folders)).peer.stop();
+  await writeFile(path, await mp3({ seconds: 1 }));
+  const laptop = await computer(t, 'laptop', folders);
+  await eventually(async () => (await laptop.api.get('trash')).songs[0]?.title, 'Rain');
+  t.match(await laptop.run('restore', '--deleted', '--to', folders.music), { code: 1, stdout: /Restored 0 of 1/ });
 });

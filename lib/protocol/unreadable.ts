@@ -14,7 +14,7 @@ import type { Value } from './operation.ts';
 const check = checker('BAD_MESSAGE');
 
 export const UNREADABLE_PREFIX = 'holding/unreadable/';
-export const UNREADABLE_FOLDERS_KEY = `${UNREADABLE_PREFIX}folders`;
+export const UNREADABLE_FOLDERS_KEY = 'holding/unreadable/folders';
 
 /** Four times the size of a group in the largest library, and still within VALUE_BYTES_MAX. */
 const MARKS_MAX = 1_000;

@@ -18,11 +18,12 @@ import {
   isGoneKey,
   parseCopyKey,
   parseDescriptionKey,
+  parseHoldingKey,
 } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { compareFullness } from '../../storage/library/fullest.ts';
+import { compareFullness, hasTitleTag } from '../../storage/library/fullest.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { DELETED, recordOf, type Update, withDeletionRecords } from './deletion-records.ts';
 import { FORMER_ID_PREFIX } from './former-ids.ts';
@@ -44,6 +45,16 @@ const isOtherHolding = (key: string): boolean =>
 function positionOf(key: string): string {
   const [, song, , track = ''] = key.split('/');
   return `${song}/${track}`;
+}
+
+/** Whether the description of a whole file has a title tag. */
+function isTitled(key: string, value: Value): boolean {
+  const ids = parseHoldingKey(key);
+  try {
+    return ids !== undefined && hasTitleTag(decodeHolding(ids, value));
+  } catch {
+    return false;
+  }
 }
 
 /** If there are two copies of a file, the one with the better cue sheet supplies the tracks. */
@@ -207,7 +218,7 @@ export class OwnRegisters {
     if (this.#leaving) truth.set(LEAVING_KEY, LEAVING_VALUE);
     /** Keys that are true and already have a value, though perhaps an outdated one. */
     const announced = new Set<string>();
-    const withdrawn: string[] = [];
+    const withdrawn = new Map<string, Value>();
     for (const prefix of [withFiles ? 'holding/' : FORMER_ID_PREFIX, 'copy/', `${LEAVING_KEY}\0`]) {
       for await (const operations of this.#store.registers(prefix)) {
         for (const { origin, key, value } of operations) {
@@ -226,23 +237,23 @@ export class OwnRegisters {
           }
           const real = truth.get(key) ?? null;
           if (real) announced.add(key);
-          else if (parseDescriptionKey(key)) withdrawn.push(key);
+          else if (parseDescriptionKey(key)) withdrawn.set(key, value);
           if (!real || Buffer.compare(real, value) !== 0) corrections.set(key, real);
           const payload = parseCopyKey(key);
           if (payload && !real) this.#onCopyGone(payload);
         }
       }
     }
-    const arrivals = new Map<string, number>();
+    const arrivals = new Map<string, Value[]>();
     for (const [key, value] of truth) {
       if (announced.has(key)) continue;
       corrections.set(key, value);
-      if (withdrawn.length > 0) arrivals.set(positionOf(key), (arrivals.get(positionOf(key)) ?? 0) + 1);
+      if (withdrawn.size > 0) arrivals.set(positionOf(key), [...(arrivals.get(positionOf(key)) ?? []), value]);
     }
     // A description was edited, not deleted, if a file with the same audio has arrived in its place.
-    for (const key of withdrawn) {
-      const successors = arrivals.get(positionOf(key)) ?? 0;
-      if (successors > 0) arrivals.set(positionOf(key), successors - 1);
+    for (const [key, value] of withdrawn) {
+      const successor = arrivals.get(positionOf(key))?.pop();
+      if (successor) corrections.set(key, isTitled(key, value) && !isTitled(key, successor) ? DELETED : null);
       else if (this.#hasLeft && (await this.#withholdWithdrawal(key, truth))) corrections.delete(key);
       else corrections.set(key, DELETED);
     }

@@ -163,7 +163,7 @@ t.test('a song that rots in the cache is played right, told of in one line, and 
   await announced(true);
 });
 
-t.test('a file altered without a trace is found out when somebody plays it, and is no longer said to be what it was', { buffered: true }, async (t) => {
+t.test('a file altered without a trace is found out when somebody plays it, and does not become a song', { buffered: true }, async (t) => {
   const [one, two] = [await home(t), await home(t)];
   const file = wav({ seconds: 3, frequency: 520, tags: tags('Altered') });
   for (const { music } of [one, two]) await writeFile(join(music, 'altered.wav'), file);
@@ -172,12 +172,8 @@ t.test('a file altered without a trace is found out when somebody plays it, and 
   const id = (await songsOf(a))[0]?.id as string;
   await rot(join(one.music, 'altered.wav'), [file.length - 5_000]);
   t.ok((await original(a, id)).equals(file), 'the other one makes up for it');
-  // The altered file has the same tags, so it is listed as another encoding of the song.
-  const encodings = async () => a.core.songs((await songsOf(a)).flatMap((song) => [song.id, ...(song.versions ?? [])]) as SongId[]);
-  await until('only the other one has it', SOON_MS, encodings, (songs) => {
-    const [before, after] = [songs.find((song) => song?.id === id), songs.find((song) => song?.id !== id)];
-    return before?.providers.join() === b.core.id && after?.providers.join() === a.core.id;
-  });
+  await until('the other one knows', SOON_MS, () => b.core.status(), ({ copies }) => copies?.unreadable?.length === 1);
+  t.same(new Set((await songsOf(b)).flatMap((song) => [song.id, ...(song.versions ?? [])])), new Set([id]));
 });
 
 t.test('a file that is retagged keeps its song, a deleted one goes, a new one comes, on every peer', { buffered: true }, async (t) => {

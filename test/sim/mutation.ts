@@ -64,13 +64,13 @@ function linkFolder(from: string, to: string): void {
 
 /** @returns the folder of a broken copy of the build
  *  @throws Error when a patch does not fit the code */
-export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches' | 'trace'>): string {
+export function makeMutant(mutation: Pick<Mutation, 'name' | 'patches' | 'trace'>, moreParts: readonly string[] = []): string {
   const files = broken(mutation);
   const { name, trace } = mutation;
   const folder = join(BUILD, 'mutants', name);
   rmSync(folder, { recursive: true, force: true });
   const parts = trace ? [...COPIED, ...COPIED_FOR_TESTS, dirname(testFileOf(trace))] : COPIED;
-  for (const part of parts) linkFolder(join(BUILD, part), join(folder, part));
+  for (const part of [...parts, ...moreParts]) linkFolder(join(BUILD, part), join(folder, part));
   // where a test of the copy finds it, which is as far from its own folder as in the build
   if (trace) cpSync(TRANSCRIPTS, join(BUILD, 'mutants', TRANSCRIPTS), { recursive: true });
   for (const [file, text] of files) {

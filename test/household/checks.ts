@@ -1,0 +1,127 @@
+// Waits until the household has come to rest after a step, and applies the rules to what it shows then.
+import type { PlaylistId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { World } from './action.ts';
+import type { House } from './house.ts';
+import {
+  type Breach,
+  BreachError,
+  disagreements,
+  lostBytes,
+  missingItems,
+  overstatedProtection,
+  type View,
+} from './rules.ts';
+
+export const PROFILE = 'Anna';
+/** Copying may be impossible for many good reasons, so a story goes on without it after this long. */
+export const COPYING_MS: Millis = 6_000;
+
+export const stuck = (text: string): Breach[] => [{ rule: 'progress', text }];
+
+/** Waits until the running computers of each network have found each other, and have noticed who is gone. */
+export function met({ house, model }: World, { isRealTime = false } = {}): Promise<void> {
+  return house.time.until(
+    async () => {
+      for (const { name } of model.online) {
+        const members = (await house.peer(name).core.session()).members();
+        const seen = members.filter(({ state, apart }) => state === 'alive' && !apart).map(({ peer }) => peer);
+        const expected = model.onlineOthersOf(name).map((other) => house.idOf(other.name));
+        if (seen.sort().join() !== expected.sort().join())
+          return stuck(`${name} sees ${seen.length} other computers instead of ${expected.length}.`);
+      }
+      return [];
+    },
+    { isRealTime },
+  );
+}
+
+/** Waits until every computer has announced its files, and the others of its network have heard of them. */
+export async function synced(world: World): Promise<void> {
+  const { house, model } = world;
+  await met(world);
+  await house.time.until(async () => {
+    const digests = new Map<number, string>();
+    for (const { name, network } of model.online) {
+      const { core } = house.peer(name);
+      const { music, catalog: library } = await core.session();
+      await music.ownRegisters.settled();
+      await library.settled();
+      const { catalog, replication } = await core.status();
+      if (catalog.scanning || catalog.rereading) return stuck(`${name} doesn't finish its scan.`);
+      if ((digests.get(network) ?? replication.digest) !== replication.digest)
+        return [{ rule: 'agreement', text: `${name} doesn't get in sync with the other computers.` }];
+      digests.set(network, replication.digest);
+    }
+    return [];
+  });
+}
+
+/** The number of songs that each house failed to copy after its previous step. Waiting for those again is in vain. */
+const uncopied = new WeakMap<House, number>();
+
+async function copied({ house, model }: World): Promise<void> {
+  let left = 0;
+  await house.time.within(COPYING_MS, async () => {
+    const statuses = await Promise.all(model.onePerNetwork.map(({ name }) => house.peer(name).core.status()));
+    left = statuses.reduce(
+      (sum, { copies }) => sum + Math.max(0, (copies?.toDo ?? 0) - (copies?.shortfall?.songs ?? 0)),
+      0,
+    );
+    return left === 0 || left === uncopied.get(house);
+  });
+  uncopied.set(house, left);
+}
+
+async function viewOf({ house }: World, computer: string): Promise<View> {
+  const client = house.client(computer);
+  const [{ songs }, { stars }, playlists, trash, deleted, safe] = await Promise.all([
+    client.search('', 1_000),
+    client.api('GET /api/stars', { query: { profile: PROFILE } }),
+    client.api('GET /api/playlists'),
+    client.api('GET /api/trash'),
+    client.api('GET /api/playlists/deleted'),
+    client.api('GET /api/safe'),
+  ]);
+  const pageOf = async ({ id, name }: (typeof playlists)[number]): Promise<View['playlists']> => {
+    // The deletion of a playlist may arrive between the two requests.
+    const page = await client.api('GET /api/playlists/:id', { params: { id: id as PlaylistId } }).catch(() => null);
+    return page ? [{ name, songs: page.items.map(({ songId }) => songId) }] : [];
+  };
+  return {
+    songs: songs.map(({ id, title, artist }) => ({ id, title, artist })),
+    likes: stars.flatMap(({ songId, otherIds = [] }) => [songId, ...otherIds]).sort(),
+    playlists: (await Promise.all(playlists.map(pageOf))).flat(),
+    trash: trash.songs.map(({ id }) => id),
+    deletedPlaylists: deleted.map(({ name }) => name),
+    protectedSongs: safe.protected ?? 0,
+  };
+}
+
+/** @param isHurried whether the next step comes before songs have been copied. @throws BreachError */
+export async function checkAfterStep(world: World, { isHurried }: { readonly isHurried: boolean }): Promise<void> {
+  const { house, model } = world;
+  model.noticeFiles(house.holdings(model));
+  await synced(world);
+  if (!isHurried) await copied(world);
+  await house.time.until(async () => {
+    await house.time.pause();
+    await synced(world);
+    const viewEntry = async ({ name }: { readonly name: string }) => [name, await viewOf(world, name)] as const;
+    const views = new Map(await Promise.all(model.online.map(viewEntry)));
+    for (const { id, title } of [...views.values()].flatMap(({ songs }) => songs)) {
+      const song = model.songs.get(title);
+      if (song) song.id ??= id;
+    }
+    await house.time.pause();
+    const holdings = house.holdings(model);
+    const [loss] = lostBytes(model, holdings);
+    if (loss) throw new BreachError(loss);
+    model.holdings = holdings;
+    return [
+      ...[...views].flatMap(([name, view]) => missingItems(model, name, view, holdings)),
+      ...[...views].flatMap(([name, view]) => overstatedProtection(model, name, view, holdings)),
+      ...disagreements(model, views),
+    ];
+  });
+}

@@ -1,0 +1,146 @@
+// The real household: whole peers in this process, with their folders, networks and clocks.
+import { randomBytes } from 'node:crypto';
+import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Client } from '../../bin/client.ts';
+import { closeNetwork, codeOf, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
+import { codeOf as errorCodeOf } from '../../lib/errors.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import { hashOf } from '../../peer/core/networks/migration.ts';
+import type { Peer } from '../../peer/peer.ts';
+import { type Home, startPeer } from '../fixtures/whole-peer.ts';
+import { Disks, filesBelow } from './disks.ts';
+import type { Holding, Model } from './model.ts';
+import type { HouseTime } from './time.ts';
+
+/** The first network is open. Computers move from each one to the next, which is private. */
+export const NETWORKS = 3;
+
+export class House {
+  readonly folder = mkdtempSync(join(tmpdir(), 'household-'));
+  readonly disks = new Disks();
+  readonly time: HouseTime;
+  readonly clockErrorsMs = new Map<string, Millis>();
+  readonly #networks: readonly Network[];
+  readonly #running = new Map<string, { readonly peer: Peer; readonly client: Client }>();
+  readonly #ids = new Map<string, PeerId>();
+  readonly #log: (line: string) => void;
+
+  constructor(time: HouseTime, log: (line: string) => void) {
+    this.time = time;
+    this.#log = log;
+    const name = `household-${randomBytes(6).toString('hex')}`;
+    this.#networks = Array.from({ length: NETWORKS }, (_, i) => (i === 0 ? openNetwork(name) : closeNetwork(name)));
+  }
+
+  homeOf(computer: string): Home & { readonly unplugged: string } {
+    const at = (name: string): string => join(this.folder, computer, name);
+    return { music: at('music'), data: at('data'), unplugged: at('unplugged') };
+  }
+
+  peer(computer: string): Peer {
+    return this.#running.get(computer)?.peer as Peer;
+  }
+
+  /** The command line's own client, which calls the routes that the web app uses too. */
+  client(computer: string): Client {
+    return this.#running.get(computer)?.client as Client;
+  }
+
+  idOf(computer: string): PeerId {
+    return this.#ids.get(computer) as PeerId;
+  }
+
+  joinCode(network: number): string {
+    return codeOf(this.#networks[network] as Network);
+  }
+
+  /** Sets up a new computer. */
+  install(computer: string, network: number): Promise<void> {
+    mkdirSync(this.homeOf(computer).music, { recursive: true });
+    return this.start(computer, network === 0 ? undefined : this.joinCode(network));
+  }
+
+  async start(computer: string, networkKey?: string): Promise<void> {
+    const home = this.homeOf(computer);
+    const peer = await startPeer(home, {
+      name: computer,
+      network: this.#networks[0]?.name,
+      networkKey,
+      // The other roles hold no data, and their threads and processes would take most of a story's time.
+      roles: ['music'],
+      graceMs: 100,
+      clock: this.time.clockWith(() => this.clockErrorsMs.get(computer) ?? 0),
+      background: this.time,
+      isOnBattery: async () => false,
+      log: (event, facts) => this.#log(`${computer}: ${event} ${JSON.stringify(facts)}`),
+    });
+    const client = await Client.local(home.data).catch(async (error: unknown) => {
+      await peer.stop();
+      throw error;
+    });
+    this.#running.set(computer, { peer, client });
+    this.#ids.set(computer, peer.core.id);
+  }
+
+  async stop(computer: string): Promise<void> {
+    const peer = this.peer(computer);
+    this.#running.delete(computer);
+    await peer.stop();
+  }
+
+  /** A peer in this process can't be killed, so its data folder is put back to how it was before it stopped. */
+  async kill(computer: string): Promise<void> {
+    const { data } = this.homeOf(computer);
+    const image = `${data}.image`;
+    while (!copyUnchanged(data, image));
+    await this.stop(computer);
+    rmSync(data, { recursive: true });
+    renameSync(image, data);
+  }
+
+  async rescan(computer: string): Promise<void> {
+    await this.client(computer).api('POST /api/folders/rescan');
+  }
+
+  /** Reads the disks of all computers that still exist. */
+  holdings(model: Model): Holding[] {
+    return [...model.computers.values()].flatMap(({ name: computer, state, network: current }): Holding[] => {
+      if (state === 'gone') return [];
+      const { music, unplugged, data } = this.homeOf(computer);
+      const originals = [music, unplugged].flatMap((folder) => this.disks.originalsIn(folder));
+      return [
+        ...originals.map((found) => ({ ...found, computer, network: current, kind: 'original' as const })),
+        ...this.#networks.flatMap((key, network) =>
+          this.disks
+            .copiesIn(join(data, 'cache', hashOf(key)))
+            .map((found) => ({ ...found, computer, network, kind: 'copy' as const })),
+        ),
+      ];
+    });
+  }
+
+  async close(): Promise<void> {
+    await Promise.allSettled([...this.#running.keys()].map((computer) => this.stop(computer)));
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+}
+
+/** Other threads go on writing, and only a copy of a single moment is what a kill leaves behind. */
+function copyUnchanged(from: string, to: string): boolean {
+  const stamps = (): string =>
+    filesBelow(from)
+      .map((path) => [path, statSync(path).size, statSync(path).mtimeMs])
+      .join();
+  try {
+    const before = stamps();
+    rmSync(to, { recursive: true, force: true });
+    cpSync(from, to, { recursive: true, preserveTimestamps: true });
+    return stamps() === before;
+  } catch (error) {
+    if (errorCodeOf(error) === 'ENOENT') return false;
+    throw error;
+  }
+}

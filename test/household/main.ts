@@ -1,0 +1,101 @@
+// The command line of the household simulation.
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { SOON_MS } from '../lab/until.ts';
+import { makeMutant } from '../sim/mutation.ts';
+import { MUTANTS } from './mutants.ts';
+import { type RunOptions, runSeeds } from './runner.ts';
+import type { Report } from './worker.ts';
+
+const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
+  --jobs N          seeds to play at the same time (default: one for each core, up to 4)
+  --shrink SECONDS  time to spend on shortening each failing story (default: 90)
+  --steps 0,3,7     play only these steps of the story
+  --verbose         print each step and the peers' logs
+  --mutants         undo each fix in test/household/mutants.ts, and play seeds until one fails
+  --mutant NAME     the same for only this one`;
+/** A mutant is expected to fail, so waiting long for it to recover would only waste time. */
+const MUTANT_PATIENCE_MS = 5_000;
+const MUTANT_PARTS = ['bin', 'test/fixtures', 'test/household', 'test/lab'];
+
+function whole(text: string | undefined, least = 0): number {
+  if (/^\d{1,15}$/.test(text ?? '') && Number(text) >= least) return Number(text);
+  throw new Error(`expected a whole number of at least ${least}, but got ${text ?? 'nothing'}`);
+}
+
+function parse() {
+  try {
+    const { values, positionals } = parseArgs({
+      allowPositionals: true,
+      options: {
+        jobs: { type: 'string', default: String(Math.min(4, availableParallelism())) },
+        shrink: { type: 'string' },
+        steps: { type: 'string' },
+        verbose: { type: 'boolean', default: false },
+        mutants: { type: 'boolean', default: false },
+        mutant: { type: 'string' },
+      },
+    });
+    const [first, count] = [whole(positionals[0]), whole(positionals[1] ?? '1', 1)];
+    const mutants = MUTANTS.filter(({ name }) => values.mutants || name === values.mutant);
+    if (values.mutant !== undefined && mutants.length === 0)
+      throw new Error(`the mutants are ${MUTANTS.map(({ name }) => name).join(', ')}`);
+    const options: Omit<RunOptions, 'onReport'> = {
+      jobs: whole(values.jobs, 1),
+      build: join(import.meta.dirname, '../..'),
+      only: values.steps?.split(',').map((step) => whole(step)),
+      patienceMs: SOON_MS,
+      shrinkMs: 1_000 * whole(values.shrink ?? (values.steps || values.mutants ? '0' : '90')),
+      isVerbose: values.verbose,
+    };
+    return { seeds: Array.from({ length: count }, (_, i) => first + i), mutants, options };
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${USAGE}`);
+    return process.exit(2);
+  }
+}
+
+const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
+
+function print(seed: number, { steps, ms, failure }: Report): void {
+  console.log(`seed ${seed}: ${failure ? 'FAILED after' : 'passed'} ${steps} steps, ${seconds(ms)}`);
+  if (failure) console.log(failure);
+}
+
+const { seeds, mutants, options } = parse();
+
+async function playSeeds(): Promise<boolean> {
+  const reports: Report[] = [];
+  const onReport = (seed: number, report: Report): boolean => {
+    print(seed, report);
+    reports.push(report);
+    return true;
+  };
+  await runSeeds(seeds, { ...options, onReport });
+  const mean = (key: 'cpuMs' | 'ms' | 'steps'): number =>
+    reports.reduce((sum, report) => sum + report[key], 0) / reports.length;
+  const failed = reports.filter(({ failure }) => failure).length;
+  const average = `${Math.round(mean('steps'))} steps in ${seconds(mean('ms'))} (${seconds(mean('cpuMs'))} of CPU)`;
+  console.log(`${reports.length - failed} passed, ${failed} failed. On average ${average}.`);
+  return failed === 0;
+}
+
+async function huntMutants(): Promise<boolean> {
+  const escaped = new Set(mutants.map(({ name }) => name));
+  for (const { name, why, patches } of mutants) {
+    console.log(`== ${name}: ${why}`);
+    const build = makeMutant({ name: `household-${name}`, patches }, MUTANT_PARTS);
+    const onReport = (seed: number, report: Report): boolean => {
+      print(seed, report);
+      // A process that crashed has found nothing.
+      if (report.failure && report.steps > 0) escaped.delete(name);
+      return escaped.has(name);
+    };
+    await runSeeds(seeds, { ...options, build, patienceMs: MUTANT_PATIENCE_MS, onReport });
+  }
+  console.log(escaped.size > 0 ? `Not found: ${[...escaped].join(', ')}` : 'Every mutant was found.');
+  return escaped.size === 0;
+}
+
+process.exitCode = (await (mutants.length > 0 ? huntMutants() : playSeeds())) ? 0 : 1;

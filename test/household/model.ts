@@ -1,0 +1,207 @@
+// The household as its people understand it: their songs, computers, playlists and likes, and what they did to them.
+// It imports nothing from the product, so that it can't share the product's mistakes.
+
+export interface Song {
+  readonly title: string;
+  readonly album: string;
+  /** Known once a computer has listed the song. */
+  id?: string;
+  /** Every computer that has ever had it as a file. */
+  readonly owners: Set<string>;
+}
+
+export interface Computer {
+  readonly name: string;
+  network: number;
+  state: 'on' | 'off' | 'gone';
+  disk: 'plugged' | 'unplugged';
+  isClockWrong: boolean;
+  isShortOfSpace: boolean;
+  /** The songs whose files went with the computer, or with its previous music disk. */
+  lostSongs: readonly string[];
+}
+
+/** A song's bytes on a disk, as found by reading that disk. */
+export interface Holding {
+  readonly song: string;
+  readonly computer: string;
+  readonly kind: 'original' | 'copy';
+  /** For a copy, this may be a network that its computer has left. */
+  readonly network: number;
+  readonly isIntact: boolean;
+  readonly path: string;
+}
+
+export interface Deletion {
+  readonly day: number;
+  /** The computers that were on, and so have to list it as recently deleted. */
+  readonly witnesses: readonly string[];
+}
+
+export interface Network {
+  readonly likes: Set<string>;
+  readonly unliked: Set<string>;
+  /** The songs of each playlist, by its name. */
+  readonly playlists: Map<string, readonly string[]>;
+  readonly deletedPlaylists: Map<string, Deletion & { readonly songs: readonly string[] }>;
+  /** `mayGo` is set once a person has agreed to lose the song's copies. */
+  readonly deletedSongs: Map<string, Deletion & { mayGo: boolean }>;
+  /** The computers that have left or were forgotten. */
+  readonly departed: Set<string>;
+}
+
+export const TRASH_DAYS = 30;
+
+export const emptyNetwork = (): Network => ({
+  likes: new Set(),
+  unliked: new Set(),
+  playlists: new Map(),
+  deletedPlaylists: new Map(),
+  deletedSongs: new Map(),
+  departed: new Set(),
+});
+
+const keyOf = ({ computer, song, kind, network }: Holding): string =>
+  [computer, song, kind, kind === 'copy' ? network : ''].join('/');
+
+export class Model {
+  day = 0;
+  readonly songs = new Map<string, Song>();
+  readonly computers = new Map<string, Computer>();
+  readonly networks: Network[] = [];
+  /** The holdings after the latest step, without those that the current step has destroyed. */
+  holdings: readonly Holding[] = [];
+  backup: Pick<Network, 'likes' | 'playlists'> | undefined;
+  readonly usedPlaylistNames = new Set<string>();
+  readonly #unnoticedDamage = new Set<string>();
+  readonly #spares = new Set<string>();
+
+  computer(name: string): Computer {
+    return this.computers.get(name) as Computer;
+  }
+
+  song(title: string): Song {
+    return this.songs.get(title) as Song;
+  }
+
+  networkOf(computer: string): Network {
+    return (this.networks[this.computer(computer).network] ??= emptyNetwork());
+  }
+
+  get online(): Computer[] {
+    return [...this.computers.values()].filter(({ state }) => state === 'on');
+  }
+
+  get onePerNetwork(): Computer[] {
+    return [...new Map(this.online.map((computer) => [computer.network, computer])).values()];
+  }
+
+  /** The other computers of a computer's network, unless they are gone for good. */
+  othersOf(name: string): Computer[] {
+    const { network } = this.computer(name);
+    return [...this.computers.values()].filter(
+      (other) => other.name !== name && other.network === network && other.state !== 'gone',
+    );
+  }
+
+  onlineOthersOf(name: string): Computer[] {
+    return this.othersOf(name).filter(({ state }) => state === 'on');
+  }
+
+  addComputer(name: string, network: number): void {
+    const fresh = { disk: 'plugged', isClockWrong: false, isShortOfSpace: false, lostSongs: [] } as const;
+    this.computers.set(name, { name, network, state: 'on', ...fresh });
+  }
+
+  originalsOn(computer: string): Holding[] {
+    return this.holdings.filter((holding) => holding.computer === computer && holding.kind === 'original');
+  }
+
+  /** Whether a running computer can read this holding, and shares it with the network of `viewer`. */
+  isReachable(holding: Holding, viewer: string): boolean {
+    const { state, network, disk } = this.computer(holding.computer);
+    const isShared = network === holding.network && network === this.computer(viewer).network;
+    return state === 'on' && isShared && (holding.kind === 'copy' || disk === 'plugged');
+  }
+
+  /** Whether a computer can get a song's bytes from its own disks or from another computer. */
+  canGet(computer: string, song: string, holdings = this.holdings): boolean {
+    return holdings.some((holding) => holding.song === song && holding.isIntact && this.isReachable(holding, computer));
+  }
+
+  /** The songs that a computer has to be able to play. */
+  playableOn(computer: string): string[] {
+    const { deletedSongs } = this.networkOf(computer);
+    return [...this.songs.keys()].filter((song) => !deletedSongs.has(song) && this.canGet(computer, song));
+  }
+
+  deletionOn(computer: string): Deletion {
+    return { day: this.day, witnesses: [computer, ...this.onlineOthersOf(computer).map(({ name }) => name)] };
+  }
+
+  /** Whether a computer still has to offer to undo a deletion. */
+  isRecent({ day, witnesses }: Deletion, computer: string): boolean {
+    return this.day - day < TRASH_DAYS && witnesses.includes(computer);
+  }
+
+  /** Records that a person or an accident has destroyed bytes, so that the product isn't blamed for it. */
+  destroy(isDestroyed: (holding: Holding) => boolean): void {
+    this.holdings = this.holdings.filter((holding) => !isDestroyed(holding));
+  }
+
+  /** Deleting a file deletes its song, unless another computer of the network has a file of it too. */
+  deleteFile(computer: string, song: string): void {
+    this.destroy((holding) => holding.computer === computer && holding.song === song && holding.kind === 'original');
+    const hasFile = ({ name }: Computer): boolean => this.originalsOn(name).some((other) => other.song === song);
+    if (this.othersOf(computer).some(hasFile)) return;
+    this.networkOf(computer).deletedSongs.set(song, { ...this.deletionOn(computer), mayGo: false });
+  }
+
+  damage(damaged: Holding): void {
+    this.holdings = this.holdings.map((holding) => (holding === damaged ? { ...holding, isIntact: false } : holding));
+    this.#unnoticedDamage.add(keyOf(damaged));
+  }
+
+  /** A computer has been made to read these holdings, so their damage is no longer an excuse. */
+  verified(holdings: readonly Holding[]): void {
+    for (const holding of holdings) this.#unnoticedDamage.delete(keyOf(holding));
+  }
+
+  /** Whether a holding was damaged after it was last verified. */
+  isDamageUnnoticed(holding: Holding): boolean {
+    return !holding.isIntact && this.#unnoticedDamage.has(keyOf(holding));
+  }
+
+  /** Moves a computer. Its copies stay behind, and it may drop those whose original is safe in the old network. */
+  move(name: string, network: number): void {
+    const isSafeOriginal = (other: Holding): boolean =>
+      other.kind === 'original' && other.computer !== name && this.isReachable(other, name);
+    const safe = new Set(this.holdings.filter(isSafeOriginal).map(({ song }) => song));
+    const { deletedSongs } = this.networkOf(name);
+    for (const holding of this.holdings) {
+      if (holding.computer !== name || holding.kind !== 'copy' || !this.isReachable(holding, name)) continue;
+      if (safe.has(holding.song) || deletedSongs.has(holding.song)) this.#spares.add(keyOf(holding));
+    }
+    this.computer(name).network = network;
+    if (this.othersOf(name).length === 0) this.networks[network] = emptyNetwork();
+  }
+
+  isSpare(holding: Holding): boolean {
+    return this.#spares.has(keyOf(holding));
+  }
+
+  /** Follows the files that have appeared in music folders, whether a person or a restore put them there. */
+  noticeFiles(holdings: readonly Holding[]): void {
+    const originals = holdings.filter(({ kind }) => kind === 'original');
+    for (const computer of this.online) {
+      if (!originals.some((holding) => holding.computer === computer.name)) continue;
+      // The recovery guide says that a replaced disk's songs count as deleted once the new disk has music.
+      for (const song of computer.lostSongs) this.deleteFile(computer.name, song);
+      computer.lostSongs = [];
+    }
+    for (const { song, computer } of originals) {
+      this.song(song).owners.add(computer);
+      this.networkOf(computer).deletedSongs.delete(song);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+// Faults that the product once had, and that the simulation has to find: `npm run household -- --mutants`.
+import type { Mutation } from '../sim/mutation.ts';
+import { FAULTS } from '../sim/mutations/faults.ts';
+
+const fault = (name: string): Mutation => FAULTS.find((each) => each.name === name) as Mutation;
+
+export const MUTANTS: readonly Mutation[] = [
+  fault('last-copy-swept'),
+  {
+    name: 'copies-not-brought',
+    why: '--bring leaves behind the songs that exist only as copies.',
+    patches: [{ file: 'peer/core/networks/migration.js', find: 'await leftBehind.toBring(move)', replace: '[]' }],
+  },
+  {
+    name: 'leave-trusts-records',
+    why: 'leave says that it is safe without having the copies read.',
+    patches: [
+      {
+        file: 'peer/verification/departure-check.js',
+        find: '(await this.#options.verify(file, signal))',
+        replace: "'intact'",
+      },
+    ],
+  },
+  {
+    name: 'wiping-deletes-songs',
+    why: 'Deleting the files on a computer that has left deletes its songs for everyone.',
+    patches: [
+      {
+        file: 'peer/replication/own-registers.js',
+        find: '!(await this.#hasCopyElsewhere(song)) || !this.#hasLeft',
+        replace: 'true',
+      },
+    ],
+  },
+  fault('trash-trusts-deleting-clock'),
+];

@@ -1,0 +1,55 @@
+// Plays a story in a real house, and checks the rules after every step.
+import type { Millis } from '../../lib/time.ts';
+import { SOON_MS } from '../lab/until.ts';
+import type { Action } from './action.ts';
+import { ACTIONS } from './actions.ts';
+import { checkAfterStep } from './checks.ts';
+import { House } from './house.ts';
+import { Model } from './model.ts';
+import { type Breach, BreachError } from './rules.ts';
+import { choose, type Step } from './story.ts';
+import { HouseTime } from './time.ts';
+
+export interface Outcome {
+  /** The steps that happened, by their index in the story. */
+  readonly told: readonly { readonly index: number; readonly text: string }[];
+  readonly breach: Breach | null;
+}
+
+export interface PlayOptions {
+  /** How long the computers get to put something right. */
+  readonly patienceMs?: Millis;
+  /** Receives each step as it starts, and the peers' logs. */
+  readonly log?: (line: string) => void;
+}
+
+export async function play(story: readonly Step[], options: PlayOptions = {}): Promise<Outcome> {
+  const { patienceMs = SOON_MS, log = () => undefined } = options;
+  const world = { house: new House(new HouseTime(patienceMs), log), model: new Model() };
+  const told: { index: number; text: string }[] = [];
+  try {
+    for (const [index, step] of story.entries()) {
+      const action = ACTIONS[step.action] as Action;
+      const choice = choose(action.choices(world.model), step.taste);
+      if (!choice) continue;
+      const line = { index, text: action.tell(choice) };
+      told.push(line);
+      log(`== ${line.text}`);
+      const outcome = await action.run(world, choice);
+      if (outcome) line.text += ` ${outcome}`;
+      if (step.isHurried) line.text += ' Nobody waits for copies.';
+      await checkAfterStep(world, step);
+    }
+    return { told, breach: null };
+  } catch (error) {
+    if (error instanceof BreachError) return { told, breach: error.breach };
+    return { told, breach: { rule: 'progress', text: `The step failed: ${(error as Error).stack}` } };
+  } finally {
+    await world.house.close();
+  }
+}
+
+export function storyText({ told, breach }: Outcome): string {
+  const lines = told.map(({ text }, i) => `${String(i + 1).padStart(4)}. ${text}`);
+  return [...lines, ...(breach ? [`   => ${breach.text}`] : [])].join('\n');
+}

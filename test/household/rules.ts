@@ -1,0 +1,117 @@
+// The rules that must hold after every step. They compare the model with what is on the disks and what the computers
+// show, and return each breach as a sentence. Like the model, they import nothing from the product.
+import { isDeepStrictEqual } from 'node:util';
+import { type Holding, type Model, TRASH_DAYS } from './model.ts';
+
+/** Everything that one computer shows. Songs are given by their IDs. */
+export interface View {
+  readonly songs: readonly { readonly id: string; readonly title: string; readonly artist: string }[];
+  readonly likes: readonly string[];
+  readonly playlists: readonly { readonly name: string; readonly songs: readonly string[] }[];
+  readonly trash: readonly string[];
+  readonly deletedPlaylists: readonly string[];
+  readonly protectedSongs: number;
+}
+
+export interface Breach {
+  /** The shrinker keeps a shorter story only if it breaks the same rule. */
+  readonly rule: 'protection' | 'loss' | 'agreement' | 'progress';
+  readonly text: string;
+}
+
+export class BreachError extends Error {
+  readonly breach: Breach;
+
+  constructor(breach: Breach) {
+    super(breach.text);
+    this.breach = breach;
+  }
+}
+
+/** The last copy of a deleted song that nobody likes or lists makes way for other songs after this long. */
+const LAST_COPY_DAYS = 7;
+
+/** `safe` may only count the songs that two running computers can read. drill.ts also fetches their bytes. */
+export function overstatedProtection(model: Model, viewer: string, view: View, holdings: readonly Holding[]): Breach[] {
+  const counts = (holding: Holding): boolean =>
+    model.isReachable(holding, viewer) && (holding.isIntact || model.isDamageUnnoticed(holding));
+  const titles = new Map([...model.songs.values()].map(({ id, title }) => [id, title]));
+  const backed = view.songs.filter(({ id }) => {
+    const holders = holdings.filter((holding) => holding.song === titles.get(id) && counts(holding));
+    // A damaged file without any good copy may have become a song of its own, which the model doesn't follow.
+    return !titles.has(id) || new Set(holders.map(({ computer }) => computer)).size >= 2;
+  }).length;
+  if (view.protectedSongs <= backed) return [];
+  const text = `On ${viewer}, safe counts ${view.protectedSongs} protected, but ${backed} can be read on two computers.`;
+  return [{ rule: 'protection', text }];
+}
+
+/** A computer shows every song, like and playlist that nobody removed, and offers to undo recent deletions. */
+export function missingItems(model: Model, viewer: string, view: View, holdings: readonly Holding[]): Breach[] {
+  const { likes, playlists, deletedPlaylists, deletedSongs, departed } = model.networkOf(viewer);
+  const { network } = model.computer(viewer);
+  const idOf = (song: string): string => model.song(song).id ?? '';
+  const missing: string[] = [];
+  for (const song of model.songs.keys()) {
+    if (view.songs.some(({ id }) => id === idOf(song))) continue;
+    const deletion = deletedSongs.get(song);
+    const isReachable = model.canGet(viewer, song, holdings);
+    const isKnownFile = (holding: Holding): boolean =>
+      holding.song === song && holding.kind === 'original' && holding.isIntact && holding.network === network;
+    if (!deletion) {
+      if (isReachable || holdings.some((holding) => isKnownFile(holding) && !departed.has(holding.computer)))
+        missing.push(`"${song}" is not in the library, although nobody deleted it`);
+    } else if (isReachable && !deletion.mayGo && model.isRecent(deletion, viewer) && !view.trash.includes(idOf(song))) {
+      missing.push(`"${song}" is not in the trash, ${model.day - deletion.day} days after it was deleted`);
+    }
+  }
+  for (const song of likes) if (!view.likes.includes(idOf(song))) missing.push(`"${song}" is no longer liked`);
+  for (const [name, songs] of playlists) {
+    // A restored playlist gets a number if its name is taken.
+    const isWhole = (shown: View['playlists'][number]): boolean =>
+      shown.name.startsWith(name) && songs.every((song) => shown.songs.includes(idOf(song)));
+    if (!view.playlists.some(isWhole)) missing.push(`the playlist "${name}" is missing or has lost songs`);
+  }
+  for (const [name, deletion] of deletedPlaylists) {
+    if (model.isRecent(deletion, viewer) && !view.deletedPlaylists.includes(name))
+      missing.push(`the deleted playlist "${name}" can't be restored after ${model.day - deletion.day} days`);
+  }
+  return missing.map((text) => ({ rule: 'loss', text: `On ${viewer}, ${text}.` }));
+}
+
+/** The product never destroys the last intact bytes of a song, unless a person deleted it and its time is up. */
+export function lostBytes(model: Model, now: readonly Holding[]): Breach[] {
+  return [...model.songs.keys()].flatMap((song) => {
+    if (now.some((holding) => holding.song === song && holding.isIntact)) return [];
+    const before = model.holdings.filter((holding) => holding.song === song);
+    const last = before.find((holding) => holding.isIntact && mustKeep(model, holding));
+    if (!last || before.some((holding) => model.isDamageUnnoticed(holding))) return [];
+    return { rule: 'loss', text: `The last ${last.kind} of "${song}" is gone from ${last.computer}.` };
+  });
+}
+
+function mustKeep(model: Model, holding: Holding): boolean {
+  if (holding.kind === 'original') return true;
+  if (model.isSpare(holding)) return false;
+  const { song, network, computer } = holding;
+  const { deletedSongs, likes, playlists } = model.networks[network] ?? {};
+  const deletion = deletedSongs?.get(song);
+  if (!deletion) return true;
+  const isFavourite = likes?.has(song) || [...(playlists?.values() ?? [])].some((songs) => songs.includes(song));
+  const days = isFavourite || !model.computer(computer).isShortOfSpace ? TRASH_DAYS : LAST_COPY_DAYS;
+  return !deletion.mayGo && model.day - deletion.day < days;
+}
+
+/** The computers of a network show the same things. Each one counts the days in the trash by itself. */
+export function disagreements(model: Model, views: ReadonlyMap<string, View>): Breach[] {
+  return [...views].flatMap(([name, view]) =>
+    model.onlineOthersOf(name).flatMap((other) =>
+      (['songs', 'likes', 'playlists'] as const).flatMap((part) => {
+        const [own, theirs] = [view[part], views.get(other.name)?.[part]];
+        if (isDeepStrictEqual(own, theirs)) return [];
+        const difference = `${JSON.stringify(own)} and ${JSON.stringify(theirs)}`;
+        return { rule: 'agreement', text: `${name} and ${other.name} show different ${part}: ${difference}` };
+      }),
+    ),
+  );
+}

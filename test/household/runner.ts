@@ -1,0 +1,38 @@
+// Plays seeds in several processes at once. The processes are reused, because warming one up takes as long as a seed.
+import { type ChildProcess, fork } from 'node:child_process';
+import { join } from 'node:path';
+import type { Order, Report } from './worker.ts';
+
+export interface RunOptions extends Omit<Order, 'seed'> {
+  readonly jobs: number;
+  /** The build to run, which may be a mutant. */
+  readonly build: string;
+  /** @returns whether to go on with the remaining seeds */
+  readonly onReport: (seed: number, report: Report) => boolean;
+}
+
+function ask(worker: ChildProcess, order: Order): Promise<Report> {
+  const startedAt = performance.now();
+  return new Promise<Report>((resolve) => {
+    worker.once('message', resolve);
+    worker.once('exit', (code, signal) => {
+      const failure = `   => The process ended with ${signal ?? `code ${code}`}.`;
+      resolve({ steps: 0, ms: performance.now() - startedAt, cpuMs: 0, failure });
+    });
+    worker.send(order);
+  }).finally(() => worker.removeAllListeners('exit'));
+}
+
+export async function runSeeds(seeds: readonly number[], options: RunOptions): Promise<void> {
+  const { jobs, build, onReport, ...order } = options;
+  const waiting = [...seeds];
+  const work = async (): Promise<void> => {
+    let worker: ChildProcess | undefined;
+    for (let seed = waiting.shift(); seed !== undefined; seed = waiting.shift()) {
+      if (!worker?.connected) worker = fork(join(build, 'test/household/worker.js'));
+      if (!onReport(seed, await ask(worker, { ...order, seed }))) waiting.length = 0;
+    }
+    if (worker?.connected) worker.disconnect();
+  };
+  await Promise.all(Array.from({ length: jobs }, work));
+}

@@ -1,0 +1,60 @@
+// Plays the seeds that main.ts sends, one at a time, and shrinks those that fail.
+import type { Millis } from '../../lib/time.ts';
+import { ACTIONS } from './actions.ts';
+import { type Outcome, play, storyText } from './play.ts';
+import { shrink } from './shrink.ts';
+import { type Step, storyOf } from './story.ts';
+
+export interface Order {
+  readonly seed: number;
+  /** Plays only the steps with these indexes. */
+  readonly only: readonly number[] | undefined;
+  readonly patienceMs: Millis;
+  readonly shrinkMs: Millis;
+  readonly isVerbose: boolean;
+}
+
+export interface Report {
+  readonly steps: number;
+  readonly ms: Millis;
+  readonly cpuMs: Millis;
+  /** The shortest failing story that was found. */
+  readonly failure: string | null;
+}
+
+/** A story that has failed once is probably failing again, rather than being slow. */
+const SHRINKING_PATIENCE_MS: Millis = 1_000;
+
+async function explain(story: readonly Step[], first: Outcome, { seed, only, shrinkMs }: Order): Promise<string> {
+  const endAt = performance.now() + shrinkMs;
+  const toldOf = ({ told }: Outcome, played: readonly number[]): number[] =>
+    told.map(({ index }) => played[index] as number);
+  let shortest = first;
+  const indexes = await shrink(toldOf(first, only ?? [...story.keys()]), {
+    hasBudget: () => performance.now() < endAt,
+    async retry(some) {
+      const steps = some.map((index) => story[index] as Step);
+      const outcome = await play(steps, { patienceMs: SHRINKING_PATIENCE_MS });
+      if (outcome.breach?.rule !== first.breach?.rule) return undefined;
+      shortest = outcome;
+      return toldOf(outcome, some);
+    },
+  });
+  return `${storyText(shortest)}\n   To replay it: npm run household -- ${seed} --steps ${indexes.join(',')}`;
+}
+
+async function carryOut(order: Order): Promise<Report> {
+  const { seed, only, patienceMs, isVerbose } = order;
+  const story = storyOf(seed, ACTIONS);
+  const [startedAt, cpuBefore] = [performance.now(), process.cpuUsage()];
+  const log = (line: string): void => {
+    if (isVerbose) console.log(`${Math.round(performance.now() - startedAt)} ms ${line}`);
+  };
+  const outcome = await play(only?.flatMap((index) => story[index] ?? []) ?? story, { patienceMs, log });
+  const { user, system } = process.cpuUsage(cpuBefore);
+  const times = { ms: performance.now() - startedAt, cpuMs: (user + system) / 1_000 };
+  return { steps: outcome.told.length, ...times, failure: outcome.breach && (await explain(story, outcome, order)) };
+}
+
+process.on('message', async (order: Order) => void process.send?.(await carryOut(order)));
+process.on('disconnect', () => process.exit());

@@ -1,10 +1,13 @@
 // `npm run release:check [-- STEP...]` runs what is too slow for every change. As in CI, a skipped test fails it.
 import { build, runNode } from './build.mjs';
 
+const HOUSEHOLD = 'build/test/household/main.js';
+
 /** @type {Record<string, () => Promise<boolean>>} */
 const STEPS = {
   emulated: () => runNode(['scripts/test.mjs', 'release'], { CI: 'true', TAP_TIMEOUT: '2400' }),
   mutants: () => runNode(['scripts/mutants.mjs']),
+  household: async () => (await runNode([HOUSEHOLD, '1', '200'])) && runNode([HOUSEHOLD, '1', '60', '--mutants']),
   long: () => runNode(['scripts/test.mjs', '--all'], { CI: 'true', SPOTIFY_PEER_LONG: '1' }),
   speed: () => runNode(['scripts/bench.mjs', 'worst-cases']),
 };

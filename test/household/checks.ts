@@ -47,7 +47,7 @@ export async function synced(world: World): Promise<void> {
       const { music, catalog: library } = await core.session();
       await music.ownRegisters.settled();
       await library.settled();
-      const { catalog, replication } = await core.status();
+      const { catalog, replication } = await core.status({ copies: false });
       if (catalog.scanning || catalog.rereading) return stuck(`${name} doesn't finish its scan.`);
       if ((digests.get(network) ?? replication.digest) !== replication.digest)
         return [{ rule: 'agreement', text: `${name} doesn't get in sync with the other computers.` }];
@@ -63,7 +63,9 @@ const uncopied = new WeakMap<House, number>();
 async function copied({ house, model }: World): Promise<void> {
   let left = 0;
   await house.time.within(COPYING_MS, async () => {
-    const statuses = await Promise.all(model.onePerNetwork.map(({ name }) => house.peer(name).core.status()));
+    const statuses = await Promise.all(
+      model.onePerNetwork.map(({ name }) => house.peer(name).core.status({ copies: false })),
+    );
     left = statuses.reduce(
       (sum, { copies }) => sum + Math.max(0, (copies?.toDo ?? 0) - (copies?.shortfall?.songs ?? 0)),
       0,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { SOON_MS } from '../lab/until.ts';
 import { makeMutant } from '../sim/mutation.ts';
+import { ACTIONS } from './actions.ts';
 import { MUTANTS } from './mutants.ts';
 import { type RunOptions, runSeeds } from './runner.ts';
 import type { Report } from './worker.ts';
@@ -12,6 +13,8 @@ const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
   --jobs N          seeds to play at the same time (default: one for each core, up to 4)
   --shrink SECONDS  time to spend on shortening each failing story (default: 90)
   --steps 0,3,7     play only these steps of the story
+  --without A,B     skip these actions
+  --patience SECONDS  time that the computers get to put something right (default: 30)
   --verbose         print each step and the peers' logs
   --mutants         undo each fix in test/household/mutants.ts, and play seeds until one fails
   --mutant NAME     the same for only this one`;
@@ -32,6 +35,8 @@ function parse() {
         jobs: { type: 'string', default: String(Math.min(4, availableParallelism())) },
         shrink: { type: 'string' },
         steps: { type: 'string' },
+        without: { type: 'string' },
+        patience: { type: 'string' },
         verbose: { type: 'boolean', default: false },
         mutants: { type: 'boolean', default: false },
         mutant: { type: 'string' },
@@ -41,11 +46,15 @@ function parse() {
     const mutants = MUTANTS.filter(({ name }) => values.mutants || name === values.mutant);
     if (values.mutant !== undefined && mutants.length === 0)
       throw new Error(`the mutants are ${MUTANTS.map(({ name }) => name).join(', ')}`);
+    const without = values.without?.split(',') ?? [];
+    if (without.some((name) => !Object.hasOwn(ACTIONS, name)))
+      throw new Error(`the actions are ${Object.keys(ACTIONS).join(', ')}`);
     const options: Omit<RunOptions, 'onReport'> = {
       jobs: whole(values.jobs, 1),
       build: join(import.meta.dirname, '../..'),
       only: values.steps?.split(',').map((step) => whole(step)),
-      patienceMs: SOON_MS,
+      without,
+      patienceMs: values.patience ? 1_000 * whole(values.patience) : mutants.length > 0 ? MUTANT_PATIENCE_MS : SOON_MS,
       shrinkMs: 1_000 * whole(values.shrink ?? (values.steps || values.mutants ? '0' : '90')),
       isVerbose: values.verbose,
     };
@@ -92,7 +101,7 @@ async function huntMutants(): Promise<boolean> {
       if (report.failure && report.steps > 0) escaped.delete(name);
       return escaped.has(name);
     };
-    await runSeeds(seeds, { ...options, build, patienceMs: MUTANT_PATIENCE_MS, onReport });
+    await runSeeds(seeds, { ...options, build, onReport });
   }
   console.log(escaped.size > 0 ? `Not found: ${[...escaped].join(', ')}` : 'Every mutant was found.');
   return escaped.size === 0;

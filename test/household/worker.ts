@@ -9,6 +9,8 @@ export interface Order {
   readonly seed: number;
   /** Plays only the steps with these indexes. */
   readonly only: readonly number[] | undefined;
+  /** Skips these actions, to look past a fault that is already known. */
+  readonly without: readonly string[];
   readonly patienceMs: Millis;
   readonly shrinkMs: Millis;
   readonly isVerbose: boolean;
@@ -25,12 +27,17 @@ export interface Report {
 /** A story that has failed once is probably failing again, rather than being slow. */
 const SHRINKING_PATIENCE_MS: Millis = 1_000;
 
-async function explain(story: readonly Step[], first: Outcome, { seed, only, shrinkMs }: Order): Promise<string> {
+async function explain(
+  story: readonly Step[],
+  played: readonly number[],
+  first: Outcome,
+  { seed, shrinkMs }: Order,
+): Promise<string> {
   const endAt = performance.now() + shrinkMs;
-  const toldOf = ({ told }: Outcome, played: readonly number[]): number[] =>
-    told.map(({ index }) => played[index] as number);
+  const toldOf = ({ told }: Outcome, some: readonly number[]): number[] =>
+    told.map(({ index }) => some[index] as number);
   let shortest = first;
-  const indexes = await shrink(toldOf(first, only ?? [...story.keys()]), {
+  const indexes = await shrink(toldOf(first, played), {
     hasBudget: () => performance.now() < endAt,
     async retry(some) {
       const steps = some.map((index) => story[index] as Step);
@@ -44,16 +51,33 @@ async function explain(story: readonly Step[], first: Outcome, { seed, only, shr
 }
 
 async function carryOut(order: Order): Promise<Report> {
-  const { seed, only, patienceMs, isVerbose } = order;
+  const { seed, only, without, patienceMs, isVerbose } = order;
   const story = storyOf(seed, ACTIONS);
   const [startedAt, cpuBefore] = [performance.now(), process.cpuUsage()];
   const log = (line: string): void => {
     if (isVerbose) console.log(`${Math.round(performance.now() - startedAt)} ms ${line}`);
   };
-  const outcome = await play(only?.flatMap((index) => story[index] ?? []) ?? story, { patienceMs, log });
+  const played = [...story.entries()].filter(
+    ([index, { action }]) => (only?.includes(index) ?? true) && !without.includes(action),
+  );
+  const outcome = await play(
+    played.map(([, step]) => step),
+    { patienceMs, log },
+  );
   const { user, system } = process.cpuUsage(cpuBefore);
   const times = { ms: performance.now() - startedAt, cpuMs: (user + system) / 1_000 };
-  return { steps: outcome.told.length, ...times, failure: outcome.breach && (await explain(story, outcome, order)) };
+  return {
+    steps: outcome.told.length,
+    ...times,
+    failure:
+      outcome.breach &&
+      (await explain(
+        story,
+        played.map(([index]) => index),
+        outcome,
+        order,
+      )),
+  };
 }
 
 process.on('message', async (order: Order) => void process.send?.(await carryOut(order)));

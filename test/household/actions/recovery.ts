@@ -2,15 +2,17 @@
 import { createReadStream } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { codeOf } from '../../../lib/errors.ts';
+import { codeOf, messageOf } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
-import { action, computersThat, withEach, type World } from '../action.ts';
-import { stuck } from '../checks.ts';
+import { action, computersThat, quoted, withEach, type World } from '../action.ts';
+import { stuck, synced } from '../checks.ts';
 import type { Model } from '../model.ts';
-import type { Breach } from '../rules.ts';
+import { BreachError } from '../rules.ts';
 import { withMusicDisk } from './files.ts';
 
 const BACKUP_FILE = 'backup.jsonl.gz';
+const RESTORE_TRIES = 4;
+const RETRY_MS = 10_000;
 
 async function finished({ house }: World, computer: string, job: 'restore' | 'verify'): Promise<void> {
   await house.time.until(async () => {
@@ -26,22 +28,25 @@ async function restore(
   { songs, ...source }: { readonly songs: readonly string[]; readonly machine?: PeerId; readonly copyOnly?: true },
 ): Promise<void> {
   const { house } = world;
-  const { music } = house.homeOf(computer);
+  const [client, { music }] = [house.client(computer), house.homeOf(computer)];
   const damagedBefore = new Set(house.disks.originalsIn(music).flatMap((file) => (file.isIntact ? [] : file.song)));
-  await house.time.until(async () => {
-    try {
-      await house.client(computer).api('POST /api/restore', { body: { to: music, ...source } });
-    } catch (error) {
-      if (codeOf(error) !== 'NOT_FOUND') throw error;
-    }
-    await finished(world, computer, 'restore');
-    const files = house.disks.originalsIn(music);
-    return songs.flatMap((song): Breach[] =>
-      damagedBefore.has(song) || files.some((file) => file.song === song && file.isIntact)
-        ? []
-        : [{ rule: 'loss', text: `The restore on ${computer} doesn't bring back "${song}".` }],
+  for (let tries = 1; ; tries += 1) {
+    const refusal = await client.api('POST /api/restore', { body: { to: music, ...source } }).then(
+      () => undefined,
+      (error: unknown) => (codeOf(error) === 'NOT_FOUND' ? messageOf(error) : Promise.reject(error)),
     );
-  });
+    await finished(world, computer, 'restore');
+    const isThere = (song: string): boolean =>
+      damagedBefore.has(song) || house.disks.originalsIn(music).some((file) => file.song === song && file.isIntact);
+    const missing = songs.filter((song) => !isThere(song));
+    if (missing.length === 0) break;
+    if (tries === RESTORE_TRIES) {
+      const said = refusal ?? JSON.stringify(await client.api('GET /api/restore'));
+      throw new BreachError({ rule: 'loss', text: `The restore doesn't bring back ${quoted(missing)}: ${said}` });
+    }
+    await house.time.within(RETRY_MS, async () => false);
+    await synced(world);
+  }
   await house.rescan(computer);
 }
 

@@ -1,0 +1,94 @@
+// The household simulation's model and rules: what they report, and what they excuse.
+import t from 'tap';
+import { type Holding, Model } from '../../household/model.ts';
+import { disagreements, lostBytes, missingItems, overstatedProtection, type View } from '../../household/rules.ts';
+
+const common = { song: 'Rain', network: 0, isIntact: true, path: '' };
+const original: Holding = { ...common, computer: 'attic', kind: 'original' };
+const copy: Holding = { ...common, computer: 'hall', kind: 'copy' };
+const EMPTY: View = { songs: [], likes: [], playlists: [], trash: [], deletedPlaylists: [], protectedSongs: 0 };
+const PROTECTED: View = { ...EMPTY, songs: [{ id: 'rain', title: 'Rain', artist: 'Noise' }], protectedSongs: 1 };
+
+/** attic has a song, and hall has its copy. */
+function household(): Model {
+  const model = new Model();
+  for (const name of ['attic', 'hall']) model.addComputer(name, 0);
+  model.songs.set('Rain', { title: 'Rain', album: 'Static', id: 'rain', owners: new Set(['attic']) });
+  model.holdings = [original, copy];
+  return model;
+}
+
+const missing = (model: Model, view: View): string[] =>
+  missingItems(model, 'hall', view, model.holdings).map(({ text }) => text);
+
+t.test('a song is protected only while two running computers can read it', async (t) => {
+  const breaches = (model: Model): number => overstatedProtection(model, 'hall', PROTECTED, model.holdings).length;
+  const [unplugged, rotten] = [household(), household()];
+  t.equal(breaches(unplugged), 0);
+  unplugged.computer('attic').disk = 'unplugged';
+  t.equal(breaches(unplugged), 1);
+  rotten.damage(copy);
+  t.equal(breaches(rotten), 0, 'damage is an excuse until it is verified');
+  rotten.verified([copy]);
+  t.equal(breaches(rotten), 1);
+});
+
+t.test('a song has to be in the library, or for 30 days in the trash if a person deleted it', async (t) => {
+  const model = household();
+  t.strictSame(missing(model, PROTECTED), []);
+  t.strictSame(missing(model, { ...EMPTY, trash: ['rain'] }), [
+    'On hall, "Rain" is not in the library, although nobody deleted it.',
+  ]);
+  model.deleteFile('attic', 'Rain');
+  model.day = 29;
+  t.strictSame(missing(model, { ...EMPTY, trash: ['rain'] }), []);
+  t.strictSame(missing(model, EMPTY), ['On hall, "Rain" is not in the trash, 29 days after it was deleted.']);
+  model.day = 30;
+  t.strictSame(missing(model, EMPTY), []);
+});
+
+t.test('likes and the songs of playlists have to stay', async (t) => {
+  const model = household();
+  model.networkOf('hall').likes.add('Rain');
+  model.networkOf('hall').playlists.set('Sunday', ['Rain']);
+  t.strictSame(missing(model, { ...PROTECTED, likes: ['rain'], playlists: [{ name: 'Sunday', songs: ['rain'] }] }), []);
+  t.strictSame(missing(model, { ...PROTECTED, playlists: [{ name: 'Sunday', songs: [] }] }), [
+    'On hall, "Rain" is no longer liked.',
+    'On hall, the playlist "Sunday" is missing or has lost songs.',
+  ]);
+});
+
+t.test('the last copy of a deleted song may make way after a week, unless it is liked', async (t) => {
+  const model = household();
+  model.deleteFile('attic', 'Rain');
+  model.computer('hall').isShortOfSpace = true;
+  model.day = 6;
+  t.strictSame(lostBytes(model, []), [{ rule: 'loss', text: 'The last copy of "Rain" is gone from hall.' }]);
+  model.day = 7;
+  t.strictSame(lostBytes(model, []), []);
+  model.networkOf('hall').likes.add('Rain');
+  t.equal(lostBytes(model, []).length, 1);
+});
+
+t.test('a computer that changes networks has to keep a copy unless its original was safe', async (t) => {
+  for (const [state, breaches] of [
+    ['on', 0],
+    ['off', 1],
+  ] as const) {
+    const model = household();
+    model.computer('attic').state = state;
+    model.move('hall', 1);
+    model.destroy((holding) => holding === original);
+    t.equal(lostBytes(model, []).length, breaches, `attic was ${state}`);
+  }
+});
+
+t.test('computers have to agree on everything but the trash, and only within a network', async (t) => {
+  const model = household();
+  const breaches = (view: View): number =>
+    disagreements(model, new Map(Object.entries({ attic: PROTECTED, hall: view }))).length;
+  t.equal(breaches({ ...PROTECTED, trash: ['snow'] }), 0);
+  t.equal(breaches({ ...PROTECTED, likes: ['rain'] }), 2);
+  model.move('hall', 1);
+  t.equal(breaches(EMPTY), 0);
+});

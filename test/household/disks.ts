@@ -1,6 +1,6 @@
 // Writes the household's songs, and finds out which of them are on a disk by reading it.
 import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { soundOf, type Track, wav } from '../lab/music.ts';
 
 /** Two chunks. */
@@ -14,6 +14,7 @@ const FIRST_WRITTEN_AT = Date.UTC(2020, 0) / 1_000;
 export interface Found {
   readonly song: string;
   readonly isIntact: boolean;
+  readonly hasLatestTags: boolean;
   readonly path: string;
 }
 
@@ -22,15 +23,31 @@ export function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
 }
 
+/** @returns undefined if a peer has removed the file since its folder was listed */
+function read(path: string): Buffer | undefined {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw error;
+  }
+}
+
+interface Written {
+  readonly title: string;
+  readonly sound: Buffer;
+  /** The song's file with every set of tags that it has had. */
+  readonly files: readonly Buffer[];
+}
+
 export class Disks {
-  /** Each song's audio, and its file with every set of tags that it has had. */
-  readonly #songs = new Map<string, { readonly sound: Buffer; readonly files: Buffer[] }>();
+  readonly #songs = new Map<string, Written>();
   #writes = 0;
 
   /** Writes a song, or gives it other tags. It blocks, so that no scan sees half a file. */
   write(path: string, song: string, tags: Track, writtenAt = FIRST_WRITTEN_AT + (this.#writes += 1)): void {
     const file = wav(tags, song, SOUND_BYTES);
-    this.#songs.set(song, { sound: soundOf(file), files: [...(this.#songs.get(song)?.files ?? []), file] });
+    this.#songs.set(song, { title: song, sound: soundOf(file), files: [...(this.#songs.get(song)?.files ?? []), file] });
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, file);
     utimesSync(path, writtenAt, writtenAt);
@@ -42,19 +59,25 @@ export class Disks {
   }
 
   originalsIn(music: string): Found[] {
-    const paths = filesBelow(music).filter((path) => path.endsWith('.wav'));
-    return paths.flatMap((path) => this.#identify(path, (song, bytes) => this.isFileOf(song, bytes)));
+    return filesBelow(music).flatMap((path) => {
+      const bytes = path.endsWith('.wav') ? read(path) : undefined;
+      const song = bytes && this.#identify(bytes);
+      return song ? { song: song.title, path, isIntact: this.isFileOf(song.title, bytes), hasLatestTags: true } : [];
+    });
   }
 
   /** A copy's audio is in a .chunks file, and it is finished once its tags are in an .edges file next to that. */
   copiesIn(cache: string): Found[] {
     const paths = filesBelow(cache);
-    const hasTags = (path: string): boolean =>
-      paths.some((other) => other.endsWith('.edges') && basename(other).startsWith(basename(path, 'chunks')));
-    const hasSound = (song: string, bytes: Buffer): boolean => bytes.includes(this.#songs.get(song)?.sound as Buffer);
-    return paths
-      .filter((path) => path.endsWith('.chunks') && hasTags(path))
-      .flatMap((path) => this.#identify(path, hasSound));
+    return paths.flatMap((path) => {
+      const bytes = path.endsWith('.chunks') ? read(path) : undefined;
+      const song = bytes && this.#identify(bytes);
+      const isTags = (other: string): boolean => other.startsWith(path.slice(0, -'chunks'.length)) && other.endsWith('.edges');
+      if (!song || !paths.some(isTags)) return [];
+      const latestTags = (song.files.at(-1) as Buffer).subarray(0, -SOUND_BYTES);
+      const hasLatestTags = paths.some((other) => isTags(other) && read(other)?.includes(latestTags));
+      return { song: song.title, path, isIntact: bytes.includes(song.sound), hasLatestTags };
+    });
   }
 
   /** The position of a song's audio in an original or a copy. */
@@ -62,16 +85,7 @@ export class Disks {
     return readFileSync(path).indexOf(this.#songs.get(song)?.sound as Buffer);
   }
 
-  #identify(path: string, isIntact: (song: string, bytes: Buffer) => boolean): Found[] {
-    let bytes: Buffer;
-    try {
-      bytes = readFileSync(path);
-    } catch (error) {
-      // A peer may have removed the file since the folder was listed.
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
-      throw error;
-    }
-    const [song] = [...this.#songs].find(([, { sound }]) => bytes.includes(sound.subarray(0, SIGNATURE_BYTES))) ?? [];
-    return song === undefined ? [] : [{ song, path, isIntact: isIntact(song, bytes) }];
+  #identify(bytes: Buffer): Written | undefined {
+    return [...this.#songs.values()].find(({ sound }) => bytes.includes(sound.subarray(0, SIGNATURE_BYTES)));
   }
 }

@@ -8,7 +8,7 @@ import { action, computersThat, withEach, type World } from '../action.ts';
 import { COPYING_MS, met, synced } from '../checks.ts';
 import { fetchAll, takeAway } from '../drill.ts';
 import { NETWORKS } from '../house.ts';
-import type { Model } from '../model.ts';
+import { isUsable, type Model } from '../model.ts';
 import { dispensable, switchOn } from './computers.ts';
 
 const FAREWELLS = {
@@ -143,7 +143,7 @@ export const DEPARTURE_ACTIONS = {
       const isOrphan = (song: string): boolean => [...model.song(song).owners].every((one) => from.departed.has(one));
       const orphans = house
         .holdings(model)
-        .filter((each) => each.computer === computer && each.isIntact && model.isReachable(each, computer))
+        .filter((each) => each.computer === computer && isUsable(each) && model.isReachable(each, computer))
         .flatMap(({ song }) => (isOrphan(song) && !from.deletedSongs.has(song) ? song : []));
       const network = model.computer(computer).network + 1;
       await house.client(computer).api('POST /api/network/join', { body: { code: house.joinCode(network), bring } });

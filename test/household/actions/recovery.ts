@@ -6,7 +6,7 @@ import { codeOf, messageOf } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { stuck, synced } from '../checks.ts';
-import type { Model } from '../model.ts';
+import { isUsable, type Model } from '../model.ts';
 import { BreachError } from '../rules.ts';
 import { withMusicDisk } from './files.ts';
 
@@ -68,7 +68,7 @@ function copyOnlySongs(model: Model, computer: string): string[] {
     [...model.song(song).owners].every((one) => model.computer(one).network < model.computer(computer).network) &&
     !model.holdings.some((each) => each.song === song && each.network === model.computer(computer).network);
   const leftBehind = model.holdings.filter(
-    (each) => each.computer === computer && each.isIntact && !model.isSpare(each) && isUnknownHere(each.song),
+    (each) => each.computer === computer && isUsable(each) && !model.isSpare(each) && isUnknownHere(each.song),
   );
   return [...orphans, ...leftBehind.map(({ song }) => song)];
 }

@@ -1,5 +1,5 @@
 // Writes the household's songs, and finds out which of them are on a disk by reading it.
-import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { soundOf, type Track, wav } from '../lab/music.ts';
 
@@ -45,9 +45,23 @@ export class Disks {
   #writes = 0;
 
   /** Writes a song, or gives it other tags. It blocks, so that no scan sees half a file. */
-  write(path: string, song: string, tags: Track, writtenAt = FIRST_WRITTEN_AT + (this.#writes += 1)): void {
-    const file = wav(tags, song, SOUND_BYTES);
-    this.#songs.set(song, { title: song, sound: soundOf(file), files: [...(this.#songs.get(song)?.files ?? []), file] });
+  write(path: string, song: string, tags: Track): void {
+    this.put(path, song, wav(tags, song, SOUND_BYTES));
+  }
+
+  /** Replaces a file's audio and title with those of a new song, keeping its size and time. */
+  overwrite({ path, song }: Found, newSong: string): void {
+    const tags = readFileSync(path).subarray(0, -SOUND_BYTES).toString('latin1').replace(song, newSong);
+    const sound = soundOf(wav({ title: '', artist: '', album: '' }, newSong, SOUND_BYTES));
+    this.put(path, newSong, Buffer.concat([Buffer.from(tags, 'latin1'), sound]), statSync(path).mtimeMs / 1_000);
+  }
+
+  put(path: string, song: string, file: Buffer, writtenAt = FIRST_WRITTEN_AT + (this.#writes += 1)): void {
+    this.#songs.set(song, {
+      title: song,
+      sound: soundOf(file),
+      files: [...(this.#songs.get(song)?.files ?? []), file],
+    });
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, file);
     utimesSync(path, writtenAt, writtenAt);
@@ -72,7 +86,8 @@ export class Disks {
     return paths.flatMap((path) => {
       const bytes = path.endsWith('.chunks') ? read(path) : undefined;
       const song = bytes && this.#identify(bytes);
-      const isTags = (other: string): boolean => other.startsWith(path.slice(0, -'chunks'.length)) && other.endsWith('.edges');
+      const isTags = (other: string): boolean =>
+        other.startsWith(path.slice(0, -'chunks'.length)) && other.endsWith('.edges');
       if (!song || !paths.some(isTags)) return [];
       const latestTags = (song.files.at(-1) as Buffer).subarray(0, -SOUND_BYTES);
       const hasLatestTags = paths.some((other) => isTags(other) && read(other)?.includes(latestTags));

@@ -1,4 +1,5 @@
 // The command line of the household simulation.
+import { cpSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -91,6 +92,8 @@ async function playSeeds(): Promise<boolean> {
 }
 
 async function huntMutants(): Promise<boolean> {
+  // The command line's modules read the package's version from above their build.
+  cpSync('package.json', 'build/mutants/package.json');
   const escaped = new Set(mutants.map(({ name }) => name));
   for (const { name, why, patches } of mutants) {
     console.log(`== ${name}: ${why}`);

@@ -130,7 +130,9 @@ export class Model {
 
   /** Whether a computer can get a song's bytes from its own disks or from another computer. */
   canGet(computer: string, song: string, holdings = this.holdings): boolean {
-    return holdings.some((holding) => holding.song === song && isUsable(holding) && this.isReachable(holding, computer));
+    return holdings.some(
+      (holding) => holding.song === song && isUsable(holding) && this.isReachable(holding, computer),
+    );
   }
 
   /** The songs that a computer has to be able to play. */

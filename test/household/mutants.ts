@@ -22,6 +22,8 @@ export const MUTANTS: readonly Mutation[] = [
       },
     ],
   },
+  fault('damaged-original-wins'),
+  fault('truncated-original-wins'),
   {
     name: 'wiping-deletes-songs',
     why: 'Deleting the files on a computer that has left deletes its songs for everyone.',
@@ -31,6 +33,13 @@ export const MUTANTS: readonly Mutation[] = [
         find: '!(await this.#hasCopyElsewhere(song)) || !this.#hasLeft',
         replace: 'true',
       },
+    ],
+  },
+  {
+    name: 'unreadable-files-count',
+    why: 'The files on an unplugged disk still count as protection.',
+    patches: [
+      { file: 'peer/copies/unreadable-files.js', find: 'await this.#find(new Set(folders))', replace: 'new Map()' },
     ],
   },
   fault('trash-trusts-deleting-clock'),

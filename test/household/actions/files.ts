@@ -88,7 +88,7 @@ export const FILE_ACTIONS = {
 
   damageOriginal: action({
     weight: 2,
-    followUps: ['play', 'verify'],
+    followUps: ['play', 'verify', 'repair'],
     choices: intactFiles,
     tell: ({ computer, song }) => `The file of "${song}" rots on ${computer}, keeping its size and time.`,
     async run({ house, model }, choice) {
@@ -100,7 +100,7 @@ export const FILE_ACTIONS = {
 
   truncate: action({
     weight: 1,
-    followUps: ['play', 'verify', 'restart'],
+    followUps: ['play', 'repair', 'restart'],
     choices: intactFiles,
     tell: ({ computer, song }) => `The file of "${song}" is cut in half on ${computer}.`,
     async run({ house, model }, choice) {

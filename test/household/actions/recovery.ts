@@ -1,54 +1,87 @@
 // Actions that check, restore and back up, and emptying the trash.
-import { createReadStream } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { createReadStream, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
-import type { PeerId } from '../../../lib/ids.ts';
+import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
-import { stuck, synced } from '../checks.ts';
-import { isUsable, type Model } from '../model.ts';
+import { checkAfterStep, stuck, synced } from '../checks.ts';
+import { type Holding, isUsable, type Model } from '../model.ts';
 import { BreachError } from '../rules.ts';
-import { withMusicDisk } from './files.ts';
+import { fileOf, intactFiles, withMusicDisk } from './files.ts';
 
 const BACKUP_FILE = 'backup.jsonl.gz';
-const RESTORE_TRIES = 4;
+const TRIES = 4;
 const RETRY_MS = 10_000;
 
-async function finished({ house }: World, computer: string, job: 'restore' | 'verify'): Promise<void> {
+type Job = 'restore' | 'verify';
+
+async function finished({ house }: World, computer: string, job: Job): Promise<void> {
   await house.time.until(async () => {
     const progress = await house.client(computer).api(`GET /api/${job}`);
     return progress?.state === 'running' ? stuck(`${job} doesn't finish on ${computer}.`) : [];
   });
 }
 
-/** Restores into the music folder. As the guide advises, it is run again while any of `songs` is missing. */
-async function restore(
+/** Runs a job. As the guide advises, it is run again while songs are missing: a computer may have been out of reach. */
+async function bringBack(
   world: World,
   computer: string,
-  { songs, ...source }: { readonly songs: readonly string[]; readonly machine?: PeerId; readonly copyOnly?: true },
+  { job, start, missing }: { readonly job: Job; start(): Promise<unknown>; missing(): readonly string[] },
 ): Promise<void> {
   const { house } = world;
-  const [client, { music }] = [house.client(computer), house.homeOf(computer)];
-  const damagedBefore = new Set(house.disks.originalsIn(music).flatMap((file) => (file.isIntact ? [] : file.song)));
   for (let tries = 1; ; tries += 1) {
-    const refusal = await client.api('POST /api/restore', { body: { to: music, ...source } }).then(
+    const refusal = await start().then(
       () => undefined,
       (error: unknown) => (codeOf(error) === 'NOT_FOUND' ? messageOf(error) : Promise.reject(error)),
     );
-    await finished(world, computer, 'restore');
-    const isThere = (song: string): boolean =>
-      damagedBefore.has(song) || house.disks.originalsIn(music).some((file) => file.song === song && file.isIntact);
-    const missing = songs.filter((song) => !isThere(song));
-    if (missing.length === 0) break;
-    if (tries === RESTORE_TRIES) {
-      const said = refusal ?? JSON.stringify(await client.api('GET /api/restore'));
-      throw new BreachError({ rule: 'loss', text: `The restore doesn't bring back ${quoted(missing)}: ${said}` });
+    await finished(world, computer, job);
+    if (missing().length === 0) return house.rescan(computer);
+    if (tries === TRIES) {
+      const said = refusal ?? JSON.stringify(await house.client(computer).api(`GET /api/${job}`));
+      throw new BreachError({ rule: 'loss', text: `That doesn't bring back ${quoted(missing())}. It says: ${said}` });
     }
     await house.time.within(RETRY_MS, async () => false);
     await synced(world);
   }
-  await house.rescan(computer);
 }
+
+function lacking({ house }: World, computer: string, songs: readonly string[]): string[] {
+  const files = house.disks.originalsIn(house.homeOf(computer).music);
+  return songs.filter((song) => !files.some((file) => file.song === song && file.isIntact));
+}
+
+/** Restores into the music folder. A damaged file there counts as restored already, and needs a repair instead. */
+function restore(
+  world: World,
+  computer: string,
+  { songs, ...source }: { readonly songs: readonly string[]; readonly machine?: PeerId; readonly copyOnly?: true },
+): Promise<void> {
+  const { house, model } = world;
+  const expected = songs.filter((song) => !model.originalsOn(computer).some((file) => file.song === song));
+  const body = { to: house.homeOf(computer).music, ...source };
+  return bringBack(world, computer, {
+    job: 'restore',
+    start: () => house.client(computer).api('POST /api/restore', { body }),
+    missing: () => lacking(world, computer, expected),
+  });
+}
+
+const readableOn = (model: Model, computer: string): Holding[] =>
+  model.holdings.filter((each) => each.computer === computer && model.isReachable(each, computer));
+
+/** The files of songs that have never had another owner, and that are intact wherever they are. */
+const soleFiles = (model: Model): { computer: string; song: string }[] =>
+  intactFiles(model).filter(
+    ({ computer, song }) =>
+      model.song(song).owners.size === 1 &&
+      model.originalsOn(computer).filter((file) => file.song === song).length === 1 &&
+      model.holdings.every((each) => each.song !== song || each.isIntact),
+  );
+
+/** "Amber 1" becomes "Amber 4", which no album has, and which is as long. */
+const newTakeOf = (song: string): string => song.replace(/[1-3]$/, (track) => String(Number(track) + 3));
 
 const deletedSongs = (model: Model, computer: string): string[] =>
   [...model.networkOf(computer).deletedSongs].flatMap(([song, deletion]) =>
@@ -83,7 +116,79 @@ export const RECOVERY_ACTIONS = {
       const { house, model } = world;
       await house.client(computer).api('POST /api/verify', { body: {} });
       await finished(world, computer, 'verify');
-      model.verified(model.holdings.filter((each) => each.computer === computer && model.isReachable(each, computer)));
+      model.verified(readableOn(model, computer));
+    },
+  }),
+
+  repair: action({
+    weight: 1,
+    choices: (model) =>
+      withMusicDisk(model).filter(({ computer }) => model.originalsOn(computer).some((file) => !file.isIntact)),
+    tell: ({ computer }) => `${computer} runs verify --repair.`,
+    async run(world, { computer }) {
+      const { house, model } = world;
+      const songs = model.originalsOn(computer).flatMap(({ song }) => (model.canGet(computer, song) ? song : []));
+      await bringBack(world, computer, {
+        job: 'verify',
+        start: () => house.client(computer).api('POST /api/verify/repair', { body: {} }),
+        missing: () => lacking(world, computer, songs),
+      });
+      model.verified(readableOn(model, computer));
+    },
+  }),
+
+  acceptChange: action({
+    weight: 0.7,
+    followUps: ['restoreDeleted', 'restart'],
+    choices: (model) =>
+      soleFiles(model).filter(
+        ({ computer, song }) =>
+          !model.songs.has(newTakeOf(song)) && model.originalsOn(computer).every(({ isIntact }) => isIntact),
+      ),
+    tell: ({ computer, song }) =>
+      `On ${computer}, "${song}" is overwritten with "${newTakeOf(song)}", keeping its size and time, and verify accepts that.`,
+    async run(world, { computer, song }) {
+      const { house, model } = world;
+      const title = newTakeOf(song);
+      house.disks.overwrite(fileOf(model, { computer, song }), title);
+      model.deleteFile(computer, song);
+      model.songs.set(title, { title, album: model.song(song).album, owners: new Set() });
+      await house.client(computer).api('POST /api/verify/accept', { body: { all: true } });
+      await finished(world, computer, 'verify');
+    },
+  }),
+
+  wipeTags: action({
+    weight: 0.7,
+    choices: (model) =>
+      soleFiles(model).filter(({ computer, song }) =>
+        model.holdings.some(
+          (each) =>
+            each.song === song &&
+            each.kind === 'copy' &&
+            isUsable(each) &&
+            model.isReachable(each, computer) &&
+            !model.computer(each.computer).isShortOfSpace,
+        ),
+      ),
+    tell: ({ computer, song }) => `The tags of "${song}" are wiped on ${computer}, and restored.`,
+    async run(world, { computer, song }) {
+      const { house, model } = world;
+      const { path } = fileOf(model, { computer, song });
+      const tagged = readFileSync(path);
+      house.disks.write(path, song, { title: '', artist: '', album: '' });
+      await house.rescan(computer);
+      await checkAfterStep(world, { isHurried: false });
+      const body = { to: join(house.folder, `tagged-${randomUUID()}`), songs: [model.song(song).id as SongId] };
+      const isBack = (): boolean =>
+        house.disks.originalsIn(body.to).some((file) => readFileSync(file.path).equals(tagged));
+      await bringBack(world, computer, {
+        job: 'restore',
+        start: () => house.client(computer).api('POST /api/restore', { body }),
+        missing: () => (isBack() ? [] : [song]),
+      });
+      house.disks.put(path, song, tagged);
+      await house.rescan(computer);
     },
   }),
 

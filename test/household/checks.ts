@@ -39,19 +39,25 @@ export function met({ house, model }: World, { isRealTime = false } = {}): Promi
 /** Waits until every computer has announced its files, and the others of its network have heard of them. */
 export async function synced(world: World): Promise<void> {
   const { house, model } = world;
+  const scanned = async (): Promise<Breach[]> => {
+    for (const { name } of model.online) {
+      const { catalog } = await house.peer(name).core.status({ copies: false });
+      if (catalog.scanning || catalog.rereading) return stuck(`${name} doesn't finish its scan.`);
+    }
+    return [];
+  };
+  // A scan waits for its thread, not for the clock.
+  await house.time.until(scanned, { isRealTime: true });
   await met(world);
   await house.time.until(async () => {
     const digests = new Map<number, string>();
     for (const { name, network } of model.online) {
-      const { core } = house.peer(name);
-      const { music, catalog: library } = await core.session();
+      const { music, catalog, replica } = await house.peer(name).core.session();
       await music.ownRegisters.settled();
-      await library.settled();
-      const { catalog, replication } = await core.status({ copies: false });
-      if (catalog.scanning || catalog.rereading) return stuck(`${name} doesn't finish its scan.`);
-      if ((digests.get(network) ?? replication.digest) !== replication.digest)
+      await catalog.settled();
+      if ((digests.get(network) ?? replica.digest) !== replica.digest)
         return [{ rule: 'agreement', text: `${name} doesn't get in sync with the other computers.` }];
-      digests.set(network, replication.digest);
+      digests.set(network, replica.digest);
     }
     return [];
   });
@@ -63,13 +69,11 @@ const uncopied = new WeakMap<House, number>();
 async function copied({ house, model }: World): Promise<void> {
   let left = 0;
   await house.time.within(COPYING_MS, async () => {
-    const statuses = await Promise.all(
-      model.onePerNetwork.map(({ name }) => house.peer(name).core.status({ copies: false })),
-    );
-    left = statuses.reduce(
-      (sum, { copies }) => sum + Math.max(0, (copies?.toDo ?? 0) - (copies?.shortfall?.songs ?? 0)),
-      0,
-    );
+    left = 0;
+    for (const { name } of model.onePerNetwork) {
+      const { copies } = await house.peer(name).core.session();
+      left += Math.max(0, (copies.lastCounted?.toDo ?? 0) - (copies.space.shortfall?.songs ?? 0));
+    }
     return left === 0 || left === uncopied.get(house);
   });
   uncopied.set(house, left);

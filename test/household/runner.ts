@@ -11,6 +11,9 @@ export interface RunOptions extends Omit<Order, 'seed'> {
   readonly onReport: (seed: number, report: Report) => boolean;
 }
 
+/** Every core already has a process, so collecting garbage in parallel would only cost time. */
+const NODE_OPTIONS = ['--single-threaded-gc', '--max-semi-space-size=64'];
+
 function ask(worker: ChildProcess, order: Order): Promise<Report> {
   const startedAt = performance.now();
   return new Promise<Report>((resolve) => {
@@ -29,7 +32,7 @@ export async function runSeeds(seeds: readonly number[], options: RunOptions): P
   const work = async (): Promise<void> => {
     let worker: ChildProcess | undefined;
     for (let seed = waiting.shift(); seed !== undefined; seed = waiting.shift()) {
-      if (!worker?.connected) worker = fork(join(build, 'test/household/worker.js'));
+      if (!worker?.connected) worker = fork(join(build, 'test/household/worker.js'), { execArgv: NODE_OPTIONS });
       if (!onReport(seed, await ask(worker, { ...order, seed }))) waiting.length = 0;
     }
     if (worker?.connected) worker.disconnect();

@@ -15,6 +15,9 @@ const TICKS_PER_POLL = 2;
 const TICK_PAUSE_MS: Millis = 2;
 /** Work that takes longer in real time is probably waiting for the clock, as a copy of a missing file does. */
 const BUSY_MS: Millis = 300;
+/** Planning may have to start a thread first. */
+const PLANNING_MS: Millis = 1_500;
+const REAL_TIME_PAUSE_MS: Millis = 40;
 /** However slow the machine is, the peers get this many polls to put something right. */
 const POLLS_MIN = 100;
 
@@ -39,7 +42,10 @@ export class HouseTime implements Background {
   run<T>(kind: BackgroundKind, work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     const watched = (): Promise<T> => {
       const result = work();
-      const busy = Promise.race([Promise.allSettled([result]), sleep(BUSY_MS, undefined, { ref: false })]);
+      const busy = Promise.race([
+        Promise.allSettled([result]),
+        sleep(kind === 'copy-planning' ? PLANNING_MS : BUSY_MS, undefined, { ref: false }),
+      ]);
       this.#busy.add(busy);
       void busy.then(() => this.#busy.delete(busy));
       return result;
@@ -52,14 +58,17 @@ export class HouseTime implements Background {
   }
 
   /** Waits until `check` finds nothing wrong. @throws BreachError with what is still wrong when patience runs out */
-  async until(check: () => Promise<readonly Breach[]>, { isRealTime = false } = {}): Promise<void> {
+  async until(
+    check: () => Promise<readonly Breach[]>,
+    { isRealTime = false, pollsMin = POLLS_MIN } = {},
+  ): Promise<void> {
     const startedAt = performance.now();
     for (let polls = 0; ; polls += 1) {
-      const isLast = polls >= POLLS_MIN && performance.now() - startedAt > this.#patienceMs;
+      const isLast = polls >= pollsMin && performance.now() - startedAt > this.#patienceMs;
       const [breach] = await check();
       if (!breach) return;
       if (isLast) throw new BreachError(breach);
-      await (isRealTime ? sleep(20) : this.#tick());
+      await (isRealTime ? sleep(REAL_TIME_PAUSE_MS) : this.#tick());
     }
   }
 

@@ -8,20 +8,23 @@ import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { checkAfterStep, stuck, synced } from '../checks.ts';
 import { type Holding, isUsable, type Model } from '../model.ts';
-import { BreachError } from '../rules.ts';
+import { type Breach, BreachError } from '../rules.ts';
 import { fileOf, intactFiles, withMusicDisk } from './files.ts';
 
 const BACKUP_FILE = 'backup.jsonl.gz';
+/** A job waits for half a minute before it gives up on a song that has no good copy. */
+const JOB_POLLS_MIN = 1_500;
 const TRIES = 4;
 const RETRY_MS = 10_000;
 
 type Job = 'restore' | 'verify';
 
 async function finished({ house }: World, computer: string, job: Job): Promise<void> {
-  await house.time.until(async () => {
+  const check = async (): Promise<Breach[]> => {
     const progress = await house.client(computer).api(`GET /api/${job}`);
     return progress?.state === 'running' ? stuck(`${job} doesn't finish on ${computer}.`) : [];
-  });
+  };
+  await house.time.until(check, { pollsMin: JOB_POLLS_MIN });
 }
 
 /** Runs a job. As the guide advises, it is run again while songs are missing: a computer may have been out of reach. */

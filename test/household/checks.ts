@@ -71,7 +71,7 @@ async function copied({ house, model }: World): Promise<void> {
   await house.time.within(COPYING_MS, async () => {
     left = 0;
     for (const { name } of model.onePerNetwork) {
-      const { copies } = await house.peer(name).core.session();
+      const { copies } = (await house.peer(name).core.session()).music;
       left += Math.max(0, (copies.lastCounted?.toDo ?? 0) - (copies.space.shortfall?.songs ?? 0));
     }
     return left === 0 || left === uncopied.get(house);

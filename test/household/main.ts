@@ -100,8 +100,8 @@ async function huntMutants(): Promise<boolean> {
     const build = makeMutant({ name: `household-${name}`, patches }, MUTANT_PARTS);
     const onReport = (seed: number, report: Report): boolean => {
       print(seed, report);
-      // A process that crashed has found nothing.
-      if (report.failure && report.steps > 0) escaped.delete(name);
+      // A step that crashes or hangs may have nothing to do with the mutant.
+      if (report.rule === 'loss' || report.rule === 'protection') escaped.delete(name);
       return escaped.has(name);
     };
     await runSeeds(seeds, { ...options, build, onReport });

@@ -2,6 +2,7 @@
 import type { Millis } from '../../lib/time.ts';
 import { ACTIONS } from './actions.ts';
 import { type Outcome, play, storyText } from './play.ts';
+import type { Breach } from './rules.ts';
 import { shrink } from './shrink.ts';
 import { type Step, storyOf } from './story.ts';
 
@@ -20,6 +21,7 @@ export interface Report {
   readonly steps: number;
   readonly ms: Millis;
   readonly cpuMs: Millis;
+  readonly rule: Breach['rule'] | null;
   /** The shortest failing story that was found. */
   readonly failure: string | null;
 }
@@ -69,6 +71,7 @@ async function carryOut(order: Order): Promise<Report> {
   return {
     steps: outcome.told.length,
     ...times,
+    rule: outcome.breach?.rule ?? null,
     failure:
       outcome.breach &&
       (await explain(

@@ -11,14 +11,14 @@ import { type RunOptions, runSeeds } from './runner.ts';
 import type { Report } from './worker.ts';
 
 const USAGE = `Usage: npm run household -- FIRST-SEED [COUNT] [OPTION...]
-  --jobs N          seeds to play at the same time (default: one for each core, up to 4)
-  --shrink SECONDS  time to spend on shortening each failing story (default: 90)
-  --steps 0,3,7     play only these steps of the story
-  --without A,B     skip these actions
+  --jobs N            seeds to play at the same time (default: one for each core, up to 4)
+  --shrink SECONDS    time to spend on shortening each failing story (default: 90)
   --patience SECONDS  time that the computers get to put something right (default: 30)
-  --verbose         print each step and the peers' logs
-  --mutants         undo each fix in test/household/mutants.ts, and play seeds until one fails
-  --mutant NAME     the same for only this one`;
+  --steps 0,3,7       play only these steps of the story
+  --without A,B       skip these actions
+  --verbose           print each step and the peers' logs
+  --mutants           undo each fix in test/household/mutants.ts, and play seeds until one fails
+  --mutant NAME       the same for only this one`;
 /** A mutant is expected to fail, so waiting long for it to recover would only waste time. */
 const MUTANT_PATIENCE_MS = 5_000;
 const MUTANT_PARTS = ['bin', 'test/fixtures', 'test/household', 'test/lab'];

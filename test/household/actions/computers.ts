@@ -29,6 +29,8 @@ export async function switchOn(world: World, computer: string): Promise<void> {
 const passDays = async ({ house, model }: World, days: number): Promise<void> => {
   model.day += days;
   await house.time.skip(days * DAY_MS);
+  // The hourly scan runs in real time, so it has to be started by hand.
+  for (const { name } of model.online) await house.rescan(name);
 };
 
 export const COMPUTER_ACTIONS = {

@@ -4,7 +4,7 @@ import { ACTIONS } from '../../household/actions.ts';
 import { play, storyText } from '../../household/play.ts';
 import { storyOf } from '../../household/story.ts';
 
-for (const seed of [3, 5]) {
+for (const seed of [10, 12]) {
   t.test(`nothing is lost in the household's story ${seed}`, async (t) => {
     const outcome = await play(storyOf(seed, ACTIONS));
     t.equal(outcome.breach, null, 'no rule is broken', { story: storyText(outcome) });

@@ -4,14 +4,14 @@ import type { SongId } from '../../lib/ids.ts';
 import type { World } from './action.ts';
 import { type Breach, BreachError } from './rules.ts';
 
+/** A download waits for several seconds before it fails. */
+const DOWNLOADS_MIN = 2;
+
 /** @returns whether the whole file came. @throws BreachError if it came with other bytes */
-export async function download({ house, model }: World, computer: string, song: string): Promise<boolean> {
+async function download({ house, model }: World, computer: string, song: string): Promise<boolean> {
   const request = { params: { id: model.song(song).id as SongId }, query: { original: true } };
-  const bytes = await house
-    .client(computer)
-    .download('GET /api/songs/:id/audio', request)
-    .then(buffer)
-    .catch(() => undefined);
+  const response = house.client(computer).download('GET /api/songs/:id/audio', request);
+  const bytes = await house.time.during(response.then(buffer)).catch(() => undefined);
   if (!bytes || house.disks.isFileOf(song, bytes)) return bytes !== undefined;
   throw new BreachError({ rule: 'loss', text: `On ${computer}, "${song}" plays with the wrong bytes.` });
 }
@@ -29,7 +29,9 @@ export async function fetchAll(
         (each) => each.computer === name && each.song === song && each.isIntact && model.isReachable(each, name),
       );
     const computer = computers.find(holds) ?? (computers[0] as string);
-    await house.time.until(async () => ((await download(world, computer, song)) ? [] : [breach(song)]));
+    await house.time.until(async () => ((await download(world, computer, song)) ? [] : [breach(song)]), {
+      pollsMin: DOWNLOADS_MIN,
+    });
   }
 }
 

@@ -42,7 +42,7 @@ export function overstatedProtection(model: Model, viewer: string, view: View, h
     return !titles.has(id) || new Set(holders.map(({ computer }) => computer)).size >= 2;
   }).length;
   if (view.protectedSongs <= backed) return [];
-  const text = `On ${viewer}, safe counts ${view.protectedSongs} protected, but ${backed} can be read on two computers.`;
+  const text = `On ${viewer}, safe counts ${view.protectedSongs} protected, but ${backed} have two readable disks.`;
   return [{ rule: 'protection', text }];
 }
 

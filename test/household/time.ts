@@ -15,8 +15,8 @@ const TICKS_PER_POLL = 2;
 const TICK_PAUSE_MS: Millis = 2;
 /** Work that takes longer in real time is probably waiting for the clock, as a copy of a missing file does. */
 const BUSY_MS: Millis = 300;
-/** Planning may have to start a thread first. */
-const PLANNING_MS: Millis = 1_500;
+/** The same for a request, and for planning, which may have to start a thread first. */
+const SLOW_MS: Millis = 1_500;
 const REAL_TIME_PAUSE_MS: Millis = 40;
 /** However slow the machine is, the peers get this many polls to put something right. */
 const POLLS_MIN = 100;
@@ -44,7 +44,7 @@ export class HouseTime implements Background {
       const result = work();
       const busy = Promise.race([
         Promise.allSettled([result]),
-        sleep(kind === 'copy-planning' ? PLANNING_MS : BUSY_MS, undefined, { ref: false }),
+        sleep(kind === 'copy-planning' ? SLOW_MS : BUSY_MS, undefined, { ref: false }),
       ]);
       this.#busy.add(busy);
       void busy.then(() => this.#busy.delete(busy));
@@ -79,6 +79,15 @@ export class HouseTime implements Background {
       await this.#tick();
     }
     return true;
+  }
+
+  /** Awaits a request, and lets time pass if it takes so long that it must be waiting for the clock. */
+  async during<T>(request: Promise<T>): Promise<T> {
+    let isSettled = false;
+    const settled = Promise.allSettled([request]).then(() => (isSettled = true));
+    await Promise.race([settled, sleep(SLOW_MS, undefined, { ref: false })]);
+    await this.within(Infinity, async () => isSettled);
+    return request;
   }
 
   /** Starts no more copies until the next wait, so that the disks stay as they are while they are read or damaged. */

@@ -149,7 +149,7 @@ export const RECOVERY_ACTIONS = {
           !model.songs.has(newTakeOf(song)) && model.originalsOn(computer).every(({ isIntact }) => isIntact),
       ),
     tell: ({ computer, song }) =>
-      `On ${computer}, "${song}" is overwritten with "${newTakeOf(song)}", keeping its size and time, and verify accepts that.`,
+      `On ${computer}, "${song}" is overwritten in place with "${newTakeOf(song)}", and verify accepts that.`,
     async run(world, { computer, song }) {
       const { house, model } = world;
       const title = newTakeOf(song);

@@ -163,7 +163,7 @@ export class Music {
       stats.wrong();
       log('liar', facts);
     };
-    const from = { local, cache: chunks, providers: this.#sources };
+    const from = { local, cache: chunks, providers: this.#sources, clock };
     this.#payloads = new PayloadReader({ ...from, onLiar: (peer, payload) => lied({ peer, payload }), stats });
     const edges = new EdgeReader({ ...from, onLiar: (peer, file) => lied({ peer, file }) });
     this.#files = new FileReader({ payloads: this.#payloads, edges });

@@ -14,7 +14,6 @@ const FIRST_WRITTEN_AT = Date.UTC(2020, 0) / 1_000;
 export interface Found {
   readonly song: string;
   readonly isIntact: boolean;
-  readonly hasLatestTags: boolean;
   readonly path: string;
 }
 
@@ -76,7 +75,7 @@ export class Disks {
     return filesBelow(music).flatMap((path) => {
       const bytes = path.endsWith('.wav') ? read(path) : undefined;
       const song = bytes && this.#identify(bytes);
-      return song ? { song: song.title, path, isIntact: this.isFileOf(song.title, bytes), hasLatestTags: true } : [];
+      return song ? { song: song.title, path, isIntact: this.isFileOf(song.title, bytes) } : [];
     });
   }
 
@@ -89,9 +88,7 @@ export class Disks {
       const isTags = (other: string): boolean =>
         other.startsWith(path.slice(0, -'chunks'.length)) && other.endsWith('.edges');
       if (!song || !paths.some(isTags)) return [];
-      const latestTags = (song.files.at(-1) as Buffer).subarray(0, -SOUND_BYTES);
-      const hasLatestTags = paths.some((other) => isTags(other) && read(other)?.includes(latestTags));
-      return { song: song.title, path, isIntact: bytes.includes(song.sound), hasLatestTags };
+      return { song: song.title, path, isIntact: bytes.includes(song.sound) };
     });
   }
 

@@ -29,8 +29,6 @@ export interface Holding {
   /** For a copy, this may be a network that its computer has left. */
   readonly network: number;
   readonly isIntact: boolean;
-  /** False for a copy that hasn't caught up with a retagging. The product can't use it, and doesn't count it. */
-  readonly hasLatestTags: boolean;
   readonly path: string;
 }
 
@@ -62,8 +60,6 @@ export const emptyNetwork = (): Network => ({
   deletedSongs: new Map(),
   departed: new Set(),
 });
-
-export const isUsable = ({ isIntact, hasLatestTags }: Holding): boolean => isIntact && hasLatestTags;
 
 const keyOf = ({ computer, song, kind, network }: Holding): string =>
   [computer, song, kind, kind === 'copy' ? network : ''].join('/');
@@ -130,9 +126,7 @@ export class Model {
 
   /** Whether a computer can get a song's bytes from its own disks or from another computer. */
   canGet(computer: string, song: string, holdings = this.holdings): boolean {
-    return holdings.some(
-      (holding) => holding.song === song && isUsable(holding) && this.isReachable(holding, computer),
-    );
+    return holdings.some((holding) => holding.song === song && holding.isIntact && this.isReachable(holding, computer));
   }
 
   /** The songs that a computer has to be able to play. */

@@ -1,7 +1,7 @@
 // The rules that must hold after every step. They compare the model with what is on the disks and what the computers
 // show, and return each breach as a sentence. Like the model, they import nothing from the product.
 import { isDeepStrictEqual } from 'node:util';
-import { type Holding, isUsable, type Model, TRASH_DAYS } from './model.ts';
+import { type Holding, type Model, TRASH_DAYS } from './model.ts';
 
 /** Everything that one computer shows. Songs are given by their IDs. */
 export interface View {
@@ -84,7 +84,7 @@ export function lostBytes(model: Model, now: readonly Holding[]): Breach[] {
   return [...model.songs.keys()].flatMap((song) => {
     if (now.some((holding) => holding.song === song && holding.isIntact)) return [];
     const before = model.holdings.filter((holding) => holding.song === song);
-    const last = before.find((holding) => isUsable(holding) && mustKeep(model, holding));
+    const last = before.find((holding) => holding.isIntact && mustKeep(model, holding));
     if (!last || before.some((holding) => model.isDamageUnnoticed(holding))) return [];
     return { rule: 'loss', text: `The last ${last.kind} of "${song}" is gone from ${last.computer}.` };
   });

@@ -2,13 +2,12 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDone } from '../../../bin/commands/leave-wait.ts';
-import { leavingText } from '../../../bin/output/copies.ts';
-import { afterLeavingLines } from '../../../bin/output/recovery.ts';
+import { handedOverText } from '../../../bin/output/leaving.ts';
 import { action, computersThat, withEach, type World } from '../action.ts';
 import { COPYING_MS, met, synced } from '../checks.ts';
 import { fetchAll, takeAway } from '../drill.ts';
 import { NETWORKS } from '../house.ts';
-import { isUsable, type Model } from '../model.ts';
+import type { Model } from '../model.ts';
 import { dispensable, switchOn } from './computers.ts';
 
 const FAREWELLS = {
@@ -23,13 +22,13 @@ function discard(model: Model, computer: string): void {
   model.destroy((holding) => holding.computer === computer);
 }
 
-/** Does what the command does, but in the household's time. @returns what it prints at the end */
+/** Does what the command does, but in the household's time. @returns its last words if it succeeds */
 async function runLeave({ house }: World, computer: string): Promise<string> {
   const client = house.client(computer);
   let leaving = await client.api('POST /api/leave', { body: { leaving: true } });
   await house.time.within(COPYING_MS, async () => isDone((leaving = await client.api('GET /api/leave'))));
   await house.time.pause();
-  return [...afterLeavingLines(await client.status()), leavingText(leaving)].join('\n');
+  return isDone(leaving) ? handedOverText(leaving, await client.status()) : '';
 }
 
 /** As `network join` does, this offers the last copies to the computers that stay. */
@@ -56,7 +55,7 @@ export const DEPARTURE_ACTIONS = {
     async run(world, { computer, farewell }) {
       const { house, model } = world;
       const said = await runLeave(world, computer);
-      if (!said.includes('It is safe to switch it off') || said.includes('Not handed over')) {
+      if (!said.includes('It is safe to switch it off') || /Not handed over.*previous network/.test(said)) {
         await house.client(computer).api('POST /api/leave', { body: { leaving: false } });
         return "It doesn't, so leaving is cancelled.";
       }
@@ -143,7 +142,7 @@ export const DEPARTURE_ACTIONS = {
       const isOrphan = (song: string): boolean => [...model.song(song).owners].every((one) => from.departed.has(one));
       const orphans = house
         .holdings(model)
-        .filter((each) => each.computer === computer && isUsable(each) && model.isReachable(each, computer))
+        .filter((each) => each.computer === computer && each.isIntact && model.isReachable(each, computer))
         .flatMap(({ song }) => (isOrphan(song) && !from.deletedSongs.has(song) ? song : []));
       const network = model.computer(computer).network + 1;
       await house.client(computer).api('POST /api/network/join', { body: { code: house.joinCode(network), bring } });

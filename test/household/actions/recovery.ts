@@ -7,7 +7,7 @@ import { codeOf, messageOf } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import { action, computersThat, quoted, withEach, type World } from '../action.ts';
 import { checkAfterStep, stuck, synced } from '../checks.ts';
-import { type Holding, isUsable, type Model } from '../model.ts';
+import type { Holding, Model } from '../model.ts';
 import { type Breach, BreachError } from '../rules.ts';
 import { fileOf, intactFiles, withMusicDisk } from './files.ts';
 
@@ -104,7 +104,7 @@ function copyOnlySongs(model: Model, computer: string): string[] {
     [...model.song(song).owners].every((one) => model.computer(one).network < model.computer(computer).network) &&
     !model.holdings.some((each) => each.song === song && each.network === model.computer(computer).network);
   const leftBehind = model.holdings.filter(
-    (each) => each.computer === computer && isUsable(each) && !model.isSpare(each) && isUnknownHere(each.song),
+    (each) => each.computer === computer && each.isIntact && !model.isSpare(each) && isUnknownHere(each.song),
   );
   return [...orphans, ...leftBehind.map(({ song }) => song)];
 }
@@ -169,7 +169,7 @@ export const RECOVERY_ACTIONS = {
           (each) =>
             each.song === song &&
             each.kind === 'copy' &&
-            isUsable(each) &&
+            each.isIntact &&
             model.isReachable(each, computer) &&
             !model.computer(each.computer).isShortOfSpace,
         ),

@@ -3,7 +3,7 @@ import t from 'tap';
 import { type Holding, Model } from '../../household/model.ts';
 import { disagreements, lostBytes, missingItems, overstatedProtection, type View } from '../../household/rules.ts';
 
-const common = { song: 'Rain', network: 0, isIntact: true, hasLatestTags: true, path: '' };
+const common = { song: 'Rain', network: 0, isIntact: true, path: '' };
 const original: Holding = { ...common, computer: 'attic', kind: 'original' };
 const copy: Holding = { ...common, computer: 'hall', kind: 'copy' };
 const EMPTY: View = { songs: [], likes: [], playlists: [], trash: [], deletedPlaylists: [], protectedSongs: 0 };

@@ -11,8 +11,8 @@ export interface RunOptions extends Omit<Order, 'seed'> {
   readonly onReport: (seed: number, report: Report) => boolean;
 }
 
-/** Every core already has a process, so collecting garbage in parallel would only cost time. */
-const NODE_OPTIONS = ['--single-threaded-gc', '--max-semi-space-size=64'];
+/** Every core already has a process, so optimising code and collecting garbage on other threads only cost time. */
+const NODE_OPTIONS = ['--max-opt=1', '--no-flush-bytecode', '--single-threaded-gc', '--max-semi-space-size=64'];
 
 function ask(worker: ChildProcess, order: Order): Promise<Report> {
   const startedAt = performance.now();

@@ -1,10 +1,11 @@
 // Keeps a copy restorable after its original was retagged. The copy holds the earlier tags, whose description is
-// withdrawn. It normally gets the new tags within seconds. If the original goes offline or is deleted first, this
+// withdrawn. It normally gets the new tags within seconds. If the original is deleted or out of reach first, this
 // computer records the earlier description, because a restore can't use a copy that nothing describes.
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import { decodeHolding, GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
+import { UNREADABLE_PREFIX } from '../../lib/protocol/unreadable.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
@@ -63,6 +64,8 @@ export class OutdatedCopies {
       if (this.#withdrawn.has(ids.song)) songs.push(ids.song);
     }
     this.#review(songs);
+    const unreadable = changes.filter(({ after }) => after.key.startsWith(UNREADABLE_PREFIX));
+    for (const owner of new Set(unreadable.map(({ after }) => after.origin))) this.went(owner);
   }
 
   /** The cache has other tags of this audio now. */
@@ -70,6 +73,7 @@ export class OutdatedCopies {
     if (this.#withdrawn.size > 0) this.#review(this.#options.catalog.audiosOf(payload));
   }
 
+  /** A computer has gone offline, or can't read some of its files. */
   went(peer: PeerId): void {
     this.#review([...this.#withdrawn].flatMap(([song, { owner }]) => (owner === peer ? song : [])));
   }
@@ -108,7 +112,8 @@ export class OutdatedCopies {
     const isOutdated =
       cache.filesOf(withdrawn.payload).includes(withdrawn.file) &&
       !described.some(({ file, payload }) => cache.filesOf(payload).includes(file));
-    if (isOutdated && entry.exists && isOnline(withdrawn.owner) && !isLastChance) return undefined;
+    const isInReach = entry.exists && entry.holders.owners.length > 0 && isOnline(withdrawn.owner);
+    if (isOutdated && isInReach && !isLastChance) return undefined;
     this.#withdrawn.delete(song);
     const value = isOutdated ? recordOf(withdrawn.key, withdrawn.value, clock.wall()) : undefined;
     return value && { key: withdrawn.key + GONE_SUFFIX, value };

@@ -162,10 +162,11 @@ export class LeftBehind {
       fates.set(song.payload, fate);
       if (fate !== 'keep') continue;
       const owners = [...new Set(originals.map(({ origin }) => origin))];
-      const departedOwners = readable.every(({ origin }) => departed.has(origin)) ? owners : [];
-      const stored = new Map<FileId, FileDescription>(
-        originals.map(({ description }) => [description.file, description]),
-      );
+      // A copy with earlier tags can be restored, but not brought along, because no computer announces that file.
+      const isOutdated = originals.length > 0 && !originals.some(({ description }) => song.edges.has(description.file));
+      const departedOwners = !isOutdated && readable.every(({ origin }) => departed.has(origin)) ? owners : [];
+      const usable = isOutdated ? holdings.filter(({ description }) => !description.excerpt) : originals;
+      const stored = new Map<FileId, FileDescription>(usable.map(({ description }) => [description.file, description]));
       for (const [file, description] of stored) {
         const sameFile = holdings.filter((holding) => holding.description.file === file);
         if (song.edges.has(file)) files.push({ network, cache, description, holdings: sameFile, departedOwners });

@@ -2,41 +2,60 @@
 // disconnected disk.
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
+import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
-import { computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
+import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/damage.ts';
 import { eventually } from '../../fixtures/listener.ts';
-import { home, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
 
-for (const first of ['laptop', 'nas'] as const) {
-  t.test(`a song is restored with its earlier tags if the ${first} stops before the new ones are copied`, async (t) => {
-    const folders = await home(t);
-    const write = async (title: string): Promise<void> => {
-      await writeFile(join(folders.music, 'song.new'), await mp3({ seconds: 1, tags: { title, artist: 'Noise' } }));
-      await rename(join(folders.music, 'song.new'), join(folders.music, 'song.mp3'));
-    };
-    await write('Rian');
-    const hashes = Object.values(await hashesIn(folders.music));
-    const background = new BackgroundControl();
-    const laptop = await computer(t, 'laptop', folders);
-    const busy = await computer(t, 'nas', undefined, { background });
-    await protectedSongs(busy, 1);
-    background.hold('copies');
-    await write('Rain');
-    await eventually(async () => (await songsOf(busy.peer)).map(({ title }) => title), ['Rain']);
-    await protectedSongs(busy, 0);
-
-    const to = join(dirname(busy.music), 'out');
-    await (first === 'laptop' ? laptop : busy).peer.stop();
-    await laptop.peer.stop();
-    const nas = first === 'laptop' ? busy : await computer(t, 'nas', busy);
-    const restore = async (): Promise<unknown> => (await nas.run('restore', '--machine', 'laptop', '--to', to)).code;
-    t.equal(...(await eventually(restore, 0)));
+/** A song is retagged on the laptop while the NAS is too busy to copy the new tags. */
+async function retaggedSong(t: Test) {
+  const folders = await home(t);
+  const write = async (title: string): Promise<void> => {
+    await writeFile(join(folders.music, 'song.new'), await mp3({ seconds: 1, tags: { title, artist: 'Noise' } }));
+    await rename(join(folders.music, 'song.new'), join(folders.music, 'song.mp3'));
+  };
+  await write('Rian');
+  const hashes = Object.values(await hashesIn(folders.music));
+  const background = new BackgroundControl();
+  const laptop = await computer(t, 'laptop', folders);
+  const nas = await computer(t, 'nas', undefined, { background });
+  await protectedSongs(nas, 1);
+  background.hold('copies');
+  await write('Rain');
+  await eventually(async () => (await songsOf(nas.peer)).map(({ title }) => title), ['Rain']);
+  await protectedSongs(nas, 0);
+  const restoreOn = async (on: Computer, ...source: string[]): Promise<void> => {
+    const to = (await home(t)).music;
+    t.equal(...(await eventually(async () => (await on.run('restore', ...source, '--to', to)).code, 0)));
     t.strictSame(Object.values(await hashesIn(to)), hashes);
-  });
+  };
+  return { laptop, nas, restoreOn };
 }
+
+t.test('a song is restored with its earlier tags if its computer is lost before the new ones are copied', async (t) => {
+  const { laptop, nas, restoreOn } = await retaggedSong(t);
+  await laptop.peer.stop();
+  await restoreOn(nas, '--machine', 'laptop');
+});
+
+t.test('it is also restored after a restart', async (t) => {
+  const { laptop, nas, restoreOn } = await retaggedSong(t);
+  for (const { peer } of [nas, laptop]) await peer.stop();
+  await restoreOn(await computer(t, 'nas', nas), '--machine', 'laptop');
+});
+
+t.test('it is also restored after its disk has died, and after a change of networks', async (t) => {
+  const { laptop, nas, restoreOn } = await retaggedSong(t);
+  await rename(laptop.music, `${laptop.music}-unplugged`);
+  await laptop.api.post('folders/rescan', {});
+  await restoreOn(nas, '--machine', 'laptop');
+  await nas.run('network', 'join', codeOf(closeNetwork(`${networkOf(t)}-next`)));
+  await restoreOn(nas, '--copy-only');
+});
 
 t.test('leave says that the last copies of deleted songs are not handed over', async (t) => {
   const folders = await home(t);

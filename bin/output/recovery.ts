@@ -16,6 +16,10 @@ const COPIES = { online: 'yes', offline: 'offline', none: 'no' } as const;
 export const COPIES_DISK_MISSING =
   "The disk that holds this computer's copies is disconnected. Connect it to use them.";
 
+export const REST_IN_TRASH =
+  "Now that this computer's music folder has music again, any songs that it still lacks count as deleted. " +
+  `To get them within 30 days, run: ${program} restore --deleted`;
+
 export const massDeletionText = ({ songs, atMs }: { readonly songs: number; readonly atMs: number }): string =>
   `${plural(songs, 'song')} disappeared from the library ${formatAge(Date.now() - atMs)} ago. ` +
   `If that was a mistake, run: ${program} restore --deleted`;

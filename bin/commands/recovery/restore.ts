@@ -10,7 +10,13 @@ import { confirm } from '../../confirm.ts';
 import { FAILED } from '../../exit.ts';
 import { followJob } from '../../follow-job.ts';
 import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
-import { COPIES_DISK_MISSING, deletedSongsText, progressText, restoredText } from '../../output/recovery.ts';
+import {
+  COPIES_DISK_MISSING,
+  deletedSongsText,
+  progressText,
+  REST_IN_TRASH,
+  restoredText,
+} from '../../output/recovery.ts';
 import { lookOf } from '../../output/table.ts';
 import { plural, printable, quoted } from '../../output/text.ts';
 import { tellWritten } from '../../output/user-data.ts';
@@ -81,7 +87,12 @@ export async function restore(words: readonly string[], options: RestoreOptions)
     isQuiet: json === true,
   });
   print(json ? JSON.stringify(result) : restoredText(result));
-  if (!json && result.missing > 0 && (await client.status()).copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
+  if (!json) {
+    const { peer, trash, copiesDiskMissing } = await client.status();
+    if (result.missing > 0 && copiesDiskMissing) print(`\n${COPIES_DISK_MISSING}`);
+    const isUnfinished = result.missing > 0 || result.state !== 'done' || (trash?.songs ?? 0) > 0;
+    if (lost?.id === peer.id && result.shared && isUnfinished) print(`\n${REST_IN_TRASH}`);
+  }
   if (result.state !== 'done' || result.missing > 0) process.exitCode = FAILED;
 }
 

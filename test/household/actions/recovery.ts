@@ -34,6 +34,7 @@ async function bringBack(
   { job, start, missing }: { readonly job: Job; start(): Promise<unknown>; missing(): readonly string[] },
 ): Promise<void> {
   const { house } = world;
+  const said = new Set<string>();
   for (let tries = 1; ; tries += 1) {
     const refusal = await start().then(
       () => undefined,
@@ -41,9 +42,10 @@ async function bringBack(
     );
     await finished(world, computer, job);
     if (missing().length === 0) return house.rescan(computer);
+    said.add(refusal ?? JSON.stringify(await house.client(computer).api(`GET /api/${job}`)));
     if (tries === TRIES) {
-      const said = refusal ?? JSON.stringify(await house.client(computer).api(`GET /api/${job}`));
-      throw new BreachError({ rule: 'loss', text: `That doesn't bring back ${quoted(missing())}. It says: ${said}` });
+      const text = `That doesn't bring back ${quoted(missing())}. It says: ${[...said].join(', then ')}`;
+      throw new BreachError({ rule: 'loss', text });
     }
     await house.time.within(RETRY_MS, async () => false);
     await synced(world);

@@ -27,6 +27,14 @@ async function finished({ house }: World, computer: string, job: Job): Promise<v
   await house.time.until(check, { pollsMin: JOB_POLLS_MIN });
 }
 
+/** A restore doesn't take a copy with other tags while the exact file is on an offline computer, and says so. */
+async function waitsForOfflineComputer({ house, model }: World, computer: string, songs: number): Promise<boolean> {
+  const { problems = [] } = (await house.client(computer).api('GET /api/restore')) ?? {};
+  const isOffline = (name: string): boolean => !model.onlineOthersOf(computer).some((other) => other.name === name);
+  const waiting = problems.filter(({ reason, computers }) => reason === 'offline' && computers.every(isOffline));
+  return waiting.length >= songs;
+}
+
 /** Runs a job. As the guide advises, it is run again while songs are missing: a computer may have been out of reach. */
 async function bringBack(
   world: World,
@@ -42,6 +50,8 @@ async function bringBack(
     );
     await finished(world, computer, job);
     if (missing().length === 0) return house.rescan(computer);
+    if (job === 'restore' && !refusal && (await waitsForOfflineComputer(world, computer, missing().length)))
+      return house.rescan(computer);
     said.add(refusal ?? JSON.stringify(await house.client(computer).api(`GET /api/${job}`)));
     if (tries === TRIES) {
       const text = `That doesn't bring back ${quoted(missing())}. It says: ${[...said].join(', then ')}`;

@@ -134,7 +134,13 @@ export function withoutUnreadable<File extends Pick<FileDescription, 'file'>>(
     owners: file.owners.filter((peer) => !table.has(peer, { song: song.id, file: file.description.file })),
   });
   const [first, ...rest] = song.files;
-  const files = [readable(first), ...rest.map(readable)] as const;
+  const isReadable = ({ description, providers }: SongFile<File>): boolean =>
+    providers.some((peer) => !table.has(peer, { song: song.id, file: description.file })) ||
+    [...song.copies.values()].flat().some((copy) => copy.files.includes(description.file));
+  // A file that nobody can give must not be chosen over one with the same audio and other tags.
+  const offered = (file: SongFile<File>): SongFile<File> =>
+    isReadable(file) || !song.files.some(isReadable) ? readable(file) : { ...readable(file), providers: [] };
+  const files = [offered(first), ...rest.map(offered)] as const;
   const owners = song.owners.filter((peer) => files.some((file) => file.owners.includes(peer)));
   const unreadable = song.owners.filter((peer) => !owners.includes(peer));
   const shown = files[song.files.indexOf(song.shown)] ?? song.shown;

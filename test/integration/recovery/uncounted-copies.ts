@@ -4,12 +4,14 @@ import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { closeNetwork, codeOf } from '../../../lib/crypto/network-key.ts';
+import { hex } from '../../../lib/ids.ts';
+import { sha256 } from '../../../lib/music/content.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { type Computer, computer, hashesIn, protectedSongs } from '../../fixtures/computer.ts';
 import { writeSong } from '../../fixtures/damage.ts';
 import { eventually } from '../../fixtures/listener.ts';
-import { home, networkOf, songsOf } from '../../fixtures/whole-peer.ts';
+import { home, networkOf, original, songsOf } from '../../fixtures/whole-peer.ts';
 
 /** A song is retagged on the laptop while the NAS is too busy to copy the new tags. */
 async function retaggedSong(t: Test) {
@@ -33,7 +35,7 @@ async function retaggedSong(t: Test) {
     t.equal(...(await eventually(async () => (await on.run('restore', ...source, '--to', to)).code, 0)));
     t.strictSame(Object.values(await hashesIn(to)), hashes);
   };
-  return { laptop, nas, restoreOn };
+  return { laptop, nas, background, restoreOn };
 }
 
 t.test('a song is restored with its earlier tags if its computer is lost before the new ones are copied', async (t) => {
@@ -55,6 +57,18 @@ t.test('it is also restored after its disk has died, and after a change of netwo
   await restoreOn(nas, '--machine', 'laptop');
   await nas.run('network', 'join', codeOf(closeNetwork(`${networkOf(t)}-next`)));
   await restoreOn(nas, '--copy-only');
+});
+
+t.test('its copy can be downloaded on the computer whose disk has died', async (t) => {
+  const { laptop, nas, background } = await retaggedSong(t);
+  await rename(laptop.music, `${laptop.music}-unplugged`);
+  await laptop.api.post('folders/rescan', {});
+  await eventually(async () => (await nas.run('restore', '--machine', 'laptop', '--to', nas.music)).code, 0);
+  background.release('copies');
+  await protectedSongs(laptop, 1);
+  await nas.peer.stop();
+  const bytes = await original(laptop.peer, (await songsOf(laptop.peer))[0]?.id as string);
+  t.strictSame([hex(sha256(bytes))], Object.values(await hashesIn(nas.music)));
 });
 
 t.test('leave says that the last copies of deleted songs are not handed over', async (t) => {

@@ -14,7 +14,7 @@ import { LibraryUpdater, type UpdaterOptions } from './library-updater.ts';
 import type { HeldSong, HolderCount, Library } from './library.ts';
 import type { Recordings } from './recordings.ts';
 import { SongOrders } from './song-orders.ts';
-import { type Copy, type Holders, type Holding, isFile, mergeSong, type Song, withoutUnreadable } from './song-view.ts';
+import { type Copy, type Holders, type Holding, isFile, mergeSong, type Song, withEarlierFiles, withoutUnreadable } from './song-view.ts';
 
 export interface CatalogCounts {
   /** Tracks: a song counts once for each album, however many encodings it has. */
@@ -287,7 +287,7 @@ export class Catalog {
   }
 
   async #merge(audio: SongId, holdings: readonly Holding[]): Promise<Song | undefined> {
-    const files = holdings.filter(isFile);
+    const files = withEarlierFiles(holdings).filter(isFile);
     const copies = new Map<PayloadId, readonly Copy[]>();
     for (const payload of new Set(files.map(({ description }) => description.payload))) {
       const isKnown = this.#updater.knowsCopies(payload);
@@ -300,7 +300,7 @@ export class Catalog {
   async #entriesOf(audio: SongId, holdings: readonly Holding[]): Promise<Entries> {
     const encoding = await this.#merge(audio, holdings);
     if (!encoding) return [];
-    return entriesOf(audio, encoding, holdings)
+    return entriesOf(audio, encoding, withEarlierFiles(holdings))
       .filter(({ state }) => state !== 'gone')
       .map(({ id, shown }) => {
         const description = corrected(shown.description, this.#library.correctionOf(id));

@@ -15,9 +15,11 @@ import {
   type Holders,
   type Holding,
   isFile,
+  isOrphaned,
   mergeFiles,
   mergeSong,
   type Song,
+  withEarlierFiles,
   withoutUnreadable,
 } from './song-view.ts';
 import { cellOf } from './table/cells.ts';
@@ -163,7 +165,9 @@ export class Library {
     const shown = song.cell(COLUMN.shownFile);
     const shownFirst = (a: HeldFile, b: HeldFile): number => Number(cellOf(b.file) === shown) - Number(cellOf(a.file) === shown);
     const { audio } = song;
-    const files = this.holders.filesOf(audio);
+    const live = this.holders.filesOf(audio);
+    const earlier = isOrphaned(live) ? this.holders.deletedFilesOf(audio) : [];
+    const files = [...live, ...earlier.map((description) => ({ origin: this.#self, description, forgotten: true as const }))];
     const merged = mergeFiles(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) }, shownFirst);
     return merged && withoutUnreadable(merged, this.holders.unreadable);
   }
@@ -207,8 +211,9 @@ export class Library {
 
   /** Replaces everything that is known about one audio. Call `regroup` afterwards.
    *  @returns the audios whose corrections have changed as a result, and which have to be put again */
-  put(audio: SongId, holdings: readonly Holding[]): readonly SongId[] {
-    this.holders.setHoldings(audio, holdings);
+  put(audio: SongId, stored: readonly Holding[]): readonly SongId[] {
+    this.holders.setHoldings(audio, stored);
+    const holdings = withEarlierFiles(stored);
     const files = holdings.filter(isFile);
     const encoding = mergeSong(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) });
     const entries = entriesOf(audio, encoding, holdings);

@@ -55,6 +55,20 @@ export interface Song<File = FileDescription> extends Holders {
 export const isFile = ({ description }: Holding): boolean =>
   description.excerpt === undefined && description.goneAtMs === undefined;
 
+/** Whether only forgotten computers have announced a file. The song then lives on in any copy of its audio, even one
+ *  that has the tags of an earlier file. */
+export const isOrphaned = (files: readonly Pick<Holding, 'forgotten'>[]): boolean =>
+  files.length > 0 && files.every(({ forgotten }) => forgotten);
+
+/** Counts the earlier files of an orphaned song as files of a forgotten computer, so that their copies are used. */
+export function withEarlierFiles(holdings: readonly Holding[]): readonly Holding[] {
+  if (!isOrphaned(holdings.filter(isFile))) return holdings;
+  return holdings.map((holding) => {
+    const { goneAtMs, ...description } = holding.description;
+    return goneAtMs === undefined || description.excerpt ? holding : { ...holding, description, forgotten: true };
+  });
+}
+
 /** @param copies of each payload of the song
  *  @returns undefined when nobody holds a file of it: without a description there is nothing to show */
 export const mergeSong = (id: SongId, holdings: readonly Holding[], context: MergeContext): Song | undefined =>

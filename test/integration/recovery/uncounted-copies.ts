@@ -42,6 +42,11 @@ t.test('a song is restored with its earlier tags if its computer is lost before 
   const { laptop, nas, restoreOn } = await retaggedSong(t);
   await laptop.peer.stop();
   await restoreOn(nas, '--machine', 'laptop');
+  await eventually(async () => (await nas.run('forget', 'laptop')).code, 0);
+  const titles = async (): Promise<string[]> => (await songsOf(nas.peer)).map(({ title }) => title);
+  t.strictSame(...(await eventually(titles, ['Rian'])), 'it stays in the library when its computer is forgotten');
+  t.equal((await nas.api.get('trash')).total, 0);
+  await restoreOn(nas, '--copy-only');
 });
 
 t.test('it is also restored after a restart', async (t) => {

@@ -15,6 +15,7 @@ const all = [
   'meet',
   'reactions',
   'restore',
+  'verify',
   'imports',
   'library/scan',
   'sound',

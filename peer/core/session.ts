@@ -29,6 +29,7 @@ import { Settled } from '../replication/settled.ts';
 import { Traffic } from '../replication/traffic.ts';
 import type { MachineAddress } from '../transport/http-addresses.ts';
 import type { Browser } from '../transport/overlay.ts';
+import { isOlderRelease } from '../transport/stream/program-version.ts';
 import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
 import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
 import { Summaries } from '../user-data/summaries.ts';
@@ -92,9 +93,11 @@ export class Session {
   readonly #distantLinks: DistantLinks;
   readonly #seenDeletions: NetworkStores['seenDeletions'];
   #stopped = false;
-  /** Computers have announced their version since release 0.4. */
-  readonly #isUpdated = (peer: PeerId): boolean =>
-    this.neighbours.members.some((member) => member.peer === peer && member.programVersion);
+  /** Whether a computer is known to run release 0.4 or later. */
+  readonly #isUpdated = (peer: PeerId): boolean => {
+    const version = this.neighbours.members.find((member) => member.peer === peer)?.programVersion;
+    return version !== undefined && !isOlderRelease(version);
+  };
 
   static async start(options: SessionOptions): Promise<Session> {
     let session: Session | undefined;

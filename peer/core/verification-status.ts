@@ -1,13 +1,12 @@
 // The part of `status` that says when files were verified, what is damaged, and which computers don't verify theirs.
 import type { VerificationJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
+import { isOlderRelease } from '../transport/stream/program-version.ts';
 import type { Originals } from '../verification/originals.ts';
 import type { Verification } from '../verification/verification.ts';
 import type { Session } from './session.ts';
 
 const DAMAGED_SONGS_SHOWN = 5;
-/** Releases up to 0.3, as program-version.ts names them. */
-const OLDER_RELEASE = /^0\.[123](?:\/0\.2)?$/;
 
 export interface VerificationFacts {
   readonly isOn: boolean;
@@ -23,7 +22,7 @@ export async function verificationStatus(session: Session, facts: VerificationFa
   const older = session
     .members()
     .filter(({ peer, apart }) => apart === undefined && !session.catalog.isForgotten(peer))
-    .filter(({ programVersion = '' }) => OLDER_RELEASE.test(programVersion))
+    .filter(({ programVersion = '' }) => isOlderRelease(programVersion))
     .map(({ peer }) => peer);
   // The registers can't be read while the database is being reopened.
   const off = (await session.verificationOff.having().catch(() => [])).filter((peer) => !older.includes(peer));

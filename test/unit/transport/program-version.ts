@@ -4,6 +4,7 @@ import { generateIdentity } from '../../../lib/crypto/identity.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
 import { PROGRAM_VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { decodeHello, encodeHello, type Hello, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
+import { isOlderRelease } from '../../../peer/transport/stream/program-version.ts';
 
 const identity = generateIdentity();
 const END = { side: 'client', binding: new Uint8Array(32) } as const;
@@ -31,4 +32,9 @@ t.test('releases that announce no version are recognised by the rest of their he
   t.equal(received({ hosts: [] }), '0.2');
   t.equal(received({}), '0.1');
   t.equal(received({ httpPort: 0 }), '0.1/0.2', 'without a web app on the network, these two look the same');
+});
+
+t.test('only those releases count as older', async (t) => {
+  const older = ['0.1', '0.1/0.2', '0.2', '0.3'];
+  t.strictSame([...older, '0.4.0', '0.10.0', '0.30', '1.0.3'].filter(isOlderRelease), older);
 });

@@ -1,6 +1,7 @@
 // Tells damage from an edit when a known file no longer has the bytes of its scan. A damaged file keeps its
 // description, so the song goes on playing from its copies until a person repairs the file or accepts the change.
 import { stat } from 'node:fs/promises';
+import { codeOf } from '../../lib/errors.ts';
 import { HASH_BYTES } from '../../lib/music/content.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
@@ -23,9 +24,11 @@ const unpaced = (): void => undefined;
 export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefined> {
   const { before, after } = rescan;
   try {
+    const isDamaged = await isDamage(rescan);
     if (await isOutdated(rescan)) return before;
-    if (!(await isDamage(rescan))) return undefined;
+    if (!isDamaged) return undefined;
   } catch (error) {
+    if (codeOf(error) === 'ENOENT') return before;
     // A file that can't be read a second time is not trusted either.
     if (!isFileError(error)) throw error;
   }
@@ -33,11 +36,11 @@ export async function recordToKeep(rescan: Rescan): Promise<KnownFile | undefine
   return { ...before, sizeBytes, mtimeMs, ctimeMs, inode, disk, sheetStamp, readAs, isDamaged: true };
 }
 
-/** A scan of a damaged file may end after the file was repaired. */
+/** Whether the file has changed again, or was repaired, since this scan. The next scan decides then. */
 async function isOutdated({ before, after }: Rescan): Promise<boolean> {
-  if (after.inode === before.inode || after.description?.file === before.description.file) return false;
+  if (after.description?.file === before.description.file) return false;
   const { size, mtimeMs, ino } = await stat(pathOnDisk(before.path));
-  return ino === before.inode && isAlike(before, { sizeBytes: size, mtimeMs });
+  return !isAlike(after, { sizeBytes: size, mtimeMs }) || (ino === before.inode && ino !== after.inode);
 }
 
 async function isDamage({ before, after, manifest, store }: Rescan): Promise<boolean> {

@@ -499,7 +499,11 @@ export class Scanner {
     if (!('error' in result)) return this.#known.learn(file, result);
     const { error } = result;
     if (isLasting(error)) return this.#known.refuse(file, messageOf(error));
-    if (codeOf(error) === 'FILE_CHANGED') this.#settle(dirname(path));
+    if (codeOf(error) === 'FILE_CHANGED') {
+      this.#settle(dirname(path));
+      // A known song stays, so that the next scan can tell an edit from damage.
+      if (this.#known.index.get(path)?.song) return;
+    }
     this.#known.forget(path, codeOf(error) === 'NOT_FOUND' ? undefined : messageOf(error));
   }
 

@@ -1,5 +1,14 @@
 // The scanner holds back changes that look like damage, and accepts edits, with real files and a real store.
-import { copyFileSync, readFileSync, renameSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
@@ -9,6 +18,7 @@ import { Originals } from '../../../peer/verification/originals.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';
 import { recordToKeep } from '../../../storage/scanner/damage.ts';
+import type { KnownFile } from '../../../storage/scanner/known-file.ts';
 import { Scanner } from '../../../storage/scanner/scanner.ts';
 import type { Original } from '../../../storage/verify-original.ts';
 import { damage, writeSong } from '../../fixtures/damage.ts';
@@ -134,10 +144,15 @@ t.test('a damaged file stays on record when it is renamed, and goes when it is a
   await close();
 });
 
-t.test('a scan of the damaged bytes that ends after the repair is ignored', async (t) => {
-  const { path, good, files, close } = await scannedSong(t);
+t.test('a scan is ignored if the file was repaired, changed or removed meanwhile', async (t) => {
+  const { path, good, files, scanner, close } = await scannedSong(t);
   copyFileSync(path, `${path}.damaged`);
   const after = { ...good, inode: statSync(`${path}.damaged`).ino, description: null };
-  t.equal(await recordToKeep({ before: good, after, manifest: null, store: files }), good);
+  const kept = (scan: KnownFile) => recordToKeep({ before: good, after: scan, manifest: null, store: files });
+  await scanner.close();
+  t.equal(await kept(after), good);
+  t.equal(await kept({ ...after, inode: good.inode, sizeBytes: 5_000 }), good);
+  rmSync(path);
+  t.equal(await kept(after), good);
   await close();
 });

@@ -1,5 +1,5 @@
 // Verifying single originals and copies on a real disk.
-import { readFile, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
@@ -98,5 +98,23 @@ t.test('verifying keeps the order of use and the files of intact copies, and dro
   await rm(join(folder, chunksName(newer.payload)));
   t.equal(await cache.verify(newer.payload, unpaced), 'damaged', 'although the cache still had the file open');
   await cache.close();
+  await files.close();
+});
+
+t.test('a copy that was found damaged does not count as whole after a crash', async (t) => {
+  const { music: folder, data: afterCrash } = await home(t);
+  const files = new OpenFiles();
+  const cache = await ChunkCache.open(folder, { bytesMax: 1e8, files });
+  const [damaged, intact] = [madeSong(3 * CHUNK_BYTES), madeSong(1_000)];
+  for (const song of [damaged, intact]) await fillCache(cache, song);
+  damage(join(folder, chunksName(damaged.payload)), -10);
+  t.equal(await cache.verify(damaged.payload, unpaced), 'damaged');
+
+  await cp(folder, afterCrash, { recursive: true });
+  const restarted = await ChunkCache.open(afterCrash, { bytesMax: 1e8, files });
+  t.notOk(restarted.complete(damaged.payload));
+  t.ok(restarted.hasChunk(damaged.payload, 0), 'its good chunks are kept');
+  t.ok(restarted.complete(intact.payload));
+  await Promise.all([cache.close(), restarted.close()]);
   await files.close();
 });

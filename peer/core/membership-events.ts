@@ -86,7 +86,8 @@ export class NeighbourTalk {
         replica.feed({ kind: 'beat', from: peer, beat: message });
         this.#meet(peer, message);
         dutyTraffic.reviewVoter(peer);
-        dutyTraffic.pulsed(peer, bootId, message.pulse, message.offer);
+        // A beat that was still in the tunnel when a laptop came home names the coordinator of another LAN.
+        if (!message.distant) dutyTraffic.pulsed(peer, bootId, message.pulse, message.offer);
         return;
       case 'operations':
         replica.feed({ kind: 'operations', from: peer, network: message.network, operations: message.operations });

@@ -29,6 +29,8 @@ export interface Holding {
   /** For a copy, this may be a network that its computer has left. */
   readonly network: number;
   readonly isIntact: boolean;
+  /** Whether this is a copy that hasn't been updated since the song was retagged. */
+  readonly hasEarlierTags?: boolean;
   readonly path: string;
 }
 

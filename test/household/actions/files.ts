@@ -3,7 +3,7 @@ import { mkdirSync, renameSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { damage } from '../../fixtures/damage.ts';
 import { action, computersThat, withEach } from '../action.ts';
-import { met } from '../checks.ts';
+import { COPYING_MS, met } from '../checks.ts';
 import { takeAway } from '../drill.ts';
 import type { Holding, Model } from '../model.ts';
 
@@ -81,8 +81,13 @@ export const FILE_ACTIONS = {
     tell: ({ computer, song, artist }) => `On ${computer}, the artist of "${song}" is changed to ${artist}.`,
     async run({ house, model }, { computer, song, artist }) {
       const { album } = model.song(song);
+      const announced = async (): Promise<string> =>
+        JSON.stringify((await house.client(computer).search(song, 100)).songs.map(({ files }) => files));
+      const before = await announced();
       house.disks.write(fileOf(model, { computer, song }).path, song, { title: song, album, artist });
       await house.rescan(computer);
+      // A scan ends just before its changes are announced. There are none if the song had this artist already.
+      await house.time.within(COPYING_MS, async () => (await announced()) !== before);
     },
   }),
 

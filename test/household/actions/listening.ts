@@ -11,6 +11,12 @@ const PLAYLISTS = ['Breakfast', 'Cooking', 'Driving', 'Evening', 'Garden', 'Part
 const playable = (model: Model): { computer: string; song: string }[] =>
   withEach(computersThat(model), 'song', ({ computer }) => model.playableOn(computer));
 
+/** A copy that has missed a retagging can be restored, but isn't played. The README lists this as a limit. */
+function mustPlay(model: Model, computer: string, songs: readonly string[]): string[] {
+  const current = model.holdings.filter(({ hasEarlierTags }) => !hasEarlierTags);
+  return songs.filter((song) => model.canGet(computer, song, current));
+}
+
 const idsOf = (model: Model, songs: readonly string[]): SongId[] => songs.map((song) => model.song(song).id as SongId);
 
 const doesNotPlay =
@@ -26,7 +32,7 @@ export const LISTENING_ACTIONS = {
     choices: playable,
     tell: ({ computer, song }) => `"${song}" is played on ${computer}.`,
     run: (world, { computer, song }) =>
-      fetchAll(world, { songs: [song], computers: [computer] }, doesNotPlay(computer)),
+      fetchAll(world, { songs: mustPlay(world.model, computer, [song]), computers: [computer] }, doesNotPlay(computer)),
   }),
 
   playEverything: action({
@@ -34,8 +40,11 @@ export const LISTENING_ACTIONS = {
     choices: (model) => (model.online.length > 0 ? [{}] : []),
     tell: () => 'Every song is played.',
     async run(world) {
-      for (const { name } of world.model.onePerNetwork)
-        await fetchAll(world, { songs: world.model.playableOn(name), computers: [name] }, doesNotPlay(name));
+      const { model } = world;
+      for (const { name } of model.onePerNetwork) {
+        const songs = mustPlay(model, name, model.playableOn(name));
+        await fetchAll(world, { songs, computers: [name] }, doesNotPlay(name));
+      }
     },
   }),
 

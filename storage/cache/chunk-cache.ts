@@ -281,7 +281,8 @@ export class ChunkCache {
     this.#tell('damaged', payload, index);
     if (wasComplete) this.#tell('lost', payload);
     // Otherwise the copy would count as whole again after a crash.
-    const save = async (): Promise<unknown> => this.#songs.holds(song) && !this.#closed && this.#files.writeHeader(song);
+    const save = async (): Promise<unknown> =>
+      this.#songs.holds(song) && !this.#closed && this.#files.writeHeader(song);
     await song.inTurn(save).catch((error: unknown) => this.#failed(song, error));
     return null;
   }

@@ -47,16 +47,21 @@ try {
     if (i > 0) cpSync(first, data, { recursive: true });
   }
   for (let i = 0; i < machines; i += 1) {
-    peers.push(await startProgram(['--data', join(folder, String(i)), '--network', network, '--name', `room ${i + 1}`]));
+    peers.push(
+      await startProgram(['--data', join(folder, String(i)), '--network', network, '--name', `room ${i + 1}`]),
+    );
   }
-  for (let before = Infinity, now = Infinity; now === Infinity || now < SETTLED * before; ) {
+  for (let before = Infinity, now = Infinity; now === Infinity || now < SETTLED * before;) {
     [before, now] = [now, await shareOf(peers, () => sleep(SETTLING_MS))];
   }
   const alone = await shareOf(peers, () => sleep(LOOK_MS));
   const browser = await openBrowser(chromium);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(`${(peers[0] as Started).http}/house`);
-  await page.locator('.window').nth(machines - 1).waitFor();
+  await page
+    .locator('.window')
+    .nth(machines - 1)
+    .waitFor();
   await sleep(5_000);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');

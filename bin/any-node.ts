@@ -2,13 +2,17 @@
 // First file of the command line, which every Node can read: an old one gets a sentence here, and no stack trace.
 import { readFileSync } from 'node:fs';
 
-const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { readonly engines: { readonly node: string } };
+const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
+  readonly engines: { readonly node: string };
+};
 const needed = engines.node.replace(/[^\d.]/g, '');
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 const [leastMajor = 0, leastMinor = 0] = needed.split('.').map(Number);
 
 if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
-  process.stderr.write(`spotify-peer needs Node ${needed} or newer, but this is ${process.versions.node}; download a newer version from https://nodejs.org\n`);
+  process.stderr.write(
+    `spotify-peer needs Node ${needed} or newer, but this is ${process.versions.node}; download a newer version from https://nodejs.org\n`,
+  );
   process.exitCode = 1;
 } else {
   void import('./spotify-peer.ts');

@@ -29,7 +29,8 @@ export interface RegistryAnswersOptions {
 /** The types of which a peer has records. */
 const TYPES = ['PTR', 'SRV', 'TXT', 'A'];
 
-const onLink = (records: Records, { address }: Interface): Records => records.filter((record) => record.type !== 'A' || record.data === address);
+const onLink = (records: Records, { address }: Interface): Records =>
+  records.filter((record) => record.type !== 'A' || record.data === address);
 
 /** To be called before anybody else listens for queries. */
 export function answerFromRegistry({ server, port, interfaces }: RegistryAnswersOptions): void {
@@ -42,7 +43,11 @@ export function answerFromRegistry({ server, port, interfaces }: RegistryAnswers
     const sending = interfaces().map(
       (link) =>
         new Promise<unknown>((resolve) =>
-          respond({ answers: onLink(answers, link), additionals: onLink(additionals, link) }, { port, address: onLinkOf(link.address) }, resolve),
+          respond(
+            { answers: onLink(answers, link), additionals: onLink(additionals, link) },
+            { port, address: onLinkOf(link.address) },
+            resolve,
+          ),
         ),
     );
     void Promise.all(sending).then(() => (to as (() => void) | undefined)?.());
@@ -52,7 +57,10 @@ export function answerFromRegistry({ server, port, interfaces }: RegistryAnswers
     const link = linkOfSimple(from, port, interfaces());
     if (link === undefined) return server.respondToQuery(query);
     const known = query.questions.flatMap(({ name, type }) =>
-      TYPES.flatMap((one) => server.recordsFor(name, one)).map((record) => ({ record, isAsked: [record.type, 'ANY'].includes(type) })),
+      TYPES.flatMap((one) => server.recordsFor(name, one)).map((record) => ({
+        record,
+        isAsked: [record.type, 'ANY'].includes(type),
+      })),
     );
     // the name of a type belongs to everybody, so nobody may say that it has no other record
     if (known.some(({ record, isAsked }) => isAsked || record.type !== 'PTR')) {

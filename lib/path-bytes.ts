@@ -15,7 +15,7 @@ export const isDoubtful = (name: string): boolean => /[\uef80-\uefff\ufffd]/.tes
 /** The text of a path or name, from the bytes that the disk has. */
 export function pathFromBytes(bytes: Buffer): string {
   let text = '';
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     let end = at + 1;
     while (end < bytes.length && end - at < UTF8_BYTES_MAX && !isUtf8(bytes.subarray(at, end))) end += 1;
     const character = bytes.subarray(at, end);
@@ -33,7 +33,11 @@ export function pathFromBytes(bytes: Buffer): string {
 /** What the functions of node:fs take for a path. */
 export function pathOnDisk(path: string): string | Buffer {
   if (!BYTE.test(path)) return path;
-  return Buffer.concat(Array.from(path, (character) => (BYTE.test(character) ? Buffer.of(character.charCodeAt(0) - FIRST) : Buffer.from(character))));
+  return Buffer.concat(
+    Array.from(path, (character) =>
+      BYTE.test(character) ? Buffer.of(character.charCodeAt(0) - FIRST) : Buffer.from(character),
+    ),
+  );
 }
 
 /** Windows-1252 from byte 0x80 to 0x9F, with controls for bytes without a character. Above that it is Latin-1. */
@@ -41,9 +45,13 @@ const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090
 
 /** Text in Windows-1252, which Node 20's TextDecoder takes for Latin-1. */
 export const readWindows1252 = (bytes: Uint8Array): string =>
-  Buffer.from(bytes).toString('latin1').replace(/[\u0080-\u009f]/g, (control) => WINDOWS_1252[control.charCodeAt(0) - 0x80] as string);
+  Buffer.from(bytes)
+    .toString('latin1')
+    .replace(/[\u0080-\u009f]/g, (control) => WINDOWS_1252[control.charCodeAt(0) - 0x80] as string);
 
 /** A path for people. Bytes that are no UTF-8 are read as Windows-1252, which most such names were written in. */
 export function pathShown(path: string): string {
-  return path.replace(BYTES, (character) => readWindows1252(Buffer.of(character.charCodeAt(0) - FIRST)).replace(/[\u0080-\u009f]/, '\ufffd'));
+  return path.replace(BYTES, (character) =>
+    readWindows1252(Buffer.of(character.charCodeAt(0) - FIRST)).replace(/[\u0080-\u009f]/, '\ufffd'),
+  );
 }

@@ -30,7 +30,16 @@ const hasFormat2 = release !== FIRST;
 const hasFormat3 = hasFormat2 && release !== SECOND;
 if (inside === undefined) {
   const enter = `ip link set lo up && mount -t tmpfs tmpfs ${DISK} && exec "$@"`;
-  const namespaces = ['--user', '--map-root-user', '--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
+  const namespaces = [
+    '--user',
+    '--map-root-user',
+    '--net',
+    '--mount',
+    '--pid',
+    '--fork',
+    '--kill-child',
+    '--mount-proc',
+  ];
   const again = [process.execPath, fileURLToPath(import.meta.url), release, 'inside'];
   const { status } = spawnSync('unshare', [...namespaces, 'sh', '-c', enter, 'sh', ...again], { stdio: 'inherit' });
   process.exit(status ?? 1);
@@ -45,7 +54,11 @@ async function start(name, data = dataOf(name)) {
   const { http, stop } = await startProgram({ teardown: () => undefined }, program, args);
   const authorization = `Bearer ${readFileSync(join(data, 'token'), 'utf8').trim()}`;
   const ask = async (path, body) => {
-    const change = body && { method: 'POST', headers: { authorization, 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    const change = body && {
+      method: 'POST',
+      headers: { authorization, 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    };
     const answer = await fetch(`${http}/api/${path}`, change ?? { headers: { authorization } });
     if (!answer.ok) throw new Error(`${path}: ${await answer.text()}`);
     return answer.json();
@@ -78,13 +91,17 @@ const [attic, hall] = [await start('attic'), await start('hall')];
 const all = Object.values(SONGS).flat();
 const ids = new Map();
 for (const { ask } of [attic, hall]) {
-  const { songs } = await until(() => ask('search'), ({ total }) => total === all.length);
+  const { songs } = await until(
+    () => ask('search'),
+    ({ total }) => total === all.length,
+  );
   for (const { id, title } of songs) ids.set(title, id);
 }
 const songs = (...titles) => titles.map((title) => ids.get(title));
 const star = ({ ask }, profile, title, starred = true) => ask('stars', { profile, songs: songs(title), starred });
 const rate = ({ ask }, profile, title, rating) => ask('ratings', { profile, song: ids.get(title), rating });
-const play = ({ ask }, profile, title, day) => ask('plays', { profile, song: ids.get(title), listenedMs: 30_000, at: Date.parse(day) });
+const play = ({ ask }, profile, title, day) =>
+  ask('plays', { profile, song: ids.get(title), listenedMs: 30_000, at: Date.parse(day) });
 
 const four = songs('Lantern Street', 'Blue Hour', 'Paper Boats', 'Low Tide');
 const { id, items } = await attic.ask('playlists', { profile: 'Nora', name: 'Evenings', songs: four });
@@ -94,7 +111,11 @@ await attic.ask(`playlists/${id}/add`, { songs: songs('Night Bus'), at: 1 });
 await attic.ask(`playlists/${id}/rename`, { name: 'Evening' });
 const mistake = await attic.ask('playlists', { profile: 'Nora', name: 'Mistake', songs: songs('Blue Hour') });
 await attic.ask(`playlists/${mistake.id}/delete`, {});
-await hall.ask('playlists', { profile: 'Theo', name: 'Breakfast', songs: songs('Paper Boats', 'Night Bus', 'Paper Boats') });
+await hall.ask('playlists', {
+  profile: 'Theo',
+  name: 'Breakfast',
+  songs: songs('Paper Boats', 'Night Bus', 'Paper Boats'),
+});
 
 for (const title of ['Lantern Street', 'Night Bus', 'Blue Hour']) await star(attic, 'Nora', title);
 await star(attic, 'Nora', 'Night Bus', false);
@@ -110,10 +131,20 @@ await play(attic, 'Nora', 'Low Tide', '2026-11-28');
 for (const day of ['2026-11-27', '2026-11-28']) await play(hall, 'Theo', 'Night Bus', day);
 
 const queue = songs('Paper Boats', 'Lantern Street', 'Low Tide');
-await attic.ask('playback-sessions', { profile: 'Nora', device: '5'.repeat(32), queue, index: 1, positionMs: 61_000, playing: false });
+await attic.ask('playback-sessions', {
+  profile: 'Nora',
+  device: '5'.repeat(32),
+  queue,
+  index: 1,
+  positionMs: 61_000,
+  playing: false,
+});
 await attic.ask('network/set', { copies: 3 });
 await attic.ask('pins', { song: ids.get('Paper Boats'), pinned: true });
-await until(() => attic.ask('pins'), ([pin]) => pin.state === 'here');
+await until(
+  () => attic.ask('pins'),
+  ([pin]) => pin.state === 'here',
+);
 const digests = () => Promise.all([attic, hall].map(async ({ ask }) => (await ask('status')).replication.digest));
 await until(digests, ([one, other]) => one === other);
 await hall.stop();
@@ -146,16 +177,26 @@ await closed.stop();
 
 /** A third computer joins with one song, and deletes it once the attic has a copy. The original stays in music/deleted. */
 async function trashSong({ ask }, code) {
-  const bytes = opus({ seconds: 0.1, frequency: 800, tags: { title: 'Old Tram', artist: 'Nora Feld', album: 'Depot' } });
+  const bytes = opus({
+    seconds: 0.1,
+    frequency: 800,
+    tags: { title: 'Old Tram', artist: 'Nora Feld', album: 'Depot' },
+  });
   for (const name of ['porch', 'deleted']) {
     mkdirSync(musicOf(name));
     writeFileSync(join(musicOf(name), 'Old Tram.opus'), bytes);
   }
   const porch = await start('porch');
   await porch.ask('network/join', { code });
-  await until(() => ask('search?q=Old+Tram'), ({ songs }) => songs[0]?.machines === 2);
+  await until(
+    () => ask('search?q=Old+Tram'),
+    ({ songs }) => songs[0]?.machines === 2,
+  );
   rmSync(join(musicOf('porch'), 'Old Tram.opus'));
-  await until(() => ask('trash'), ({ withCopy }) => withCopy === 1);
+  await until(
+    () => ask('trash'),
+    ({ withCopy }) => withCopy === 1,
+  );
   await porch.stop();
   rmSync(musicOf('porch'), { recursive: true });
 }
@@ -194,7 +235,10 @@ async function addFormat2Data({ http, ask }) {
   const phone = await asNora('users/app-password', { user: 'Theo', label: 'Phone' });
   const tablet = await asNora('users/app-password', { user: 'Theo', label: 'Tablet' });
   await asNora('users/app-remove', { user: 'Theo', app: 'Tablet' });
-  writeFileSync(join(HOME, 'app-passwords.json'), `${JSON.stringify({ phone: phone.password, tablet: tablet.password }, null, 2)}\n`);
+  writeFileSync(
+    join(HOME, 'app-passwords.json'),
+    `${JSON.stringify({ phone: phone.password, tablet: tablet.password }, null, 2)}\n`,
+  );
 
   await asNora('corrections', { profile: 'Nora', songs: songs('Night Bus'), album: 'Last Stop', year: 2019 });
   await asNora('corrections', { profile: 'Nora', songs: songs('Low Tide'), title: 'High Tide' });

@@ -49,7 +49,10 @@ async function playingPage(browser, { address, person = 'Inés', song = SONG, ..
   await context.addInitScript((name) => localStorage.setItem('profile', name), person);
   const page = await context.newPage();
   await page.goto(address);
-  await page.getByRole('button', { name: new RegExp(`^Play.*${song}`) }).first().click();
+  await page
+    .getByRole('button', { name: new RegExp(`^Play.*${song}`) })
+    .first()
+    .click();
   return page;
 }
 
@@ -71,7 +74,9 @@ async function takeHouse(browser, device) {
 
 async function take(page, name, afterMs = LISTENED_MS) {
   await page.waitForTimeout(afterMs);
-  const picture = await sharp(await page.screenshot()).webp({ quality: 80, effort: 6 }).toBuffer();
+  const picture = await sharp(await page.screenshot())
+    .webp({ quality: 80, effort: 6 })
+    .toBuffer();
   if (picture.length > BYTES_MAX) throw new Error(`${name} has ${picture.length} bytes, and may have ${BYTES_MAX}`);
   await sharp(picture).toFile(join(folder, name));
   console.log(`${join(folder, name)}: ${Math.round(picture.length / 1_000)} kB`);

@@ -22,7 +22,13 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 /** Finds out who is here, as soon as a machine answers. */
 async function start(): Promise<void> {
-  while (!(await openSession().then(() => true, () => false))) await sleep(PAUSE_MS);
+  while (
+    !(await openSession().then(
+      () => true,
+      () => false,
+    ))
+  )
+    await sleep(PAUSE_MS);
   await entered();
   restorePlace();
   await sleep(FIRST_PAGE_MS);

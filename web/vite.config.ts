@@ -29,7 +29,10 @@ export default defineConfig({
       output: {
         postBanner: '/*! Third-party licences: /LICENSES.txt */',
         codeSplitting: {
-          groups: [{ name: 'first', test: /web[\\/](index\.html|home[\\/](home|login)\.tsx)$/, priority: 1 }, { name: 'rest' }],
+          groups: [
+            { name: 'first', test: /web[\\/](index\.html|home[\\/](home|login)\.tsx)$/, priority: 1 },
+            { name: 'rest' },
+          ],
         },
       },
     },

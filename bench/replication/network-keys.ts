@@ -20,9 +20,13 @@ const SONGS = Number(process.argv[3] ?? 100_000);
 const ORIGINS = 3;
 const LOOK_EVERY_MS = 20;
 
-const told = (what: string, ms: readonly number[]): void => console.log(`${what}, ms: median ${quantile(ms, 0.5).toFixed(0)}, worst ${Math.max(...ms).toFixed(0)} (n ${ms.length})`);
+const told = (what: string, ms: readonly number[]): void =>
+  console.log(
+    `${what}, ms: median ${quantile(ms, 0.5).toFixed(0)}, worst ${Math.max(...ms).toFixed(0)} (n ${ms.length})`,
+  );
 
-if (!existsSync(CATALOG)) throw new Error(`there is no ${CATALOG}; name the folder in which catalogs lies by SPOTIFY_PEER_SHARED`);
+if (!existsSync(CATALOG))
+  throw new Error(`there is no ${CATALOG}; name the folder in which catalogs lies by SPOTIFY_PEER_SHARED`);
 const folder = mkdtempSync(join(tmpdir(), 'bench-keys-'));
 try {
   const logs = foreignLogs(readCatalog(CATALOG).slice(0, SONGS), ORIGINS);
@@ -30,7 +34,8 @@ try {
   await writeForeignLogs(data, { network, id: randomId<NetworkId>(), logs });
   const peer = await startProgram(['--data', data, '--network', network]);
   const authorization = `Bearer ${readFileSync(join(data, 'token'), 'utf8').trim()}`;
-  const ask = async <T>(path: string, method = 'GET'): Promise<T> => (await (await fetch(`${peer.http}${path}`, { method, headers: { authorization } })).json()) as T;
+  const ask = async <T>(path: string, method = 'GET'): Promise<T> =>
+    (await (await fetch(`${peer.http}${path}`, { method, headers: { authorization } })).json()) as T;
   const foundAll = async (): Promise<number> => {
     while ((await ask<{ catalog: { songs: number } }>('/api/status')).catalog.songs < SONGS) await pause(LOOK_EVERY_MS);
     return performance.now();
@@ -58,7 +63,11 @@ try {
     const [before, after] = ['before', 'after'];
     await writeForeignLogs(twice, { network: before, id: randomId<NetworkId>(), logs });
     const epoch = 'e'.repeat(16) as EpochId;
-    const again = logs.map(({ origin, operations }) => ({ origin, epoch, operations: operations.map((operation) => ({ ...operation, epoch })) }));
+    const again = logs.map(({ origin, operations }) => ({
+      origin,
+      epoch,
+      operations: operations.map((operation) => ({ ...operation, epoch })),
+    }));
     await writeForeignLogs(twice, { network: after, id: randomId<NetworkId>(), logs: again });
     const database = await openDatabase(twice);
     const self = randomId<PeerId>();

@@ -10,7 +10,10 @@ export function declareBegin(program: Command): void {
   addStartOptions(program.command('start'))
     .description('Share your music and connect to your other computers')
     .option('--json', 'Log as JSON, one object per line')
-    .addHelpText('after', '\nThe folders, name, cache size, speaker, sound card and --cloud-files are saved for next time.')
+    .addHelpText(
+      'after',
+      '\nThe folders, name, cache size, speaker, sound card and --cloud-files are saved for next time.',
+    )
     .addHelpText('after', examples('start ~/Music /mnt/usb --name kitchen', 'start', 'start --reset name'))
     .action(async (folders, options) => (await import('../commands/start.ts')).start(folders, all(options)));
 

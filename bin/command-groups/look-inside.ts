@@ -26,13 +26,14 @@ export function declareLookInside(program: Command): void {
 
   program
     .command('events')
-    .description(
-      'Show the activity log for all computers',
-    )
+    .description('Show the activity log for all computers')
     .option('--follow', 'Keep showing new events until you press Ctrl-C')
     .option('--limit <n>', 'Maximum number of events to show (default: 50, or all with --json)')
     .option('--json', 'Output as JSON, one object per line')
-    .addHelpText('after', '\nEvery computer shows events in the same order. A ~ marks an event whose position may still change.')
+    .addHelpText(
+      'after',
+      '\nEvery computer shows events in the same order. A ~ marks an event whose position may still change.',
+    )
     .addHelpText('after', examples('events --follow --limit 10'))
     .action(async (options) => (await import('../commands/events.ts')).events(all(options)));
 
@@ -49,13 +50,22 @@ export function declareLookInside(program: Command): void {
     .option('--in <place>', 'Filter by channel: members, catalog or names (repeatable)', collect)
     .option('--kind <kind>', 'Filter by message type, such as operations (repeatable)', collect)
     .option('--json', 'Output as JSON, one object per line')
-    .addOption(new Option('--record <file>', 'Save the traffic to a capture file that Wireshark can open').argParser(filePath).conflicts('replay'))
+    .addOption(
+      new Option('--record <file>', 'Save the traffic to a capture file that Wireshark can open')
+        .argParser(filePath)
+        .conflicts('replay'),
+    )
     .option('--replay <file>', 'Read a capture from --record, Wireshark or tcpdump instead of live traffic', filePath)
     .option('--group <addr:port>', GROUP)
     .option('--interface <name>', INTERFACE, collect)
     .addHelpText(
       'after',
-      examples('monitor', 'monitor --in catalog --machine kitchen', 'monitor --record evening.pcapng', 'monitor --replay evening.pcapng'),
+      examples(
+        'monitor',
+        'monitor --in catalog --machine kitchen',
+        'monitor --record evening.pcapng',
+        'monitor --replay evening.pcapng',
+      ),
     )
     .action(async (options) => (await import('../commands/monitor.ts')).monitor(all(options)));
 

@@ -31,9 +31,15 @@ export async function albums(words: readonly string[], options: AlbumsOptions): 
   const client = await Client.any(dataFolder(options));
   const found = isIdOf('albums', asked)
     ? { total: 1, items: [await findOne(client, 'albums', asked)] }
-    : await list(client, 'albums', { q: asked, ...(await narrowed(client, options)), ...orderOf(options, seed) }, limit);
+    : await list(
+        client,
+        'albums',
+        { q: asked, ...(await narrowed(client, options)), ...orderOf(options, seed) },
+        limit,
+      );
   const [album] = found.items;
-  if (asked === '' || found.total > 1 || album === undefined) return show('albums', found, albumTable, { asked, ...options });
+  if (asked === '' || found.total > 1 || album === undefined)
+    return show('albums', found, albumTable, { asked, ...options });
   const page = await client.api('GET /api/albums/:id', { params: { id: album.id } });
   const withSongs = { ...page.album, tracks: page.tracks };
   process.stdout.write(`${options.json ? JSON.stringify([withSongs]) : albumText(page, lookOf(process.stdout))}\n`);

@@ -24,7 +24,10 @@ export interface CorrectOptions extends ProfileOptions {
   readonly undo?: boolean;
 }
 
-export async function correct(words: readonly string[], { title, artist, album, genre, track, year, cover, undo = false, ...options }: CorrectOptions): Promise<void> {
+export async function correct(
+  words: readonly string[],
+  { title, artist, album, genre, track, year, cover, undo = false, ...options }: CorrectOptions,
+): Promise<void> {
   const fields: Omit<Input<'POST /api/corrections'>['body'], 'profile' | 'songs'> = {
     title: title?.join(' '),
     artist: artist?.join(' '),
@@ -37,12 +40,30 @@ export async function correct(words: readonly string[], { title, artist, album, 
   const given = Object.entries(fields).filter(([, value]) => value !== undefined);
   const client = await Client.any(dataFolder(options));
   const isEmpty = given.length === 0;
-  if (words.length === 0 && (undo || !isEmpty)) throw new PeerError('BAD_USAGE', `specify a song, for example: ${program} correct SONG ${undo ? '--undo' : '--title …'}`);
+  if (words.length === 0 && (undo || !isEmpty))
+    throw new PeerError(
+      'BAD_USAGE',
+      `specify a song, for example: ${program} correct SONG ${undo ? '--undo' : '--title …'}`,
+    );
   if (words.length === 0) return list(client, options);
-  if (undo !== isEmpty) throw new PeerError('BAD_USAGE', undo ? "--undo reverts all your edits and can't be combined with new ones" : `specify what to change, for example: ${program} correct ${words.join(' ')} --title …`);
+  if (undo !== isEmpty)
+    throw new PeerError(
+      'BAD_USAGE',
+      undo
+        ? "--undo reverts all your edits and can't be combined with new ones"
+        : `specify what to change, for example: ${program} correct ${words.join(' ')} --title …`,
+    );
   const { songs } = await selectSongs(client, { words, album: undefined, artist: undefined, all: false });
-  if (songs.length > HTTP_SONGS_MAX) throw new PeerError('BAD_USAGE', `you can edit up to ${HTTP_SONGS_MAX} songs at once, but ${songs.length} were selected`);
-  if (songs.length > 1 && (title || track !== undefined)) throw new PeerError('BAD_USAGE', `${songs.length} songs were selected, but the ${title ? 'title' : 'track number'} can only be set for one; use more search terms or a song ID`);
+  if (songs.length > HTTP_SONGS_MAX)
+    throw new PeerError(
+      'BAD_USAGE',
+      `you can edit up to ${HTTP_SONGS_MAX} songs at once, but ${songs.length} were selected`,
+    );
+  if (songs.length > 1 && (title || track !== undefined))
+    throw new PeerError(
+      'BAD_USAGE',
+      `${songs.length} songs were selected, but the ${title ? 'title' : 'track number'} can only be set for one; use more search terms or a song ID`,
+    );
   const ids = songs.map(({ id }) => id);
   if (undo) {
     const undone = await client.api('POST /api/corrections/undo', {
@@ -54,25 +75,36 @@ export async function correct(words: readonly string[], { title, artist, album, 
   const written = await client.api('POST /api/corrections', {
     body: { profile: profileOf(options), songs: ids, ...fields },
   });
-  const what = given.map(([field, value]) => (field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`)));
-  tellWritten(options, { ...written, songs: ids }, `Updated ${named(songs)} for everyone: ${what.join(', ')}. To undo, run: ${program} correct ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`);
+  const what = given.map(([field, value]) =>
+    field === 'cover' ? 'new cover' : printable(`${field} ${value === '' ? 'none' : String(value)}`),
+  );
+  tellWritten(
+    options,
+    { ...written, songs: ids },
+    `Updated ${named(songs)} for everyone: ${what.join(', ')}. To undo, run: ${program} correct ${ids.length === 1 ? ids[0]?.slice(0, 8) : words.join(' ')} --undo`,
+  );
 }
 
-const named = (songs: readonly SongJson[]): string => (songs.length === 1 ? titleOf(songs[0] as SongJson) : plural(songs.length, 'song'));
+const named = (songs: readonly SongJson[]): string =>
+  songs.length === 1 ? titleOf(songs[0] as SongJson) : plural(songs.length, 'song');
 
 /** @throws PeerError BAD_FILE, TOO_LARGE */
 async function pictureIn(path: string): Promise<string> {
   const picture = await readFile(path).catch((cause: unknown) => {
     throw new PeerError('BAD_FILE', `cannot read ${path}: ${messageOf(cause)}`, { cause });
   });
-  if (picture.byteLength > HTTP_PICTURE_BYTES_MAX) throw new PeerError('TOO_LARGE', `${path} is larger than ${HTTP_PICTURE_BYTES_MAX / 1024 / 1024} MB`);
+  if (picture.byteLength > HTTP_PICTURE_BYTES_MAX)
+    throw new PeerError('TOO_LARGE', `${path} is larger than ${HTTP_PICTURE_BYTES_MAX / 1024 / 1024} MB`);
   return picture.toString('base64');
 }
 
 async function list(client: Client, { json }: ProfileOptions): Promise<void> {
   const { total, corrections } = await client.api('GET /api/corrections');
   if (json) return void process.stdout.write(`${JSON.stringify(corrections)}\n`);
-  if (total === 0) return void process.stdout.write(`No songs have been edited yet. To edit one, run: ${program} correct SONG --title …\n`);
+  if (total === 0)
+    return void process.stdout.write(
+      `No songs have been edited yet. To edit one, run: ${program} correct SONG --title …\n`,
+    );
   for (const { songId, fields, song } of corrections) {
     const what = fields.map(({ field, value }) => (field === 'cover' ? 'cover' : `${field} ${value}`)).join(', ');
     process.stdout.write(`${printable(`${titleOrId(song, songId)}: ${what}`)}\n`);

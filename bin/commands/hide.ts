@@ -17,13 +17,22 @@ import { chooseSongs } from '../resolve/songs.ts';
 type Hidden = HiddenJson['hidden'][number];
 type Ids = Pick<Input<'POST /api/hidden'>['body'], 'artists' | 'songs'>;
 
-export async function hide(words: readonly string[], { artist = false, ...options }: ProfileOptions & { readonly artist?: boolean }): Promise<void> {
+export async function hide(
+  words: readonly string[],
+  { artist = false, ...options }: ProfileOptions & { readonly artist?: boolean },
+): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   if (words.length === 0) return list(client, profile, options);
   const found: { readonly ids: Ids; readonly name: string } = artist
-    ? await findOne(client, 'artists', words.join(' ')).then(({ id, name }) => ({ ids: { artists: [id] }, name: printable(name) }))
-    : await chooseSongs(client, words, { all: false }).then((songs) => ({ ids: { songs: songs.map(({ id }) => id) }, name: songs.map(titleOf).join(', ') }));
+    ? await findOne(client, 'artists', words.join(' ')).then(({ id, name }) => ({
+        ids: { artists: [id] },
+        name: printable(name),
+      }))
+    : await chooseSongs(client, words, { all: false }).then((songs) => ({
+        ids: { songs: songs.map(({ id }) => id) },
+        name: songs.map(titleOf).join(', '),
+      }));
   await hintAtNewProfile(client, options);
   const hidden = await client.api('POST /api/hidden', { body: { profile, ...found.ids, hidden: true } });
   tellWritten(options, { ...hidden, ...found.ids }, `Hid ${found.name} for ${profile}`);
@@ -35,8 +44,16 @@ export async function unhide(words: readonly string[], options: ProfileOptions):
   const asked = words.join(' ');
   const things = meant(await hiddenBy(client, profile), asked);
   const [one, ...others] = things;
-  if (!one) throw new PeerError('NOT_FOUND', printable(`${profile} has no hidden song or artist matching '${asked}'; see: ${program} hide`));
-  if (others.length > 0) throw new PeerError('BAD_USAGE', printable(`'${asked}' matches ${things.map(nameOf).join(', ')}; use more search terms or an ID`));
+  if (!one)
+    throw new PeerError(
+      'NOT_FOUND',
+      printable(`${profile} has no hidden song or artist matching '${asked}'; see: ${program} hide`),
+    );
+  if (others.length > 0)
+    throw new PeerError(
+      'BAD_USAGE',
+      printable(`'${asked}' matches ${things.map(nameOf).join(', ')}; use more search terms or an ID`),
+    );
   const ids: Ids = one.what === 'song' ? { songs: [one.id] } : { artists: [one.id] };
   const shown = await client.api('POST /api/hidden', { body: { profile, ...ids, hidden: false } });
   tellWritten(options, { ...shown, ...ids }, `Unhid ${nameOf(one)} for ${profile}`);
@@ -57,16 +74,27 @@ function meant(hidden: readonly Hidden[], asked: string): readonly Hidden[] {
   return [];
 }
 
-const hiddenBy = async (client: Client, profile: string): Promise<readonly Hidden[]> => (await client.api('GET /api/hidden', { query: { profile } })).hidden;
+const hiddenBy = async (client: Client, profile: string): Promise<readonly Hidden[]> =>
+  (await client.api('GET /api/hidden', { query: { profile } })).hidden;
 
-const nameOf = ({ what, id, name, song }: Hidden): string => (song ? titleOf(song) : printable(name) || `${what} ${shortId(id)}`);
+const nameOf = ({ what, id, name, song }: Hidden): string =>
+  song ? titleOf(song) : printable(name) || `${what} ${shortId(id)}`;
 
 async function list(client: Client, profile: string, { json }: ProfileOptions): Promise<void> {
   const hidden = await hiddenBy(client, profile);
   if (json) return void process.stdout.write(`${JSON.stringify(hidden)}\n`);
-  if (hidden.length === 0) return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, run: ${program} hide SONG\n`);
+  if (hidden.length === 0)
+    return void process.stdout.write(`${profile} hasn't hidden anything. To hide a song, run: ${program} hide SONG\n`);
   const look = lookOf(process.stdout);
-  const columns = [{ name: 'HIDDEN', share: 3, paint: look.colors.bold }, { name: 'TYPE', share: 0 }, { name: 'ID', share: 0, paint: look.colors.dim }];
-  const rows = hidden.map((thing) => [nameOf(thing), thing.what, thing.what === 'song' ? shortId(thing.id) : thing.id.slice(0, 11)]);
+  const columns = [
+    { name: 'HIDDEN', share: 3, paint: look.colors.bold },
+    { name: 'TYPE', share: 0 },
+    { name: 'ID', share: 0, paint: look.colors.dim },
+  ];
+  const rows = hidden.map((thing) => [
+    nameOf(thing),
+    thing.what,
+    thing.what === 'song' ? shortId(thing.id) : thing.id.slice(0, 11),
+  ]);
   process.stdout.write(`${table(columns, rows, look).join('\n')}\n`);
 }

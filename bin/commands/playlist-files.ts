@@ -21,12 +21,17 @@ import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
 /** Songs that are named when nobody has them. */
 const NAMED_MAX = 10;
 
-export async function importFiles(paths: readonly string[], { name, ...options }: ProfileOptions & { readonly name?: readonly string[] }): Promise<void> {
+export async function importFiles(
+  paths: readonly string[],
+  { name, ...options }: ProfileOptions & { readonly name?: readonly string[] },
+): Promise<void> {
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
-  if (paths.length === 0 && name) throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
+  if (paths.length === 0 && name)
+    throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
   if (paths.length === 0) return offer(client, options);
-  if (name && paths.length > 1) throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
+  if (name && paths.length > 1)
+    throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
   await hintAtNewProfile(client, options);
   const imported: ImportedJson[] = [];
   for (const path of paths) {
@@ -63,7 +68,11 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
   const lines = [`Imported ${name} with ${plural(songs, 'song')}`];
   if (missing.length > 0) {
     const many = missing.length === songs ? 'All' : missing.length;
-    lines.push(missing.length === 1 ? '1 song is unavailable. It stays in the playlist and will play once a computer has it:' : `${many} songs are unavailable. They stay in the playlist and will play once a computer has them:`);
+    lines.push(
+      missing.length === 1
+        ? '1 song is unavailable. It stays in the playlist and will play once a computer has it:'
+        : `${many} songs are unavailable. They stay in the playlist and will play once a computer has them:`,
+    );
     lines.push(...missing.slice(0, NAMED_MAX).map((song) => `  ${song}`));
     if (missing.length > NAMED_MAX) lines.push(`  and ${missing.length - NAMED_MAX} more`);
   }
@@ -75,28 +84,41 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
 async function offer(client: Client, { json }: ProfileOptions): Promise<void> {
   const paths = await client.api('GET /api/playlists/files');
   if (json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
-  if (paths.length === 0) return void process.stdout.write(`No playlist files found in your music folders. To import one from elsewhere, run: ${program} playlist import FILE\n`);
+  if (paths.length === 0)
+    return void process.stdout.write(
+      `No playlist files found in your music folders. To import one from elsewhere, run: ${program} playlist import FILE\n`,
+    );
   for (const path of paths) process.stdout.write(`${printable(path)}\n`);
   process.stdout.write(`To import them, run: ${program} playlist import FILE…\n`);
 }
 
-export async function exportFile(name: readonly string[], { output, ...options }: ProfileOptions & { readonly output?: string }): Promise<void> {
+export async function exportFile(
+  name: readonly string[],
+  { output, ...options }: ProfileOptions & { readonly output?: string },
+): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const playlist = await readPlaylist(client, (await findPlaylist(client, name.join(' '), profileOf(options))).id);
-  const paths = await pathsOf(client, playlist.items.map(({ songId }) => songId));
+  const paths = await pathsOf(
+    client,
+    playlist.items.map(({ songId }) => songId),
+  );
   const entries = playlist.items.map(({ songId, song, called, missing }): PlaylistEntry => {
     const path = paths.get(songId);
     const { title = '', artist = '', album = '', durationMs = 0 } = song ?? called ?? missing ?? {};
     return { title, artist, album, durationMs, ...(path !== undefined && { path }) };
   });
   const isSmart = playlist.rules !== undefined && output?.toLowerCase().endsWith('.nsp');
-  const text = isSmart ? toNsp(decodeRules(playlist.rules), playlist.name) : writeM3u8({ name: playlist.name, entries });
+  const text = isSmart
+    ? toNsp(decodeRules(playlist.rules), playlist.name)
+    : writeM3u8({ name: playlist.name, entries });
   if (output === undefined || output === '-') return void process.stdout.write(text);
   const suggest = async (): Promise<string> => `${playlist.name.replaceAll('/', '_')}.m3u8`;
   if (!(await writeOutput(output, { open: async () => Readable.from([text]), suggest }))) return;
-  if (isSmart) return void process.stdout.write(`${printable(`Exported the rules for ${playlist.name} to ${output}`)}\n`);
+  if (isSmart)
+    return void process.stdout.write(`${printable(`Exported the rules for ${playlist.name} to ${output}`)}\n`);
   const elsewhere = entries.length - entries.filter(({ path }) => path !== undefined).length;
-  const note = elsewhere > 0 ? `. Other players will skip ${plural(elsewhere, 'song')} not stored on this computer.` : '';
+  const note =
+    elsewhere > 0 ? `. Other players will skip ${plural(elsewhere, 'song')} not stored on this computer.` : '';
   process.stdout.write(`${printable(`Exported ${plural(entries.length, 'song')} to ${output}${note}`)}\n`);
 }
 

@@ -11,21 +11,39 @@ export interface Picture {
   readonly layers: readonly (readonly [Colour, Shape])[];
 }
 
-const disc = (cx: number, cy: number, radius: number): Shape => (x, y) =>
-  Math.sqrt((x - cx) ** 2 + (y - cy) ** 2) - radius;
-const box = (left: number, top: number, width: number, height: number): Shape => (x, y) =>
-  Math.max(left - x, x - left - width, top - y, y - top - height);
+const disc =
+  (cx: number, cy: number, radius: number): Shape =>
+  (x, y) =>
+    Math.sqrt((x - cx) ** 2 + (y - cy) ** 2) - radius;
+const box =
+  (left: number, top: number, width: number, height: number): Shape =>
+  (x, y) =>
+    Math.max(left - x, x - left - width, top - y, y - top - height);
 const waveAt = (x: number, { top, height, length }: Wave): number =>
   top + height * Math.sin((2 * Math.PI * x) / length);
-const hills = (wave: Wave): Shape => (x, y) => waveAt(x, wave) - y;
-const waterLine = (wave: Wave, width: number): Shape => (x, y) => Math.abs(waveAt(x, wave) - y) - width / 2;
-const union = (...shapes: readonly Shape[]): Shape => (x, y) => {
-  let nearest = Infinity;
-  for (const shape of shapes) nearest = Math.min(nearest, shape(x, y));
-  return nearest;
-};
-const without = (shape: Shape, hole: Shape): Shape => (x, y) => Math.max(shape(x, y), -hole(x, y));
-const repeated = (shape: Shape, every: number): Shape => (x, y) => shape(x % every, y);
+const hills =
+  (wave: Wave): Shape =>
+  (x, y) =>
+    waveAt(x, wave) - y;
+const waterLine =
+  (wave: Wave, width: number): Shape =>
+  (x, y) =>
+    Math.abs(waveAt(x, wave) - y) - width / 2;
+const union =
+  (...shapes: readonly Shape[]): Shape =>
+  (x, y) => {
+    let nearest = Infinity;
+    for (const shape of shapes) nearest = Math.min(nearest, shape(x, y));
+    return nearest;
+  };
+const without =
+  (shape: Shape, hole: Shape): Shape =>
+  (x, y) =>
+    Math.max(shape(x, y), -hole(x, y));
+const repeated =
+  (shape: Shape, every: number): Shape =>
+  (x, y) =>
+    shape(x % every, y);
 const several = (count: number, make: (index: number) => Shape): Shape =>
   union(...Array.from({ length: count }, (_, i) => make(i)));
 

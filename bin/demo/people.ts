@@ -16,7 +16,12 @@ export const PEOPLE: readonly Person[] = [
     name: 'Inés',
     playlist: 'Saturday kitchen',
     songs: [
-      'Please Hold', 'Sal en las botas', 'Two Plus You', '終電のあと', 'Porch Light Theory', 'Пока горит окно',
+      'Please Hold',
+      'Sal en las botas',
+      'Two Plus You',
+      '終電のあと',
+      'Porch Light Theory',
+      'Пока горит окно',
       'Paper Hats',
     ],
     album: 'Salt Roads',
@@ -50,7 +55,10 @@ interface House {
   readonly songs: readonly SongJson[];
 }
 
-async function live({ name: profile, playlist, songs: titles, album }: Person, { client, songs }: House): Promise<void> {
+async function live(
+  { name: profile, playlist, songs: titles, album }: Person,
+  { client, songs }: House,
+): Promise<void> {
   const ids = titles.flatMap((title) => songs.find((song) => song.title === title)?.id ?? []);
   const loved = ids.slice(0, LOVED);
   const albumId = songs.find((song) => song.album === album)?.albumId;

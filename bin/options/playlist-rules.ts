@@ -16,7 +16,8 @@ export interface RuleOptions {
  *  @throws PeerError BAD_USAGE */
 export function rulesFrom({ rule, any = false, order, limit }: RuleOptions): Rules | undefined {
   if (rule === undefined) {
-    if (any || order !== undefined || limit !== undefined) throw new PeerError('BAD_USAGE', '--any, --order and --limit require --rule');
+    if (any || order !== undefined || limit !== undefined)
+      throw new PeerError('BAD_USAGE', '--any, --order and --limit require --rule');
     return undefined;
   }
   return decodeRules({

@@ -46,23 +46,33 @@ export async function writeOutput(path: string, { open, suggest }: OutputOptions
     if (stop.signal.aborted) return false;
     if (cause instanceof PeerError) throw cause;
     // the operating system's refusals concern the file, and all else what was to be written
-    if (/^E(?!CONNRESET)[A-Z]+$/.test(codeOf(cause) ?? '')) throw new PeerError('BAD_FILE', `cannot write ${path}: ${messageOf(cause)}`, { cause });
+    if (/^E(?!CONNRESET)[A-Z]+$/.test(codeOf(cause) ?? ''))
+      throw new PeerError('BAD_FILE', `cannot write ${path}: ${messageOf(cause)}`, { cause });
     throw cause;
   } finally {
     for (const signal of ENDING) process.off(signal, end);
   }
 }
 
-const isFolder = (path: string): Promise<boolean> => stat(path).then((found) => found.isDirectory(), () => false);
+const isFolder = (path: string): Promise<boolean> =>
+  stat(path).then(
+    (found) => found.isDirectory(),
+    () => false,
+  );
 
 /** @param suggest name that the file could have, for somebody who names a folder only
  *  @returns false if a person wants to keep the file that is there
  *  @throws PeerError BAD_USAGE */
 export async function mayWrite(path: string, suggest: () => Promise<string>): Promise<boolean> {
   const before = await stat(path).catch(() => undefined);
-  if (before?.isDirectory()) throw new PeerError('BAD_USAGE', `${path} is a folder; specify a file name, such as ${join(path, await suggest())}`);
+  if (before?.isDirectory())
+    throw new PeerError(
+      'BAD_USAGE',
+      `${path} is a folder; specify a file name, such as ${join(path, await suggest())}`,
+    );
   const folder = path.endsWith('/') ? path : dirname(path);
-  if (!before && !(await isFolder(folder))) throw new PeerError('BAD_USAGE', `the folder ${folder} does not exist; create it or choose another path`);
+  if (!before && !(await isFolder(folder)))
+    throw new PeerError('BAD_USAGE', `the folder ${folder} does not exist; create it or choose another path`);
   return !before?.isFile() || mayOverwrite(path);
 }
 

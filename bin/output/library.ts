@@ -37,7 +37,10 @@ export function artistTable({ items, total }: Listed<Lists['artists']>, look: Lo
 }
 
 export function genreTable({ items, total }: Listed<Lists['genres']>, look: Look): string {
-  const columns: Column[] = [{ name: 'GENRE', share: 1, paint: look.colors.bold }, { name: 'SONGS', ...number }];
+  const columns: Column[] = [
+    { name: 'GENRE', share: 1, paint: look.colors.bold },
+    { name: 'SONGS', ...number },
+  ];
   const rows = items.map(({ name, songs }) => [name, songs.toLocaleString('en')]);
   return [...table(columns, rows, look), ...moreLine(total - items.length, 'genre', look.colors)].join('\n');
 }
@@ -60,7 +63,9 @@ export function albumText({ album, tracks }: AlbumPageJson, look: Look): string 
     formatDuration(track.durationMs),
     shortId(track.id),
   ]);
-  const facts = [album.artist, album.year || '', plural(album.songs, 'song'), formatDuration(album.durationMs)].filter(Boolean);
+  const facts = [album.artist, album.year || '', plural(album.songs, 'song'), formatDuration(album.durationMs)].filter(
+    Boolean,
+  );
   const head = `${look.colors.bold(printable(album.name))}, ${printable(facts.join(', '))}`;
   return [head, ...table(columns, rows, look)].join('\n');
 }

@@ -42,7 +42,10 @@ export async function heardSongs(
   if (!only) throw new PeerError('NOT_FOUND', 'no songs to play');
   if (wanted.length === 0) {
     const what = songs.length === 1 ? titleOf(only) : 'all of these songs';
-    throw new PeerError('NOT_FOUND', printable(`${profile} has hidden ${what}, or the artist; see: ${program} hide --profile ${profile}`));
+    throw new PeerError(
+      'NOT_FOUND',
+      printable(`${profile} has hidden ${what}, or the artist; see: ${program} hide --profile ${profile}`),
+    );
   }
   if (left > 0) process.stderr.write(printable(`Skipping ${plural(left, 'song')} hidden by ${profile}`).concat('\n'));
   return shuffle ? shuffled(wanted) : wanted;

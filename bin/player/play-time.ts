@@ -31,7 +31,15 @@ export class Listening {
   #isTold = false;
   #hasEnded = false;
 
-  constructor({ durationMs, clock, record }: { readonly durationMs: Millis; readonly clock: Clock; readonly record: Record }) {
+  constructor({
+    durationMs,
+    clock,
+    record,
+  }: {
+    readonly durationMs: Millis;
+    readonly clock: Clock;
+    readonly record: Record;
+  }) {
     this.#durationMs = durationMs;
     this.#clock = clock;
     this.#record = record;

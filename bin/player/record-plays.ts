@@ -27,7 +27,12 @@ export class PlayRecorder {
       body: { profile: this.#profile, song, ...listened },
       signal: AbortSignal.timeout(ANSWER_MS_MAX),
     });
-    this.#asked.push(answer.then(() => undefined, (error) => void (this.#failure ??= error)));
+    this.#asked.push(
+      answer.then(
+        () => undefined,
+        (error) => void (this.#failure ??= error),
+      ),
+    );
   }
 
   /** Shows the house who listens. A peer of an earlier version does not know that question. */
@@ -36,12 +41,20 @@ export class PlayRecorder {
       body: { player: this.#player, profile: this.#profile, song, state, positionMs: 0 },
       signal: AbortSignal.timeout(ANSWER_MS_MAX),
     });
-    this.#asked.push(answer.then(() => undefined, () => undefined));
+    this.#asked.push(
+      answer.then(
+        () => undefined,
+        () => undefined,
+      ),
+    );
   }
 
   /** Waits for the last answers. */
   async end(): Promise<void> {
     await Promise.all(this.#asked);
-    if (this.#failure) process.stderr.write(`spotify-peer: some plays couldn't be saved to your listening history: ${messageOf(this.#failure)}\n`);
+    if (this.#failure)
+      process.stderr.write(
+        `spotify-peer: some plays couldn't be saved to your listening history: ${messageOf(this.#failure)}\n`,
+      );
   }
 }

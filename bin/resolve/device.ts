@@ -16,10 +16,7 @@ export interface NamedDevice extends DeviceJson {
 
 /** Devices that are on. */
 export async function devicesHere(client: Client): Promise<readonly NamedDevice[]> {
-  const [devices, { peer, members }] = await Promise.all([
-    client.api('GET /api/devices'),
-    client.status(),
-  ]);
+  const [devices, { peer, members }] = await Promise.all([client.api('GET /api/devices'), client.status()]);
   const machineOf = ({ machine }: DeviceJson): string =>
     [peer, ...members].find(({ id }) => id === machine)?.name ?? shortId(machine);
   return devices.map((device) => ({

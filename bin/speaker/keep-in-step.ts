@@ -5,7 +5,8 @@ import type { Place } from './output.ts';
 
 /** Order to mpv. A speed holds until the next correction. */
 export type Correction =
-  { readonly kind: 'speed'; readonly speed: number } | { readonly kind: 'jump'; readonly seconds: number };
+  | { readonly kind: 'speed'; readonly speed: number }
+  | { readonly kind: 'jump'; readonly seconds: number };
 
 /** Readings behind one correction. A single one may be wrong on a busy machine. */
 const READINGS = 3;

@@ -31,9 +31,15 @@ export function musicOfOthers(peer: Pick<Core, 'status' | 'onEvent'>, { folders,
 }
 
 /** @returns undefined while songs of others may still come */
-export function musicOfOthersText({ catalog, replication, sample }: Pick<StatusJson, 'catalog' | 'replication' | 'sample'>, folders: readonly string[]): string | undefined {
+export function musicOfOthersText(
+  { catalog, replication, sample }: Pick<StatusJson, 'catalog' | 'replication' | 'sample'>,
+  folders: readonly string[],
+): string | undefined {
   const none = folders.length > 0 ? 'no songs in these folders yet' : 'no songs on this computer yet';
   if (replication.transfer) return undefined;
-  if (catalog.songs > 0) return replication.behind > 0 ? undefined : `${none}; ${plural(catalog.songs, 'song')} available from other computers`;
+  if (catalog.songs > 0)
+    return replication.behind > 0
+      ? undefined
+      : `${none}; ${plural(catalog.songs, 'song')} available from other computers`;
   return sample === null ? undefined : `${none}; you can play a sample song in the web app`;
 }

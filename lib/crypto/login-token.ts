@@ -23,7 +23,9 @@ export const traceOf = (passwordHash: Uint8Array): string =>
   hex(createHash('sha256').update('spotify-peer/trace').update(passwordHash).digest()).slice(0, TRACE_DIGITS);
 
 const signatureOf = (network: Network, text: string): Buffer =>
-  createHmac('sha256', deriveFrom(network, 'sessions', KEY_BYTES)).update(text).digest();
+  createHmac('sha256', deriveFrom(network, 'sessions', KEY_BYTES))
+    .update(text)
+    .digest();
 
 export function signLogin(network: Network, { account, login, endsAt, trace }: LoginToken): string {
   const text = [account, login, endsAt, trace].join('.');
@@ -83,7 +85,11 @@ export function sealText(network: Network, place: string, text: string): Uint8Ar
 
 /** @returns undefined for what was sealed with another key of the network */
 export function openText(network: Network, place: string, sealed: Uint8Array): string | undefined {
-  const [nonce, body, tag] = [sealed.subarray(0, NONCE_BYTES), sealed.subarray(NONCE_BYTES, -TAG_BYTES), sealed.subarray(-TAG_BYTES)];
+  const [nonce, body, tag] = [
+    sealed.subarray(0, NONCE_BYTES),
+    sealed.subarray(NONCE_BYTES, -TAG_BYTES),
+    sealed.subarray(-TAG_BYTES),
+  ];
   if (sealed.byteLength < NONCE_BYTES + TAG_BYTES) return undefined;
   const cipher = createDecipheriv(CIPHER, cipherKey(network), nonce, { authTagLength: TAG_BYTES });
   cipher.setAAD(Buffer.from(place), { plaintextLength: body.byteLength }).setAuthTag(tag);

@@ -20,8 +20,10 @@ const normal = (password: string): Buffer => Buffer.from(password.normalize('NFC
 
 /** @throws PeerError BAD_USAGE for a password that is too short or too long */
 export async function hashOfPassword(password: string): Promise<Uint8Array> {
-  if (password.length < PASSWORD_CHARACTERS_MIN) throw new PeerError('BAD_USAGE', `a password must have at least ${PASSWORD_CHARACTERS_MIN} characters`);
-  if (password.length > CHARACTERS_MAX) throw new PeerError('BAD_USAGE', `a password can have at most ${CHARACTERS_MAX} characters`);
+  if (password.length < PASSWORD_CHARACTERS_MIN)
+    throw new PeerError('BAD_USAGE', `a password must have at least ${PASSWORD_CHARACTERS_MIN} characters`);
+  if (password.length > CHARACTERS_MAX)
+    throw new PeerError('BAD_USAGE', `a password can have at most ${CHARACTERS_MAX} characters`);
   const salt = randomBytes(SALT_BYTES);
   return Buffer.concat([salt, await hash(normal(password), salt, HASH_BYTES, COST)]);
 }

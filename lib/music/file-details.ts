@@ -68,7 +68,12 @@ export interface FileDetails extends ExtendedTags {
   /** Ids of artists that the file was credited to before, without `ar-`, the last first. */
   readonly formerArtists: readonly string[];
   /** 'Beatles, The': as the tags want the names sorted; empty without such a tag. */
-  readonly sort: { readonly title: string; readonly artist: string; readonly album: string; readonly albumArtist: string };
+  readonly sort: {
+    readonly title: string;
+    readonly artist: string;
+    readonly album: string;
+    readonly albumArtist: string;
+  };
 }
 
 export const NO_DETAILS: FileDetails = {
@@ -105,7 +110,8 @@ const check = checker('BAD_OPERATION');
 const STEPS_PER_DB = 100;
 const STEPS_OF_PEAK = 10_000;
 
-const encodeLoudness = (loudness: Loudness | null): unknown => loudness && [Math.round(loudness.gainDb * STEPS_PER_DB), Math.round(loudness.peak * STEPS_OF_PEAK)];
+const encodeLoudness = (loudness: Loudness | null): unknown =>
+  loudness && [Math.round(loudness.gainDb * STEPS_PER_DB), Math.round(loudness.peak * STEPS_OF_PEAK)];
 const encodeId = (id: string): unknown => (id === '' ? null : idToBytes(id));
 
 /**
@@ -115,30 +121,50 @@ const encodeId = (id: string): unknown => (id === '' ? null : idToBytes(id));
 export function encodeDetails(details: FileDetails): unknown[] {
   const { guessed, cover, musicBrainz: ids, sort } = details;
   const groups: unknown[][] = [
-    [GUESSABLE.reduce((bits, field, i) => bits + (guessed.includes(field) ? 2 ** i : 0), 0), details.addedMs, details.changedMs],
+    [
+      GUESSABLE.reduce((bits, field, i) => bits + (guessed.includes(field) ? 2 ** i : 0), 0),
+      details.addedMs,
+      details.changedMs,
+    ],
     [details.compilation ? 1 : 0, details.tracks, details.discs],
     [details.samplesPerSecond, details.channels, details.bitsPerSample, details.encoderDelay, details.encoderPadding],
     [encodeLoudness(details.trackLoudness), encodeLoudness(details.albumLoudness)],
     // A file without lyrics beside it is described as before they had an id, so that its register stays the same.
-    [cover && idToBytes(cover.id), cover?.place === 'folder' ? 1 : 0, details.hasLyrics ? 1 : 0, ...(details.lyricsFile === '' ? [] : [idToBytes(details.lyricsFile)])],
+    [
+      cover && idToBytes(cover.id),
+      cover?.place === 'folder' ? 1 : 0,
+      details.hasLyrics ? 1 : 0,
+      ...(details.lyricsFile === '' ? [] : [idToBytes(details.lyricsFile)]),
+    ],
     [...details.artists],
     [...details.albumArtists],
-    [...[ids.recording, ids.track, ids.release, ids.releaseGroup].map(encodeId), ids.artists.map(encodeId), ids.albumArtists.map(encodeId)],
+    [
+      ...[ids.recording, ids.track, ids.release, ids.releaseGroup].map(encodeId),
+      ids.artists.map(encodeId),
+      ids.albumArtists.map(encodeId),
+    ],
     [sort.title, sort.artist, sort.album, sort.albumArtist],
     [...details.composers],
     [encodeId(details.folder), ...details.formerAlbums.map(encodeId)],
     details.formerArtists.map(encodeId),
     ...encodeExtendedTags(details),
   ];
-  const isEmpty = (value: unknown): boolean => value === 0 || value === null || value === '' || (Array.isArray(value) && value.every(isEmpty));
-  return groups.slice(0, groups.findLastIndex((group) => !isEmpty(group)) + 1).map((group) => (isEmpty(group) ? [] : group));
+  const isEmpty = (value: unknown): boolean =>
+    value === 0 || value === null || value === '' || (Array.isArray(value) && value.every(isEmpty));
+  return groups
+    .slice(0, groups.findLastIndex((group) => !isEmpty(group)) + 1)
+    .map((group) => (isEmpty(group) ? [] : group));
 }
 
 /** @returns NO_DETAILS for what is none: a song plays without them */
 export function decodeDetails(value: unknown): FileDetails {
   if (value === undefined) return NO_DETAILS;
   try {
-    return decodeGroups(check.list(decode(check.bytes(value, { atMost: VALUE_BYTES_MAX }), { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' })));
+    return decodeGroups(
+      check.list(
+        decode(check.bytes(value, { atMost: VALUE_BYTES_MAX }), { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }),
+      ),
+    );
   } catch (error) {
     if (error instanceof PeerError) return NO_DETAILS;
     throw error;
@@ -151,11 +177,15 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
   const id = (value: unknown): string => (value === undefined || value === null ? '' : check.id<string>(value));
   const text = (value: unknown): string => (value === undefined ? '' : check.text(value, TAG_CHARACTERS_MAX));
   const texts = (values: unknown[]): string[] => values.slice(0, TAG_VALUES_MAX).map(text);
-  const ids = (value: unknown): string[] => (value === undefined ? [] : check.list(value).slice(0, TAG_VALUES_MAX).map(id));
+  const ids = (value: unknown): string[] =>
+    value === undefined ? [] : check.list(value).slice(0, TAG_VALUES_MAX).map(id);
   const loudness = (value: unknown): Loudness | null => {
     if (value === undefined || value === null) return null;
     const [gain, peak] = check.list(value, 2);
-    return { gainDb: Number.isSafeInteger(gain) ? (gain as number) / STEPS_PER_DB : check.fail('a gain'), peak: check.count(peak) / STEPS_OF_PEAK };
+    return {
+      gainDb: Number.isSafeInteger(gain) ? (gain as number) / STEPS_PER_DB : check.fail('a gain'),
+      peak: check.count(peak) / STEPS_OF_PEAK,
+    };
   };
 
   const [bits, addedMs, changedMs] = group(0).map(count);
@@ -189,7 +219,14 @@ function decodeGroups(groups: readonly unknown[]): FileDetails {
     folder: folder ?? '',
     formerAlbums,
     formerArtists: ids(groups[11]),
-    musicBrainz: { recording: id(recording), track: id(track), release: id(release), releaseGroup: id(releaseGroup), artists: ids(artists), albumArtists: ids(albumArtists) },
+    musicBrainz: {
+      recording: id(recording),
+      track: id(track),
+      release: id(release),
+      releaseGroup: id(releaseGroup),
+      artists: ids(artists),
+      albumArtists: ids(albumArtists),
+    },
     sort: { title: title ?? '', artist: artist ?? '', album: album ?? '', albumArtist: albumArtist ?? '' },
     ...decodeExtendedTags(groups.slice(12)),
   };

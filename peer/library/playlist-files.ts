@@ -20,7 +20,11 @@ export interface PlaylistFilesOptions {
 const PLAYLIST = /\.(?:m3u8?|pls|xspf|wpl|zpl|nsp)$/i;
 
 /** Finds the song for each entry; undefined if nobody has it. */
-export async function matchSongs(entries: readonly PlaylistEntry[], among: KnownSongsOptions, folder = ''): Promise<readonly (SongId | undefined)[]> {
+export async function matchSongs(
+  entries: readonly PlaylistEntry[],
+  among: KnownSongsOptions,
+  folder = '',
+): Promise<readonly (SongId | undefined)[]> {
   return (await matchEntries(entries, { songs: await knownSongs(among), folder })).map(({ song }) => song);
 }
 
@@ -48,7 +52,8 @@ export class PlaylistFiles {
 
   /** Content of one of these files. Throws NOT_FOUND for any other file. */
   async read(path: string): Promise<Uint8Array> {
-    if (!(await this.offered()).includes(path)) throw new PeerError('NOT_FOUND', `there is no playlist ${path} in this computer's music folders`);
+    if (!(await this.offered()).includes(path))
+      throw new PeerError('NOT_FOUND', `there is no playlist ${path} in this computer's music folders`);
     const { size } = await stat(path);
     if (size > PLAYLIST_FILE_BYTES_MAX) throw new PeerError('TOO_LARGE', `${path} is too large for a playlist`);
     return readFile(path);
@@ -76,4 +81,3 @@ export class PlaylistFiles {
     return undefined;
   }
 }
-

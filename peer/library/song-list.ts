@@ -111,7 +111,10 @@ export class SongList {
 
   async ids(query: SongListQuery, { limit, offset }: Page): Promise<{ total: number; songs: SongId[] }> {
     const { songs, orders } = await this.#list(query);
-    return { total: songs.length, songs: Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song)) };
+    return {
+      total: songs.length,
+      songs: Array.from(songs.subarray(offset, offset + limit), (song) => orders.idOf(song)),
+    };
   }
 
   async letters(query: SongListQuery): Promise<SongLettersJson> {
@@ -177,7 +180,8 @@ export class SongList {
       const { recordings } = await this.#options.catalog.library();
       const times = new Uint32Array(orders.end);
       for (const [id, count] of this.#options.people.plays.times(profile))
-        for (const song of recordings.tracksOf(id).flatMap((track) => orders.numberOf(track) ?? [])) times[song] = count;
+        for (const song of recordings.tracksOf(id).flatMap((track) => orders.numberOf(track) ?? []))
+          times[song] = count;
       return orders.byValue((song) => times[song] ?? 0, { descending });
     }
     const isWhole = words === '' && only === undefined && profile === undefined;
@@ -191,7 +195,10 @@ export class SongList {
   }
 
   /** Songs that a list may show. Undefined for all. */
-  async #select({ words, only, profile }: SongListQuery, { orders, isLone }: Sources): Promise<SongSelection | undefined> {
+  async #select(
+    { words, only, profile }: SongListQuery,
+    { orders, isLone }: Sources,
+  ): Promise<SongSelection | undefined> {
     const { catalog, people } = this.#options;
     const hidden = profile === undefined ? [] : people.hidden.of(profile);
     if (words === '' && only === undefined && hidden.length === 0) return undefined;

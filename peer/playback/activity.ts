@@ -44,15 +44,13 @@ export const activityValue = ({ sends, listeners, devices }: Activity): unknown 
   listeners
     .slice(0, LISTENERS_TOLD_MAX)
     .map(({ player, person, song, isHere, sinceMs }) => [player, person, idToBytes(song), Number(isHere), sinceMs]),
-  devices
-    .slice(0, DEVICES_TOLD_MAX)
-    .map(({ id, type, person, isHere, offMs, network }) => {
-      const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
-      const speaker = network
-        ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]]
-        : [];
-      return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros, ...speaker];
-    }),
+  devices.slice(0, DEVICES_TOLD_MAX).map(({ id, type, person, isHere, offMs, network }) => {
+    const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
+    const speaker = network
+      ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]]
+      : [];
+    return [idToBytes(id), DEVICE_TYPES.indexOf(type), person, Number(isHere), offMicros, ...speaker];
+  }),
 ];
 
 /** @throws PeerError BAD_MESSAGE */

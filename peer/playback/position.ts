@@ -39,8 +39,7 @@ export function placeNow(queue: Queue, now: Millis, lengthOf: LengthOf): Place {
   return { index, positionMs: Math.min(passed, length), playing };
 }
 
-export const devicesOf = ({ device, queue }: OwnedQueue): readonly DeviceId[] =>
-  queue.sounding?.devices ?? [device];
+export const devicesOf = ({ device, queue }: OwnedQueue): readonly DeviceId[] => queue.sounding?.devices ?? [device];
 
 const isChosenAfter = (a: OwnedQueue, b: OwnedQueue): boolean => {
   const [one, other] = [a, b].map(({ queue }) => queue.sounding?.chosen ?? 0) as [number, number];

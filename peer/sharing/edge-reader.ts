@@ -4,7 +4,13 @@ import { LRUCache } from 'lru-cache';
 import { fileIdOf, sha256 } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
 import type { FileId, PeerId } from '../../lib/ids.ts';
-import { EDGES_CACHED_BYTES, PIECE_BYTES_MAX, PIECES_IN_FLIGHT_MAX, PREFIX_BYTES_MAX, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
+import {
+  EDGES_CACHED_BYTES,
+  PIECE_BYTES_MAX,
+  PIECES_IN_FLIGHT_MAX,
+  PREFIX_BYTES_MAX,
+  REQUEST_TIMEOUT_MS,
+} from '../../lib/limits.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import { type Clock, systemClock } from '../../lib/time.ts';
 import type { ChunkCache } from '../../storage/cache/chunk-cache.ts';
@@ -37,7 +43,10 @@ export class EdgeReader {
 
   constructor(options: EdgeReaderOptions) {
     this.#options = options;
-    this.#kept = new LRUCache({ maxSize: options.keptBytes ?? EDGES_CACHED_BYTES, sizeCalculation: (edge) => edge.byteLength });
+    this.#kept = new LRUCache({
+      maxSize: options.keptBytes ?? EDGES_CACHED_BYTES,
+      sizeCalculation: (edge) => edge.byteLength,
+    });
   }
 
   /** @returns the whole verified edge @throws PeerError SONG_UNAVAILABLE, CANCELLED, TOO_LARGE */
@@ -60,12 +69,19 @@ export class EdgeReader {
   async bring(file: FileDescription, edge: Edge, signal?: AbortSignal): Promise<boolean> {
     if (this.holds(file, edge)) return true;
     if (partOf(file, edge).bytes > EDGES_CACHED_BYTES) return false;
-    return this.read(file, edge, { signal }).then(() => true, () => false);
+    return this.read(file, edge, { signal }).then(
+      () => true,
+      () => false,
+    );
   }
 
   /** Is it in memory or in the cache? */
   holds(file: FileDescription, edge: Edge): boolean {
-    return partOf(file, edge).bytes === 0 || this.#kept.has(keyOf(file, edge)) || this.#options.cache.filesOf(file.payload).includes(file.file);
+    return (
+      partOf(file, edge).bytes === 0 ||
+      this.#kept.has(keyOf(file, edge)) ||
+      this.#options.cache.filesOf(file.payload).includes(file.file)
+    );
   }
 
   async #readHere(file: FileDescription, edge: Edge): Promise<Uint8Array | undefined> {
@@ -87,7 +103,10 @@ export class EdgeReader {
       ask: async (link, stop, heard) => {
         if (link.distant) onDistant?.();
         const bytes = await whole(file, edge, async (offset) => {
-          const piece = await link.requestBytes(EDGE_METHOD, edgeParams(file.file, edge, offset), { signal: stop, timeoutMs: REQUEST_TIMEOUT_MS });
+          const piece = await link.requestBytes(EDGE_METHOD, edgeParams(file.file, edge, offset), {
+            signal: stop,
+            timeoutMs: REQUEST_TIMEOUT_MS,
+          });
           heard();
           return piece;
         });
@@ -100,11 +119,17 @@ export class EdgeReader {
 }
 
 /** @returns the edge put together of its pieces, or undefined when one is missing or of a wrong length */
-async function whole(file: FileDescription, edge: Edge, ask: (offset: number) => Promise<Uint8Array | null>): Promise<Uint8Array | undefined> {
+async function whole(
+  file: FileDescription,
+  edge: Edge,
+  ask: (offset: number) => Promise<Uint8Array | null>,
+): Promise<Uint8Array | undefined> {
   const { bytes } = partOf(file, edge);
   const pieces: Uint8Array[] = [];
   for (let start = 0; start < bytes; start += PIECES_IN_FLIGHT_MAX * PIECE_BYTES_MAX) {
-    const offsets = Array.from({ length: PIECES_IN_FLIGHT_MAX }, (_, i) => start + i * PIECE_BYTES_MAX).filter((offset) => offset < bytes);
+    const offsets = Array.from({ length: PIECES_IN_FLIGHT_MAX }, (_, i) => start + i * PIECE_BYTES_MAX).filter(
+      (offset) => offset < bytes,
+    );
     for (const [i, piece] of (await Promise.all(offsets.map(ask))).entries()) {
       if (piece?.byteLength !== Math.min(PIECE_BYTES_MAX, bytes - (offsets[i] as number))) return undefined;
       pieces.push(piece);
@@ -117,6 +142,9 @@ async function whole(file: FileDescription, edge: Edge, ask: (offset: number) =>
 const keyOf = (file: FileDescription, edge: Edge): string => `${edge}/${file.file}/${partOf(file, edge).bytes}`;
 
 const partOf = (file: FileDescription, edge: Edge): { readonly bytes: number; readonly hash: Uint8Array } =>
-  edge === 'prefix' ? { bytes: file.prefixBytes, hash: file.prefixHash } : { bytes: file.suffixBytes, hash: file.suffixHash };
+  edge === 'prefix'
+    ? { bytes: file.prefixBytes, hash: file.prefixHash }
+    : { bytes: file.suffixBytes, hash: file.suffixHash };
 
-const isEdge = (file: FileDescription, edge: Edge, bytes: Uint8Array): boolean => sha256(bytes).equals(partOf(file, edge).hash);
+const isEdge = (file: FileDescription, edge: Edge, bytes: Uint8Array): boolean =>
+  sha256(bytes).equals(partOf(file, edge).hash);

@@ -77,12 +77,26 @@ export class PayloadReader {
   readonly #providers = new LRUCache<PeerId, Provider>({ max: CONNECTIONS_MAX });
   #closed = false;
 
-  constructor({ local, cache, providers, onLiar, clock = systemClock, stats = new ExchangeStats() }: PayloadReaderOptions) {
+  constructor({
+    local,
+    cache,
+    providers,
+    onLiar,
+    clock = systemClock,
+    stats = new ExchangeStats(),
+  }: PayloadReaderOptions) {
     this.#local = local;
     this.#cache = cache;
     this.#stats = stats;
     this.#clock = clock;
-    this.#environment = { providers, cache, clock, onLiar, providerOf: (peer) => this.#providerOf(peer), onHedge: () => stats.hedged() };
+    this.#environment = {
+      providers,
+      cache,
+      clock,
+      onLiar,
+      providerOf: (peer) => this.#providerOf(peer),
+      onHedge: () => stats.hedged(),
+    };
   }
 
   /** How fast each machine delivers, of those that gave something lately. */
@@ -96,7 +110,8 @@ export class PayloadReader {
   /** @throws PeerError SONG_UNAVAILABLE after waiting for a machine that has it, CANCELLED when `signal` says so */
   async *open(range: PayloadRange): AsyncGenerator<Uint8Array, void, undefined> {
     const { payload, payloadBytes, start, end, aheadBytes, isUncached = false, signal } = range;
-    if (!(0 <= start && start <= end && end <= payloadBytes)) throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
+    if (!(0 <= start && start <= end && end <= payloadBytes))
+      throw new RangeError(`not a range of ${payloadBytes} bytes: ${start} to ${end}`);
     if (start === end) return;
     const letGo = this.#cache.hold(payload);
     const reading = new Reading({
@@ -214,7 +229,8 @@ export class PayloadReader {
   }
 
   async #join(payload: PayloadId, payloadBytes: number, reach?: Reach): Promise<SongFetch> {
-    const manifest = (await this.#cache.manifestOf(payload)) ?? (await this.#local.manifestOf(payload).catch(() => null));
+    const manifest =
+      (await this.#cache.manifestOf(payload)) ?? (await this.#local.manifestOf(payload).catch(() => null));
     let shared = this.#fetches.get(payload);
     if (shared === undefined || shared.fetch.hasFailed) {
       shared = {

@@ -47,7 +47,9 @@ export class Provider {
 
   /** Should more be asked of it now? */
   get hasRoom(): boolean {
-    return this.#underWay < Math.min(CHUNKS_MAX, Math.max(CHUNKS_MIN, Math.ceil((this.#rate * QUEUE_MS) / CHUNK_BYTES)));
+    return (
+      this.#underWay < Math.min(CHUNKS_MAX, Math.max(CHUNKS_MIN, Math.ceil((this.#rate * QUEUE_MS) / CHUNK_BYTES)))
+    );
   }
 
   /** When it would have delivered one more chunk. A machine that fell silent comes after all others. */

@@ -79,7 +79,8 @@ class Wanted {
   readonly refusals = new Map<PeerId, Millis>();
   /** The last of these. */
   refusedAt: Millis = 0;
-  readonly waiting: { readonly resolve: (bytes: Uint8Array) => void; readonly reject: (error: PeerError) => void }[] = [];
+  readonly waiting: { readonly resolve: (bytes: Uint8Array) => void; readonly reject: (error: PeerError) => void }[] =
+    [];
 
   constructor(index: number) {
     this.index = index;
@@ -124,7 +125,8 @@ export class SongFetch {
   /** @throws PeerError TOO_LARGE */
   constructor(song: FetchedSong, environment: FetchEnvironment) {
     this.#chunks = chunkCount(song.payloadBytes);
-    if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX) throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
+    if (this.#chunks * HASH_BYTES > MANIFEST_BYTES_MAX)
+      throw new PeerError('TOO_LARGE', 'the song is larger than 32 GiB');
     this.#song = song;
     this.#reach = song.reach ?? ANYWHERE;
     this.#hasManifest = song.manifest !== null;
@@ -176,7 +178,10 @@ export class SongFetch {
     const wanted = this.#wanted.get(index);
     if (wanted === undefined || --wanted.readers > 0) return;
     // A chunk that is on its way, or waits for the cache to make room, is still wanted there.
-    const waits = wanted.bytes === undefined ? this.#fills.length > 0 : this.#cached === undefined && this.#wanted.size < READ_AHEAD_CHUNKS;
+    const waits =
+      wanted.bytes === undefined
+        ? this.#fills.length > 0
+        : this.#cached === undefined && this.#wanted.size < READ_AHEAD_CHUNKS;
     if (!waits) this.#drop(wanted);
   }
 
@@ -255,7 +260,12 @@ export class SongFetch {
       ask: async (link, signal, heard) => {
         const pieces: Uint8Array[] = [];
         for (let offset = 0; offset < this.#chunks * HASH_BYTES; offset += PIECE_BYTES_MAX) {
-          pieces.push(await link.requestBytes(MANIFEST_METHOD, manifestParams(payload, offset), { signal, timeoutMs: REQUEST_TIMEOUT_MS }));
+          pieces.push(
+            await link.requestBytes(MANIFEST_METHOD, manifestParams(payload, offset), {
+              signal,
+              timeoutMs: REQUEST_TIMEOUT_MS,
+            }),
+          );
           heard();
         }
         const manifest = pieces.length === 1 ? (pieces[0] as Uint8Array) : Buffer.concat(pieces);
@@ -275,7 +285,10 @@ export class SongFetch {
   async #begin(evict: Evictable): Promise<void> {
     const { payload, payloadBytes } = this.#song;
     const manifest = await this.#manifest.catch(() => undefined);
-    this.#cached = manifest !== undefined && !this.#over.signal.aborted && (await this.#environment.cache.begin(payload, payloadBytes, manifest, { evict }));
+    this.#cached =
+      manifest !== undefined &&
+      !this.#over.signal.aborted &&
+      (await this.#environment.cache.begin(payload, payloadBytes, manifest, { evict }));
     if (!this.#cached) return this.#endFills(false);
     for (const { index, bytes } of this.#wanted.values()) if (bytes !== undefined) void this.#keep(index, bytes);
     this.#pump();
@@ -297,9 +310,15 @@ export class SongFetch {
     for (; this.#fillLeft > 0 && this.#wanted.size + this.#writing.size < atOnce; this.#fillLeft--) {
       const index = this.#fillAt;
       this.#fillAt = (index + 1) % this.#chunks;
-      if (!this.#wanted.has(index) && !this.#writing.has(index) && !cache.hasChunk(this.#song.payload, index)) this.#wanted.set(index, new Wanted(index));
+      if (!this.#wanted.has(index) && !this.#writing.has(index) && !cache.hasChunk(this.#song.payload, index))
+        this.#wanted.set(index, new Wanted(index));
     }
-    if (this.#fillLeft > 0 || this.#writing.size > 0 || [...this.#wanted.values()].some(({ bytes }) => bytes === undefined)) return;
+    if (
+      this.#fillLeft > 0 ||
+      this.#writing.size > 0 ||
+      [...this.#wanted.values()].some(({ bytes }) => bytes === undefined)
+    )
+      return;
     if (cache.complete(this.#song.payload)) return this.#endFills(true);
     if (this.#fillsPart) return this.#endFills(false);
     if (this.#kept === 0) {
@@ -344,11 +363,15 @@ export class SongFetch {
         else if (!isForReader) break;
       }
     }
-    if (this.#callOff === undefined && [...this.#wanted.values()].some(({ bytes }) => bytes === undefined)) this.#lookLater();
+    if (this.#callOff === undefined && [...this.#wanted.values()].some(({ bytes }) => bytes === undefined))
+      this.#lookLater();
   }
 
   /** @returns who would deliver it first, of those that were not asked for it */
-  #bestFor({ requests, refusals }: Wanted, { mustHaveRoom }: { readonly mustHaveRoom: boolean }): ChunkLink | undefined {
+  #bestFor(
+    { requests, refusals }: Wanted,
+    { mustHaveRoom }: { readonly mustHaveRoom: boolean },
+  ): ChunkLink | undefined {
     const now = this.#now;
     let best: ChunkLink | undefined;
     let bestRank = Number.POSITIVE_INFINITY;
@@ -378,7 +401,10 @@ export class SongFetch {
     provider.asked(request.askedAt);
     let arrived = 0;
     try {
-      const bytes = await link.requestBytes(CHUNK_METHOD, chunkParams(payload, index, urgency), { signal: request.stop.signal, timeoutMs: REQUEST_TIMEOUT_MS });
+      const bytes = await link.requestBytes(CHUNK_METHOD, chunkParams(payload, index, urgency), {
+        signal: request.stop.signal,
+        timeoutMs: REQUEST_TIMEOUT_MS,
+      });
       arrived = bytes.byteLength;
       const manifest = await this.#manifest;
       if (arrived === chunkLength(payloadBytes, index) && isChunk(manifest, index, bytes)) this.#arrived(wanted, bytes);
@@ -427,7 +453,8 @@ export class SongFetch {
     this.#skippedLook = !this.#skippedLook && now - this.#lookedAt >= 2 * LOOK_MS;
     if (!this.#skippedLook) for (const wanted of this.#wanted.values()) this.#lookAt(wanted, now);
     const isAwaited = [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0);
-    if (!isAwaited && now - this.#progressAt >= (this.#aloneSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS)) this.#endFills(false);
+    if (!isAwaited && now - this.#progressAt >= (this.#aloneSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS))
+      this.#endFills(false);
     this.#pump();
   }
 

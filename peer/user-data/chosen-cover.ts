@@ -17,7 +17,10 @@ const pieceKey = (cover: string, piece: number): string => `picture/${cover}/${S
 /** @throws PeerError TOO_LARGE */
 export function piecesOf(picture: Uint8Array): { readonly cover: string; readonly changes: readonly Change[] } {
   if (picture.byteLength > CHOSEN_COVER_BYTES_MAX) {
-    throw new PeerError('TOO_LARGE', `this image is larger than ${CHOSEN_COVER_BYTES_MAX / 1024} KiB; make it smaller, or save it as a JPEG`);
+    throw new PeerError(
+      'TOO_LARGE',
+      `this image is larger than ${CHOSEN_COVER_BYTES_MAX / 1024} KiB; make it smaller, or save it as a JPEG`,
+    );
   }
   const cover = coverId(picture);
   const changes: Change[] = [];
@@ -31,7 +34,8 @@ export function piecesOf(picture: Uint8Array): { readonly cover: string; readonl
 export async function readChosenCover(writer: Writer, cover: string): Promise<Uint8Array | null> {
   const pieces = new Map<string, Uint8Array>();
   for await (const operations of writer.registers(`picture/${cover}/`)) {
-    for (const { key, value } of operations) if (value) pieces.set(key, decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }) as Uint8Array);
+    for (const { key, value } of operations)
+      if (value) pieces.set(key, decode(value, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }) as Uint8Array);
   }
   if (pieces.size === 0) return null;
   const picture = Buffer.concat([...pieces.values()]);

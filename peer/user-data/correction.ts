@@ -46,7 +46,9 @@ type Shown = Map<SongId, Map<Field, Stamped>>;
 
 const newestByField = (records: readonly (Corrected & Stamped)[]): ReadonlyMap<Field, CorrectionRecord> =>
   new Map(
-    records.toSorted((a, b) => a.lamport - b.lamport || (a.song < b.song ? -1 : 1)).map((record) => [record.field, record]),
+    records
+      .toSorted((a, b) => a.lamport - b.lamport || (a.song < b.song ? -1 : 1))
+      .map((record) => [record.field, record]),
   );
 
 const check = checker('BAD_OPERATION');
@@ -55,7 +57,8 @@ export const correctionKey = ({ song, field }: Corrected): string => `correction
 
 export function parseCorrectionKey(key: string): Corrected | undefined {
   const [kind, song, field, more] = key.split('/');
-  const isOurs = kind === 'correction' && isId(song) && (FIELDS as readonly string[]).includes(field ?? '') && more === undefined;
+  const isOurs =
+    kind === 'correction' && isId(song) && (FIELDS as readonly string[]).includes(field ?? '') && more === undefined;
   return isOurs ? ({ song, field } as Corrected) : undefined;
 }
 
@@ -65,16 +68,22 @@ export const encodeCorrection = ({ value, by, at, madeFor, rest }: CorrectionRec
 /** @throws PeerError BAD_OPERATION */
 export function decodeCorrection(field: Field, bytes: Value): CorrectionRecord {
   const [value, by, at, ...rest] = check.list(decode(bytes, { bytesMax: VALUE_BYTES_MAX, code: 'BAD_OPERATION' }), 3);
-  const isGood = NUMBERS.includes(field) ? check.count(value) <= NUMBER_MAX : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';
+  const isGood = NUMBERS.includes(field)
+    ? check.count(value) <= NUMBER_MAX
+    : check.text(value, TAG_CHARACTERS_MAX) !== '' || field !== 'title';
   if (!isGood || (field === 'cover' && !isId(value))) check.fail(`a ${field}`);
   const record = { value: value as string | number, by: checkProfile(by), at: check.count(at), rest };
-  return rest[0] instanceof Uint8Array ? { ...record, madeFor: check.id<SongId>(rest[0]), rest: rest.slice(1) } : record;
+  return rest[0] instanceof Uint8Array
+    ? { ...record, madeFor: check.id<SongId>(rest[0]), rest: rest.slice(1) }
+    : record;
 }
 
 /** The form in which a typed text is stored. An empty text clears the field, which a title does not allow.
  *  @throws PeerError BAD_USAGE */
 const tidy = (field: Field, text: string): string =>
-  field !== 'title' && text.trim() === '' ? '' : typedName(text, { what: `the ${field}`, charactersMax: TAG_CHARACTERS_MAX });
+  field !== 'title' && text.trim() === ''
+    ? ''
+    : typedName(text, { what: `the ${field}`, charactersMax: TAG_CHARACTERS_MAX });
 
 class CorrectionsOfPeople {
   readonly #writer: Writer;
@@ -117,8 +126,15 @@ class CorrectionsOfPeople {
 
   /** Corrects fields of some songs, alike for all of them. A `picture` becomes the cover.
    *  @throws PeerError BAD_USAGE, NOT_FOUND, TOO_LARGE */
-  async correct(who: NamedProfile, songs: readonly SongId[], { picture, ...fields }: Omit<Correction, 'cover'> & { readonly picture?: Uint8Array | undefined }): Promise<Acknowledgement> {
-    const words = Object.entries(fields).map(([field, value]) => ({ field: field as Field, value: typeof value === 'string' ? tidy(field as Field, value) : (value as number) }));
+  async correct(
+    who: NamedProfile,
+    songs: readonly SongId[],
+    { picture, ...fields }: Omit<Correction, 'cover'> & { readonly picture?: Uint8Array | undefined },
+  ): Promise<Acknowledgement> {
+    const words = Object.entries(fields).map(([field, value]) => ({
+      field: field as Field,
+      value: typeof value === 'string' ? tidy(field as Field, value) : (value as number),
+    }));
     const cover = picture && piecesOf(picture);
     if (cover) words.push({ field: 'cover', value: cover.cover });
     if (words.length === 0) throw new PeerError('BAD_USAGE', 'specify what to edit');
@@ -126,12 +142,17 @@ class CorrectionsOfPeople {
       await this.#writer.checkSongs(songs);
       const at = this.#writer.wall();
       const recordings = await this.#writer.settledRecordings();
-      const changes = songs.map((song) => recordings.correctionTarget(song)).flatMap(({ id: song, madeFor }) =>
-        words.map(({ field, value }) => {
-          const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
-          return { key: correctionKey({ song, field }), value: encodeCorrection({ value, by: who.profile, at, madeFor, rest }) };
-        }),
-      );
+      const changes = songs
+        .map((song) => recordings.correctionTarget(song))
+        .flatMap(({ id: song, madeFor }) =>
+          words.map(({ field, value }) => {
+            const rest = this.#shown().get(song)?.get(field)?.rest ?? [];
+            return {
+              key: correctionKey({ song, field }),
+              value: encodeCorrection({ value, by: who.profile, at, madeFor, rest }),
+            };
+          }),
+        );
       // the picture goes first, so that other machines have it before a song names it
       return this.#writer.write([...this.#writer.introduce(who), ...(cover?.changes ?? []), ...changes]);
     });
@@ -140,15 +161,25 @@ class CorrectionsOfPeople {
   /** Takes back this person's corrections of some tracks, in all their encodings. Other people's corrections stay.
    *  @returns how many there were
    *  @throws PeerError NOT_FOUND when there was none */
-  undo({ profile }: NamedProfile, songs: readonly SongId[]): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
+  undo(
+    { profile }: NamedProfile,
+    songs: readonly SongId[],
+  ): Promise<{ readonly undone: number; readonly acknowledged: Acknowledgement }> {
     return this.#writer.inTurn('corrections', async () => {
       const recordings = await this.#writer.settledRecordings();
       const records = songs.flatMap((song) => this.#within(recordings.correctionScope(song)));
       const all = [...new Map(records.map((record) => [correctionKey(record), record])).values()];
-      const changes = all.filter(({ by }) => by === profile).map((corrected) => ({ key: correctionKey(corrected), value: null }));
+      const changes = all
+        .filter(({ by }) => by === profile)
+        .map((corrected) => ({ key: correctionKey(corrected), value: null }));
       if (changes.length === 0) {
         const others = [...new Set(all.map(({ by }) => by))].join(', ');
-        throw new PeerError('NOT_FOUND', others === '' ? 'there are no edits to undo' : `${profile} has no edits to undo here; the edits are by ${others}`);
+        throw new PeerError(
+          'NOT_FOUND',
+          others === ''
+            ? 'there are no edits to undo'
+            : `${profile} has no edits to undo here; the edits are by ${others}`,
+        );
       }
       return { undone: changes.length, acknowledged: await this.#writer.write(changes) };
     });

@@ -36,7 +36,8 @@ export interface Register<Data, Parts extends object = object> {
   readonly sentence?: Sentence;
 }
 
-export const defineRegister = <Data, Parts extends object>(register: Register<Data, Parts>): Register<Data> => register as Register<Data>;
+export const defineRegister = <Data, Parts extends object>(register: Register<Data, Parts>): Register<Data> =>
+  register as Register<Data>;
 
 /** Facts of an event by their names. The fields that every event has are taken: `name` is the machine's name. */
 export type Facts = { readonly at?: WallClock; readonly [fact: string]: unknown };
@@ -67,4 +68,3 @@ export interface Sentence {
   readonly needs: readonly string[];
   words(parts: Readonly<Record<string, string>>, said: Said): string | Promise<string>;
 }
-

@@ -15,7 +15,22 @@ import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
 import { stars } from './star.ts';
 
-export const KINDS = { profiles, privacy, playlists, stars, lateLikes, ratings, hidden, corrections, plays, bookmarks, queues, party, devices, accounts };
+export const KINDS = {
+  profiles,
+  privacy,
+  playlists,
+  stars,
+  lateLikes,
+  ratings,
+  hidden,
+  corrections,
+  plays,
+  bookmarks,
+  queues,
+  party,
+  devices,
+  accounts,
+};
 
 export type KindName = keyof typeof KINDS;
 /** Commands and queries of every kind. */

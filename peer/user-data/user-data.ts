@@ -18,8 +18,16 @@ import { Writer, type WriterOptions } from './writer.ts';
 
 export interface PeopleOptions extends Pick<
   WriterOptions,
-  | 'self' | 'hasOlderPeers' | 'write' | 'knowsSong' | 'formerAlbums' | 'catalogSettled' | 'lamport' | 'wall'
-  | 'deletionTimes' | 'takeName'
+  | 'self'
+  | 'hasOlderPeers'
+  | 'write'
+  | 'knowsSong'
+  | 'formerAlbums'
+  | 'catalogSettled'
+  | 'lamport'
+  | 'wall'
+  | 'deletionTimes'
+  | 'takeName'
 > {
   /** Default: every song id is a recording of its own. */
   readonly recordings?: () => SongRelations;
@@ -66,7 +74,9 @@ export function openPeople(options: PeopleOptions): People {
     names: () => index.shown.profiles,
     isListeningPrivate: (profile) => index.shown.privacy.get(profile)?.isListeningPrivate ?? false,
   });
-  const actions = Object.fromEntries(kinds.map(([name, kind]) => [name, kind.actions(writer, () => index.shown[name])]));
+  const actions = Object.fromEntries(
+    kinds.map(([name, kind]) => [name, kind.actions(writer, () => index.shown[name])]),
+  );
   return Object.assign(index, actions as Actions);
 }
 
@@ -95,7 +105,8 @@ class PeopleIndex {
   /** Builds the index from the registers, or from the summaries of an earlier start. */
   load(): void {
     void this.#enqueue(async () => {
-      for (const [name, kind] of this.#kinds) if (!(await this.#fromSummary(name, kind))) await this.#readAll(name, kind);
+      for (const [name, kind] of this.#kinds)
+        if (!(await this.#fromSummary(name, kind))) await this.#readAll(name, kind);
       this.#options.onChange(new Set(this.#kinds.map(([name]) => name)));
     });
   }
@@ -168,7 +179,9 @@ class PeopleIndex {
       if (start > 0) await setImmediate();
       const some = changed.slice(start, start + KEYS_PER_READ);
       const held = await this.#options.store.held(
-        some.flatMap(({ key, origin }) => writers.flatMap((writer) => (writer === origin ? [] : { key, origin: writer }))),
+        some.flatMap(({ key, origin }) =>
+          writers.flatMap((writer) => (writer === origin ? [] : { key, origin: writer })),
+        ),
       );
       for (const [i, operation] of some.entries())
         put(data, [operation, ...held.slice(i * others, (i + 1) * others).filter((other) => other !== undefined)]);
@@ -180,7 +193,8 @@ class PeopleIndex {
     // units that change from here on are read again afterwards
     this.#staleOf(name).clear();
     const data = kind.empty();
-    for (const first of Object.keys(kind.registers)) for await (const winners of this.#units(name, `${first}/`)) put(data, winners);
+    for (const first of Object.keys(kind.registers))
+      for await (const winners of this.#units(name, `${first}/`)) put(data, winners);
     this.shown = { ...this.shown, [name]: data };
     if (kind.summary) await this.#saveSummary(name, kind);
   }

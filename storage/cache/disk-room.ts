@@ -38,7 +38,8 @@ export class DiskRoom {
   async look(): Promise<void> {
     try {
       const { bsize, blocks, bavail } = await this.#options.fs.statfs(this.#folder);
-      this.leftBytes = bsize * bavail - Math.min(RESERVE_BYTES_MAX, RESERVE_SHARE * bsize * blocks) - this.#options.unwritten();
+      this.leftBytes =
+        bsize * bavail - Math.min(RESERVE_BYTES_MAX, RESERVE_SHARE * bsize * blocks) - this.#options.unwritten();
     } catch {
       // a folder that is missing has no limit: a write to it shows what is wrong
       this.leftBytes = Number.POSITIVE_INFINITY;
@@ -59,7 +60,12 @@ export class DiskRoom {
   }
 
   tellFull(): void {
-    this.#tell(new PeerError('DISK_FULL', `the disk containing ${this.#folder} is full: songs from other computers will play but won't be cached`));
+    this.#tell(
+      new PeerError(
+        'DISK_FULL',
+        `the disk containing ${this.#folder} is full: songs from other computers will play but won't be cached`,
+      ),
+    );
   }
 
   #tell(error: PeerError): void {

@@ -30,7 +30,15 @@ export class CachedSongs {
   readonly #disk: DiskRoom;
   readonly #held = new Map<symbol, PayloadId>();
 
-  constructor({ bytesMax, judge, disk }: { readonly bytesMax: number; readonly judge: Judge; readonly disk: DiskRoom }) {
+  constructor({
+    bytesMax,
+    judge,
+    disk,
+  }: {
+    readonly bytesMax: number;
+    readonly judge: Judge;
+    readonly disk: DiskRoom;
+  }) {
     this.bytesMax = bytesMax;
     this.judge = judge;
     this.#disk = disk;
@@ -70,7 +78,10 @@ export class CachedSongs {
 
   /** Bytes that could be taken by evicting songs up to that class. */
   roomBytes(evict: Evictable, incoming?: PayloadId): number {
-    return Math.max(0, this.#candidates(evict, incoming).reduce((sum, { bytes }) => sum + bytes, this.leftBytes));
+    return Math.max(
+      0,
+      this.#candidates(evict, incoming).reduce((sum, { bytes }) => sum + bytes, this.leftBytes),
+    );
   }
 
   /** Bytes that could be taken if all extras went. Less than 0 where the cache has too much. */
@@ -101,7 +112,11 @@ export class CachedSongs {
     return this.#choose(-this.leftBytes, 'wanted').victims;
   }
 
-  #choose(missing: number, evict: Evictable, except?: CacheEntry): { readonly victims: CacheEntry[]; readonly missing: number } {
+  #choose(
+    missing: number,
+    evict: Evictable,
+    except?: CacheEntry,
+  ): { readonly victims: CacheEntry[]; readonly missing: number } {
     const victims: CacheEntry[] = [];
     for (const candidate of missing > 0 ? this.#candidates(evict, except?.payload) : []) {
       if (missing <= 0) break;
@@ -117,7 +132,8 @@ export class CachedSongs {
     const held = new Set(this.#held.values());
     const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
     const songs = new Map<ReturnType<Judge>, CacheEntry[]>(classes.map((name) => [name, []]));
-    for (const song of this.all.values()) if (!held.has(song.payload)) songs.get(this.judge(song.payload, incoming))?.push(song);
+    for (const song of this.all.values())
+      if (!held.has(song.payload)) songs.get(this.judge(song.payload, incoming))?.push(song);
     return [...songs.values()].flat();
   }
 }

@@ -48,7 +48,11 @@ export class TranscodedSongs implements Extras {
   }
 
   /** @param cache that of the same folder */
-  static async open(folder: string, cache: Room, fs: TranscodedFileSystem = { ...nodeFileSystem, rename }): Promise<TranscodedSongs> {
+  static async open(
+    folder: string,
+    cache: Room,
+    fs: TranscodedFileSystem = { ...nodeFileSystem, rename },
+  ): Promise<TranscodedSongs> {
     const songs = new TranscodedSongs(folder, cache, fs);
     // A cache that cannot be read has said so, and holds nothing.
     await songs.#load().catch(() => undefined);

@@ -3,7 +3,12 @@ import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { albumsOfTags } from './names.ts';
 
-export type Correction = Partial<Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & { /** Id of a picture. */ readonly cover: string; /** Replaces all genres; empty for none. */ readonly genre: string }>;
+export type Correction = Partial<
+  Pick<Tags, 'title' | 'artist' | 'album' | 'track' | 'year'> & {
+    /** Id of a picture. */ readonly cover: string;
+    /** Replaces all genres; empty for none. */ readonly genre: string;
+  }
+>;
 
 /** When and for which album a correction was made. */
 export interface CorrectionOrigin {
@@ -36,7 +41,8 @@ export function corrected(file: FileDescription, correction: Correction | undefi
   if (genre !== undefined) tags.genre = genre === '' ? [] : [genre];
   // the artist of the song was that of the album too
   if (fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
-  const isMoved = tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
+  const isMoved =
+    tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;
   return {
     ...file,
     tags,

@@ -3,7 +3,8 @@
 import type { FileDescription } from '../../lib/music/song.ts';
 
 /** Fields that people miss. Genre and year are junk too often to count. */
-const filledIn = ({ tags: { title, artist, album, track } }: FileDescription): number => [title, artist, album, track].filter((value) => value !== '' && value !== 0).length;
+const filledIn = ({ tags: { title, artist, album, track } }: FileDescription): number =>
+  [title, artist, album, track].filter((value) => value !== '' && value !== 0).length;
 
 /** Release 0.1 marks no guesses: there a title without anything else is the name of its file. */
 function guessedIn({ details: { guessed } }: FileDescription, filled: number): number {
@@ -15,14 +16,18 @@ function guessedIn({ details: { guessed } }: FileDescription, filled: number): n
 export function compareFullness(a: FileDescription, b: FileDescription): number {
   const [filledA, filledB] = [filledIn(a), filledIn(b)];
   const [guessedA, guessedB] = [guessedIn(a, filledA), guessedIn(b, filledB)];
-  const difference = filledB - guessedB - (filledA - guessedA) || guessedB - guessedA || b.details.changedMs - a.details.changedMs;
+  const difference =
+    filledB - guessedB - (filledA - guessedA) || guessedB - guessedA || b.details.changedMs - a.details.changedMs;
   if (difference !== 0) return difference;
   const [textA, textB] = [a, b].map(({ file, tags }) => file + JSON.stringify(tags)) as [string, string];
   return textA < textB ? -1 : textA > textB ? 1 : 0;
 }
 
 export const fullestOf = (descriptions: readonly FileDescription[]): FileDescription | undefined =>
-  descriptions.reduce<FileDescription | undefined>((best, each) => (best === undefined || compareFullness(each, best) < 0 ? each : best), undefined);
+  descriptions.reduce<FileDescription | undefined>(
+    (best, each) => (best === undefined || compareFullness(each, best) < 0 ? each : best),
+    undefined,
+  );
 
 /** Whether a file's title comes from its tags, rather than from its name. */
 export const hasTitleTag = (file: FileDescription): boolean =>

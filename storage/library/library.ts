@@ -71,7 +71,12 @@ export class Library {
     this.#corrections = corrections;
   }
 
-  get counts(): { readonly songs: number; readonly ownSongs: number; readonly albums: number; readonly artists: number } {
+  get counts(): {
+    readonly songs: number;
+    readonly ownSongs: number;
+    readonly albums: number;
+    readonly artists: number;
+  } {
     const { ownSongs, albums, artists } = this.#listings;
     return { songs: this.size, ownSongs, albums: albums.things.size, artists: artists.things.size };
   }
@@ -163,11 +168,15 @@ export class Library {
   /** The files of a song's encoding, and who has them. */
   filesOf(song: LibrarySong): Song<HeldFile> | undefined {
     const shown = song.cell(COLUMN.shownFile);
-    const shownFirst = (a: HeldFile, b: HeldFile): number => Number(cellOf(b.file) === shown) - Number(cellOf(a.file) === shown);
+    const shownFirst = (a: HeldFile, b: HeldFile): number =>
+      Number(cellOf(b.file) === shown) - Number(cellOf(a.file) === shown);
     const { audio } = song;
     const live = this.holders.filesOf(audio);
     const earlier = isOrphaned(live) ? this.holders.deletedFilesOf(audio) : [];
-    const files = [...live, ...earlier.map((description) => ({ origin: this.#self, description, forgotten: true as const }))];
+    const files = [
+      ...live,
+      ...earlier.map((description) => ({ origin: this.#self, description, forgotten: true as const })),
+    ];
     const merged = mergeFiles(audio, files, { self: this.#self, copies: this.holders.copiesFor(files) }, shownFirst);
     return merged && withoutUnreadable(merged, this.holders.unreadable);
   }

@@ -116,7 +116,10 @@ export function reversed({ songs, letters }: SongOrder): SongOrder {
 
 /** Where each letter begins.
  *  @param order.descending whether it was reversed */
-export function lettersOf({ letters }: SongOrder, { descending }: { readonly descending: boolean }): { letter: string; offset: number }[] {
+export function lettersOf(
+  { letters }: SongOrder,
+  { descending }: { readonly descending: boolean },
+): { letter: string; offset: number }[] {
   const named = letters[NAMELESS] ?? 0;
   const found = LETTERS.flatMap((letter, i) => {
     const [start, end] = [letters[i] ?? 0, letters[i + 1] ?? 0];

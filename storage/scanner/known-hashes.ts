@@ -16,7 +16,8 @@ export interface OpenFile {
 }
 
 /** Whether tags can lie in the ends of the file alone. Where no layout was understood they are among the sound. */
-const hasTagsAtEnds = ({ container, payload }: Layout, size: number): boolean => container === 'mp3' || container === 'aac' || payload.end - payload.start < size;
+const hasTagsAtEnds = ({ container, payload }: Layout, size: number): boolean =>
+  container === 'mp3' || container === 'aac' || payload.end - payload.start < size;
 
 /** Release 0.1 gave no length to FLAC from a pipe, and hours to recordings of internet radio. */
 function isLengthKnown({ source, layout, stream }: OpenFile, known: FileDescription): boolean {
@@ -30,12 +31,19 @@ function isLengthKnown({ source, layout, stream }: OpenFile, known: FileDescript
  * @returns its hashes, or undefined when they may be others now
  * @throws PeerError FILE_CHANGED
  */
-export function knownHashes(file: OpenFile, known: FileDescription, between: Between): Omit<FileHashes, 'manifest'> | undefined {
+export function knownHashes(
+  file: OpenFile,
+  known: FileDescription,
+  between: Between,
+): Omit<FileHashes, 'manifest'> | undefined {
   const { descriptor, source, layout } = file;
   const { start, end } = layout.payload;
-  if (known.prefixBytes !== start || known.payloadBytes !== end - start || known.suffixBytes !== source.size - end) return undefined;
+  if (known.prefixBytes !== start || known.payloadBytes !== end - start || known.suffixBytes !== source.size - end)
+    return undefined;
   if (!hasTagsAtEnds(layout, source.size) || !isLengthKnown(file, known)) return undefined;
   const prefixHash = hashRange(descriptor, { start: 0, end: start }, between);
   const suffixHash = hashRange(descriptor, { start: end, end: source.size }, between);
-  return Buffer.compare(prefixHash, known.prefixHash) === 0 && Buffer.compare(suffixHash, known.suffixHash) === 0 ? known : undefined;
+  return Buffer.compare(prefixHash, known.prefixHash) === 0 && Buffer.compare(suffixHash, known.suffixHash) === 0
+    ? known
+    : undefined;
 }

@@ -135,26 +135,22 @@ t.test(
       t.ok(silentMs <= SILENT_MS, `${what}: ${silentMs.toFixed(1)} ms of silence${missed}`);
     };
 
-    await t.test(
-      `nobody hears that the serving machine is killed, ${KILLS} times`,
-      { timeout: TEST_MS },
-      async (t) => {
-        await lab.rate(sofa, SLOW);
-        await page.goto(urlOf(study));
-        let parts = 0;
-        page.on('request', (request) => (parts += Number(request.url().endsWith('/audio'))));
-        await playTone();
-        for (let number = 1; number <= KILLS; number += 1) {
-          const name = await kill();
-          await movedFrom(name);
-          await sleep(integerBetween(random, AWAY_MS.least, AWAY_MS.most));
-          await restart(name);
-          await hear(t, `kill ${number}, of ${name}`);
-        }
-        t.ok(parts >= 1 + KILLS / 2, `the songs came in ${parts} parts`);
-        await lab.rate(sofa, USUAL);
-      },
-    );
+    await t.test(`nobody hears that the serving machine is killed, ${KILLS} times`, { timeout: TEST_MS }, async (t) => {
+      await lab.rate(sofa, SLOW);
+      await page.goto(urlOf(study));
+      let parts = 0;
+      page.on('request', (request) => (parts += Number(request.url().endsWith('/audio'))));
+      await playTone();
+      for (let number = 1; number <= KILLS; number += 1) {
+        const name = await kill();
+        await movedFrom(name);
+        await sleep(integerBetween(random, AWAY_MS.least, AWAY_MS.most));
+        await restart(name);
+        await hear(t, `kill ${number}, of ${name}`);
+      }
+      t.ok(parts >= 1 + KILLS / 2, `the songs came in ${parts} parts`);
+      await lab.rate(sofa, USUAL);
+    });
 
     /** Uses each part of the page, which has to work from whatever machine is left. */
     const useEverything = async (t: Test, left: Api, name: string): Promise<void> => {
@@ -191,7 +187,9 @@ t.test(
         await page.goto(urlOf(study));
         await playTone();
         const name = await kill();
-        await page.locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` }).waitFor();
+        await page
+          .locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` })
+          .waitFor();
         t.equal(
           await page.locator('.player [role=status]').textContent(),
           `${name} went offline, now playing from ${attic.name}`,
@@ -244,9 +242,7 @@ t.test(
         );
         t.ok(await alarm.isVisible());
         await Promise.all(
-          rooms.map(async ({ name }) =>
-            peers.set(name, await start(rooms.find((host) => host.name === name) as Host)),
-          ),
+          rooms.map(async ({ name }) => peers.set(name, await start(rooms.find((host) => host.name === name) as Host))),
         );
         await alarm.waitFor({ state: 'detached' });
         await until(
@@ -277,7 +273,9 @@ t.test(
       await page.keyboard.press('Enter');
       await playTone();
       const name = await kill();
-      await page.locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` }).waitFor();
+      await page
+        .locator('.source.is-new', { hasText: `${name} went offline, now playing from ${attic.name}` })
+        .waitFor();
       await useEverything(t, second, 'Anna');
       await hear(t, 'meanwhile');
     });

@@ -43,8 +43,7 @@ export const rooms = computed<readonly Room[]>(() => {
   const activities = new Map(activity.value.map((machine) => [machine.id, machine]));
   const held = new Map(now.copies?.machines?.map((machine) => [machine.id, machine] as const));
   const members = new Map(now.members.map((member) => [member.id, member]));
-  const holderOf = (job: Job): string | null =>
-    job === 'caretaker' ? (now.coordinator?.id ?? null) : now.roles[job];
+  const holderOf = (job: Job): string | null => (job === 'caretaker' ? (now.coordinator?.id ?? null) : now.roles[job]);
   const unreachable = new Map(now.unreachable?.map((member) => [member.id, member]));
   const unmet = [...unreachable.values()]
     .filter(({ id }) => !computers.value.some((computer) => computer.id === id))

@@ -1,10 +1,7 @@
 // Items that come page by page, and are kept once they are there.
 import { signal } from '@preact/signals';
 
-type Load<T> = (
-  offset: number,
-  limit: number,
-) => Promise<{ readonly total: number; readonly items: readonly T[] }>;
+type Load<T> = (offset: number, limit: number) => Promise<{ readonly total: number; readonly items: readonly T[] }>;
 
 export class Pages<T> {
   readonly total = signal(0);

@@ -14,16 +14,7 @@ import { artistOf, titleOf } from '../library/song-names.ts';
 import { current, isPlaying, position, queue } from '../player/now.ts';
 import { seek, soundOn, toggle } from '../player/player.ts';
 import { playHere } from '../player/play-there.ts';
-import {
-  isHere,
-  isMine,
-  isSame,
-  isSameName,
-  queues,
-  secondsOf,
-  shown,
-  sounding,
-} from '../player/shared-queue.ts';
+import { isHere, isMine, isSame, isSameName, queues, secondsOf, shown, sounding } from '../player/shared-queue.ts';
 import { common } from '../i18n/common.ts';
 import { clock, day } from '../i18n/language.ts';
 import './go-on.css';

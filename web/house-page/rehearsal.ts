@@ -16,7 +16,9 @@ export function jobsAfter({ coordinator, roles }: OffJson, room: Room): Readonly
 
 export function without(leaving: Room, off: OffJson, { rooms, wires }: Picture): Picture {
   const jobs = jobsAfter(off, leaving);
-  const sources = new Map(off.listeners.flatMap(({ player, from: [first] }) => (first ? [[player, first] as const] : [])));
+  const sources = new Map(
+    off.listeners.flatMap(({ player, from: [first] }) => (first ? [[player, first] as const] : [])),
+  );
   const changed = rooms.map((room): Room => {
     if (room.id === leaving.id) return { ...room, isOn: false, jobs: [], listeners: [], heardAt: 0 };
     const more = [...jobs].filter(([, to]) => to === room.id).map(([job]) => job);

@@ -74,7 +74,8 @@ function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | un
     );
   }
   const isSafe = room.only === 0 && !(room.isOn && isLast);
-  const verdict = room.only > 0 ? (room.isOn ? words.wait(room.only) : words.isOff) : room.isOn ? words.safe : words.isOff;
+  const verdict =
+    room.only > 0 ? (room.isOn ? words.wait(room.only) : words.isOff) : room.isOn ? words.safe : words.isOff;
   return (
     <>
       <p class={`verdict ${isSafe ? '' : 'no'}`}>

@@ -69,8 +69,7 @@ const Shelf = ({ room: { songs, only, isOn }, share }: { readonly room: Room; re
   <span class="window-shelf" style={{ '--share': share }}>
     <i />
     <span class="small number">
-      {songs !== undefined &&
-        (isOn || only > 0 ? common.songs(songs) : words.elsewhereToo(common.songs(songs)))}
+      {songs !== undefined && (isOn || only > 0 ? common.songs(songs) : words.elsewhereToo(common.songs(songs)))}
     </span>
   </span>
 );

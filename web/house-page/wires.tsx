@@ -55,13 +55,23 @@ function linesOf(wires: readonly Wire[], places: ReadonlyMap<string, number>, { 
 /** Line width by rate: a song is thin, a copy at full speed is thick. */
 const widthOf = ({ bytesPerSecond }: Wire): number => Math.min(8, 3 + Math.log10(1 + bytesPerSecond / 50_000) * 2);
 
-const Drawing = ({ lines, shaft, rows, name }: {
+const Drawing = ({
+  lines,
+  shaft,
+  rows,
+  name,
+}: {
   readonly lines: readonly Line[];
   readonly shaft: Shaft;
   readonly rows: number;
   readonly name: string;
 }) => (
-  <svg class={`wires ${name}`} viewBox={`0 0 ${shaft.width} ${rows * ROW}`} preserveAspectRatio="none" aria-hidden="true">
+  <svg
+    class={`wires ${name}`}
+    viewBox={`0 0 ${shaft.width} ${rows * ROW}`}
+    preserveAspectRatio="none"
+    aria-hidden="true"
+  >
     {lines.map(({ wire, path, tip }) => (
       <g key={`${wire.from} ${wire.to} ${wire.isCopy}`} class={wire.isCopy ? 'copy' : 'song'}>
         <path class="wire-pipe" d={path} />
@@ -72,7 +82,11 @@ const Drawing = ({ lines, shaft, rows, name }: {
   </svg>
 );
 
-export function Wires({ wires, rooms, isMany }: {
+export function Wires({
+  wires,
+  rooms,
+  isMany,
+}: {
   readonly wires: readonly Wire[];
   readonly rooms: readonly Room[];
   readonly isMany: boolean;

@@ -92,7 +92,12 @@ export function Side() {
         <SearchField />
         <nav class="side-nav" aria-label={words.library}>
           {places().map(([place, icon, name]) => (
-            <a key={place} class={place === '/search' || place === '/playlists' ? 'rail-only' : ''} href={place} {...mark(isAt(path, place))}>
+            <a
+              key={place}
+              class={place === '/search' || place === '/playlists' ? 'rail-only' : ''}
+              href={place}
+              {...mark(isAt(path, place))}
+            >
               <Icon name={icon} />
               {name}
             </a>

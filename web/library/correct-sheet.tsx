@@ -12,15 +12,7 @@ import { tell } from '../components/toast.tsx';
 import { common } from '../i18n/common.ts';
 import './correct-sheet.css';
 import { CorrectedBefore } from './corrected-before.tsx';
-import {
-  type Correction,
-  correctAgain,
-  correctTags,
-  idsOf,
-  restore,
-  type Tags,
-  takeBack,
-} from './corrections.ts';
+import { type Correction, correctAgain, correctTags, idsOf, restore, type Tags, takeBack } from './corrections.ts';
 import { CoverField } from './cover-field.tsx';
 import { correctPage as words } from './words.ts';
 

@@ -87,7 +87,13 @@ function useStillRows(events: LogEvents, rowPixels: number) {
 }
 
 /** Choice of a person or a computer. */
-function Who({ chosen: { person, computer }, choose }: { readonly chosen: Chosen; readonly choose: (who: Chosen) => void }) {
+function Who({
+  chosen: { person, computer },
+  choose,
+}: {
+  readonly chosen: Chosen;
+  readonly choose: (who: Chosen) => void;
+}) {
   const people = useAnswer('GET /api/profiles', {}, ['userData']).value.value ?? [];
   const value = person === undefined ? (computer ?? '') : `person ${person}`;
   return (
@@ -98,7 +104,10 @@ function Who({ chosen: { person, computer }, choose }: { readonly chosen: Chosen
       onChange={({ currentTarget }) => {
         const [kind, name] = [currentTarget.value.slice(0, 7), currentTarget.value.slice(7)];
         const isPerson = kind === 'person ';
-        choose({ person: isPerson ? name : undefined, computer: isPerson ? undefined : currentTarget.value || undefined });
+        choose({
+          person: isPerson ? name : undefined,
+          computer: isPerson ? undefined : currentTarget.value || undefined,
+        });
       }}
     >
       <option value="">{words.everybody}</option>
@@ -140,7 +149,13 @@ export function Log() {
       </div>
       <div class="log-kinds">
         {[undefined, ...(Object.keys(CHOICES) as Choice[])].map((kind) => (
-          <button key={kind} type="button" class="chip" aria-pressed={kind === chosen.kind} onClick={() => choose({ kind })}>
+          <button
+            key={kind}
+            type="button"
+            class="chip"
+            aria-pressed={kind === chosen.kind}
+            onClick={() => choose({ kind })}
+          >
             {kind === undefined ? words.all : words.kinds[kind]}
           </button>
         ))}

@@ -44,7 +44,10 @@ function latestOf(machines: Known['machines'], albums: readonly AddedAlbum[]): K
 }
 
 /** Finds the albums that came since. */
-export function learnAlbums<T extends AddedAlbum>(known: Known, albums: readonly T[]): { known: Known; added: readonly T[] } {
+export function learnAlbums<T extends AddedAlbum>(
+  known: Known,
+  albums: readonly T[],
+): { known: Known; added: readonly T[] } {
   const { sinceMs, machines } = known;
   const added = albums.filter(
     ({ id, addedAtMs, addedBy }) => addedAtMs > (machines[addedBy ?? ''] ?? sinceMs) && !known.albums.includes(id),

@@ -45,7 +45,10 @@ function troublesIn({ toDo, songs, foldersMissing }: SafeJson): ReadonlyMap<stri
 /** One message for all albums that came together. */
 function musicOf(albums: readonly AlbumJson[]): string {
   const machines = new Set(albums.map(({ addedBy }) => nameOf(addedBy ?? '')).filter((name) => name !== undefined));
-  return words.added([...machines], albums.map(({ name }) => name));
+  return words.added(
+    [...machines],
+    albums.map(({ name }) => name),
+  );
 }
 
 const known = (): Readonly<Record<string, Known>> => storedJson(STORED) ?? {};
@@ -81,7 +84,8 @@ const look = oneAtATime(async () => {
   const troubles = troublesIn(safe);
   if (mine === undefined) {
     // The first music is no news either.
-    if (!safe.scanning) store(STORED, JSON.stringify({ ...all, [person]: firstVisit(albums, troubles.keys(), Date.now()) }));
+    if (!safe.scanning)
+      store(STORED, JSON.stringify({ ...all, [person]: firstVisit(albums, troubles.keys(), Date.now()) }));
     return;
   }
   const { known: knowsAlbums, added } = learnAlbums(mine, albums);

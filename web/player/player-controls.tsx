@@ -34,7 +34,12 @@ export function Controls() {
         onClick={() => setShuffled(!isShuffled)}
       />
       <IconButton icon="prev" class="more-control" label={words.back} disabled={isEmpty} onClick={previous} />
-      <Lamp isPlaying={isPlaying.value} class={isComing ? 'loading' : ''} disabled={isEmpty && !hasMusic()} onClick={pressPlay} />
+      <Lamp
+        isPlaying={isPlaying.value}
+        class={isComing ? 'loading' : ''}
+        disabled={isEmpty && !hasMusic()}
+        onClick={pressPlay}
+      />
       <IconButton icon="next" label={words.next} disabled={isEmpty} onClick={next} />
       <IconButton
         icon="repeat"

@@ -144,7 +144,10 @@ export function correctPlace(seconds: number): void {
   timeline = { ...timeline, ...place };
   // An answer that is on its way tells of the place before.
   updates.count += 1;
-  api('POST /api/queues/:person/:id', { params: shown.peek(), body: { ...place, ifBeganAtMs } }).then(look, console.warn);
+  api('POST /api/queues/:person/:id', { params: shown.peek(), body: { ...place, ifBeganAtMs } }).then(
+    look,
+    console.warn,
+  );
 }
 
 /** Time in which music goes on here, until it sounds on the device that takes it over. */

@@ -34,5 +34,14 @@ const itemsOf = (): MenuItem[] => [
 
 export function SleepButton() {
   const isOn = sleep.value !== null;
-  return <IconButton icon="sleep" label={words.sleep} aria-pressed={isOn} disabled={current.value === undefined} aria-haspopup="menu" onClick={(event) => openMenu(event, words.sleep, itemsOf())} />;
+  return (
+    <IconButton
+      icon="sleep"
+      label={words.sleep}
+      aria-pressed={isOn}
+      disabled={current.value === undefined}
+      aria-haspopup="menu"
+      onClick={(event) => openMenu(event, words.sleep, itemsOf())}
+    />
+  );
 }

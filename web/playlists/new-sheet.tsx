@@ -42,12 +42,14 @@ function NewSheet() {
   const make = async (): Promise<void> => open(await makePlaylist({ name: name.value, visibility: visibility.value }));
   const read = async (file: File): Promise<void> => {
     const wanted = name.value.trim();
-    const answer = await api('POST /api/playlists/import', { body: {
-      profile: profile.value,
-      path: file.name,
-      content: await base64Of(file),
-      ...(wanted !== '' && { name: wanted }),
-    } });
+    const answer = await api('POST /api/playlists/import', {
+      body: {
+        profile: profile.value,
+        path: file.name,
+        content: await base64Of(file),
+        ...(wanted !== '' && { name: wanted }),
+      },
+    });
     if (answer.missing.length + answer.streams === 0) open(answer.id);
     else imported.value = answer;
   };
@@ -84,38 +86,44 @@ function NewSheet() {
         </p>
       )}
       {/* Smart and imported playlists start out collaborative, whatever is chosen above. */}
-      {!isRestricted && <ul>
-        <li>
-          <a class="choice" href={`/playlists/smart?${new URLSearchParams({ name: name.value.trim() })}`} onClick={closeSheet}>
-            <Icon name="spark" />
-            <span>
-              <b>{words.smartOne}</b>
-              <span class="soft small">{words.smartOneMore}</span>
-            </span>
-          </a>
-        </li>
-        <li>
-          <label class="choice">
-            <Icon name="folder" />
-            <span>
-              <b>{words.fromFile}</b>
-              <span class="soft small">{isBusy.value ? words.reading : words.fromFileMore}</span>
-            </span>
-            <input
-              class="unseen"
-              type="file"
-              accept={FORMATS}
-              disabled={isBusy.value}
-              onChange={({ currentTarget }) => {
-                const [file] = currentTarget.files ?? [];
-                // The same file can be chosen again.
-                currentTarget.value = '';
-                if (file) void attempt(() => read(file));
-              }}
-            />
-          </label>
-        </li>
-      </ul>}
+      {!isRestricted && (
+        <ul>
+          <li>
+            <a
+              class="choice"
+              href={`/playlists/smart?${new URLSearchParams({ name: name.value.trim() })}`}
+              onClick={closeSheet}
+            >
+              <Icon name="spark" />
+              <span>
+                <b>{words.smartOne}</b>
+                <span class="soft small">{words.smartOneMore}</span>
+              </span>
+            </a>
+          </li>
+          <li>
+            <label class="choice">
+              <Icon name="folder" />
+              <span>
+                <b>{words.fromFile}</b>
+                <span class="soft small">{isBusy.value ? words.reading : words.fromFileMore}</span>
+              </span>
+              <input
+                class="unseen"
+                type="file"
+                accept={FORMATS}
+                disabled={isBusy.value}
+                onChange={({ currentTarget }) => {
+                  const [file] = currentTarget.files ?? [];
+                  // The same file can be chosen again.
+                  currentTarget.value = '';
+                  if (file) void attempt(() => read(file));
+                }}
+              />
+            </label>
+          </li>
+        </ul>
+      )}
     </Sheet>
   );
 }

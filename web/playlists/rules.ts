@@ -3,14 +3,52 @@ import type { FieldKind, FieldName } from '../../lib/music/smart-fields.ts';
 
 /** Comparisons for each field. */
 export const KINDS: { readonly [Name in FieldName]: FieldKind<Name> } = {
-  starred: 'flag', heard: 'date', plays: 'number', rating: 'number', skips: 'number', starredAt: 'date',
-  albumPlays: 'number', artistPlays: 'number', albumHeard: 'date', artistHeard: 'date', playlist: 'playlist',
-  title: 'text', artist: 'text', albumArtist: 'text', album: 'text', genre: 'text', composer: 'text', year: 'number',
-  track: 'number', disc: 'number', added: 'date', changed: 'date', length: 'number', size: 'number', codec: 'text',
-  fileType: 'text', bitrate: 'number', sampleRate: 'number', bitDepth: 'number', channels: 'number',
-  trackGain: 'number', trackPeak: 'number', albumGain: 'number', albumPeak: 'number', compilation: 'flag',
-  cover: 'flag', lyrics: 'flag', sortTitle: 'text', sortArtist: 'text', sortAlbum: 'text', sortAlbumArtist: 'text',
-  recordingId: 'text', trackId: 'text', releaseId: 'text', releaseGroupId: 'text', artistId: 'text',
+  starred: 'flag',
+  heard: 'date',
+  plays: 'number',
+  rating: 'number',
+  skips: 'number',
+  starredAt: 'date',
+  albumPlays: 'number',
+  artistPlays: 'number',
+  albumHeard: 'date',
+  artistHeard: 'date',
+  playlist: 'playlist',
+  title: 'text',
+  artist: 'text',
+  albumArtist: 'text',
+  album: 'text',
+  genre: 'text',
+  composer: 'text',
+  year: 'number',
+  track: 'number',
+  disc: 'number',
+  added: 'date',
+  changed: 'date',
+  length: 'number',
+  size: 'number',
+  codec: 'text',
+  fileType: 'text',
+  bitrate: 'number',
+  sampleRate: 'number',
+  bitDepth: 'number',
+  channels: 'number',
+  trackGain: 'number',
+  trackPeak: 'number',
+  albumGain: 'number',
+  albumPeak: 'number',
+  compilation: 'flag',
+  cover: 'flag',
+  lyrics: 'flag',
+  sortTitle: 'text',
+  sortArtist: 'text',
+  sortAlbum: 'text',
+  sortAlbumArtist: 'text',
+  recordingId: 'text',
+  trackId: 'text',
+  releaseId: 'text',
+  releaseGroupId: 'text',
+  artistId: 'text',
   albumArtistId: 'text',
 };
 export type { FieldName };
@@ -22,8 +60,22 @@ export const OFFERED: readonly FieldName[] = [
 ];
 
 export type Operator =
-  | 'is' | 'isNot' | 'contains' | 'notContains' | 'startsWith' | 'endsWith' | 'moreThan' | 'lessThan' | 'atLeast'
-  | 'atMost' | 'between' | 'inTheLast' | 'notInTheLast' | 'before' | 'since' | 'exists';
+  | 'is'
+  | 'isNot'
+  | 'contains'
+  | 'notContains'
+  | 'startsWith'
+  | 'endsWith'
+  | 'moreThan'
+  | 'lessThan'
+  | 'atLeast'
+  | 'atMost'
+  | 'between'
+  | 'inTheLast'
+  | 'notInTheLast'
+  | 'before'
+  | 'since'
+  | 'exists';
 
 export const OPERATORS: Readonly<Record<(typeof KINDS)[FieldName], readonly Operator[]>> = {
   text: ['is', 'isNot', 'contains', 'notContains', 'startsWith', 'endsWith'],

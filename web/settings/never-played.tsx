@@ -28,9 +28,7 @@ export function NeverPlayed() {
             <span class="setting-text" dir="auto">
               {name || common.unknownTitle}
             </span>
-            <Button onClick={() => void show(what, id)}>
-              {words.playAgain}
-            </Button>
+            <Button onClick={() => void show(what, id)}>{words.playAgain}</Button>
           </li>
         ))}
       </ul>

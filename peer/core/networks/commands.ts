@@ -56,10 +56,17 @@ export class NetworkApi {
   }
 
   /** Closes the network, or gives a closed one a new key. @param options.passphrase replaces the random key */
-  async close({ newKey, passphrase }: { readonly newKey: boolean; readonly passphrase?: string | undefined }): Promise<NetworkJson> {
+  async close({
+    newKey,
+    passphrase,
+  }: {
+    readonly newKey: boolean;
+    readonly passphrase?: string | undefined;
+  }): Promise<NetworkJson> {
     const { key } = this.#options.current;
     if (!key.open && !newKey && passphrase === undefined) return this.show();
-    const closed = passphrase === undefined ? closeNetwork(key.name) : await networkFromText(passphrase, { name: key.name });
+    const closed =
+      passphrase === undefined ? closeNetwork(key.name) : await networkFromText(passphrase, { name: key.name });
     return this.#change(closed, { along: true });
   }
 
@@ -81,7 +88,10 @@ export class NetworkApi {
       await (await current.session()).otherNetworks.unite(other);
       return { ...(await this.show()), united: true };
     }
-    const shown = code === undefined ? await this.show() : await this.#change(await networkFromText(code, { name: current.key.name }), { along: false });
+    const shown =
+      code === undefined
+        ? await this.show()
+        : await this.#change(await networkFromText(code, { name: current.key.name }), { along: false });
     const from = settings.networkBefore;
     if (!bring || from === undefined) return shown;
     await current.takeAlong([{ from: hashOf(from), to: hashOf(current.key), copy: true }]);
@@ -128,6 +138,8 @@ export class NetworkApi {
     // without a match, a text that is long enough may be a passphrase
     if (id || start.length >= PASSPHRASE_CHARACTERS_MIN) return id;
     const own = [...session.replica.networks].some((network) => network.startsWith(start));
-    throw own ? new PeerError('BAD_USAGE', 'this computer is already in that network') : new PeerError('NOT_FOUND', `no other network has an ID starting with ${start}; 'network show' lists them`);
+    throw own
+      ? new PeerError('BAD_USAGE', 'this computer is already in that network')
+      : new PeerError('NOT_FOUND', `no other network has an ID starting with ${start}; 'network show' lists them`);
   }
 }

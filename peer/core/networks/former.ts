@@ -64,7 +64,8 @@ export class FormerNetworks {
    *  @param open hash of the open key of this name
    *  @returns what people had made under `from` */
   async merge({ from, to }: Move, { open }: { readonly open: string }): Promise<Made> {
-    if ((from === open || to === open) && (await this.#hasAccounts(from))) return this.#mergeWithoutAccounts({ from, to }, { open });
+    if ((from === open || to === open) && (await this.#hasAccounts(from)))
+      return this.#mergeWithoutAccounts({ from, to }, { open });
     const states = [await this.#open(from), await this.#open(to)] as const;
     let [there, here] = states;
     try {
@@ -128,15 +129,19 @@ export class FormerNetworks {
   async accounts(key: string): Promise<number> {
     const { store } = await this.#look(key);
     const accounts = new Set<string>();
-    for await (const operations of store.registers('account/')) for (const { key: account, value } of operations) if (value) accounts.add(idIn(account));
-    for await (const operations of store.registers('removed/')) for (const { key: removed } of operations) accounts.delete(idIn(removed));
+    for await (const operations of store.registers('account/'))
+      for (const { key: account, value } of operations) if (value) accounts.add(idIn(account));
+    for await (const operations of store.registers('removed/'))
+      for (const { key: removed } of operations) accounts.delete(idIn(removed));
     return accounts.size;
   }
 
   /** States under other keys that belong to the same network as `here`: both have a network id in common. */
   async ofOneNetwork(here: string): Promise<readonly Move[]> {
     const { networks } = await this.#look(here);
-    return (await this.#all({ except: here })).filter((former) => intersects(former.networks, networks)).map(({ key }) => ({ from: key, to: here }));
+    return (await this.#all({ except: here }))
+      .filter((former) => intersects(former.networks, networks))
+      .map(({ key }) => ({ from: key, to: here }));
   }
 
   /** How much people made under a key; undefined when they made nothing. */
@@ -151,9 +156,14 @@ export class FormerNetworks {
   }
 
   /** Whether all these machines were in that network, under another key than `here`. */
-  async wereIn(network: NetworkId, { here, machines }: { readonly here: string; readonly machines: Iterable<PeerId> }): Promise<boolean> {
+  async wereIn(
+    network: NetworkId,
+    { here, machines }: { readonly here: string; readonly machines: Iterable<PeerId> },
+  ): Promise<boolean> {
     const others = [...machines].filter((peer) => peer !== this.#options.self());
-    return (await this.#all({ except: here })).some((former) => former.networks.has(network) && others.every((peer) => former.others.has(peer)));
+    return (await this.#all({ except: here })).some(
+      (former) => former.networks.has(network) && others.every((peer) => former.others.has(peer)),
+    );
   }
 
   /** States that earlier versions left behind when this house closed its network. Earlier versions drew a new network
@@ -165,11 +175,19 @@ export class FormerNetworks {
    *  - Nothing moves into an open network by itself.
    *
    *  @param open hash of the open key of this name */
-  async leftByEarlierVersions({ here, open }: { readonly here: string; readonly open: string }): Promise<readonly Move[]> {
+  async leftByEarlierVersions({
+    here,
+    open,
+  }: {
+    readonly here: string;
+    readonly open: string;
+  }): Promise<readonly Move[]> {
     if (here === open) return [];
     const { others } = await this.#look(here);
     const isOurs = (former: Former): boolean =>
-      former.key === open ? others.size === 0 || intersects(former.others, others) : former.others.size > 0 && [...former.others].every((peer) => others.has(peer));
+      former.key === open
+        ? others.size === 0 || intersects(former.others, others)
+        : former.others.size > 0 && [...former.others].every((peer) => others.has(peer));
     return (await this.#all({ except: here })).filter(isOurs).map(({ key }) => ({ from: key, to: here }));
   }
 
@@ -185,13 +203,25 @@ export class FormerNetworks {
     const store = new OperationStore(database, await stateOf(database, key));
     const { network, united, vectors } = await store.look();
     const others = new Set([...vectors.keys()].filter((origin) => origin !== self()));
-    return { key, store, networks: new Set(network === null ? united : [network, ...united]), others, isEmpty: vectors.size === 0 };
+    return {
+      key,
+      store,
+      networks: new Set(network === null ? united : [network, ...united]),
+      others,
+      isEmpty: vectors.size === 0,
+    };
   }
 
   async #open(key: string): Promise<OfflineState> {
     const { database, clock, self } = this.#options;
     const store = new OperationStore(database, await stateOf(database, key));
-    const replica = await Replica.open({ self: self(), store, clock, random: seededRandom(1), carryOut: () => undefined });
+    const replica = await Replica.open({
+      self: self(),
+      store,
+      clock,
+      random: seededRandom(1),
+      carryOut: () => undefined,
+    });
     // any task makes the replica finish a merge that a kill interrupted
     await replica.append([]);
     await replica.settled();
@@ -201,11 +231,13 @@ export class FormerNetworks {
 
 const ACCOUNT_KINDS: ReadonlySet<string> = new Set(Object.keys(KINDS.accounts.registers));
 
-const summariesOf = ({ store, replica }: OfflineState): Summaries => new Summaries({ store, vectors: () => replica.origins });
+const summariesOf = ({ store, replica }: OfflineState): Summaries =>
+  new Summaries({ store, vectors: () => replica.origins });
 
 const idIn = (key: string): string => key.split('/')[1] ?? '';
 
-const vectorOf = (epoch: EpochId, head: number | undefined): Vector => (head === undefined ? EMPTY_VECTOR : new Map([[epoch, head]]));
+const vectorOf = (epoch: EpochId, head: number | undefined): Vector =>
+  head === undefined ? EMPTY_VECTOR : new Map([[epoch, head]]);
 
 function intersects<T>(some: ReadonlySet<T>, others: ReadonlySet<T>): boolean {
   for (const one of some) if (others.has(one)) return true;
@@ -246,13 +278,21 @@ interface Exceptions {
 /** Writes what people made in one network into another. Origins and times stay the same. The new epoch claims nothing of
  *  what stays behind, so it may still come later.
  *  @returns whether any of it was new */
-async function retell(there: OperationStore, { store, replica }: OfflineState, exceptions: Exceptions): Promise<boolean> {
+async function retell(
+  there: OperationStore,
+  { store, replica }: OfflineState,
+  exceptions: Exceptions,
+): Promise<boolean> {
   const epoch = randomEpochId();
   const heads = new Map<PeerId, number>();
   for await (const operations of missing(there, store, exceptions)) {
     for (const origin of new Set(operations.map((operation) => operation.origin))) {
       const base = vectorOf(epoch, heads.get(origin));
-      const again = retold(operations.filter((operation) => operation.origin === origin), epoch, heads);
+      const again = retold(
+        operations.filter((operation) => operation.origin === origin),
+        epoch,
+        heads,
+      );
       await replica.apply({ origin, base, vector: vectorOf(epoch, heads.get(origin)), operations: again }, null);
     }
   }
@@ -267,7 +307,8 @@ async function* portable(store: OperationStore, { copiedBy, songs }: Exceptions)
   if (copiedBy === undefined) return;
   const copied = new Set<FileId | undefined>();
   for await (const operations of store.registers('copy/'))
-    for (const { origin, value } of operations) if (origin === copiedBy && value) for (const file of decodeCopy(value)) copied.add(file);
+    for (const { origin, value } of operations)
+      if (origin === copiedBy && value) for (const file of decodeCopy(value)) copied.add(file);
   for await (const operations of store.registers('holding/'))
     yield operations.filter(({ origin, key }) => origin !== copiedBy && copied.has(parseDescriptionKey(key)?.file));
   yield* store.registers('forget/');
@@ -284,15 +325,22 @@ async function* registersOf({ files, owners }: BroughtSongs, store: OperationSto
   for await (const operations of store.registers(UNREADABLE_PREFIX))
     yield operations.filter(({ origin, key }) => owners.has(origin) && key !== UNREADABLE_FOLDERS_KEY);
   for (const key of [HERE_KEY, LEAVING_KEY])
-    for await (const operations of store.registers(`${key}\0`)) yield operations.filter(({ origin }) => owners.has(origin));
+    for await (const operations of store.registers(`${key}\0`))
+      yield operations.filter(({ origin }) => owners.has(origin));
 }
 
 /** Operations of people that `here` lacks. A register that has something later here is left out. */
-async function* missing(there: OperationStore, here: Pick<OperationStore, 'held'>, exceptions: Exceptions): AsyncGenerator<readonly Operation[]> {
+async function* missing(
+  there: OperationStore,
+  here: Pick<OperationStore, 'held'>,
+  exceptions: Exceptions,
+): AsyncGenerator<readonly Operation[]> {
   const { except } = exceptions;
   for await (const operations of portable(there, exceptions)) {
     const held = await here.held(operations);
-    const more = operations.filter(({ key, lamport }, i) => !except.has(kindOf(key)) && (held[i]?.lamport ?? 0) < lamport);
+    const more = operations.filter(
+      ({ key, lamport }, i) => !except.has(kindOf(key)) && (held[i]?.lamport ?? 0) < lamport,
+    );
     if (more.length > 0) yield more;
   }
 }

@@ -29,7 +29,8 @@ export function hostnameOf(host: string): string | undefined {
   return (match?.[1] ?? match?.[2])?.toLowerCase().replace(/\.$/, '');
 }
 
-const socketAddressOf = (request: FastifyRequest): string => (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
+const socketAddressOf = (request: FastifyRequest): string =>
+  (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
 
 /** The client's address, for rate limits. Only a proxy on this computer is believed about whom it serves. */
 export function addressOf(request: FastifyRequest): string {

@@ -46,10 +46,15 @@ export async function sendOriginal(
 async function download(call: Call): Promise<null> {
   const id = call.parameters.text('id');
   const kind = thingOf(id)?.kind;
-  if (kind === 'playlist') return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
+  if (kind === 'playlist')
+    return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
   if (kind !== 'album') return sendOriginal(call, songIdOf(id), { download: true, exact: false });
   const { album, tracks } = found(await (await call.peer.session()).library.album(id), 'album');
-  return sendArchive(call, { name: [album.artist, album.name].filter(Boolean).join(' - '), songs: tracks, numbering: 'track' });
+  return sendArchive(call, {
+    name: [album.artist, album.name].filter(Boolean).join(' - '),
+    songs: tracks,
+    numbering: 'track',
+  });
 }
 
 // --- covers
@@ -85,7 +90,8 @@ async function sendCover(call: Call): Promise<null> {
   const id = shown === NO_COVER ? null : await coverMeant(call, shown);
   const { pictures } = (await peer.session()).music;
   const read = (): Promise<Uint8Array | null> => pictures.cover(id ?? '', AbortSignal.timeout(COVER_TIMEOUT_MS));
-  const picture = id === null ? null : await (size === undefined ? read() : small.get(id, size, read)).catch(() => null);
+  const picture =
+    id === null ? null : await (size === undefined ? read() : small.get(id, size, read)).catch(() => null);
   const type = picture === null ? undefined : pictureTypeOf(picture);
   const isMeant = picture !== null && type !== undefined;
   // The placeholder of a cover whose machine is off is not kept: the cover comes back with the machine.
@@ -111,7 +117,11 @@ async function lyricsByNames(call: Call): Promise<Content> {
   const { songs } = title === '' ? { songs: [] } : await peer.search(`${artist} ${title}`, { limit: 1, offset: 0 });
   const [song] = songs;
   const lyrics = song && (await lyricsOf(call, song.id as SongId));
-  return { artist: song?.artist || undefined, title: song?.title, value: lyrics?.lines.map(({ text }) => text).join('\n') ?? '' };
+  return {
+    artist: song?.artist || undefined,
+    title: song?.title,
+    value: lyrics?.lines.map(({ text }) => text).join('\n') ?? '',
+  };
 }
 
 async function structuredLyrics(call: Call): Promise<Content[]> {
@@ -119,7 +129,10 @@ async function structuredLyrics(call: Call): Promise<Content[]> {
   const isEnhanced = call.parameters.flag('enhanced', false);
   const lyrics = await lyricsOf(call, song.id as SongId);
   if (lyrics === null) return [];
-  const line = lyrics.lines.map(({ text, startMs }) => ({ start: startMs === null ? undefined : Math.round(startMs), value: text }));
+  const line = lyrics.lines.map(({ text, startMs }) => ({
+    start: startMs === null ? undefined : Math.round(startMs),
+    value: text,
+  }));
   const names = { displayArtist: song.artist || undefined, displayTitle: song.title };
   const enhanced = isEnhanced && { kind: 'main', cueLine: cueLinesOf(lyrics, song.durationMs) };
   return [{ lang: lyrics.language || 'und', synced: lyrics.synced, ...names, line, ...enhanced }];

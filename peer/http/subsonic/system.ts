@@ -38,7 +38,8 @@ const shown = (username: string, { isGuest }: { readonly isGuest: boolean }): ob
   folder: [FOLDER.id],
 });
 
-const userNamed = (username: string, { who }: Call): object => shown(username, { isGuest: who.app?.account.rank === 'guest' });
+const userNamed = (username: string, { who }: Call): object =>
+  shown(username, { isGuest: who.app?.account.rank === 'guest' });
 
 /** Nobody is an administrator in a music app, so people can only look up themselves. */
 function getUser(call: Call): { readonly user: object } {

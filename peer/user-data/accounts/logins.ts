@@ -4,7 +4,16 @@ import { randomBytes } from 'node:crypto';
 import { PeerError } from '../../../lib/errors.ts';
 import { hex, randomHalfId } from '../../../lib/ids.ts';
 import { LOGIN_LIFE_MS } from '../../../lib/limits.ts';
-import { openText, type PartyPass, readLogin, readPass, sealText, signLogin, signPass, traceOf } from '../../../lib/crypto/login-token.ts';
+import {
+  openText,
+  type PartyPass,
+  readLogin,
+  readPass,
+  sealText,
+  signLogin,
+  signPass,
+  traceOf,
+} from '../../../lib/crypto/login-token.ts';
 import { deriveFrom, type Network } from '../../../lib/crypto/network-key.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { wordsOf } from '../../../lib/crypto/proquint.ts';
@@ -45,13 +54,20 @@ export class Logins {
   }
 
   /** @returns a token that every machine of the network takes. Throws FORBIDDEN. */
-  async logIn({ accounts }: People, name: string, password: string): Promise<{ readonly token: string; readonly account: Account }> {
+  async logIn(
+    { accounts }: People,
+    name: string,
+    password: string,
+  ): Promise<{ readonly token: string; readonly account: Account }> {
     const account = await accounts.logIn(name, password);
     const known = account && accounts.passwordOf(account.id);
     if (!account || !known) throw new PeerError('FORBIDDEN', 'wrong name or password');
     const endsAt = Math.min(this.#options.wall() + LOGIN_LIFE_MS, account.endsAt || Infinity);
     const login = randomHalfId<LoginId>();
-    return { account, token: signLogin(this.#options.network(), { account: account.id, login, endsAt, trace: traceOf(known) }) };
+    return {
+      account,
+      token: signLogin(this.#options.network(), { account: account.id, login, endsAt, trace: traceOf(known) }),
+    };
   }
 
   /** Whose login this is, as long as it counts. */
@@ -60,7 +76,8 @@ export class Logins {
     if (login === undefined || login.endsAt <= this.#options.wall()) return undefined;
     const id = login.account as AccountId;
     const known = accounts.passwordOf(id);
-    if (known === undefined || traceOf(known) !== login.trace || accounts.isOver(id, login.login as LoginId)) return undefined;
+    if (known === undefined || traceOf(known) !== login.trace || accounts.isOver(id, login.login as LoginId))
+      return undefined;
     return accounts.account(id);
   }
 
@@ -76,7 +93,8 @@ export class Logins {
 
   async logOut({ accounts }: People, token: string): Promise<void> {
     const login = readLogin(this.#options.network(), token);
-    if (login && accounts.account(login.account as AccountId)) await accounts.logOut(login.account as AccountId, login.login as LoginId);
+    if (login && accounts.account(login.account as AccountId))
+      await accounts.logOut(login.account as AccountId, login.login as LoginId);
   }
 
   /** Makes a password for one music app. It is shown once. */

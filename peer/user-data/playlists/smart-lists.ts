@@ -132,7 +132,10 @@ export class SmartLists {
   async #lookThrough(lookers: ReadonlyMap<Profile, readonly Looker[]>): Promise<void> {
     const { people, catalog } = this.#options;
     const library = await catalog.library();
-    const everybody = [...lookers].map(([profile, theirs]) => ({ factsOf: factsFor(profile, { people, library, lists: namesOfLists(people, profile) }), theirs }));
+    const everybody = [...lookers].map(([profile, theirs]) => ({
+      factsOf: factsFor(profile, { people, library, lists: namesOfLists(people, profile) }),
+      theirs,
+    }));
     let looked = 0;
     for (const song of library.songs) {
       for (const { factsOf, theirs } of everybody) {
@@ -146,7 +149,14 @@ export class SmartLists {
 
 const NEVER: Facts['album'] = { plays: 0, heardAt: 0 };
 
-function factsFor(profile: Profile, { people, library, lists }: { readonly people: People; readonly library: Library; readonly lists: ReadonlyMap<SongId, string[]> }): FactsOf {
+function factsFor(
+  profile: Profile,
+  {
+    people,
+    library,
+    lists,
+  }: { readonly people: People; readonly library: Library; readonly lists: ReadonlyMap<SongId, string[]> },
+): FactsOf {
   const plays = new Map(people.plays.of(profile).map((count) => [count.song, count]));
   const skips = people.plays.skipsOf(profile);
   const stars = new Map(people.stars.of(profile).map(({ song, at }) => [song, at]));
@@ -162,7 +172,11 @@ function factsFor(profile: Profile, { people, library, lists }: { readonly peopl
     }
   }
   return (song) => {
-    const { id, album, artists: [artist] } = song;
+    const {
+      id,
+      album,
+      artists: [artist],
+    } = song;
     const isAlone = recordings.standsAlone(song);
     const recording = isAlone ? id : recordings.idOf(id);
     const played = plays.get(recording);

@@ -64,7 +64,8 @@ export async function sortTexts(
 
   await setImmediate();
   /** Place of a word, 0 after the last one. */
-  const wordAt = (i: number, word: number): number => (word < lengthOf(i) ? (words[(starts[i] as number) + word] as number) : 0);
+  const wordAt = (i: number, word: number): number =>
+    word < lengthOf(i) ? (words[(starts[i] as number) + word] as number) : 0;
   const compare = (a: number, b: number): number => {
     const [startA, startB] = [starts[a] as number, starts[b] as number];
     const [lengthA, lengthB] = [lengthOf(a), lengthOf(b)];
@@ -80,7 +81,7 @@ export async function sortTexts(
   const refine = async (from: number, until: number, word: number): Promise<void> => {
     for (let start = from, next = from; start < until; start = next) {
       const first = wordAt(order[start] as number, word - 1);
-      for (next = start + 1; next < until && wordAt(order[next] as number, word - 1) === first; ) next++;
+      for (next = start + 1; next < until && wordAt(order[next] as number, word - 1) === first;) next++;
       if (next - start === 1 || first === 0) continue;
       const same = order.subarray(start, next);
       if (same.length <= TEXTS_PER_TURN) same.sort(compare);

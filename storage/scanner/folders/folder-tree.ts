@@ -58,7 +58,10 @@ export class FolderTree {
    */
   async isRootMissing(): Promise<boolean | undefined> {
     const { roots, index } = this.#options;
-    const disks = index.disks().map((disk) => resolve(disk)).filter((disk) => roots.some((root) => isBelow(disk, root)));
+    const disks = index
+      .disks()
+      .map((disk) => resolve(disk))
+      .filter((disk) => roots.some((root) => isBelow(disk, root)));
     const populated = index.populated();
     let same = true;
     // one after the other: where they hang, one thread does
@@ -80,6 +83,13 @@ export class FolderTree {
 /** Absolute real paths; a folder inside another one is named once. */
 export async function rootsOf(folders: readonly string[]): Promise<string[]> {
   const paths = new Set<string>();
-  for (const folder of folders) paths.add(pathFromBytes(await realpath(pathOnDisk(folder), { encoding: 'buffer' }).catch(() => Buffer.from(pathOnDisk(resolve(folder))))));
+  for (const folder of folders)
+    paths.add(
+      pathFromBytes(
+        await realpath(pathOnDisk(folder), { encoding: 'buffer' }).catch(() =>
+          Buffer.from(pathOnDisk(resolve(folder))),
+        ),
+      ),
+    );
   return [...paths].filter((path) => ![...paths].some((other) => isBelow(path, other)));
 }

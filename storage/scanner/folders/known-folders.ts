@@ -37,7 +37,13 @@ export class KnownFolders {
   /** Whether a folder is there and is the one that was found under its path. */
   async isStill(path: string): Promise<boolean> {
     const known = this.#places.get(path);
-    return known !== undefined && (await this.#stat(path).then((stats) => identityOf(stats) === known.identity, () => false));
+    return (
+      known !== undefined &&
+      (await this.#stat(path).then(
+        (stats) => identityOf(stats) === known.identity,
+        () => false,
+      ))
+    );
   }
 
   /** All of them, by the folder around them. */

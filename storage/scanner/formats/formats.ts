@@ -18,7 +18,10 @@ export const CONTAINERS = {
   wav: { starts: ['RIFF....WAVE', 'RF64....WAVE', 'BW64....WAVE'], parser: 'audio/wav' },
   aiff: { starts: ['FORM....AIFF', 'FORM....AIFC'], parser: 'audio/aiff' },
   // `ftyp` comes first today; files of QuickTime's ancestors begin with any of the others
-  mp4: { starts: ['ftyp', 'moov', 'mdat', 'free', 'skip', 'wide', 'pnot'].map((box) => `....${box}`), parser: 'audio/mp4' },
+  mp4: {
+    starts: ['ftyp', 'moov', 'mdat', 'free', 'skip', 'wide', 'pnot'].map((box) => `....${box}`),
+    parser: 'audio/mp4',
+  },
   asf: { starts: [ASF], parser: 'audio/ms-asf' },
   ape: { starts: ['MAC '], parser: 'audio/ape' },
   wavpack: { starts: ['wvpk'], parser: 'audio/wavpack' },
@@ -48,7 +51,13 @@ const FORMATS: readonly Format[] = [
   { container: 'mp3', codec: 'mp1', parsed: /layer 1/i, extensions: ['mp1'], contentType: 'audio/mpeg' },
   { container: 'aac', codec: 'aac', extensions: ['aac', 'adts'], contentType: 'audio/aac' },
   { container: 'flac', codec: 'flac', extensions: ['flac', 'fla'], contentType: 'audio/flac' },
-  { container: 'mp4', codec: 'aac', parsed: /aac/i, extensions: ['m4a', 'mp4', 'm4b', 'm4r'], contentType: 'audio/mp4' },
+  {
+    container: 'mp4',
+    codec: 'aac',
+    parsed: /aac/i,
+    extensions: ['m4a', 'mp4', 'm4b', 'm4r'],
+    contentType: 'audio/mp4',
+  },
   { container: 'mp4', codec: 'mp3', parsed: /layer 3/i, extensions: ['m4a'], contentType: 'audio/mp4' },
   { container: 'ogg', codec: 'vorbis', parsed: /vorbis/i, extensions: ['ogg'], contentType: 'audio/ogg' },
   { container: 'ogg', codec: 'opus', parsed: /opus/i, extensions: ['opus'], contentType: 'audio/ogg' },
@@ -65,13 +74,16 @@ const FORMATS: readonly Format[] = [
   { container: 'webm', codec: 'opus', parsed: /opus/, extensions: ['webm', 'weba'], contentType: 'audio/webm' },
 ];
 
-const BY_EXTENSION: ReadonlyMap<string, Format> = new Map([...FORMATS].reverse().flatMap((format) => format.extensions.map((extension) => [extension, format])));
+const BY_EXTENSION: ReadonlyMap<string, Format> = new Map(
+  [...FORMATS].reverse().flatMap((format) => format.extensions.map((extension) => [extension, format])),
+);
 
 /** Whether a file of this extension, without its dot, is looked at at all. What is in it decides the rest. */
 export const isAudioExtension = (extension: string): boolean => BY_EXTENSION.has(extension.toLowerCase());
 
 /** @param suffix a file's usual extension, as a description has it */
-export const contentTypeOf = (suffix: string): string => BY_EXTENSION.get(suffix)?.contentType ?? 'application/octet-stream';
+export const contentTypeOf = (suffix: string): string =>
+  BY_EXTENSION.get(suffix)?.contentType ?? 'application/octet-stream';
 
 /** @param suffix as a description has it */
 export const containerOf = (suffix: string): Container => BY_EXTENSION.get(suffix)?.container ?? 'mp3';
@@ -91,6 +103,7 @@ const startsLike = (head: Buffer, start: string): boolean =>
 
 /** @param head a file's first bytes behind its tags @returns undefined for frames without a container, and for anything else */
 export function containerAt(head: Buffer): Container | undefined {
-  const [found] = Object.entries(CONTAINERS).find(([, { starts }]) => starts.some((start) => startsLike(head, start))) ?? [];
+  const [found] =
+    Object.entries(CONTAINERS).find(([, { starts }]) => starts.some((start) => startsLike(head, start))) ?? [];
   return found as Container | undefined;
 }

@@ -6,8 +6,10 @@ import type { OggPage } from './layout-ogg.ts';
 const GRANULE_NONE = -1n;
 
 /** Whether a stream whose first page with sound is this one was captured after it had begun: its packets cannot reach that far. */
-export const isInMidStream = ({ granule, packetsEnded }: Pick<OggPage, 'granule' | 'packetsEnded'>, packetSamplesMax: number): boolean =>
-  granule > BigInt(packetsEnded * packetSamplesMax);
+export const isInMidStream = (
+  { granule, packetsEnded }: Pick<OggPage, 'granule' | 'packetsEnded'>,
+  packetSamplesMax: number,
+): boolean => granule > BigInt(packetsEnded * packetSamplesMax);
 
 export class OggLength {
   readonly #packetSamplesMax: number;

@@ -14,155 +14,238 @@ const CYRILLIC = ['windows-1251', 'koi8-u', 'ibm866'] as const;
 
 export const SAMPLES: readonly Sample[] = [
   // English, with the marks that word processors put in
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     don’t let go, it’s all right, i’m not the one, you’re mine, we’ll see, can’t stop, she’s gone, that’s life,
     rock ’n’ roll, the “old” song, ‘round here, what’s new, the café – live, naïve, déjà vu, fiancée, wait… more…,
-    best of 2004 – part two, señor, © ® ™ ½ ° £` },
+    best of 2004 – part two, señor, © ® ™ ½ ° £`,
+  },
   // German
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     über die brücke, schöne grüße, für dich, früher war alles grün, die mädchen und die männer, müde füße, träume süß,
     zurück, hör zu, das große glück, der schöne könig, fünf bäume, schlüssel, wünsche, länger, später, öfter, übermorgen,
     ärger, äpfel, öl, straße, heiß, weiß, müller, jäger, könnte, würde, möchte, natürlich, gefühl, frühling, nächte,
-    hände, häuser, blätter, vögel, lösung, stück` },
+    hände, häuser, blätter, vögel, lösung, stück`,
+  },
   // French
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     l’été dernier, ô nuit, à la fenêtre, où es-tu, très près de la forêt, la première fois, déjà passé, j’ai rêvé, ça va,
     français, la fête, même si, être aimé, été, école, église, étoile, étrange, à bientôt, là-bas, voilà, hélène, noël,
     maïs, le cœur, ma sœur, œuvre, plaît, garçon, leçon, façade, le père, la mère, le frère, la lumière, après, théâtre,
-    château, âme, goût, août, sûr, dîner, île, drôle, créée, année` },
+    château, âme, goût, août, sûr, dîner, île, drôle, créée, année`,
+  },
   // Spanish
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     la canción del corazón, el niño pequeño, mañana será otro día, ¿dónde estás?, ¡qué más da!, adiós, también, aquí,
     allí, así, año nuevo, señora, sueños, españa, música, último, único, río, país, había, tenía, jamás, después, él,
     tú y yo, mí, sí, ángel, ojalá, árbol, josé, maría, garcía, lópez, pérez, martínez, corazón, pasión, razón, ilusión,
-    bésame, cariño, montaña, otoño, pingüino, según, ningún` },
+    bésame, cariño, montaña, otoño, pingüino, según, ningún`,
+  },
   // Portuguese
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     não, coração, canção, são joão, mãe, irmão, amanhã, manhã, paixão, solidão, avião, chão, mão, pão, então, emoção,
     atenção, você, três, português, céu, também, além, ninguém, água, lágrima, pássaro, música, última, só, avó, pé,
     café, é, está, já, lá, à noite, às vezes, estações, corações, canções, ilusões, põe, antônio, josé, inês, araújo,
     conceição, índio, saudável, amor é assim, açúcar, força, começo, história, memória, glória, vitória, território,
     ciência, existência, silêncio, gêmeos, estrela distante, quê, mês, câmara, lâmpada, romântico, ânsia, família,
-    início, polícia, alegria sólida, bárbara, máquina` },
+    início, polícia, alegria sólida, bárbara, máquina`,
+  },
   // Italian
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     perché, è così, città, più, può, già, però, verità, libertà, felicità, sarà, farò, lunedì, là, cioè, né, età, realtà,
-    metà` },
+    metà`,
+  },
   // Catalan
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     la cançó, el cor és així, plaça, això, què, perquè, també, més, després, nòmada, camí, país, ràdio, il·lusió,
-    història, núria, lluís` },
+    història, núria, lluís`,
+  },
   // Dutch
-  { pages: WESTERN, text: `
-    één, zoë, daniël, reünie, geërfd, café, ideeën, belgië, zeeën, coördinatie, naïef, ’s avonds, ’t is` },
+  {
+    pages: WESTERN,
+    text: `
+    één, zoë, daniël, reünie, geërfd, café, ideeën, belgië, zeeën, coördinatie, naïef, ’s avonds, ’t is`,
+  },
   // Swedish
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     när våren kommer, på ängen, så långt, för dig, jag går hem, åter, över ån, älskling, ö, å, öppet hav, kärlek, hjärta,
     måne, höst, här är du, vågor, båt, själ, vänner, blåsten, gråt, två, träd, sång, natt på sjön, fågel, björn,
-    göteborg, skåne, malmö, håkan, åsa, östen` },
+    göteborg, skåne, malmö, håkan, åsa, östen`,
+  },
   // Danish and Norwegian
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     kærlighed, på en ø, når solen går ned, må jeg, så længe, årets sang, blå øjne, små bølger, hjælp, sød, første,
     øst for å, æbler, søster, brødre, nætter, være, lære, kjærlighet, bjørn, gjør, fjære, sjø, hør, grønne trær, hånd,
     ånd, ål, øl, ære, søren, jørgen, åse, ørn, ærlig, øer, øerne, øya, øyene, vestøst, bølgen, oversøisk, rød, død, grøn,
-    høj, grønland, søndag, ønske, prøv, drøm, før, kør, københavn, færøerne` },
+    høj, grønland, søndag, ønske, prøv, drøm, før, kør, københavn, færøerne`,
+  },
   // Icelandic and Faroese
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     það er gott, þú og ég, þá, þegar, ást, ástin mín, nótt, dögun, góða ferð, við erum, með þér, sól, ský, himinn blár,
     norðurljós, ísland, íslenskt, kvöld, björg, þór, þögn, þoka, óður, æska, ævi, öll, út, úr, á, í, ó, ör, fjörð, hafið,
     veðrið, maðurinn, sumarið, ljóð, bláa lónið, fæðing, næst, sæll, ný, lýsa, dýr, sýn, býr, guðrún, jón, sigurður,
-    þórunn, ólöf, ágúst, eyðimörk, hjörtu, augað, eiður, áin, tjørn, føroyskt, heiðin` },
+    þórunn, ólöf, ágúst, eyðimörk, hjörtu, augað, eiður, áin, tjørn, føroyskt, heiðin`,
+  },
   // Estonian
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     öö, päev, töö, jää, jäääär, mägi, õhtu, õnn, õde, üks, külm, süda, tüdruk, pühapäev, mööda, lõõtspill, rõõm, põhi,
     võti, sõna, väike, läheb, ära, äike, ööbik, õues, üle, müüja, süütu, sõõr, tõusev, hõbe, püha, kõik, mõte, lõpp,
     pärast, öösel, tänav, jõgi, nädal, tšello, žanr, garaaž, dušš, šokolaad, põhjatuul, lõuna, põld, lõke, jõulud, mõni,
-    nõid, tõde, kõrge, sõbrad, sõda, hõim, ühine, türgi, läti` },
+    nõid, tõde, kõrge, sõbrad, sõda, hõim, ühine, türgi, läti`,
+  },
   // Finnish
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     yö, päivä, hän, älä, äiti, elämä, minä, sinä, tämä, hyvää yötä, syvä, pää, sää, järvi, ystävä, tähti, kesä, hämärä,
     mä, sä, tää, jäätävä, sydän, täällä, hääyö, näin, ääni, äänetön, lähellä, metsässä, öinen, pöytä, löytää, työ, väinö,
-    yhtä, enää, mikään, särkynyt, šakki, šaahi, tšekki, džonkki, itä, etelä, länsi, sähkö, pyhä, tyttö, lähtö, hyvästi` },
+    yhtä, enää, mikään, särkynyt, šakki, šaahi, tšekki, džonkki, itä, etelä, länsi, sähkö, pyhä, tyttö, lähtö, hyvästi`,
+  },
   // Irish
-  { pages: WESTERN, text: `
+  {
+    pages: WESTERN,
+    text: `
     áine, éire, amhrán, an fáinne óir, slán, róisín, siobhán, sinéad, seán, mór, óg, trí, bán, lá, tír, fáilte, cór, úr,
-    ó, í, grá` },
+    ó, í, grá`,
+  },
   // Polish
-  { pages: CENTRAL, text: `
+  {
+    pages: CENTRAL,
+    text: `
     miłość, łódź, światło, żółty, źródło, noc świętojańska, będę, są, idą, piosenka o wiośnie, dzień, księżyc,
     gwiazdy świecą, ciebie też, już, żeby, może, głos, biały, mały, chłopak, dziewczyna, pójdę, góra, mój, który, śnieg,
-    cień, słońce, pamiętam, się, tęsknię, zostań, życie, łąka, ćma` },
+    cień, słońce, pamiętam, się, tęsknię, zostań, życie, łąka, ćma`,
+  },
   // Czech and Slovak
-  { pages: CENTRAL, text: `
+  {
+    pages: CENTRAL,
+    text: `
     příběh, něco krásného, když přijde večer, růže, můj dům, čas, láska, víc než, světlo, měsíc, tři přání, řeka, město,
     žena, život, šťastný, jaro už je tady, noční můra, děkuji, písnička, počkej, řekni, bílá, černá, ještě, člověk, pláč,
-    dívka, sníh, moře, větší, křídla, ľúbim ťa, dážď, kôň, môj` },
+    dívka, sníh, moře, větší, křídla, ľúbim ťa, dážď, kôň, môj`,
+  },
   // Hungarian
-  { pages: CENTRAL, text: `
+  {
+    pages: CENTRAL,
+    text: `
     őszi eső, szerelem, gyönyörű nő, idő, erdő, felhő, hűség, tűz, szív, éjszaka, kék madár, hajnal, örök, fény, álom,
     én és te, ők, űr, ősz, első, utolsó, szőke, hősök, erő, könnyű, gyűrű, betű, virág, zöld mező, öröm, üzenet, múlt,
-    győr, kőszikla, jövő, nélküled, tőled, től, ből` },
+    győr, kőszikla, jövő, nélküled, tőled, től, ből`,
+  },
   // Croatian, Bosnian, Serbian and Slovenian
-  { pages: CENTRAL, text: `
+  {
+    pages: CENTRAL,
+    text: `
     djevojka, još uvijek, sreća, kuća, noći, čekam te, duša, žena, život, moja šuma, srce što voli, riječ, plače, đak,
     vođa, mišić, željko, petrović, jović, kovačević, priča, nešto, čovjek, više, proljeće, ćutim, češnja, škola, žalost,
-    življenje, češ, rože, ptič, večer, noč, božić` },
+    življenje, češ, rože, ptič, večer, noč, božić`,
+  },
   // Romanian
-  { pages: CENTRAL, text: `
+  {
+    pages: CENTRAL,
+    text: `
     înainte, dragostea mea, fără tine, inimă, cântec, noapte bună, țară, şi, să, mă, că, pădure, toamnă, viaţă,
-    soare şi lună, înger, câmp, până` },
+    soare şi lună, înger, câmp, până`,
+  },
   // Turkish
-  { pages: ['windows-1254'], text: `
+  {
+    pages: ['windows-1254'],
+    text: `
     aşk, ağlama, güneş, yağmur, dağ, kış, akşam, gözlerin, bir şarkı, yalnız, kırık kalp, ayrılık, sığ, ışık, şimdi, düş,
     değil, eğer, canım, sensiz, içimde, rüya, gülüm, çiçek, söyle, öyle, aldım, kadın, yıldız, sarı, altın, ılık, hatıra,
-    ağaç, boğaz, başka, barış, ayşe, oğlan, yaş, taş, hiç` },
+    ağaç, boğaz, başka, barış, ayşe, oğlan, yaş, taş, hiç`,
+  },
   // Russian
-  { pages: CYRILLIC, text: `
+  {
+    pages: CYRILLIC,
+    text: `
     тихая ночь над рекой, я помню тебя, где ты теперь, моя любовь, белый снег, последний день лета, дорога домой,
     не уходи, всё пройдёт, под дождём, старый город, зимняя сказка, песня о друге, ветер с моря, только ты и я, сердце,
     звёзды светят, что было вчера, ещё один шаг, первый поезд, мы будем вместе, огни большого города, утро, прощай,
     осенние листья, когда цветут сады, колыбельная, мой друг, синяя птица, это просто жизнь, девочка, солнце,
     весна пришла, жёлтый лист, хорошо, лучшее, избранное, неизвестный, группа, хор, анна иванова, сергей петров,
-    александр смирнов, ольга, дмитрий, юрий, наташа, концерт, часть первая, вальс, мечты` },
+    александр смирнов, ольга, дмитрий, юрий, наташа, концерт, часть первая, вальс, мечты`,
+  },
   // Ukrainian and Belarusian
-  { pages: CYRILLIC, text: `
+  {
+    pages: CYRILLIC,
+    text: `
     тиха ніч, моя любов, україна, їхали козаки, її очі, мій рідний край, над річкою, пісня про тебе, зорі, весна,
     ще не вечір, серце, дівчина, вітер, чорні брови, калина, не плач, що буде завтра, київ, літо, сніг, місяць, його, є,
-    чекай, світ, жити, кохання, білий, ой у полі, мати, сьогодні, мой край, дзень, ўсё` },
+    чекай, світ, жити, кохання, білий, ой у полі, мати, сьогодні, мой край, дзень, ўсё`,
+  },
   // Bulgarian, Serbian and Macedonian
-  { pages: CYRILLIC, text: `
+  {
+    pages: CYRILLIC,
+    text: `
     обичам те, една нощ, сърце, любов моя, ти си тук, последна среща, къде си, няма път назад, звезди, българия, вятър,
     море, песен за теб, слънце, моја љубав, срце, ноћ, девојка, још једном, где си сада, кућа, живот, песма, ђак, човек,
-    љиљана, њен, мајка` },
+    љиљана, њен, мајка`,
+  },
   // Greek
-  { pages: ['windows-1253'], text: `
+  {
+    pages: ['windows-1253'],
+    text: `
     η αγάπη μου, το καλοκαίρι, νύχτα στην πόλη, μια θάλασσα, που πας, σ’ αγαπώ, τα μάτια σου, όνειρο, ήλιος και φεγγάρι,
     ο δρόμος του γυρισμού, μη φεύγεις, καρδιά, πάμε μαζί, το τραγούδι της βροχής, άνοιξη, δεν θέλω, ζωή, ένα πρωί,
     τώρα που σε βρήκα, ψυχή, χωρίς εσένα, ελλάδα, παιδιά, κορίτσι, μικρό λιμάνι, γιάννης, μαρία, νίκος παπαδόπουλος,
-    γιώργος, ελένη, κώστας, στέλιος, ό, τι θες, όλα είναι εδώ, τελευταίο βράδυ, ξένος, αθήνα, ύπνος, έλα` },
+    γιώργος, ελένη, κώστας, στέλιος, ό, τι θες, όλα είναι εδώ, τελευταίο βράδυ, ξένος, αθήνα, ύπνος, έλα`,
+  },
   // Hebrew
-  { pages: ['windows-1255'], text: `
+  {
+    pages: ['windows-1255'],
+    text: `
     שיר אהבה, הלילה הזה, אני שלך, ילדה קטנה, בית על הים, את ואני, אור ראשון, מחר אולי, דרך ארוכה, לב שבור, כוכבים בשמים,
     שלום לך, יום אחד, חלום, רוח, אל תלך, אמא, גשם, שמש, ירושלים, תל אביב, אנחנו כאן, מה יהיה, זמן, עולם, דוד כהן,
     משה לוי, שרה, הים התיכון, עיניים, לא רוצה, כל הזמן, סתיו, אביב הגיע, הדרך הביתה, מלך העולם, ספר הזכרונות, עוף קטן,
     פרח לבן, חורף, קיץ, ציפור, צבעים, קול, רגע לפני, תפילה, תמיד, תודה, גן עדן, בוקר טוב, ערב, חברים, ילדים, אבא, אחי,
     כנף, נוף, סוף הסיפור, סוד, טיול, ממך, בלי, עכשיו, איפה, למה, כמה, איך, אף פעם, ראש, גבריאלי, יצחק, יעקב, רבקה, חיים,
     נתן, אורי, עומר, מיכל, תמר, רונית, להקה, הופעה חיה, מתוך, גרסה, פסקול, אוסף, מיטב, מזרח, ספרד, גרמניה, אמריקה, רוסיה,
-    פריז, איטליה, ריקוד, גיטרה, מנגינה, מוסיקה, ישראל, ארץ, מדבר, גליל, כרמל, חיפה, אילת` },
+    פריז, איטליה, ריקוד, גיטרה, מנגינה, מוסיקה, ישראל, ארץ, מדבר, גליל, כרמל, חיפה, אילת`,
+  },
   // Arabic
-  { pages: ['windows-1256'], text: `
+  {
+    pages: ['windows-1256'],
+    text: `
     يا حبيبي, ليلة في المدينة, قلبي معك, أنا وأنت, القمر والنجوم, أغنية الحب, بلادي, على البحر, يا ليل, عيونك, الشمس,
     أين أنت, حبيبتي, في الصباح, لا تنسى, محمد, أحمد, فاطمة, عبد الله, علي, نور, حياتي, كل يوم, من أجلك, إلى اللقاء,
-    الورد, مساء الخير, سلام, هذا المساء, بيروت, القاهرة, وحدي, زمان, شوق, الدنيا` },
+    الورد, مساء الخير, سلام, هذا المساء, بيروت, القاهرة, وحدي, زمان, شوق, الدنيا`,
+  },
   // Thai
-  { pages: ['windows-874'], text: `
+  {
+    pages: ['windows-874'],
+    text: `
     รักเธอ, คืนนี้, เพลงของเรา, ดวงจันทร์, ฉันคิดถึงเธอ, ไม่ลืม, หัวใจ, บ้านเรา, ฝน, ทะเล, เพื่อน, วันนี้, ความฝัน,
     ท้องฟ้า, กลับมา, แม่, อยู่ที่ไหน, ลมหนาว, คนเดียว, ดอกไม้, น้ำตา, ขอโทษ, สวัสดี, เมืองไทย, ใจ, รอยยิ้ม, สุดท้าย,
     เดินทาง, ให้เธอ, ตลอดไป, เก็บไว้, ได้ไหม, เสียง, แสง, พี่, น้อง, ประเทศ, ภาษา, ชีวิต, สายฝน, ราตรี, ปีใหม่, อีกครั้ง,
     ฟ้า, สาวน้อย, หนุ่ม, ชาวนา, บทเพลง, คำสัญญา, ความทรงจำ, ผู้ชาย, ผู้หญิง, ลูก, พ่อ, โลก, มนุษย์, ซาบซึ้ง, ฮัลโหล,
-    อเมริกา, โรแมนติก, กีตาร์, เปียโน, วง, รวมฮิต, อัลบั้ม, ชุดที่, ภูเขา, แม่น้ำ, ถนน` },
+    อเมริกา, โรแมนติก, กีตาร์, เปียโน, วง, รวมฮิต, อัลบั้ม, ชุดที่, ภูเขา, แม่น้ำ, ถนน`,
+  },
   // Chinese, simplified characters
-  { pages: ['gbk'], text: `
+  {
+    pages: ['gbk'],
+    text: `
     我爱你, 你不爱我, 我们的歌, 他们的故事, 她说过的话, 回家的路, 一个人的夜晚, 没有你的日子, 想你的时候, 为什么要离开, 再见了朋友, 天空之上,
     风雨中的小船, 春天来了, 夏日的海边, 秋风落叶, 冬雪, 月光下的湖水, 星星在唱歌, 最后一次, 第一天, 心里有一朵花, 红色的太阳, 白云飘飘,
     黑夜给了眼睛, 金色年华, 青山绿水, 东南西北, 时间都去哪里, 等待明天, 今天开始, 昨天已经远去, 永远相信爱情, 自由飞翔, 梦想成真, 世界那么大,
@@ -197,9 +280,12 @@ export const SAMPLES: readonly Sample[] = [
     依然, 突然, 忽然, 果然, 居然, 竟, 究竟, 或者, 而且, 虽然, 但是, 因为, 所以, 即使, 除非, 否则, 不但, 才能, 应该, 必须, 可能, 也许, 大概, 几乎,
     已经, 曾经, 正在, 刚, 才, 又, 再, 更, 最, 很, 太, 极, 非常, 十分, 特别, 尤其, 各, 每, 某, 另, 其他, 其实, 此, 彼, 吧, 吗, 呢, 啊, 呀, 哦, 嗯,
     嘿, 哈, 啦, 啷, 咚, 嘻, 哼, 唉, 亿, 零, 冰, 雷, 电, 霜, 雾, 露, 霞, 晴, 阴, 尘埃, 烟, 灰, 焰, 燃烧, 熄灭, 闪耀, 璀璨, 灿烂, 辉煌, 绚, 斑斓,
-    紫, 橙, 棕, 粉, 蓝, 碧, 翠, 玄, 素, 缤纷, 染, 绘` },
+    紫, 橙, 棕, 粉, 蓝, 碧, 翠, 玄, 素, 缤纷, 染, 绘`,
+  },
   // Chinese, traditional characters
-  { pages: ['big5', 'gbk'], text: `
+  {
+    pages: ['big5', 'gbk'],
+    text: `
     我愛你, 你不愛我, 我們的歌, 他們的故事, 她說過的話, 回家的路, 一個人的夜晚, 沒有你的日子, 想你的時候, 為什麼要離開, 再見了朋友, 天空之上,
     風雨中的小船, 春天來了, 夏日的海邊, 秋風落葉, 冬雪, 月光下的湖水, 星星在唱歌, 最後一次, 第一天, 心裡有一朵花, 紅色的太陽, 白雲飄飄,
     黑夜給了眼睛, 金色年華, 青山綠水, 東南西北, 時間都去哪裡, 等待明天, 今天開始, 昨天已經遠去, 永遠相信愛情, 自由飛翔, 夢想成真, 世界那麼大,
@@ -234,9 +320,12 @@ export const SAMPLES: readonly Sample[] = [
     依然, 突然, 忽然, 果然, 居然, 竟, 究竟, 或者, 而且, 雖然, 但是, 因為, 所以, 即使, 除非, 否則, 不但, 才能, 應該, 必須, 可能, 也許, 大概, 幾乎,
     已經, 曾經, 正在, 剛, 才, 又, 再, 更, 最, 很, 太, 極, 非常, 十分, 特別, 尤其, 各, 每, 某, 另, 其他, 其實, 此, 彼, 吧, 嗎, 呢, 啊, 呀, 哦, 嗯,
     嘿, 哈, 啦, 啷, 咚, 嘻, 哼, 唉, 億, 零, 冰, 雷, 電, 霜, 霧, 露, 霞, 晴, 陰, 塵埃, 煙, 灰, 焰, 燃燒, 熄滅, 閃耀, 璀璨, 燦爛, 輝煌, 絢, 斑斕,
-    紫, 橙, 棕, 粉, 藍, 碧, 翠, 玄, 素, 繽紛, 染, 繪` },
+    紫, 橙, 棕, 粉, 藍, 碧, 翠, 玄, 素, 繽紛, 染, 繪`,
+  },
   // Japanese
-  { pages: ['shift_jis'], text: `
+  {
+    pages: ['shift_jis'],
+    text: `
     君のことが好きだから, 夢の中で会いましょう, さよならは言わないで, ありがとう, 桜の花が咲くころ, 夏の空, 雪の降る町, 涙の海, 愛してる,
     二人の時間, 星に願いを, 風になりたい, 青い鳥, 夕日が沈む, 明日へ続く道, 恋をした, 東京の夜, 心の歌, 僕らの未来, 私の世界,
     あなただけを見つめて, もう一度, いつまでも, どこへ行くの, ひとり, きっと, ずっと, たいせつなもの, まって, おやすみ, ふるさと, 小さな手,
@@ -249,9 +338,12 @@ export const SAMPLES: readonly Sample[] = [
     坂本, 遠藤, 青木, 西村, 福田, 三浦, 原, 野, 島, 沢, 子, 美, 恵, 由, 香, 奈, 真, 理, 裕, 和, 正, 明, 一, 二, 三, 健, 浩, 幸, 雄, 夫, 彦, 也,
     介, 樹, 翔, 大, 輔, 優, 愛, 彩, 菜, 葉, 結, 衣, 交響曲, 協奏曲, 主題歌, 全集, 合唱, 第, 番, 楽章, 作曲, 編, 版, 歌謡, 演歌, 昭和, 平成, 日本,
     風, じゃない, しよう, みたいに, できる, ください, ねえ, ほら, ばかり, ぼく, わたし, それでも, すべて, うた, ゆめ, そら, はな, かぜ, つき,
-    ほし, ひかり, こころ, なみだ` },
+    ほし, ひかり, こころ, なみだ`,
+  },
   // Korean
-  { pages: ['euc-kr'], text: `
+  {
+    pages: ['euc-kr'],
+    text: `
     사랑해요, 너를 사랑해, 나의 노래, 그대 없는 밤, 비가 오는 날, 우리 다시 만나면, 하늘을 봐, 별이 빛나는 밤에, 바람이 분다, 겨울 이야기,
     봄이 오면, 여름밤의 꿈, 가을 편지, 눈물, 이별, 그리움, 추억 속으로, 너에게, 나에게, 어머니, 아버지, 친구야, 안녕, 잘 가요, 미안해, 고마워,
     기다릴게, 보고 싶어, 잊을 수 없어, 혼자 걷는 길, 바다로 가자, 서울의 달, 부산, 마음, 꽃잎, 첫사랑, 마지막 인사, 행복한 사람, 내 곁에 있어 줘,
@@ -266,5 +358,6 @@ export const SAMPLES: readonly Sample[] = [
     고양이, 강아지, 거북이, 호랑이, 새벽, 저녁, 아침, 낮, 창밖, 거리, 골목길, 편지, 전화, 사진, 커피 한 잔, 술, 담배, 눈꽃, 벚나무, 장미, 향기,
     입술, 손끝, 발걸음, 뒷모습, 얼굴, 가슴, 목소리, 숨, 꿈꾸던, 빛, 어둠, 불꽃, 폭풍, 천사, 악마, 왕자, 공주, 전설, 영웅, 희망, 용기, 자유, 평화,
     운명, 인연, 고백, 후회, 상처, 외로운, 슬픈, 기쁜, 힘들어도, 멀어져 가, 흘러가는, 떨려, 끝났어, 많이, 빨리, 천천히, 같이, 우린, 그녀, 그 사람,
-    누구, 무엇, 어디, 언제, 더, 못, 안 돼, 했어, 됐어, 볼까, 해줘, 싶은데` },
+    누구, 무엇, 어디, 언제, 더, 못, 안 돼, 했어, 됐어, 볼까, 해줘, 싶은데`,
+  },
 ];

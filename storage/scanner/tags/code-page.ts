@@ -17,10 +17,21 @@ const TEXT_BYTES_MAX = 96;
  * pages that are seldom seen in tags, and most of those that share their letters with windows-1252.
  */
 const LEAD_BITS: Record<CodePage, number> = {
-  'windows-1252': 0, 'utf-8': 0,
-  gbk: 10, big5: 10, shift_jis: 10, 'euc-kr': 10, 'windows-1251': 10,
-  'koi8-u': 13, ibm866: 13, 'windows-1253': 13, 'windows-1255': 13, 'windows-1256': 13, 'windows-874': 13,
-  'windows-1250': 16, 'windows-1254': 16,
+  'windows-1252': 0,
+  'utf-8': 0,
+  gbk: 10,
+  big5: 10,
+  shift_jis: 10,
+  'euc-kr': 10,
+  'windows-1251': 10,
+  'koi8-u': 13,
+  ibm866: 13,
+  'windows-1253': 13,
+  'windows-1255': 13,
+  'windows-1256': 13,
+  'windows-874': 13,
+  'windows-1250': 16,
+  'windows-1254': 16,
 };
 /** Two pages that are closer than this cannot be told apart. */
 const DOUBT_BITS = 3;
@@ -38,13 +49,18 @@ const CUT_BITS = 12;
 
 /** First and last character of the rows that hold a page's everyday characters. */
 const EVERYDAY_ROWS: Partial<Record<CodePage, readonly [number, number]>> = {
-  gbk: [0xb0a1, 0xd7f9], big5: [0xa440, 0xc67e], shift_jis: [0x889f, 0x9872], 'euc-kr': [0xb0a1, 0xc8fe],
+  gbk: [0xb0a1, 0xd7f9],
+  big5: [0xa440, 0xc67e],
+  shift_jis: [0x889f, 0x9872],
+  'euc-kr': [0xb0a1, 0xc8fe],
 };
 
 function everydayCharacters(page: CodePage): string {
   const [first, last] = EVERYDAY_ROWS[page] ?? [0, -1];
   const codes = Array.from({ length: last - first + 1 }, (_, i) => first + i).filter((code) => (code & 0xff) >= 0x40);
-  return new TextDecoder(page).decode(Uint8Array.from(codes.flatMap((code) => [code >> 8, code & 0xff]))).replace(/[^\p{L}]|[a-z]/giu, '');
+  return new TextDecoder(page)
+    .decode(Uint8Array.from(codes.flatMap((code) => [code >> 8, code & 0xff])))
+    .replace(/[^\p{L}]|[a-z]/giu, '');
 }
 
 interface Reader {
@@ -56,11 +72,17 @@ let readers: readonly Reader[] | undefined;
 /** Learnt when the first such tag comes: most libraries have none. */
 function allReaders(): readonly Reader[] {
   if (readers) return readers;
-  const known = SAMPLES.map(({ pages, text }) => ({ pages, language: new Language(text, everydayCharacters(pages[0] as CodePage)) }));
+  const known = SAMPLES.map(({ pages, text }) => ({
+    pages,
+    language: new Language(text, everydayCharacters(pages[0] as CodePage)),
+  }));
   const pages = new Set(known.flatMap((sample) => sample.pages));
   readers = [
     { page: 'utf-8', languages: known.map(({ language }) => language) },
-    ...[...pages].map((page) => ({ page, languages: known.filter((sample) => sample.pages.includes(page)).map(({ language }) => language) })),
+    ...[...pages].map((page) => ({
+      page,
+      languages: known.filter((sample) => sample.pages.includes(page)).map(({ language }) => language),
+    })),
   ];
   return readers;
 }
@@ -75,7 +97,10 @@ function costIn({ page, languages }: Reader, bytes: Uint8Array): number {
   const reading = readIn(page, bytes);
   if (reading === undefined) return bytes.length * UNREADABLE_BITS;
   const inNoLanguage = page === 'utf-8' && isOneScript(reading.text) ? bytes.length * UTF8_BITS : Infinity;
-  return Math.min(inNoLanguage, ...languages.map((language) => language.costOf(reading.text))) + (reading.isCut ? CUT_BITS : 0);
+  return (
+    Math.min(inNoLanguage, ...languages.map((language) => language.costOf(reading.text))) +
+    (reading.isCut ? CUT_BITS : 0)
+  );
 }
 
 const isAscii = (bytes: Uint8Array): boolean => bytes.every((byte) => byte < 0x80);
@@ -110,7 +135,8 @@ export function codePageOf(texts: readonly Uint8Array[], named?: CodePage): Code
   const western = sums.get('windows-1252') ?? 0;
   sums.delete('windows-1252');
   const [best, second] = [...sums].sort(([, a], [, b]) => a - b);
-  if (!best || !second || best[1] >= western || (second[1] - best[1] < DOUBT_BITS && best[0] !== named)) return 'windows-1252';
+  if (!best || !second || best[1] >= western || (second[1] - best[1] < DOUBT_BITS && best[0] !== named))
+    return 'windows-1252';
   return best[0];
 }
 
@@ -121,7 +147,8 @@ export function decodeText(bytes: Uint8Array, page: CodePage): string {
   const costs = new Map<CodePage, number>();
   for (const reader of allReaders()) {
     if (reader.page === page) costs.set(page, costIn(reader, head));
-    else if (reader.page === 'utf-8' || reader.page === 'windows-1252') costs.set(reader.page, costIn(reader, head) + STRANGER_BITS);
+    else if (reader.page === 'utf-8' || reader.page === 'windows-1252')
+      costs.set(reader.page, costIn(reader, head) + STRANGER_BITS);
   }
   const [best] = [...costs].sort(([, a], [, b]) => a - b);
   return readIn(best?.[0] ?? page, bytes)?.text ?? readWindows1252(bytes);

@@ -35,8 +35,16 @@ const CREDIT_NAMES = {
   },
 };
 
-const uuid = (text: unknown): string => (typeof text === 'string' && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text.trim()) ? text.trim().replaceAll('-', '').toLowerCase() : '');
-const uuids = (texts: readonly string[] | undefined): string[] => (texts ?? []).flatMap((text) => text.split(/[/;,\s]+/)).slice(0, TAG_VALUES_MAX).map(uuid).filter((id) => id !== '');
+const uuid = (text: unknown): string =>
+  typeof text === 'string' && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text.trim())
+    ? text.trim().replaceAll('-', '').toLowerCase()
+    : '';
+const uuids = (texts: readonly string[] | undefined): string[] =>
+  (texts ?? [])
+    .flatMap((text) => text.split(/[/;,\s]+/))
+    .slice(0, TAG_VALUES_MAX)
+    .map(uuid)
+    .filter((id) => id !== '');
 
 function musicBrainzIds({ common }: ParsedTags): MusicBrainzIds {
   return {
@@ -85,7 +93,10 @@ export interface DetailsWith {
   readonly hasLyrics: boolean;
 }
 
-export function detailsOf(parsed: ParsedTags, { texts, silence, shown, beside, hasLyrics }: DetailsWith): Omit<FileDetails, 'guessed' | 'addedMs' | 'changedMs' | 'folder' | 'formerAlbums' | 'formerArtists'> {
+export function detailsOf(
+  parsed: ParsedTags,
+  { texts, silence, shown, beside, hasLyrics }: DetailsWith,
+): Omit<FileDetails, 'guessed' | 'addedMs' | 'changedMs' | 'folder' | 'formerAlbums' | 'formerArtists'> {
   const { common, format } = parsed;
   const { native } = texts;
   const musicBrainz = musicBrainzIds(parsed);

@@ -79,7 +79,9 @@ class FolderFacts {
   }
 
   #latin1Texts(): Latin1Texts[] {
-    return this.#audioFiles.slice(0, CODE_PAGE_FILES_MAX).flatMap((name) => readLatin1Texts(join(this.#folder, name)) ?? []);
+    return this.#audioFiles
+      .slice(0, CODE_PAGE_FILES_MAX)
+      .flatMap((name) => readLatin1Texts(join(this.#folder, name)) ?? []);
   }
 }
 

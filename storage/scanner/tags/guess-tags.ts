@@ -2,7 +2,21 @@
 //
 // Some guesses are wrong. Two rules keep those harmless: a doubtful number stays in the title, and a folder's name ends up as artist
 // or album, so that a search finds the song by it. The names of all files in a folder decide together what the folder is.
-import { DISC, GENRES, isBy, isOfFile, isSame, keyBeforeBrackets, keyOf, STORES, UNKNOWN_ALBUM, UNKNOWN_ARTIST, VARIOUS, VARIOUS_ARTISTS, withoutGuests } from './path-words.ts';
+import {
+  DISC,
+  GENRES,
+  isBy,
+  isOfFile,
+  isSame,
+  keyBeforeBrackets,
+  keyOf,
+  STORES,
+  UNKNOWN_ALBUM,
+  UNKNOWN_ARTIST,
+  VARIOUS,
+  VARIOUS_ARTISTS,
+  withoutGuests,
+} from './path-words.ts';
 
 /** Texts are '' and numbers 0 where the path says nothing. */
 export interface Guess {
@@ -36,19 +50,28 @@ const ON_ALBUM = 2;
 const AMONG_OTHERS = 'among others';
 
 /** "Track 03", as rippers call a song that they do not know, and "Track 03 - Title". */
-const TRACK = /^(?:audio ?)?(?:track|titel|piste|pista|traccia|faixa|spår|трек|トラック)[ .#-]?(?:no\.?)? ?(?<track>\d{1,3})(?:\.cdda|(?: [-–—]|[.:]) (?<title>.+))?$/i;
+const TRACK =
+  /^(?:audio ?)?(?:track|titel|piste|pista|traccia|faixa|spår|трек|トラック)[ .#-]?(?:no\.?)? ?(?<track>\d{1,3})(?:\.cdda|(?: [-–—]|[.:]) (?<title>.+))?$/i;
 export function isTrackNumber(title: string): boolean {
   const found = TRACK.exec(title);
   return found !== null && found.groups?.['title'] === undefined;
 }
 
 /** Numbers in front of titles; the first pattern that fits counts. "99 Luftballons", "7 Seconds" and "1-800-273-8255" fit none. */
-const NUMBERS: readonly (readonly [examples: string, needs: typeof LOOSE | typeof IN_FOLDER | typeof AMONG_OTHERS, pattern: RegExp])[] = [
+const NUMBERS: readonly (readonly [
+  examples: string,
+  needs: typeof LOOSE | typeof IN_FOLDER | typeof AMONG_OTHERS,
+  pattern: RegExp,
+])[] = [
   ['Track 03; Track 03 - Title', LOOSE, TRACK],
   ['03', IN_FOLDER, /^(?<track>[0-2]\d)$/],
   ['1-03 Title', LOOSE, /^0?(?<disc>[1-9])[-.](?<track>0\d)(?:\.| [-–—])? (?<title>.+)$/],
   ['1-12 Title', IN_FOLDER, /^0?(?<disc>[1-9])[-.](?<track>[1-3]\d)(?:\.| [-–—])? (?<title>.+)$/],
-  ['01 Title; 01. Title; 001 - Title; (01) Title', LOOSE, /^[([]?(?<track>0\d|0\d\d(?=[)\].]| [-–—]))(?:[)\].]| [-–—])? (?<title>.+)$/],
+  [
+    '01 Title; 01. Title; 001 - Title; (01) Title',
+    LOOSE,
+    /^[([]?(?<track>0\d|0\d\d(?=[)\].]| [-–—]))(?:[)\].]| [-–—])? (?<title>.+)$/,
+  ],
   ['01-Title; 01.Title; 01Title', LOOSE, /^(?<track>0\d)(?:[-.]|(?=[\p{Lu}\p{Lo}]))(?<title>.+)$/u],
   ['5. Title; 12 - Title; [12] Title', IN_FOLDER, /^[([]?(?<track>\d{1,3})(?:[)\].]| [-–—]) (?<title>.+)$/],
   // Alone these are "21 Guns", "21 Savage - Title", "101 Dalmatians" and "A1 - Take on Me".
@@ -74,13 +97,17 @@ const SEPARATOR = / [-–—] /;
 const BRACKETS = /[([{]([^()[\]{}]*)[)\]}]/g;
 const YEAR = /^((?:19|20)\d\d)(?:[-.]\d\d){0,2}$/;
 /** "Lantern Street - Live" names no artist. */
-const VERSION = /^(?:live|demo|acoustic|instrumental|radio edit|live (?:at|in|from) .*)$|\b(?:remaster(?:ed)?|version)(?: \d{4})?$/i;
+const VERSION =
+  /^(?:live|demo|acoustic|instrumental|radio edit|live (?:at|in|from) .*)$|\b(?:remaster(?:ed)?|version)(?: \d{4})?$/i;
 
 /** One line of composed characters (macOS keeps accents apart), without the brackets that `isNoise`. */
 function clean(name: string, isNoise: (bracketed: string) => boolean): string {
   const line = name.normalize('NFC').replace(/[\p{Cc}\u2028\u2029]/gu, ' ');
   const text = line.includes(' ') ? line : line.replaceAll('_', ' ');
-  return text.replace(BRACKETS, (all, inside: string) => (isNoise(inside) ? '' : all)).replace(/\s+/g, ' ').trim();
+  return text
+    .replace(BRACKETS, (all, inside: string) => (isNoise(inside) ? '' : all))
+    .replace(/\s+/g, ' ')
+    .trim();
 }
 
 interface Place {
@@ -103,18 +130,24 @@ function placeOf(path: readonly string[]): Place {
   if (DISC.test(names.at(-1) ?? '')) takeNumber(names.pop() as string);
   const folders = names.map((name) => ({ name, key: keyBeforeBrackets(name) })).filter(({ key }) => !STORES.has(key));
   const last = folders.pop();
-  if (last === undefined || UNKNOWN_ARTIST.has(last.key) || VARIOUS.has(last.key)) return { artist: '', album: '', disc, year, says: LOOSE };
+  if (last === undefined || UNKNOWN_ARTIST.has(last.key) || VARIOUS.has(last.key))
+    return { artist: '', album: '', disc, year, says: LOOSE };
   // Shelves as in "Rock/Artist", "2003/Artist" and "A/Artist" are passed over.
-  const above = folders.findLast(({ key }) => !GENRES.has(key) && !YEAR.test(key) && !(key.length === 1 && last.key.startsWith(key)));
+  const above = folders.findLast(
+    ({ key }) => !GENRES.has(key) && !YEAR.test(key) && !(key.length === 1 && last.key.startsWith(key)),
+  );
   const isKnown = above !== undefined && !UNKNOWN_ARTIST.has(above.key);
   const artist = isKnown ? (clean(above.name, (text) => YEAR.test(text)).split(SEPARATOR)[0] as string) : '';
   if (UNKNOWN_ALBUM.has(last.key)) return { artist, album: '', disc, year, says: ON_ALBUM };
 
   // "2003 - Album", "Artist - 2003 - Album", "Album CD2"; but in "Prince - 1999" the year is the album.
-  const parts = clean(last.name, takeNumber).replace(/(?:,|(?<! -)) (?=(?:cd|dis[ck]) ?\d{1,2}$)/i, ' - ').split(SEPARATOR);
+  const parts = clean(last.name, takeNumber)
+    .replace(/(?:,|(?<! -)) (?=(?:cd|dis[ck]) ?\d{1,2}$)/i, ' - ')
+    .split(SEPARATOR);
   const isYearAlbum = parts.length === 2 && YEAR.test(parts[1] as string);
   const album = parts.length === 1 ? parts : parts.filter((part, i) => (i === 1 && isYearAlbum) || !takeNumber(part));
-  const named = album.length > 1 && (artist === '' || isSame(album[0] as string, artist)) ? (album.shift() as string) : artist;
+  const named =
+    album.length > 1 && (artist === '' || isSame(album[0] as string, artist)) ? (album.shift() as string) : artist;
   const isAlbum = named !== '' || above !== undefined || disc > 0 || year > 0;
   return { artist: named, album: album.join(' - ') || last.name, disc, year, says: isAlbum ? ON_ALBUM : IN_FOLDER };
 }
@@ -141,7 +174,12 @@ function aroundNumber(name: string, numbers: ReadonlySet<string>): Names | undef
   const { track, title } = isTitle ? { track: 0, title: part } : (NUMBER_INSIDE.exec(part)?.groups ?? {});
   const titles = [title, ...parts.slice(at + 1)].filter((text) => text !== undefined);
   if (track === undefined || titles.length === 0) return undefined;
-  return { artist: parts[0] as string, album: at === 2 ? (parts[1] as string) : '', title: titles.join(' - '), track: Number(track) };
+  return {
+    artist: parts[0] as string,
+    album: at === 2 ? (parts[1] as string) : '',
+    title: titles.join(' - '),
+    track: Number(track),
+  };
 }
 
 /** Takes "Artist - Title" apart. */
@@ -163,10 +201,17 @@ function namesIn(text: string, { artist, album }: Place): Names {
 function readName(name: string, place: Place, numbers: ReadonlySet<string>): Names & { readonly disc: number } {
   // Of three names the first is a number sooner than an artist: "12 - Artist - Title".
   const says = name.split(SEPARATOR).length > 2 ? Math.max(place.says, IN_FOLDER) : place.says;
-  const fitting = NUMBERS.find(([, needs, pattern]) => pattern.test(name) && (needs === AMONG_OTHERS ? isAmongOthers(name, numbers) : says >= needs));
+  const fitting = NUMBERS.find(
+    ([, needs, pattern]) =>
+      pattern.test(name) && (needs === AMONG_OTHERS ? isAmongOthers(name, numbers) : says >= needs),
+  );
   const { title: text = name, track = 0, disc = 0, side } = fitting?.[2].exec(name)?.groups ?? {};
   const names = (fitting === undefined ? aroundNumber(name, numbers) : undefined) ?? namesIn(text, place);
-  return { ...names, track: Number(track) || names.track, disc: side === undefined ? Number(disc) : side.charCodeAt(0) - 64 };
+  return {
+    ...names,
+    track: Number(track) || names.track,
+    disc: side === undefined ? Number(disc) : side.charCodeAt(0) - 64,
+  };
 }
 
 function nameOf(file: string): string {
@@ -180,10 +225,17 @@ const areEnough = (count: number, files: number): boolean => count > 0 && count 
 /** @param files the names of all music files in one folder */
 export function folderNamesOf(files: readonly string[]): FolderNames {
   const names = files.map(nameOf);
-  const written = names.map((name) => name.split(SEPARATOR).map(numberAt).filter((number) => number !== ''));
+  const written = names.map((name) =>
+    name
+      .split(SEPARATOR)
+      .map(numberAt)
+      .filter((number) => number !== ''),
+  );
   // One "01" from an album does not make a track of "21 Guns".
   const numbers = new Set(written.filter(({ length }) => length > 0).length > names.length / 2 ? written.flat() : []);
-  const songs = names.map((name) => readName(name, { artist: '', album: '', disc: 0, year: 0, says: IN_FOLDER }, numbers));
+  const songs = names.map((name) =>
+    readName(name, { artist: '', album: '', disc: 0, year: 0, says: IN_FOLDER }, numbers),
+  );
   const credits = songs.map(({ artist }) => artist).filter((artist) => artist !== '');
   const hosts = credits.map(withoutGuests);
   // "Simon & Garfunkel" are one artist where no song is by Simon alone.
@@ -192,7 +244,12 @@ export function folderNamesOf(files: readonly string[]): FolderNames {
     numbers,
     isNumbered: areEnough(songs.filter(({ track }) => track > 0).length, songs.length),
     artists: new Set([...credits, ...hosts].map(keyOf)),
-    artist: ofAll !== undefined && credits.length === songs.length ? ofAll : areEnough(credits.length, songs.length) ? VARIOUS_ARTISTS : '',
+    artist:
+      ofAll !== undefined && credits.length === songs.length
+        ? ofAll
+        : areEnough(credits.length, songs.length)
+          ? VARIOUS_ARTISTS
+          : '',
   };
 }
 
@@ -215,5 +272,13 @@ export function guessTags(path: string, names: FolderNames): Guess {
   const artist = own.artist || (isCompilation ? '' : place.artist);
   const albumArtist = isCompilation ? VARIOUS_ARTISTS : place.artist;
   const isOther = album !== '' && keyOf(albumArtist) !== keyOf(artist);
-  return { title: own.title, artist, album, albumArtist: isOther ? albumArtist : '', track: own.track, disc: own.disc || place.disc, year: place.year };
+  return {
+    title: own.title,
+    artist,
+    album,
+    albumArtist: isOther ? albumArtist : '',
+    track: own.track,
+    disc: own.disc || place.disc,
+    year: place.year,
+  };
 }

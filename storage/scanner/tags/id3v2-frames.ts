@@ -70,7 +70,8 @@ const wholeCharacters = (text: Buffer): Buffer =>
 const isHazard = (id: string, content: () => Buffer): boolean =>
   /^(SYLT|SLT|CHAP|CTOC)$/.test(id) || (/^(COMM?|ULT|USLT|GEOB|WXXX|WFE?D)$/.test(id) && isBigEndian(content()));
 
-const isBigEndian = (content: Buffer): boolean => content[0] === 2 || (content[0] === 1 && content.includes('\xfe\xff', 1, 'latin1'));
+const isBigEndian = (content: Buffer): boolean =>
+  content[0] === 2 || (content[0] === 1 && content.includes('\xfe\xff', 1, 'latin1'));
 
 class FrameReader {
   readonly #body: ByteSource;
@@ -101,7 +102,11 @@ class FrameReader {
       parts += 1;
     }
     const left = this.#body.size - at;
-    return { frames: this.#frames, intact: this.#intact && parts < CONTAINER_PARTS_MAX && left <= PADDING_BYTES_MAX, lyrics: this.#lyrics };
+    return {
+      frames: this.#frames,
+      intact: this.#intact && parts < CONTAINER_PARTS_MAX && left <= PADDING_BYTES_MAX,
+      lyrics: this.#lyrics,
+    };
   }
 
   #firstFrame(): number {
@@ -186,7 +191,9 @@ class FrameReader {
       // A group's number and the content's length stand in front of it.
       const from = start + ((flags & grouped) === 0 ? 0 : 1) + ((flags & (compressed | measured)) === 0 ? 0 : 4);
       const bytes = this.#body.read(from, Math.max(0, end - from));
-      return version === 4 && ((flags & unsynchronised) | (tagFlags & UNSYNCHRONISED)) !== 0 ? resynchronise(bytes) : bytes;
+      return version === 4 && ((flags & unsynchronised) | (tagFlags & UNSYNCHRONISED)) !== 0
+        ? resynchronise(bytes)
+        : bytes;
     };
     if (flags !== 0) this.#intact = false;
     // Packed frames are in the specification, and in no tagger that people use.
@@ -208,5 +215,7 @@ class FrameReader {
 
 /** @returns the frames of `tag` that can be read; none of a version that nobody knows */
 export function framesOf(source: ByteSource, tag: LeadingTag): Frames {
-  return tag.version >= 2 && tag.version <= 4 ? new FrameReader(source, tag).read() : { frames: [], intact: false, lyrics: [] };
+  return tag.version >= 2 && tag.version <= 4
+    ? new FrameReader(source, tag).read()
+    : { frames: [], intact: false, lyrics: [] };
 }

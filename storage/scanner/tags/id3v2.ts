@@ -29,8 +29,44 @@ const NAMES = new Set(['TIT2', 'TPE1', 'TALB', 'TT2', 'TP1', 'TAL']);
 
 /** Frames with texts that people read, in ID3v2.3 and 2.4, then in 2.2. Others may have a © that says nothing of a code page. */
 const TEXTS = new Set([
-  ...['TIT1', 'TIT2', 'TIT3', 'TPE1', 'TPE2', 'TPE3', 'TPE4', 'TALB', 'TCOM', 'TEXT', 'TCON', 'TSOT', 'TSOP', 'TSOA', 'TSO2', 'TSOC', 'TXXX'],
-  ...['TT1', 'TT2', 'TT3', 'TP1', 'TP2', 'TP3', 'TP4', 'TAL', 'TCM', 'TXT', 'TCO', 'TST', 'TSP', 'TSA', 'TS2', 'TSC', 'TXX'],
+  ...[
+    'TIT1',
+    'TIT2',
+    'TIT3',
+    'TPE1',
+    'TPE2',
+    'TPE3',
+    'TPE4',
+    'TALB',
+    'TCOM',
+    'TEXT',
+    'TCON',
+    'TSOT',
+    'TSOP',
+    'TSOA',
+    'TSO2',
+    'TSOC',
+    'TXXX',
+  ],
+  ...[
+    'TT1',
+    'TT2',
+    'TT3',
+    'TP1',
+    'TP2',
+    'TP3',
+    'TP4',
+    'TAL',
+    'TCM',
+    'TXT',
+    'TCO',
+    'TST',
+    'TSP',
+    'TSA',
+    'TS2',
+    'TSC',
+    'TXX',
+  ],
 ]);
 
 /** Encoding byte and byte order mark of a text in UTF-16. */
@@ -54,14 +90,22 @@ function sizeField(size: number, version: number): Buffer {
 
 function writeTag(version: number, frames: readonly { readonly id: string; readonly content: Buffer }[]): Buffer {
   const flags = Buffer.alloc(version === 2 ? 0 : 2);
-  const parts = frames.flatMap(({ id, content }) => [Buffer.from(id, 'latin1'), sizeField(content.byteLength, version), flags, content]);
+  const parts = frames.flatMap(({ id, content }) => [
+    Buffer.from(id, 'latin1'),
+    sizeField(content.byteLength, version),
+    flags,
+    content,
+  ]);
   const bodyBytes = parts.reduce((sum, part) => sum + part.byteLength, 0);
   // The tag's own size is written as ID3v2.4 writes those of frames.
   return Buffer.concat([Buffer.from('ID3'), Buffer.from([version, 0, 0]), sizeField(bodyBytes, 4), ...parts]);
 }
 
 /** The first tag that names the song: a tagger that did not find the old tag puts the new one in front of it. */
-function tagThatCounts(source: ByteSource, tags: readonly LeadingTag[]): (Frames & { readonly tag: LeadingTag }) | undefined {
+function tagThatCounts(
+  source: ByteSource,
+  tags: readonly LeadingTag[],
+): (Frames & { readonly tag: LeadingTag }) | undefined {
   let first: (Frames & { readonly tag: LeadingTag }) | undefined;
   for (const tag of tags) {
     const read = { tag, ...framesOf(source, tag) };
@@ -84,11 +128,18 @@ export function readId3v2(source: ByteSource): Id3v2 | undefined {
   return {
     bytes: end,
     latin1,
-    album: frames.find(({ id }) => id === 'TALB' || id === 'TAL')?.content().subarray(1) ?? Buffer.alloc(0),
+    album:
+      frames
+        .find(({ id }) => id === 'TALB' || id === 'TAL')
+        ?.content()
+        .subarray(1) ?? Buffer.alloc(0),
     lyrics,
     plain(decode) {
       if (intact && latin1.length === 0) return source.read(tag.start, ID3V2_HEADER_BYTES + tag.bodyBytes);
-      return writeTag(tag.version, frames.map((frame) => ({ id: frame.id, content: unicodeOf(frame, decode) })));
+      return writeTag(
+        tag.version,
+        frames.map((frame) => ({ id: frame.id, content: unicodeOf(frame, decode) })),
+      );
     },
     written(decode) {
       // Where all names are ASCII, a © in a comment must not decide the code page of the album.

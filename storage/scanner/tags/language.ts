@@ -31,7 +31,8 @@ const isCapital = (character: string): boolean => character !== character.toLowe
 const isSmall = (character: string): boolean => character !== character.toUpperCase();
 
 /** A character as its neighbour sees it: ASCII marks, digits and spaces only end a word. */
-const asNeighbour = (character: string): string => (isAscii(character) && !isLatin(character) ? ' ' : character.toLowerCase());
+const asNeighbour = (character: string): string =>
+  isAscii(character) && !isLatin(character) ? ' ' : character.toLowerCase();
 
 const countIn = (counts: ReadonlyMap<string, number>, key: string): number => counts.get(key) ?? 0;
 
@@ -61,7 +62,9 @@ export class Language {
     const kinds = this.#characters.size;
     const anywhere = this.#usual.has(now) ? (1 - UNUSUAL.share) / this.#usual.size : UNUSUAL.share / UNUSUAL.count;
     const alone = (countIn(this.#characters, now) + kinds * anywhere) / (this.#length + kinds);
-    return -Math.log2((countIn(this.#pairs, before + now) + PAIRS_ENOUGH * alone) / (countIn(this.#characters, before) + PAIRS_ENOUGH));
+    return -Math.log2(
+      (countIn(this.#pairs, before + now) + PAIRS_ENOUGH * alone) / (countIn(this.#characters, before) + PAIRS_ENOUGH),
+    );
   }
 
   /** In bits; less is more like this language. Comparable between languages and code pages for the same bytes. */

@@ -29,5 +29,8 @@ export function latin1TextsOf(source: ByteSource, front: Id3v2 | undefined): Lat
   const end = id3v1Texts(source);
   // ID3v1 has room for the first 30 bytes of a name.
   const album = Buffer.from(front?.album ?? end[2] ?? []).toString('latin1', 0, ID3V1_TEXT_BYTES);
-  return { album: album.trim(), texts: [...(front?.latin1 ?? []), ...end].filter((text) => text.some((byte) => byte >= 0x80)) };
+  return {
+    album: album.trim(),
+    texts: [...(front?.latin1 ?? []), ...end].filter((text) => text.some((byte) => byte >= 0x80)),
+  };
 }

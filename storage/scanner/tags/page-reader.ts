@@ -3,9 +3,21 @@ import { readWindows1252 } from '../../../lib/path-bytes.ts';
 
 /** Labels of TextDecoder. KOI8-U has all letters of KOI8-R. */
 export type CodePage =
-  | 'utf-8' | 'windows-1252' | 'windows-1250' | 'windows-1254'
-  | 'windows-1251' | 'koi8-u' | 'ibm866' | 'windows-1253' | 'windows-1255' | 'windows-1256' | 'windows-874'
-  | 'gbk' | 'big5' | 'shift_jis' | 'euc-kr';
+  | 'utf-8'
+  | 'windows-1252'
+  | 'windows-1250'
+  | 'windows-1254'
+  | 'windows-1251'
+  | 'koi8-u'
+  | 'ibm866'
+  | 'windows-1253'
+  | 'windows-1255'
+  | 'windows-1256'
+  | 'windows-874'
+  | 'gbk'
+  | 'big5'
+  | 'shift_jis'
+  | 'euc-kr';
 
 /** ID3v1 cuts a text at 30 bytes, and some taggers end it with a zero: from this length on, half a character may stand at the end. */
 const CUT_TEXT_BYTES = 29;
@@ -15,7 +27,8 @@ const NO_TEXT = /[\u0080-\u009f\ufffd\p{Co}]/u;
 
 function decode(page: CodePage, bytes: Uint8Array, options: { readonly stream: boolean }): string | undefined {
   try {
-    const text = page === 'windows-1252' ? readWindows1252(bytes) : new TextDecoder(page, { fatal: true }).decode(bytes, options);
+    const text =
+      page === 'windows-1252' ? readWindows1252(bytes) : new TextDecoder(page, { fatal: true }).decode(bytes, options);
     return NO_TEXT.test(text) ? undefined : text;
   } catch {
     return undefined;
@@ -39,15 +52,41 @@ export function readIn(page: CodePage, bytes: Uint8Array): Reading | undefined {
 
 /** In small letters, without hyphens and without a 'cp' or 'windows' before the number. */
 const NAMES: Record<string, CodePage> = {
-  utf8: 'utf-8', latin1: 'windows-1252', iso88591: 'windows-1252', 1252: 'windows-1252',
-  1250: 'windows-1250', 1251: 'windows-1251', 1253: 'windows-1253', 1254: 'windows-1254', 1255: 'windows-1255', 1256: 'windows-1256',
-  koi8: 'koi8-u', koi8r: 'koi8-u', koi8u: 'koi8-u', 866: 'ibm866', 874: 'windows-874', tis620: 'windows-874',
-  gbk: 'gbk', gb2312: 'gbk', gb18030: 'gbk', 936: 'gbk', big5: 'big5', 950: 'big5',
-  shiftjis: 'shift_jis', sjis: 'shift_jis', 932: 'shift_jis', euckr: 'euc-kr', uhc: 'euc-kr', 949: 'euc-kr',
+  utf8: 'utf-8',
+  latin1: 'windows-1252',
+  iso88591: 'windows-1252',
+  1252: 'windows-1252',
+  1250: 'windows-1250',
+  1251: 'windows-1251',
+  1253: 'windows-1253',
+  1254: 'windows-1254',
+  1255: 'windows-1255',
+  1256: 'windows-1256',
+  koi8: 'koi8-u',
+  koi8r: 'koi8-u',
+  koi8u: 'koi8-u',
+  866: 'ibm866',
+  874: 'windows-874',
+  tis620: 'windows-874',
+  gbk: 'gbk',
+  gb2312: 'gbk',
+  gb18030: 'gbk',
+  936: 'gbk',
+  big5: 'big5',
+  950: 'big5',
+  shiftjis: 'shift_jis',
+  sjis: 'shift_jis',
+  932: 'shift_jis',
+  euckr: 'euc-kr',
+  uhc: 'euc-kr',
+  949: 'euc-kr',
 };
 
 /** The code page that a person means: 'gbk', 'cp1251', 'Shift-JIS', 'EUC-KR'. Undefined when unknown. */
 export function codePageNamed(text: string): CodePage | undefined {
-  const name = text.toLowerCase().replace(/[^a-z0-9]/g, '').replace(/^(cp|windows|win|ibm)(?=\d)/, '');
+  const name = text
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, '')
+    .replace(/^(cp|windows|win|ibm)(?=\d)/, '');
   return Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
 }

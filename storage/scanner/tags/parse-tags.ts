@@ -44,7 +44,10 @@ export interface ParsedTags {
 let library: Promise<typeof import('music-metadata')> | undefined;
 
 /** Never throws: a file whose tags cannot be read has none. */
-async function parse(source: ByteSource, { container, start }: { readonly container: Container; readonly start: number }): Promise<ParsedTags> {
+async function parse(
+  source: ByteSource,
+  { container, start }: { readonly container: Container; readonly start: number },
+): Promise<ParsedTags> {
   const { parseBlob } = await (library ??= import('music-metadata'));
   let partial: ParsedTags = { format: {}, common: {}, native: {} };
   const options: IOptions = {
@@ -98,9 +101,13 @@ async function parseMatroska({ source, layout }: ParsedFile, start: number): Pro
  * @param options.id3v2 the tag that counts among them
  * @param options.decode reads what claims to be Latin-1
  */
-export async function parseTags({ source, layout, stream }: ParsedFile, { start, id3v2, decode }: ParseOptions): Promise<ParsedTags> {
+export async function parseTags(
+  { source, layout, stream }: ParsedFile,
+  { start, id3v2, decode }: ParseOptions,
+): Promise<ParsedTags> {
   const { container, payload } = layout;
-  if (stream?.codec === 'flac') return parse(bufferSource(flacHeadOf(source, { start, end: payload.start })), { container: 'flac', start: 0 });
+  if (stream?.codec === 'flac')
+    return parse(bufferSource(flacHeadOf(source, { start, end: payload.start })), { container: 'flac', start: 0 });
   if (container === 'dsf') return parseDsf({ source, layout, stream }, { start, id3v2, decode });
   if (isMatroska(container)) return parseMatroska({ source, layout, stream }, start);
   if (container === 'asf') {

@@ -35,9 +35,11 @@ export const VARIOUS = keys(
 
 /** Never for two empty names. */
 export const isSame = (one: string, other: string): boolean => keyOf(one) !== '' && keyOf(one) === keyOf(other);
-export const withoutGuests = (artist: string): string => artist.split(/,| (?:feat|ft|featuring|with|and|&|x|vs)[. ]/i)[0] as string;
+export const withoutGuests = (artist: string): string =>
+  artist.split(/,| (?:feat|ft|featuring|with|and|&|x|vs)[. ]/i)[0] as string;
 /** Whether a song's artist is this one, alone or with guests. */
-export const isBy = (credit: string, artist: string): boolean => isSame(credit, artist) || isSame(withoutGuests(credit), artist);
+export const isBy = (credit: string, artist: string): boolean =>
+  isSame(credit, artist) || isSame(withoutGuests(credit), artist);
 
 const FILE_WORDS = keys(
   'flac, mp3, alac, aac, web, cd, vinyl, lp, lossless, v0, v2, kbps, kbit, khz, bit, 16bit, 24bit, 320kbps, 256kbps, 192kbps, 128kbps, ' +
@@ -50,5 +52,8 @@ const isVideoId = (text: string): boolean => /^[\w-]{11}$/.test(text) && /[a-z].
 /** Whether brackets speak of the file alone: "[FLAC 24bit]", "(Official Video)", "[dQw4w9WgXcQ]". */
 export function isOfFile(bracketed: string): boolean {
   const words = fold(bracketed).split(/[^\p{L}\p{N}]+/u);
-  return isVideoId(bracketed) || (words.some((word) => FILE_WORDS.has(word)) && words.every((word) => FILE_WORDS.has(word) || /^\d*$/.test(word)));
+  return (
+    isVideoId(bracketed) ||
+    (words.some((word) => FILE_WORDS.has(word)) && words.every((word) => FILE_WORDS.has(word) || /^\d*$/.test(word)))
+  );
 }

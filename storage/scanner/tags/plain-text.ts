@@ -38,7 +38,7 @@ const JUDGED_LINES_MAX = 1_000;
 /** The first lines for which `isMeant` is true. */
 function firstLines(bytes: Uint8Array, most: number, isMeant: (line: Uint8Array) => boolean): Uint8Array[] {
   const lines: Uint8Array[] = [];
-  for (let at = 0; at <= bytes.byteLength && lines.length < most; ) {
+  for (let at = 0; at <= bytes.byteLength && lines.length < most;) {
     const found = bytes.indexOf(0x0a, at);
     const end = found < 0 ? bytes.byteLength : found;
     const line = bytes.subarray(at, end);

@@ -19,12 +19,18 @@ const NONE: Silence = { encoderDelay: 0, encoderPadding: 0 };
 /** The first frame of an MP3 by LAME or FFmpeg is silent and carries a 'Xing' or 'Info' header with what its encoder did. */
 function silenceOfMp3(source: ByteSource, payload: Range): Silence {
   const frame = source.read(payload.start, Math.min(256, payload.end - payload.start));
-  const at = ['Xing', 'Info'].map((mark) => frame.indexOf(mark)).find((place) => place >= 0 && place <= SIDE_INFO_END_MAX);
+  const at = ['Xing', 'Info']
+    .map((mark) => frame.indexOf(mark))
+    .find((place) => place >= 0 && place <= SIDE_INFO_END_MAX);
   if (at === undefined || frame.byteLength < at + 8) return NONE;
   const flags = frame.readUInt32BE(at + 4);
   const fields = [4, 4, 100, 4].filter((_, i) => (flags & (1 << i)) !== 0);
   const encoder = at + 8 + fields.reduce((sum, bytes) => sum + bytes, 0);
-  if (!/^(LAME|Lavc|Lavf|L3\.99)/.test(frame.toString('latin1', encoder, encoder + 5)) || frame.byteLength < encoder + 24) return NONE;
+  if (
+    !/^(LAME|Lavc|Lavf|L3\.99)/.test(frame.toString('latin1', encoder, encoder + 5)) ||
+    frame.byteLength < encoder + 24
+  )
+    return NONE;
   const both = frame.readUIntBE(encoder + 21, 3);
   return { encoderDelay: both >> 12, encoderPadding: both & 0xfff };
 }
@@ -32,10 +38,14 @@ function silenceOfMp3(source: ByteSource, payload: Range): Silence {
 /** iTunes writes both as hexadecimal numbers into a tag of its own: ' 00000000 00000840 000001CA 00000000003F31F6'. */
 function silenceInTags({ native }: ParsedTags): Silence {
   for (const tags of Object.values(native)) {
-    const tag = tags.find(({ id, value }) => id.endsWith('iTunSMPB') || (value as { descriptor?: unknown } | null)?.descriptor === 'iTunSMPB');
+    const tag = tags.find(
+      ({ id, value }) =>
+        id.endsWith('iTunSMPB') || (value as { descriptor?: unknown } | null)?.descriptor === 'iTunSMPB',
+    );
     const text = typeof tag?.value === 'string' ? tag.value : (tag?.value as { text?: string } | undefined)?.text;
     const [, delay, padding] = /^\s*[0-9A-F]{8} ([0-9A-F]{8}) ([0-9A-F]{8})/i.exec(text ?? '') ?? [];
-    if (delay !== undefined && padding !== undefined) return { encoderDelay: Number.parseInt(delay, 16), encoderPadding: Number.parseInt(padding, 16) };
+    if (delay !== undefined && padding !== undefined)
+      return { encoderDelay: Number.parseInt(delay, 16), encoderPadding: Number.parseInt(padding, 16) };
   }
   return NONE;
 }
@@ -50,7 +60,11 @@ function find(source: ByteSource, range: Range, [name, ...inner]: readonly strin
 }
 
 /** A time in a box: 4 bytes at `short`, or 8 at `long` where the box is of version 1. */
-function timeAt(source: ByteSource, body: Range, { short, long }: { readonly short: number; readonly long: number }): number {
+function timeAt(
+  source: ByteSource,
+  body: Range,
+  { short, long }: { readonly short: number; readonly long: number },
+): number {
   const bytes = source.read(body.start, 36);
   const isLong = bytes[0] === 1;
   const end = isLong ? long + 8 : short + 4;

@@ -68,9 +68,17 @@ export async function machineWith(
   const where = await home(t);
   await addAlbums(where, albums);
   const peer = await startPeerOf(t, where, { roles: ['users', 'recommendations'], ...options });
-  await knowsSongs(peer, albums.reduce((sum, { songs }) => sum + Object.keys(songs).length, 0));
+  await knowsSongs(
+    peer,
+    albums.reduce((sum, { songs }) => sum + Object.keys(songs).length, 0),
+  );
   return peer;
 }
 
 export const knowsSongs = (peer: Peer, count: number): Promise<unknown> =>
-  until(`${peer.core.name} knows all songs`, SOON_MS, () => songsOf(peer), ({ length }) => length === count);
+  until(
+    `${peer.core.name} knows all songs`,
+    SOON_MS,
+    () => songsOf(peer),
+    ({ length }) => length === count,
+  );

@@ -12,8 +12,14 @@ import { until } from '../../lab/until.ts';
 t.test('people of the demo play songs and albums that it has', async (t) => {
   const titles = new Set(DEMO_SONGS.map(({ title }) => title));
   t.equal(titles.size, DEMO_SONGS.length, 'no two songs have one title');
-  t.same(PEOPLE.flatMap(({ songs }) => songs).filter((title) => !titles.has(title)), []);
-  t.same(PEOPLE.filter(({ album }) => !DEMO_ALBUMS.some(({ name }) => name === album)), []);
+  t.same(
+    PEOPLE.flatMap(({ songs }) => songs).filter((title) => !titles.has(title)),
+    [],
+  );
+  t.same(
+    PEOPLE.filter(({ album }) => !DEMO_ALBUMS.some(({ name }) => name === album)),
+    [],
+  );
 });
 
 t.test('every machine shows all albums of the demo whole and with their covers', async (t) => {
@@ -26,7 +32,10 @@ t.test('every machine shows all albums of the demo whole and with their covers',
     MACHINES.map(async (name) => {
       const folders = await home(t);
       const songs = DEMO_SONGS.filter(({ machine }) => machine === name);
-      await writeMusic(join(folders.music, 'Demo'), songs.map((song) => ({ ...song, seconds: 3 })));
+      await writeMusic(
+        join(folders.music, 'Demo'),
+        songs.map((song) => ({ ...song, seconds: 3 })),
+      );
       return startPeerOf(t, folders, { name });
     }),
   );
@@ -38,8 +47,17 @@ t.test('every machine shows all albums of the demo whole and with their covers',
       async () => (await (await peer.core.session()).library.albums(query)).albums,
       (albums) => albums.reduce((sum, { songs }) => sum + songs, 0) === DEMO_SONGS.length,
     );
-    const albums = value.map(({ name, artist, year, songs, cover }) => ({ name, artist, year, songs, cover: cover ?? '' }));
-    t.same(albums.sort((a, b) => (a.cover < b.cover ? -1 : 1)), wanted);
+    const albums = value.map(({ name, artist, year, songs, cover }) => ({
+      name,
+      artist,
+      year,
+      songs,
+      cover: cover ?? '',
+    }));
+    t.same(
+      albums.sort((a, b) => (a.cover < b.cover ? -1 : 1)),
+      wanted,
+    );
     const { status } = await fetch(`${peer.httpUrl}/api/covers/${wanted[0]?.cover}`);
     t.equal(status, 200, `${peer.core.name} can show a cover`);
   }

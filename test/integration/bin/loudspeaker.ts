@@ -111,7 +111,12 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   await until('the speaker is on', SOON_MS, isOn, Boolean);
   const wish = (one: QueueUpdate): Promise<unknown> => peer.core.remote.change({ who: anna, device: PHONE }, one);
   const decodes = (codec: RegExp) =>
-    until(`${codec}`, SOON_MS, () => readFile(log, 'utf8'), (text) => codec.test(text));
+    until(
+      `${codec}`,
+      SOON_MS,
+      () => readFile(log, 'utf8'),
+      (text) => codec.test(text),
+    );
 
   await wish({ songs: songs.map(({ id }) => id as SongId), playing: true, devices: [KITCHEN] });
   await decodes(/Selected (codec|decoder): pcm/);
@@ -124,34 +129,38 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   await ended;
 });
 
-t.test('a speaker is listed only while its mpv can run', { skip: program === '' && 'mpv is not installed' }, async (t) => {
-  const { music, data } = await home(t);
-  const peer = await startPeerOf(t, { music, data });
-  const BROKEN = 'echo "cannot open libass.so.9" >&2; exit 127';
-  const path = await writeScript(join(music, 'mpv'), BROKEN);
-  const troubles: string[] = [];
-  const client = await Client.local(data);
-  const run = (): (() => Promise<void>) => {
-    const end = new AbortController();
-    const options = { client, device: KITCHEN, program: path, now: () => peer.core.house.time.now() };
-    const ended = mpvSpeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
-    t.teardown(() => end.abort());
-    return () => (end.abort(), ended);
-  };
-  const isListed = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
-  const isReported = async (): Promise<boolean> => troubles.splice(0).some((why) => why.includes('libass.so.9'));
+t.test(
+  'a speaker is listed only while its mpv can run',
+  { skip: program === '' && 'mpv is not installed' },
+  async (t) => {
+    const { music, data } = await home(t);
+    const peer = await startPeerOf(t, { music, data });
+    const BROKEN = 'echo "cannot open libass.so.9" >&2; exit 127';
+    const path = await writeScript(join(music, 'mpv'), BROKEN);
+    const troubles: string[] = [];
+    const client = await Client.local(data);
+    const run = (): (() => Promise<void>) => {
+      const end = new AbortController();
+      const options = { client, device: KITCHEN, program: path, now: () => peer.core.house.time.now() };
+      const ended = mpvSpeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
+      t.teardown(() => end.abort());
+      return () => (end.abort(), ended);
+    };
+    const isListed = async (): Promise<boolean> => (await peer.core.remote.devices()).some(({ id }) => id === KITCHEN);
+    const isReported = async (): Promise<boolean> => troubles.splice(0).some((why) => why.includes('libass.so.9'));
 
-  const stopBroken = run();
-  await until("mpv's error is reported", SOON_MS, isReported, Boolean);
-  t.equal(await isListed(), false);
-  await stopBroken();
+    const stopBroken = run();
+    await until("mpv's error is reported", SOON_MS, isReported, Boolean);
+    t.equal(await isListed(), false);
+    await stopBroken();
 
-  await writeScript(path, `echo $$ > "$0.pid"; exec '${program}' "$@"`);
-  const stop = run();
-  await until('it is listed with a working mpv', SOON_MS, isListed, Boolean);
-  await writeScript(path, BROKEN);
-  process.kill(Number(await readFile(`${path}.pid`, 'utf8')), 'SIGKILL');
-  await until('the failed restart is reported', SOON_MS, isReported, Boolean);
-  await until('it is no longer listed', SOON_MS, isListed, (listed) => !listed);
-  await stop();
-});
+    await writeScript(path, `echo $$ > "$0.pid"; exec '${program}' "$@"`);
+    const stop = run();
+    await until('it is listed with a working mpv', SOON_MS, isListed, Boolean);
+    await writeScript(path, BROKEN);
+    process.kill(Number(await readFile(`${path}.pid`, 'utf8')), 'SIGKILL');
+    await until('the failed restart is reported', SOON_MS, isReported, Boolean);
+    await until('it is no longer listed', SOON_MS, isListed, (listed) => !listed);
+    await stop();
+  },
+);

@@ -27,7 +27,11 @@ t.test('a pipe gets whole titles', async (t) => {
 });
 
 t.test('every command takes the same song, and lists the other hits on stderr', async (t) => {
-  const tags = ['Rain dance', 'Rain song', 'Rain', 'Sun'].map((title) => ({ title, artist: 'Nora', album: 'Blue Hour' }));
+  const tags = ['Rain dance', 'Rain song', 'Rain', 'Sun'].map((title) => ({
+    title,
+    artist: 'Nora',
+    album: 'Blue Hour',
+  }));
   const { core, data, ids } = await startLonePeer(t, { songs: tags });
   const [first, , exactly] = ids;
   const songs = (await core.songs(ids)).filter((one) => one !== null);
@@ -41,14 +45,25 @@ t.test('every command takes the same song, and lists the other hits on stderr', 
     const exact = await does(command, 'rain');
     t.match(exact, { code: 0, stdout: /Nora - Rain( for |\n)/, stderr: '' }, `${command}: nothing to choose`);
     const { code, stdout, stderr } = await does(command, 'rain ', '--json');
-    t.same([code, stderr, JSON.parse(stdout).songs], [0, '', [exactly]], `${command}: the title in full, though it is the last hit`);
+    t.same(
+      [code, stderr, JSON.parse(stdout).songs],
+      [0, '', [exactly]],
+      `${command}: the title in full, though it is the last hit`,
+    );
     const best = await does(command, 'ra', '--json');
     t.equal(best.code, 0);
     t.same(JSON.parse(best.stdout).songs, [first]);
-    t.match(best.stderr, /^Using Nora - Rain dance \(Blue Hour\)\. 'ra' also matches:\n  [0-9a-f]{8}  Nora - Rain song \(Blue Hour\)\n  [0-9a-f]{8}  Nora - Rain \(Blue Hour\)\n$/);
+    t.match(
+      best.stderr,
+      /^Using Nora - Rain dance \(Blue Hour\)\. 'ra' also matches:\n  [0-9a-f]{8}  Nora - Rain song \(Blue Hour\)\n  [0-9a-f]{8}  Nora - Rain \(Blue Hour\)\n$/,
+    );
     t.match(await does(command, 'nothing'), { code: 4, stderr: /no song matches 'nothing'/ });
   }
-  t.match(await does('star', ''), { code: 2, stderr: /specify search terms or a song ID/ }, 'a search for nothing finds everything');
+  t.match(
+    await does('star', ''),
+    { code: 2, stderr: /specify search terms or a song ID/ },
+    'a search for nothing finds everything',
+  );
   t.match(await run('pin', 'rain', '--data', data), { code: 0, stdout: /^Pinned Nora - Rain\. / });
   t.match(await does('unstar', 'ra'), { code: 0, stdout: /^Unliked / });
 });

@@ -10,16 +10,36 @@ import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer
 import { until } from '../../lab/until.ts';
 
 t.test('a missing interface is named beside those that there are', async (t) => {
-  t.equal(missingInterfaces(['wlan9'], ['lo', 'eth0']), 'waiting for network interface wlan9, which was not found (available: lo, eth0)');
-  t.equal(missingInterfaces(['eth0', 'wlan9'], ['lo', 'eth0']), 'waiting for network interface wlan9, which was not found (available: lo, eth0)');
+  t.equal(
+    missingInterfaces(['wlan9'], ['lo', 'eth0']),
+    'waiting for network interface wlan9, which was not found (available: lo, eth0)',
+  );
+  t.equal(
+    missingInterfaces(['eth0', 'wlan9'], ['lo', 'eth0']),
+    'waiting for network interface wlan9, which was not found (available: lo, eth0)',
+  );
   t.equal(missingInterfaces(['eth0'], ['lo', 'eth0']), undefined);
   t.equal(missingInterfaces([], ['lo']), undefined);
 });
 
 t.test('start says that it waits for a missing interface', async (t) => {
   const { music, data } = await home(t);
-  const order = [music, '--data', data, '--network', networkOf(t), '--interface', 'wlan9', '--port', '0', '--http', '127.0.0.1:0'];
-  const child = spawn(process.execPath, [PROGRAM, 'start', ...order, '--json'], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const order = [
+    music,
+    '--data',
+    data,
+    '--network',
+    networkOf(t),
+    '--interface',
+    'wlan9',
+    '--port',
+    '0',
+    '--http',
+    '127.0.0.1:0',
+  ];
+  const child = spawn(process.execPath, [PROGRAM, 'start', ...order, '--json'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const ended = once(child, 'exit');
   t.teardown(() => child.kill('SIGKILL'));
   const troubles: unknown[] = [];
@@ -44,10 +64,16 @@ t.test('a peer whose interface is missing uses no other one, however long its st
   };
   const waiting = await startPeerOf(t, await home(t), { name: 'waiting', interfaces: ['wlan9'] });
   const other = await startPeerOf(t, await home(t), { name: 'other' });
-  const namesOf = async (peer: typeof one): Promise<string[]> => (await peer.core.status()).members.map(({ name }) => name);
+  const namesOf = async (peer: typeof one): Promise<string[]> =>
+    (await peer.core.status()).members.map(({ name }) => name);
   // a member is known by its messages before it has said its name
   const metByName = (names: string[][]): boolean => names.every(([name = '']) => name !== '');
-  const met = await until('those that have theirs meet', SOON_MS, () => Promise.all([one, other].map(namesOf)), metByName);
+  const met = await until(
+    'those that have theirs meet',
+    SOON_MS,
+    () => Promise.all([one, other].map(namesOf)),
+    metByName,
+  );
   t.same(met.value, [['other'], ['one']]);
   t.same(await namesOf(waiting), []);
 });

@@ -159,8 +159,13 @@ t.test('an mpv built without scripting plays', { skip }, async (t) => {
 t.test('an mpv that does not start is reported in its own words', { skip }, async (t) => {
   const broken = await writeScript(join(t.testdir(), 'mpv'), 'echo "cannot open libass.so.9" >&2; exit 127');
   for (const platform of ['linux', 'win32'] as const) {
-    const open = (path: string, ...options: string[]) => Mpv.open({ program: path, arguments: options, platform, onEvent: () => {} });
-    await t.rejects(open(program, '--no-such-option'), { code: 'NO_PLAYER', message: /such-option.*not found/ }, platform);
+    const open = (path: string, ...options: string[]) =>
+      Mpv.open({ program: path, arguments: options, platform, onEvent: () => {} });
+    await t.rejects(
+      open(program, '--no-such-option'),
+      { code: 'NO_PLAYER', message: /such-option.*not found/ },
+      platform,
+    );
     await t.rejects(open(broken), { code: 'NO_PLAYER', message: /code 127 \(cannot open libass\.so\.9\)/ }, platform);
     await t.rejects(open(`${broken}.none`), { code: 'NO_PLAYER', message: /ENOENT/ }, platform);
   }

@@ -14,63 +14,90 @@ import { withoutScripting, writeScript } from '../../fixtures/mpv.ts';
 const CLOCK = '    nan    :  0.000 fd=   0 aq=    0KB vq=    0KB sq=    0B f=0/0   \\r';
 const SOUND = '   1.83 M-A: -0.000 fd=   0 aq=    0KB vq=    0KB sq=    0B f=0/0   \\r';
 
-t.test('an ffplay that failed is noticed, though it ends with 0', { skip: process.platform === 'win32' && 'the stand-ins are shell scripts' }, async (t) => {
-  t.intercept(process.stderr, 'write', { value: () => true });
-  const cases: readonly [what: string, says: string, fails: boolean][] = [
-    ['a song', `${CLOCK}${SOUND}\\n`, false],
-    ['a song with an odd frame', `${CLOCK}[mp3float @ 0x1] Header missing\\n${SOUND}`, false],
-    ['one that was ended at once', CLOCK, false],
-    ['a peer that refuses', `${CLOCK}http://127.0.0.1/x: Server returned 5XX Server Error reply`, true],
-    ['no sound card', 'No more combinations to try, audio open failed\\n', true],
-    ['a song that breaks off', `${SOUND}[http @ 0x1] Stream ends prematurely at 50000, should be 176478\\n${SOUND}`, true],
-  ];
-  for (const [i, [what, says, fails]] of cases.entries()) {
-    const program = join(t.testdirName, `ffplay-${i}`);
-    if (i === 0) t.testdir();
-    await writeFile(program, `#!/bin/sh\nprintf '${says}' >&2\n`);
-    await chmod(program, 0o755);
-    const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
-    const played = play({ name: 'ffplay', program }, { url: 'http://x/', title: 'x' }, listening);
-    if (fails) await t.rejects(played, { code: 'SONG_UNAVAILABLE' }, what);
-    else t.equal(await played, 0, what);
-  }
-});
+t.test(
+  'an ffplay that failed is noticed, though it ends with 0',
+  { skip: process.platform === 'win32' && 'the stand-ins are shell scripts' },
+  async (t) => {
+    t.intercept(process.stderr, 'write', { value: () => true });
+    const cases: readonly [what: string, says: string, fails: boolean][] = [
+      ['a song', `${CLOCK}${SOUND}\\n`, false],
+      ['a song with an odd frame', `${CLOCK}[mp3float @ 0x1] Header missing\\n${SOUND}`, false],
+      ['one that was ended at once', CLOCK, false],
+      ['a peer that refuses', `${CLOCK}http://127.0.0.1/x: Server returned 5XX Server Error reply`, true],
+      ['no sound card', 'No more combinations to try, audio open failed\\n', true],
+      [
+        'a song that breaks off',
+        `${SOUND}[http @ 0x1] Stream ends prematurely at 50000, should be 176478\\n${SOUND}`,
+        true,
+      ],
+    ];
+    for (const [i, [what, says, fails]] of cases.entries()) {
+      const program = join(t.testdirName, `ffplay-${i}`);
+      if (i === 0) t.testdir();
+      await writeFile(program, `#!/bin/sh\nprintf '${says}' >&2\n`);
+      await chmod(program, 0o755);
+      const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
+      const played = play({ name: 'ffplay', program }, { url: 'http://x/', title: 'x' }, listening);
+      if (fails) await t.rejects(played, { code: 'SONG_UNAVAILABLE' }, what);
+      else t.equal(await played, 0, what);
+    }
+  },
+);
 
-t.test('a player asks no proxy for what is in this house', { skip: process.platform === 'win32' && 'the stand-in is a shell script' }, async (t) => {
-  const program = join(t.testdir({ mpg123: '#!/bin/sh\nenv > "$0.env"\n' }), 'mpg123');
-  await chmod(program, 0o755);
-  const proxies = { http_proxy: 'http://10.0.0.1:3128', HTTP_PROXY: 'x', all_proxy: 'x', https_proxy: 'y' };
-  t.intercept(process, 'env', { value: { PATH: process.env['PATH'], ...proxies } });
-  const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
-  t.equal(await play({ name: 'mpg123', program }, { url: 'http://x/', title: 'x' }, listening), 0);
-  t.same((await readFile(`${program}.env`, 'utf8')).match(/^.*_proxy=.*$/gim), ['https_proxy=y']);
-});
+t.test(
+  'a player asks no proxy for what is in this house',
+  { skip: process.platform === 'win32' && 'the stand-in is a shell script' },
+  async (t) => {
+    const program = join(t.testdir({ mpg123: '#!/bin/sh\nenv > "$0.env"\n' }), 'mpg123');
+    await chmod(program, 0o755);
+    const proxies = { http_proxy: 'http://10.0.0.1:3128', HTTP_PROXY: 'x', all_proxy: 'x', https_proxy: 'y' };
+    t.intercept(process, 'env', { value: { PATH: process.env['PATH'], ...proxies } });
+    const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
+    t.equal(await play({ name: 'mpg123', program }, { url: 'http://x/', title: 'x' }, listening), 0);
+    t.same((await readFile(`${program}.env`, 'utf8')).match(/^.*_proxy=.*$/gim), ['https_proxy=y']);
+  },
+);
 
 const hasMpv = (await findProgram('mpv')) !== undefined;
 
 t.test('mpv says only how far it is, and what went wrong', { skip: !hasMpv && 'mpv is not installed' }, async (t) => {
-  const folder = t.testdir({ 'song.wav': wav({ seconds: 1, frequency: 440, tags: { title: 'Rain', artist: 'Nora' } }) });
+  const folder = t.testdir({
+    'song.wav': wav({ seconds: 1, frequency: 440, tags: { title: 'Rain', artist: 'Nora' } }),
+  });
   const says = (file: string): readonly string[] => {
     const order = playerArguments('mpv', { url: join(folder, file), title: 'Nora - Rain' });
     const { stdout, stderr } = spawnSync('mpv', ['--no-config', '--ao=null', ...order], { encoding: 'utf8' });
-    return `${stdout}\n${stderr}`.replaceAll('\x1b[K', '').split(/[\r\n]+/).filter(Boolean);
+    return `${stdout}\n${stderr}`
+      .replaceAll('\x1b[K', '')
+      .split(/[\r\n]+/)
+      .filter(Boolean);
   };
   const lines = says('song.wav');
   t.ok(lines.length > 0);
-  t.same(lines.filter((line) => !line.startsWith('A: ')), []);
+  t.same(
+    lines.filter((line) => !line.startsWith('A: ')),
+    [],
+  );
   t.match(says('nothing.wav').join('\n'), /nothing\.wav/);
 });
 
-t.test('youtube-dl is turned off only in an mpv that has it', { skip: !hasMpv && 'mpv is not installed' }, async (t) => {
-  const folder = t.testdir({ 'song.wav': wav({ seconds: 0.2 }), lua: {}, plain: {} });
-  const choose = async (build: string, script: string) => {
-    await writeScript(join(folder, build, 'mpv'), script);
-    return choosePlayer({ codec: 'wav' }, { ...thisSystem, env: { PATH: join(folder, build) } });
-  };
-  const playWith = async (build: string, script: string): Promise<number> => {
-    const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
-    return play(await choose(build, script), { url: join(folder, 'song.wav'), title: 'x' }, listening);
-  };
-  t.equal(await playWith('lua', 'case "$*" in *--list-options*) echo " --ytdl  Flag";; *--ytdl=no*) ;; *) exit 1;; esac'), 0);
-  t.equal(await playWith('plain', withoutScripting((await findProgram('mpv')) as string)), 0);
-});
+t.test(
+  'youtube-dl is turned off only in an mpv that has it',
+  { skip: !hasMpv && 'mpv is not installed' },
+  async (t) => {
+    const folder = t.testdir({ 'song.wav': wav({ seconds: 0.2 }), lua: {}, plain: {} });
+    const choose = async (build: string, script: string) => {
+      await writeScript(join(folder, build, 'mpv'), script);
+      return choosePlayer({ codec: 'wav' }, { ...thisSystem, env: { PATH: join(folder, build) } });
+    };
+    const playWith = async (build: string, script: string): Promise<number> => {
+      const listening = new Listening({ durationMs: 0, clock: systemClock, record: () => undefined });
+      return play(await choose(build, script), { url: join(folder, 'song.wav'), title: 'x' }, listening);
+    };
+    t.equal(
+      await playWith('lua', 'case "$*" in *--list-options*) echo " --ytdl  Flag";; *--ytdl=no*) ;; *) exit 1;; esac'),
+      0,
+    );
+    t.equal(await playWith('plain', withoutScripting((await findProgram('mpv')) as string)), 0);
+  },
+);

@@ -61,7 +61,11 @@ async function peerOf(t: Test, refusal?: string): Promise<Peer> {
   await once(server, 'listening');
   t.teardown(() => server.close());
   const http = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const data = t.testdir({ 'running.json': JSON.stringify({ pid: process.pid, http }), token: 'x', ffplay: '#!/bin/sh\nfor url; do :; done\nexec sleep "${url##*/}"\n' });
+  const data = t.testdir({
+    'running.json': JSON.stringify({ pid: process.pid, http }),
+    token: 'x',
+    ffplay: '#!/bin/sh\nfor url; do :; done\nexec sleep "${url##*/}"\n',
+  });
   chmodSync(join(data, 'ffplay'), 0o755);
   process.env['PATH'] = `${data}${delimiter}${process.env['PATH']}`;
   return { data, told, shown, asked };
@@ -71,14 +75,27 @@ const skip = process.platform === 'win32' && 'the stand-in is a shell script';
 
 t.test('a play counts, going on early is a skip, and the end of the last song is neither', { skip }, async (t) => {
   const { data, told, shown } = await peerOf(t);
-  const { code, stderr } = await run('play', ...Object.keys(SONGS), '--player', 'ffplay', '--profile', ' Nora ', '--data', data);
+  const { code, stderr } = await run(
+    'play',
+    ...Object.keys(SONGS),
+    '--player',
+    'ffplay',
+    '--profile',
+    ' Nora ',
+    '--data',
+    data,
+  );
   t.same([code, stderr], [0, '']);
   t.match(told, [
     { path: '/api/plays', body: { profile: 'Nora', song: 'aaaaaaaa' } },
     { path: '/api/skips', body: { profile: 'Nora', song: 'bbbbbbbb' } },
   ]);
   t.equal(told.length, 2);
-  t.same(new Set(shown), new Set(Object.keys(SONGS).flatMap((song) => [`playing ${song}`, `stopped ${song}`])), 'the house sees who listens');
+  t.same(
+    new Set(shown),
+    new Set(Object.keys(SONGS).flatMap((song) => [`playing ${song}`, `stopped ${song}`])),
+    'the house sees who listens',
+  );
   for (const { body } of told) {
     t.ok(body.listenedMs >= 500 && Number.isInteger(body.listenedMs));
     t.ok(Math.abs(body.at - Date.now()) < 60_000 && Number.isInteger(body.at));
@@ -87,20 +104,36 @@ t.test('a play counts, going on early is a skip, and the end of the last song is
 
 t.test('a peer that records nothing is told of in one line, after the music', { skip }, async (t) => {
   const { data, told } = await peerOf(t, 'the disk is full');
-  const { code, stdout, stderr } = await run('play', 'aaaaaaaa', 'bbbbbbbb', 'cccccccc', '--player', 'ffplay', '--data', data);
+  const { code, stdout, stderr } = await run(
+    'play',
+    'aaaaaaaa',
+    'bbbbbbbb',
+    'cccccccc',
+    '--player',
+    'ffplay',
+    '--data',
+    data,
+  );
   t.equal(told.length, 2);
   t.equal(code, 0);
   t.equal(stdout.match(/^Playing /gm)?.length, 3);
   t.match(stderr, /^spotify-peer: some plays couldn't be saved .*: the disk is full\n$/);
 });
 
-t.test('a radio asks for more, says what was skipped, and ends with a reason when nothing is left', { skip }, async (t) => {
-  const { data, shown, asked } = await peerOf(t);
-  const { code, stderr } = await run('radio', 'aaaaaaaa', '--player', 'ffplay', '--profile', 'Nora', '--data', data);
-  t.equal(code, 1);
-  t.match(stderr, /no similar songs are available/);
-  t.same(shown.filter((text) => text.startsWith('playing')), Object.keys(SONGS).map((song) => `playing ${song}`));
-  t.match(asked[0], { from: ['aaaaaaaa'], profile: 'Nora' });
-  t.strictSame(asked[0].heard, []);
-  t.ok(asked.at(-1).skipped.includes('bbbbbbbb'), 'a song that was left early');
-});
+t.test(
+  'a radio asks for more, says what was skipped, and ends with a reason when nothing is left',
+  { skip },
+  async (t) => {
+    const { data, shown, asked } = await peerOf(t);
+    const { code, stderr } = await run('radio', 'aaaaaaaa', '--player', 'ffplay', '--profile', 'Nora', '--data', data);
+    t.equal(code, 1);
+    t.match(stderr, /no similar songs are available/);
+    t.same(
+      shown.filter((text) => text.startsWith('playing')),
+      Object.keys(SONGS).map((song) => `playing ${song}`),
+    );
+    t.match(asked[0], { from: ['aaaaaaaa'], profile: 'Nora' });
+    t.strictSame(asked[0].heard, []);
+    t.ok(asked.at(-1).skipped.includes('bbbbbbbb'), 'a song that was left early');
+  },
+);

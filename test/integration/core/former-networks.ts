@@ -35,8 +35,12 @@ const star = (song: string = SONG, starred = true): Change => ({
   key: markKey('star', { profile, what: 'song', id: song }),
   value: starred ? encodeMark({ number: 1, rest: [] }) : null,
 });
-const playlist = (id: PlaylistId = LIST): Change => ({ key: playlistKey(id), value: encodePlaylist({ profile, name: 'Mix', born: 1, createdAt: 1, rest: [] }) });
-const holdings = (count: number): Change[] => Array.from({ length: count }, (_, i) => ({ key: `holding/${i}`, value: Buffer.from('song') }));
+const playlist = (id: PlaylistId = LIST): Change => ({
+  key: playlistKey(id),
+  value: encodePlaylist({ profile, name: 'Mix', born: 1, createdAt: 1, rest: [] }),
+});
+const holdings = (count: number): Change[] =>
+  Array.from({ length: count }, (_, i) => ({ key: `holding/${i}`, value: Buffer.from('song') }));
 
 /** A database that can be closed and opened again, and whose writes can end at any of them as by a kill. */
 class Disk {
@@ -83,10 +87,22 @@ class Disk {
   }
 
   /** What machines write under a key, one after the other. */
-  async write(key: string, network: NetworkId | null, ...said: readonly (readonly [PeerId, readonly Change[]])[]): Promise<void> {
+  async write(
+    key: string,
+    network: NetworkId | null,
+    ...said: readonly (readonly [PeerId, readonly Change[]])[]
+  ): Promise<void> {
     const store = await this.store(key);
     const { digest, lamport } = await store.load();
-    if (network) await store.commit({ puts: [], superseded: [], heads: [], digest: digest ?? new Uint8Array(32), lamport, network });
+    if (network)
+      await store.commit({
+        puts: [],
+        superseded: [],
+        heads: [],
+        digest: digest ?? new Uint8Array(32),
+        lamport,
+        network,
+      });
     for (const [self, changes] of said) {
       const replica = await Replica.open(replicaOptions(self, await this.store(key)));
       await replica.write(changes);
@@ -109,7 +125,10 @@ class Disk {
   }
 }
 
-const said = (operations: readonly Operation[]): string[] => operations.map(({ origin, key, lamport, value }) => `${origin[0]} ${key} ${lamport} ${value ? 'is' : 'is not'}`).sort();
+const said = (operations: readonly Operation[]): string[] =>
+  operations
+    .map(({ origin, key, lamport, value }) => `${origin[0]} ${key} ${lamport} ${value ? 'is' : 'is not'}`)
+    .sort();
 
 t.test('a network that gets another key takes everything along, at no cost and once', async (t) => {
   const disk = await Disk.make(t);
@@ -124,13 +143,22 @@ t.test('a network that gets another key takes everything along, at no cost and o
     t.same(await disk.held(OPEN), []);
   }
   t.same(written, ['1 1', '0 0'], 'and says once what it was');
-  t.same((await keysWithState(disk.database)).filter((key) => key !== OPEN), [CLOSED]);
+  t.same(
+    (await keysWithState(disk.database)).filter((key) => key !== OPEN),
+    [CLOSED],
+  );
   await disk.former.merge({ from: CLOSED, to: OPEN }, KEYS);
   t.same([await disk.held(OPEN), await disk.held(CLOSED)], [before, []], 'and there is a way back');
 });
 
-for (const [from, to] of [[OPEN, CLOSED], [CLOSED, OPEN]] as const) {
-  t.test(`two networks become one wherever a kill ends it, also where the ${from === OPEN ? 'greater' : 'smaller'} one takes in the other, and a deletion in one holds for both`, (t) => killed(t, { from, to }));
+for (const [from, to] of [
+  [OPEN, CLOSED],
+  [CLOSED, OPEN],
+] as const) {
+  t.test(
+    `two networks become one wherever a kill ends it, also where the ${from === OPEN ? 'greater' : 'smaller'} one takes in the other, and a deletion in one holds for both`,
+    (t) => killed(t, { from, to }),
+  );
 }
 
 async function killed(t: Test, { from, to }: Move): Promise<void> {
@@ -138,7 +166,13 @@ async function killed(t: Test, { from, to }: Move): Promise<void> {
   const fill = async (disk: Disk): Promise<void> => {
     await disk.write(OPEN, HOUSE, [ANN, [PROFILE, playlist(), star()]], [BEN, holdings(MANY)]);
     // it was closed while this machine was off, and somebody deleted the playlist there
-    await disk.write(CLOSED, HOUSE, [ANN, [PROFILE]], [ME, holdings(MANY + 1)], [CAT, [{ key: goneKey(LIST), value: GONE }, ...holdings(100)]]);
+    await disk.write(
+      CLOSED,
+      HOUSE,
+      [ANN, [PROFILE]],
+      [ME, holdings(MANY + 1)],
+      [CAT, [{ key: goneKey(LIST), value: GONE }, ...holdings(100)]],
+    );
   };
   const whole = await Disk.make(t);
   await fill(whole);
@@ -151,7 +185,10 @@ async function killed(t: Test, { from, to }: Move): Promise<void> {
     const disk = await Disk.make(t);
     await fill(disk);
     await disk.open({ writes });
-    const ended = await disk.former.merge({ from, to }, KEYS).then(() => true, () => false);
+    const ended = await disk.former.merge({ from, to }, KEYS).then(
+      () => true,
+      () => false,
+    );
     await disk.open();
     await disk.former.merge({ from, to }, KEYS);
     const held = await disk.held(to);
@@ -164,33 +201,51 @@ async function killed(t: Test, { from, to }: Move): Promise<void> {
   t.ok(kills > 3, `${kills} kills`);
 }
 
-t.test('networks that began apart go by both ids when they are made one, so that machines of either know each other', async (t) => {
-  const disk = await Disk.make(t);
-  await disk.write(OPEN, HOUSE, [ANN, [star()]], [ME, holdings(3)]);
-  await disk.write(CLOSED, OTHER, [ANN, [star('9'.repeat(32))]]);
-  await disk.former.merge({ from: OPEN, to: CLOSED }, KEYS);
-  const { network, united, origins } = await disk.look(CLOSED);
-  t.ok(network === HOUSE || network === OTHER);
-  t.same([united, origins], [new Set([HOUSE, OTHER]), [ME, ANN]]);
-});
+t.test(
+  'networks that began apart go by both ids when they are made one, so that machines of either know each other',
+  async (t) => {
+    const disk = await Disk.make(t);
+    await disk.write(OPEN, HOUSE, [ANN, [star()]], [ME, holdings(3)]);
+    await disk.write(CLOSED, OTHER, [ANN, [star('9'.repeat(32))]]);
+    await disk.former.merge({ from: OPEN, to: CLOSED }, KEYS);
+    const { network, united, origins } = await disk.look(CLOSED);
+    t.ok(network === HOUSE || network === OTHER);
+    t.same([united, origins], [new Set([HOUSE, OTHER]), [ME, ANN]]);
+  },
+);
 
-t.test("what people made in another house's network is copied with its origins and times, once, and stays there too", async (t) => {
-  const disk = await Disk.make(t);
-  const play: Change = { key: playKey({ profile, song: SONG }, '7'.repeat(16) as never), value: encodePlay({ at: 1, listenedMs: 9 }) };
-  await disk.write(OPEN, OTHER, [ANN, [PROFILE, playlist(), star(), play]], [BEN, [...holdings(3), star(SONG, false), { key: COPIES_SETTING, value: encodeCopies(5) }]]);
-  await disk.write(CLOSED, HOUSE, [CAT, [...holdings(2)]]);
-  const there = await disk.held(OPEN);
-  const made = await disk.former.copy({ from: OPEN, to: CLOSED });
-  t.same(made, { playlists: 1, stars: 0, ratings: 0, corrections: 0, plays: 1, people: 1 });
-  const isMade = ({ key }: Operation): boolean => !key.startsWith('holding/') && !key.startsWith('setting/');
-  t.same(said((await disk.held(CLOSED)).filter(isMade)), said(there.filter(isMade)));
-  t.same((await disk.held(CLOSED)).filter((operation) => !isMade(operation)).map(({ origin }) => origin), [CAT, CAT], 'no machine and no setting came along');
-  t.same((await disk.look(CLOSED)).united, new Set(), 'and the two are not one');
-  t.same(await disk.held(OPEN), there);
-  const { origins } = await disk.look(CLOSED);
-  t.equal(await disk.former.copy({ from: OPEN, to: CLOSED }), undefined);
-  t.same((await disk.look(CLOSED)).origins, origins);
-});
+t.test(
+  "what people made in another house's network is copied with its origins and times, once, and stays there too",
+  async (t) => {
+    const disk = await Disk.make(t);
+    const play: Change = {
+      key: playKey({ profile, song: SONG }, '7'.repeat(16) as never),
+      value: encodePlay({ at: 1, listenedMs: 9 }),
+    };
+    await disk.write(
+      OPEN,
+      OTHER,
+      [ANN, [PROFILE, playlist(), star(), play]],
+      [BEN, [...holdings(3), star(SONG, false), { key: COPIES_SETTING, value: encodeCopies(5) }]],
+    );
+    await disk.write(CLOSED, HOUSE, [CAT, [...holdings(2)]]);
+    const there = await disk.held(OPEN);
+    const made = await disk.former.copy({ from: OPEN, to: CLOSED });
+    t.same(made, { playlists: 1, stars: 0, ratings: 0, corrections: 0, plays: 1, people: 1 });
+    const isMade = ({ key }: Operation): boolean => !key.startsWith('holding/') && !key.startsWith('setting/');
+    t.same(said((await disk.held(CLOSED)).filter(isMade)), said(there.filter(isMade)));
+    t.same(
+      (await disk.held(CLOSED)).filter((operation) => !isMade(operation)).map(({ origin }) => origin),
+      [CAT, CAT],
+      'no machine and no setting came along',
+    );
+    t.same((await disk.look(CLOSED)).united, new Set(), 'and the two are not one');
+    t.same(await disk.held(OPEN), there);
+    const { origins } = await disk.look(CLOSED);
+    t.equal(await disk.former.copy({ from: OPEN, to: CLOSED }), undefined);
+    t.same((await disk.look(CLOSED)).origins, origins);
+  },
+);
 
 t.test("every machine's records of deleted files follow the user data, and its other holdings do not", async (t) => {
   const file = `holding/${SONG}/${SONG}`;
@@ -212,7 +267,14 @@ t.test("every machine's records of deleted files follow the user data, and its o
     await disk.write(CLOSED, HOUSE, [ANN, ofAnn], [ME, [holding(`${file}/2/gone`), holding(file)]]);
     await move(disk);
     const held = (await disk.held(keepsKey ? CLOSED : OPEN)).filter(({ key }) => key.startsWith(file));
-    t.same(held.map(({ origin, key }) => [origin, key]), [[ME, `${file}/2/gone`], [ANN, `${file}/gone`]], way);
+    t.same(
+      held.map(({ origin, key }) => [origin, key]),
+      [
+        [ME, `${file}/2/gone`],
+        [ANN, `${file}/gone`],
+      ],
+      way,
+    );
   }
 });
 
@@ -244,17 +306,48 @@ t.test('versions before left networks of this house behind, and of others', asyn
   const cases = [
     { says: 'a house that was closed, and others followed', there: [ME, ANN], here: [ME, ANN, BEN], ours: true },
     { says: 'a house that was closed a moment ago', there: [ME, ANN], here: [ME], ours: true },
-    { says: "the open network of one's own house, from a friend's closed one", there: [ME, ANN], here: [ME, BEN], ours: false },
-    { says: 'an older key of the same closed house', from: FRIENDS, there: [ME, ANN], here: [ME, ANN, BEN], ours: true },
-    { says: "a friend's closed network, that two machines of this house visited", from: FRIENDS, there: [ME, ANN, CAT], here: [ME, ANN], ours: false },
-    { says: "a friend's closed network, from one's own in which nobody else is", from: FRIENDS, there: [ME, CAT], here: [ME], ours: false },
+    {
+      says: "the open network of one's own house, from a friend's closed one",
+      there: [ME, ANN],
+      here: [ME, BEN],
+      ours: false,
+    },
+    {
+      says: 'an older key of the same closed house',
+      from: FRIENDS,
+      there: [ME, ANN],
+      here: [ME, ANN, BEN],
+      ours: true,
+    },
+    {
+      says: "a friend's closed network, that two machines of this house visited",
+      from: FRIENDS,
+      there: [ME, ANN, CAT],
+      here: [ME, ANN],
+      ours: false,
+    },
+    {
+      says: "a friend's closed network, from one's own in which nobody else is",
+      from: FRIENDS,
+      there: [ME, CAT],
+      here: [ME],
+      ours: false,
+    },
   ];
   for (const { says, from = OPEN, there, here, ours } of cases) {
     const disk = await Disk.make(t);
     await disk.write(from, OTHER, ...there.map((self) => [self, holdings(1)] as const));
     await disk.write(CLOSED, HOUSE, ...here.map((self) => [self, holdings(1)] as const));
-    t.same(await disk.former.leftByEarlierVersions({ here: CLOSED, open: OPEN }), ours ? [{ from, to: CLOSED }] : [], says);
-    t.same(await disk.former.leftByEarlierVersions({ here: OPEN, open: OPEN }), [], 'into an open network nothing goes by itself');
+    t.same(
+      await disk.former.leftByEarlierVersions({ here: CLOSED, open: OPEN }),
+      ours ? [{ from, to: CLOSED }] : [],
+      says,
+    );
+    t.same(
+      await disk.former.leftByEarlierVersions({ here: OPEN, open: OPEN }),
+      [],
+      'into an open network nothing goes by itself',
+    );
   }
 });
 
@@ -266,7 +359,13 @@ t.test('networks are one by any id that they have in common', async (t) => {
   t.ok(await disk.former.wereIn(HOUSE, { here: CLOSED, machines: [ME, ANN] }));
   t.notOk(await disk.former.wereIn(HOUSE, { here: CLOSED, machines: [ME, BEN] }), 'somebody else was never there');
   t.notOk(await disk.former.wereIn(OTHER, { here: CLOSED, machines: [ME] }));
-  await disk.write(CLOSED, null, [ANN, [{ key: `unite/${HOUSE}`, value: GONE }, { key: `unite/${OTHER}`, value: GONE }]]);
+  await disk.write(CLOSED, null, [
+    ANN,
+    [
+      { key: `unite/${HOUSE}`, value: GONE },
+      { key: `unite/${OTHER}`, value: GONE },
+    ],
+  ]);
   t.same(await disk.former.ofOneNetwork(CLOSED), [{ from: OPEN, to: CLOSED }]);
   t.same(await disk.former.ofOneNetwork(randomId().slice(0, 8)), [], 'a new key has none');
 });

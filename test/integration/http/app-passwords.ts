@@ -80,61 +80,58 @@ t.test('the app of a guest plays, and changes nothing', async (t) => {
   t.equal((await own.ask('/api/users/app-password', { user: 'Gil', label: 'Car' })).status, 403);
 });
 
-t.test(
-  'a revoked password ends the stream that runs and all new calls on another machine',
-  async (t) => {
-    const where = await home(t);
-    // long enough that a stream which nobody reads is not over
-    await writeFile(join(where.music, 'long.wav'), wav({ seconds: 120, tags: tags('Long') }));
-    const here = await closedPeer(t, { Anna: 'owner', Ben: 'member' }, where);
-    const there = await joined(t, here);
-    const {
-      value: [song],
-    } = await until(
-      'the other machine knows the song',
-      SOON_MS,
-      () => songsOf(there),
-      ({ length }) => length === 1,
-    );
-    const anna = await browserOf(here, 'Anna');
-    const apps = await Promise.all(
-      ['Phone', 'Car'].map(
-        async (label) => (await anna.ask('/api/users/app-password', { user: 'Ben', label })).json.password as string,
-      ),
-    );
-    const [phone = '', car = ''] = apps;
-    await until(
-      'the other machine knows the passwords',
-      SOON_MS,
-      () => ping(there, { u: 'ben', p: car }),
-      (answer) => answer === 'ok',
-    );
+t.test('a revoked password ends the stream that runs and all new calls on another machine', async (t) => {
+  const where = await home(t);
+  // long enough that a stream which nobody reads is not over
+  await writeFile(join(where.music, 'long.wav'), wav({ seconds: 120, tags: tags('Long') }));
+  const here = await closedPeer(t, { Anna: 'owner', Ben: 'member' }, where);
+  const there = await joined(t, here);
+  const {
+    value: [song],
+  } = await until(
+    'the other machine knows the song',
+    SOON_MS,
+    () => songsOf(there),
+    ({ length }) => length === 1,
+  );
+  const anna = await browserOf(here, 'Anna');
+  const apps = await Promise.all(
+    ['Phone', 'Car'].map(
+      async (label) => (await anna.ask('/api/users/app-password', { user: 'Ben', label })).json.password as string,
+    ),
+  );
+  const [phone = '', car = ''] = apps;
+  await until(
+    'the other machine knows the passwords',
+    SOON_MS,
+    () => ping(there, { u: 'ben', p: car }),
+    (answer) => answer === 'ok',
+  );
 
-    const play = async (password: string): Promise<IncomingMessage> => {
-      const query = new URLSearchParams({
-        u: 'ben',
-        p: password,
-        c: 'test',
-        v: '1.16.1',
-        format: 'raw',
-        id: `so-${song?.id}`,
-      });
-      const [answer] = (await once(get(`${there.httpUrl}/rest/stream?${query}`), 'response')) as [IncomingMessage];
-      t.match(answer.headers['content-type'], /^audio/);
-      return answer.on('error', () => undefined);
-    };
-    const [stopped, playing] = [await play(phone), await play(car)];
-    const cut = closed(stopped);
-    t.equal((await anna.ask('/api/users/app-remove', { user: 'Ben', app: 'Phone' })).status, 200);
-    stopped.resume();
-    await cut;
-    t.notOk(stopped.complete);
-    t.equal(await ping(there, { u: 'ben', p: phone }), 40);
-    t.notOk(playing.destroyed, 'the other app plays on');
-    const last = closed(playing);
-    await anna.ask('/api/users/remove', { user: 'Ben' });
-    playing.resume();
-    await last;
-    t.notOk(playing.complete, 'until the person is removed');
-  },
-);
+  const play = async (password: string): Promise<IncomingMessage> => {
+    const query = new URLSearchParams({
+      u: 'ben',
+      p: password,
+      c: 'test',
+      v: '1.16.1',
+      format: 'raw',
+      id: `so-${song?.id}`,
+    });
+    const [answer] = (await once(get(`${there.httpUrl}/rest/stream?${query}`), 'response')) as [IncomingMessage];
+    t.match(answer.headers['content-type'], /^audio/);
+    return answer.on('error', () => undefined);
+  };
+  const [stopped, playing] = [await play(phone), await play(car)];
+  const cut = closed(stopped);
+  t.equal((await anna.ask('/api/users/app-remove', { user: 'Ben', app: 'Phone' })).status, 200);
+  stopped.resume();
+  await cut;
+  t.notOk(stopped.complete);
+  t.equal(await ping(there, { u: 'ben', p: phone }), 40);
+  t.notOk(playing.destroyed, 'the other app plays on');
+  const last = closed(playing);
+  await anna.ask('/api/users/remove', { user: 'Ben' });
+  playing.resume();
+  await last;
+  t.notOk(playing.complete, 'until the person is removed');
+});

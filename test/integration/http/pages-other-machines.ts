@@ -61,7 +61,12 @@ t.test('a page reads another machine of its network in ranges, and no other site
   const stranger = await startPeerOf(t, await home(t), { http, network: networkNamed('neighbours') });
   const origin = here.httpUrl;
   await knowsPage(there, origin);
-  const { value: songs } = await until('it has a song', SOON_MS, () => songsOf(there), ({ length }) => length > 0);
+  const { value: songs } = await until(
+    'it has a song',
+    SOON_MS,
+    () => songsOf(there),
+    ({ length }) => length > 0,
+  );
   const song = `/api/songs/${songs[0]?.id}/audio`;
 
   const { status, headers } = await send(there, song, { origin, headers: { range: 'bytes=10-19' } });
@@ -111,26 +116,51 @@ t.test('machines are listed with the addresses that browsers open, the one that 
   const list = async (peer: Peer): Promise<any> => json(await send(peer, '/api/machines'));
   const kitchen = { id: here.core.id, name: 'kitchen', url: here.httpUrl };
   const attic = { id: there.core.id, name: 'attic', url: there.httpUrl };
-  const { value: both } = await until('both are known', SOON_MS, () => list(here), ({ machines }) => machines.length > 1);
+  const { value: both } = await until(
+    'both are known',
+    SOON_MS,
+    () => list(here),
+    ({ machines }) => machines.length > 1,
+  );
   t.same(both, { machines: [kitchen, attic], pass: null });
-  await until('both know it', SOON_MS, () => list(closed), ({ machines }) => machines.length === 3);
+  await until(
+    'both know it',
+    SOON_MS,
+    () => list(closed),
+    ({ machines }) => machines.length === 3,
+  );
   t.equal((await list(here)).machines.length, 2, 'a page for one machine alone is no help to others');
   await there.stop();
-  await until('it has gone', SOON_MS, () => list(here), ({ machines }) => machines.length === 1);
+  await until(
+    'it has gone',
+    SOON_MS,
+    () => list(here),
+    ({ machines }) => machines.length === 1,
+  );
 });
 
 t.test('two networks of one name that are not made one read nothing of each other', async (t) => {
   const homes = [await home(t), await home(t)] as const;
   const withSomething = async (one: Home, name: string): Promise<Peer> => {
     const peer = await startPeerOf(t, one, { http });
-    await until('its network has an id', SOON_MS, () => peer.core.network.show(), ({ id }) => id !== '');
+    await until(
+      'its network has an id',
+      SOON_MS,
+      () => peer.core.network.show(),
+      ({ id }) => id !== '',
+    );
     await send(peer, '/api/playlists', { body: { profile: 'Anna', name } });
     return peer;
   };
   await (await withSomething(homes[0], 'Ours')).stop();
   const theirs = await withSomething(homes[1], 'Theirs');
   const ours = await startPeerOf(t, homes[0], { http });
-  await until('they have met', SOON_MS, () => ours.core.status(), ({ members }) => members.some(({ apart }) => apart !== null));
+  await until(
+    'they have met',
+    SOON_MS,
+    () => ours.core.status(),
+    ({ members }) => members.some(({ apart }) => apart !== null),
+  );
   t.equal(readableBy(await send(ours, '/api/search', { origin: theirs.httpUrl })), null);
   t.equal((await json(await send(ours, '/api/machines'))).machines.length, 1);
 });
@@ -139,14 +169,20 @@ t.test('a login goes on at another machine when its own is off, and ends everywh
   const here = await closedPeer(t, { Anna: 'owner', Gil: 'guest' }, undefined, { http });
   const there = await joined(t, here, { http });
   const origin = here.httpUrl;
-  const passOf = async (name: string): Promise<string> => (await (await browserOf(here, name)).ask('/api/machines')).json.pass;
+  const passOf = async (name: string): Promise<string> =>
+    (await (await browserOf(here, name)).ask('/api/machines')).json.pass;
   const [anna, gil] = [await passOf('Anna'), await passOf('Gil')];
   await knowsPage(there, origin);
   t.equal((await send(here, '/api/machines')).status, 403);
-  t.equal((await json(await send(here, '/api/machines', { pass: here.core.token }))).pass, null, "a machine's own login counts nowhere else");
+  t.equal(
+    (await json(await send(here, '/api/machines', { pass: here.core.token }))).pass,
+    null,
+    "a machine's own login counts nowhere else",
+  );
 
   await here.stop();
-  const statusOf = async (path: string, sent: Sent): Promise<number> => (await send(there, path, { origin, ...sent })).status;
+  const statusOf = async (path: string, sent: Sent): Promise<number> =>
+    (await send(there, path, { origin, ...sent })).status;
   const playlist = (profile: string) => ({ profile, name: 'Mine' });
   t.equal(await statusOf('/api/search', {}), 403, 'without a login');
   t.equal(await statusOf('/api/search', { pass: gil }), 200);
@@ -171,7 +207,14 @@ t.test('the page of a machine that has gone counts for a day', (t) => {
   const clock = { ...systemClock, now: () => now, wall: () => now };
   const pages = new WebPages({ clock, isOpen: true, gatewayName: () => gateway });
   const { peer } = generateIdentity();
-  const hello = { peer, bootId: randomId<BootId>(), name: 'kitchen', port: 17_784, httpPort: 7700, version: PROTOCOL_VERSION };
+  const hello = {
+    peer,
+    bootId: randomId<BootId>(),
+    name: 'kitchen',
+    port: 17_784,
+    httpPort: 7700,
+    version: PROTOCOL_VERSION,
+  };
   const [cable, radio] = ['10.0.0.7', '10.0.0.8'].map((host) => ({ host, port: 7700 }));
   const name = { host: 'spotify-peer.local', port: 7700 };
   const known = (): boolean[] => [cable, radio, name].map((address) => pages.has(address as typeof name));
@@ -192,7 +235,8 @@ t.test('the page of a machine that has gone counts for a day', (t) => {
   now += 2;
   t.same(known(), [false, false, false]);
   t.notOk(restarted.has(cable as typeof name));
-  for (const damaged of [undefined, 7, [7, [8], ['10.0.0.9:7700', 'soon'], ['10.0.0.9:7700', NaN]]]) restarted.recall(damaged);
+  for (const damaged of [undefined, 7, [7, [8], ['10.0.0.9:7700', 'soon'], ['10.0.0.9:7700', NaN]]])
+    restarted.recall(damaged);
   t.notOk(restarted.has({ host: '10.0.0.9', port: 7700 }));
   t.end();
 });
@@ -210,8 +254,18 @@ const originsAt = (...pages: readonly string[]): Origins =>
 t.test('a public address is a Host of this machine only if it has it, or the visitor is outside too', (t) => {
   const origins = originsAt();
   const knows = (host: string, client = '10.0.0.5'): boolean => origins.knowsHost(requestOf(client, { host }));
-  for (const host of ['203.0.113.7', '203.0.113.7:7700', '[2001:db8::7]:7700', '172.32.0.1', '100.128.0.1', '']) t.notOk(knows(host), host);
-  const house = ['10.0.0.7:7700', '172.17.0.2', '192.168.1.7:80', '169.254.3.4', '100.101.2.3', '127.0.0.1', '[fd00::7]', '[fe80::1]'];
+  for (const host of ['203.0.113.7', '203.0.113.7:7700', '[2001:db8::7]:7700', '172.32.0.1', '100.128.0.1', ''])
+    t.notOk(knows(host), host);
+  const house = [
+    '10.0.0.7:7700',
+    '172.17.0.2',
+    '192.168.1.7:80',
+    '169.254.3.4',
+    '100.101.2.3',
+    '127.0.0.1',
+    '[fd00::7]',
+    '[fe80::1]',
+  ];
   for (const host of house) t.ok(knows(host), `${host}, or the host of a container`);
   for (const host of ['198.51.100.20:7700', 'music.example', 'localhost:8080', 'nas.local']) t.ok(knows(host), host);
   t.ok(knows('203.0.113.7:7700', '198.51.100.9'), 'a port that a router forwards');
@@ -238,7 +292,14 @@ t.test('a page opened as localhost counts as one of the machine where the browse
 t.test('a member cannot make pages go on from a public address or name', async (t) => {
   const identity = generateIdentity();
   const end = { side: 'client', binding: new Uint8Array(32) } as const;
-  const own = { peer: identity.peer, bootId: randomId<BootId>(), name: 'x', port: 1, httpPort: 7700, version: PROTOCOL_VERSION };
+  const own = {
+    peer: identity.peer,
+    bootId: randomId<BootId>(),
+    name: 'x',
+    port: 1,
+    httpPort: 7700,
+    version: PROTOCOL_VERSION,
+  };
   const hello = { ...own, hosts: ['203.0.113.9', 'music.example', '10.0.0.8'] };
   t.same(decodeHello(encodeHello({ hello, purpose: 'control' }, identity, end), end).hello.hosts, ['10.0.0.8']);
 });

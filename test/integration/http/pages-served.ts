@@ -43,7 +43,15 @@ t.test('every address that is no file and no API shows the app, on a closed netw
     t.equal(app.status, 200);
     t.match(app.headers['content-type'], /^text\/html/);
     t.match(app.body.toString(), /<script type="module"/);
-    for (const path of ['/albums/al-0123', '/?q=words', '/songs', '/index.html', '//', '/no.such.file', '/..%2f..%2fpackage.json']) {
+    for (const path of [
+      '/albums/al-0123',
+      '/?q=words',
+      '/songs',
+      '/index.html',
+      '//',
+      '/no.such.file',
+      '/..%2f..%2fpackage.json',
+    ]) {
       const { status, body } = await get(path);
       t.same([status, body.equals(app.body)], [200, true], path);
     }
@@ -67,7 +75,11 @@ t.test('files with a hash in their names are kept for ever, and the app is asked
   const [, script = ''] = /src="(\/assets\/[^"]+\.js)"/.exec(app.body.toString()) ?? [];
   const { status, headers, body } = await get(script);
   t.equal(status, 200);
-  t.match(headers, { 'cache-control': /immutable/, 'content-type': /^text\/javascript/, 'x-content-type-options': 'nosniff' });
+  t.match(headers, {
+    'cache-control': /immutable/,
+    'content-type': /^text\/javascript/,
+    'x-content-type-options': 'nosniff',
+  });
   const unchanged = await get('/', { 'if-none-match': app.headers['etag'] as string });
   t.same([unchanged.status, unchanged.body.length], [304, 0]);
 
@@ -80,7 +92,9 @@ t.test('files with a hash in their names are kept for ever, and the app is asked
 
 t.test('the app runs its own scripts alone, and may ask machines that join later', async (t) => {
   const { headers } = await (await serve(t, { open: true }))('/');
-  const policy = new Map((headers['content-security-policy'] ?? '').split('; ').map((rule) => rule.split(/ (.*)/) as [string, string]));
+  const policy = new Map(
+    (headers['content-security-policy'] ?? '').split('; ').map((rule) => rule.split(/ (.*)/) as [string, string]),
+  );
   t.equal(policy.get('default-src'), "'self'", 'which holds for scripts, styles and fonts');
   for (const kind of ['script-src', 'style-src', 'worker-src']) t.notOk(policy.has(kind), kind);
   for (const kind of ['connect-src', 'img-src', 'media-src']) t.equal(policy.get(kind), "'self' blob: http:", kind);

@@ -120,7 +120,10 @@ t.test('what is missing, double or malformed has a code of its own, and is refus
     [44, { apiKey: '' }],
   ];
   const codes = await Promise.all(refused.map(([, parameters]) => ping(parameters)));
-  t.same(codes, refused.map(([code]) => code));
+  t.same(
+    codes,
+    refused.map(([code]) => code),
+  );
 });
 
 t.test('a wrong password is refused after a second, and keeps no right one waiting', async (t) => {

@@ -20,7 +20,10 @@ async function fillWithMusic(music: string): Promise<void> {
   for (const [i, title] of TITLES.entries())
     await writeFile(
       join(music, `${title}.mp3`),
-      await mp3({ frequency: 300 + 50 * i, tags: { ...tags(title), track: i + 1, ...(title === 'd' && { cover: COVER }) } }),
+      await mp3({
+        frequency: 300 + 50 * i,
+        tags: { ...tags(title), track: i + 1, ...(title === 'd' && { cover: COVER }) },
+      }),
     );
 }
 
@@ -69,7 +72,11 @@ t.test('apps make playlists, sort them, and change several songs at once', async
   }
   t.match((await app.ask('getPlaylists')).playlists.playlist, [{ id: playlistId, name: 'Way home', songCount: 0 }]);
   t.match(await app.ask('updatePlaylist', { playlistId, songIndexToRemove: 7 }), { error: { code: 0 } });
-  t.match(await app.ask('deletePlaylist', { id: playlistId }, { method: 'DELETE' }), { status: 'ok' }, 'as Aonsoku does');
+  t.match(
+    await app.ask('deletePlaylist', { id: playlistId }, { method: 'DELETE' }),
+    { status: 'ok' },
+    'as Aonsoku does',
+  );
   t.match(await app.ask('getPlaylist', { id: playlistId }), { error: { code: 70 } });
 });
 
@@ -246,7 +253,12 @@ t.test('songs on no album are on one called "Other songs", which each of their a
   t.match((await app.ask('getStarred2')).starred2.album, [{ id: first.albumId, name: 'Other songs' }]);
   await app.ask('scrobble', { id: first.id });
   for (const type of ['frequent', 'recent'])
-    await until(type, SOON_MS, () => listed({ type }), ([album]) => album?.id === first.albumId);
+    await until(
+      type,
+      SOON_MS,
+      () => listed({ type }),
+      ([album]) => album?.id === first.albumId,
+    );
 });
 
 t.test('a guest, who has no album, shows those of others with its songs', async (t) => {
@@ -254,10 +266,16 @@ t.test('a guest, who has no album, shows those of others with its songs', async 
   const sampler = { album: 'Night Trams', albumArtist: 'Various Artists' };
   const artists = { a: 'Nora Feld', b: 'Ida Ott' };
   for (const [i, [title, artist]] of Object.entries(artists).entries())
-    await writeFile(join(music, `${title}.mp3`), await mp3({ frequency: 300 + 50 * i, tags: { title, artist, ...sampler } }));
+    await writeFile(
+      join(music, `${title}.mp3`),
+      await mp3({ frequency: 300 + 50 * i, tags: { title, artist, ...sampler } }),
+    );
   const app = await MusicApp.of(await startPeerOf(t, { music, data }));
   const [{ artistId: id, albumId }] = await app.songs(2);
-  t.match((await app.ask('getArtist', { id })).artist, { albumCount: 1, album: [{ id: albumId, name: 'Night Trams' }] });
+  t.match((await app.ask('getArtist', { id })).artist, {
+    albumCount: 1,
+    album: [{ id: albumId, name: 'Night Trams' }],
+  });
   t.match((await app.ask('getMusicDirectory', { id })).directory.child, [{ id: albumId, isDir: true }]);
   t.match((await app.ask('getTopSongs', { artist: 'ida ott' })).topSongs.song, [{ title: 'b' }]);
 });

@@ -57,7 +57,11 @@ class House {
     const id = contentId<SongId>('song', name);
     const described = describeFile({ song: id, title: name, ...tags });
     const description = { ...described, durationMs, details: { ...described.details, addedMs } };
-    const song = mergeSong(id, owners.map((origin) => ({ origin, description })), { self, copies: new Map() }) as Song;
+    const song = mergeSong(
+      id,
+      owners.map((origin) => ({ origin, description })),
+      { self, copies: new Map() },
+    ) as Song;
     const addedSeconds = addedMs / 1_000;
     this.songs.set(id, song);
     this.index.put({ id, ...description.tags, durationMs, addedSeconds });
@@ -92,19 +96,64 @@ const houseOf = (...titles: readonly string[]): House => {
 };
 const anna = { profile: 'anna' } as unknown as Pick<SongListQuery, 'profile'>;
 
-t.test('titles stand as people expect: no case, accents or articles, numbers by value, other scripts after Z', async (t) => {
-  const order = ['2 Minutes', '10 Minutes', '♥', 'Ábaco', 'about', 'Éclair', 'The Egg', 'Egg Timer', 'paper hats', 'Pájaros', 'Zoo', 'Ωδή', 'Дом', 'ラジオ', '雨の日', '창가 자리', 'قمر'];
-  const house = houseOf(...[...order].reverse());
-  const expected = ['2 Minutes', '10 Minutes', '♥', 'Ábaco', 'about', 'Éclair', 'The Egg', 'Egg Timer', 'Pájaros', 'paper hats', 'Zoo', 'Ωδή', 'Дом', 'ラジオ', '雨の日', '창가 자리', 'قمر'];
-  t.same(await house.titles(), expected);
-  t.equal(await house.letters(), '#0 A3 E5 P8 Z10 αω11 ая12 あ13 漢14 한15 ع16');
-  t.same(await house.titles({ descending: true }), expected.toReversed());
-  t.equal(await house.letters({ descending: true }), 'ع0 한1 漢2 あ3 ая4 αω5 Z6 P7 E9 A12 #14');
-});
+t.test(
+  'titles stand as people expect: no case, accents or articles, numbers by value, other scripts after Z',
+  async (t) => {
+    const order = [
+      '2 Minutes',
+      '10 Minutes',
+      '♥',
+      'Ábaco',
+      'about',
+      'Éclair',
+      'The Egg',
+      'Egg Timer',
+      'paper hats',
+      'Pájaros',
+      'Zoo',
+      'Ωδή',
+      'Дом',
+      'ラジオ',
+      '雨の日',
+      '창가 자리',
+      'قمر',
+    ];
+    const house = houseOf(...[...order].reverse());
+    const expected = [
+      '2 Minutes',
+      '10 Minutes',
+      '♥',
+      'Ábaco',
+      'about',
+      'Éclair',
+      'The Egg',
+      'Egg Timer',
+      'Pájaros',
+      'paper hats',
+      'Zoo',
+      'Ωδή',
+      'Дом',
+      'ラジオ',
+      '雨の日',
+      '창가 자리',
+      'قمر',
+    ];
+    t.same(await house.titles(), expected);
+    t.equal(await house.letters(), '#0 A3 E5 P8 Z10 αω11 ая12 あ13 漢14 한15 ع16');
+    t.same(await house.titles({ descending: true }), expected.toReversed());
+    t.equal(await house.letters({ descending: true }), 'ع0 한1 漢2 あ3 ая4 αω5 Z6 P7 E9 A12 #14');
+  },
+);
 
 t.test('songs without an artist or album come last, whichever way the list goes', async (t) => {
   const house = new House();
-  for (const [name, album] of [['a', 'Moth'], ['b', ''], ['c', 'Aria'], ['d', 'The Zoo']] as const) house.put(name, { album });
+  for (const [name, album] of [
+    ['a', 'Moth'],
+    ['b', ''],
+    ['c', 'Aria'],
+    ['d', 'The Zoo'],
+  ] as const)
+    house.put(name, { album });
   t.same(await house.titles({ order: 'album' }), ['c', 'a', 'd', 'b']);
   t.same(await house.titles({ order: 'album', descending: true }), ['d', 'a', 'c', 'b']);
   t.equal(await house.letters({ order: 'album' }), 'A0 M1 Z2');
@@ -121,12 +170,19 @@ t.test('lists by artist keep albums together; those by time, length and plays co
   t.same(await house.titles({ order: 'length' }), ['Sun', 'Fog', 'Rain']);
   t.same(await house.titles({ order: 'added', descending: true }), ['Rain', 'Fog', 'Sun']);
   t.same(await house.titles({ order: 'plays', descending: true }), ['Rain', 'Fog', 'Sun']);
-  t.match(await house.page({ order: 'title' }), { total: 3, durationMs: 6_000, songs: [{ plays: 2 }, { plays: 5 }, { plays: 0 }] });
+  t.match(await house.page({ order: 'title' }), {
+    total: 3,
+    durationMs: 6_000,
+    songs: [{ plays: 2 }, { plays: 5 }, { plays: 0 }],
+  });
 });
 
 t.test('a list shows only what was asked for, and never what the profile has hidden', async (t) => {
   const house = new House();
-  const [rain, sun] = ['Rain', 'Sun'].map((name) => house.put(name, { artist: 'Ben', owners: [self, other] })) as [SongId, SongId];
+  const [rain, sun] = ['Rain', 'Sun'].map((name) => house.put(name, { artist: 'Ben', owners: [self, other] })) as [
+    SongId,
+    SongId,
+  ];
   const fog = house.put('Fog', { artist: 'Ann' });
   house.plays.set(rain, 1);
   house.loved.add(sun).add(fog);
@@ -137,7 +193,12 @@ t.test('a list shows only what was asked for, and never what the profile has hid
   t.same(await house.titles({ ...anna, words: 'ben', only: 'loved' }), ['Sun']);
   house.online.delete(other);
   t.same(await house.titles({ only: 'alone' }), ['Fog', 'Rain', 'Sun'], 'a machine went');
-  house.hidden.push({ what: 'artist', id: house.library.artists.find(({ name }) => name === 'Ben')?.id as string, name: 'Ben', at: 0 });
+  house.hidden.push({
+    what: 'artist',
+    id: house.library.artists.find(({ name }) => name === 'Ben')?.id as string,
+    name: 'Ben',
+    at: 0,
+  });
   house.list.userDataChanged();
   t.same(await house.titles(anna), ['Fog']);
   t.same(await house.titles(), ['Fog', 'Rain', 'Sun'], 'others see them');
@@ -146,11 +207,17 @@ t.test('a list shows only what was asked for, and never what the profile has hid
 
 t.test('pages of one version stay as they are while songs come and go; a new question sees the change', async (t) => {
   const house = houseOf('b', 'd', 'f', 'h');
-  const { version, songs: [first] } = await house.page({}, { limit: 2, offset: 0 });
+  const {
+    version,
+    songs: [first],
+  } = await house.page({}, { limit: 2, offset: 0 });
   house.put('a');
   house.put('c');
   const rest = await house.page({ version }, { limit: 2, offset: 2 });
-  t.same(rest.songs.map(({ title }) => title), ['f', 'h']);
+  t.same(
+    rest.songs.map(({ title }) => title),
+    ['f', 'h'],
+  );
   t.equal(rest.version, version);
   t.equal((await house.page({ version, order: 'length' })).total, 6, 'a version belongs to its question');
   t.same(await house.titles(), ['a', 'b', 'c', 'd', 'f', 'h']);
@@ -179,7 +246,8 @@ t.test('after any change every list is what plain sorting gives, and its pages h
   const words = ['The', 'the', 'Rain', 'rain', 'Réd', 'red', 'a', 'Zoo', 'zoo', '7', '12', '100', 'ärger', 'b'];
   const text = (): string => Array.from({ length: integerBetween(random, 1, 4) }, () => one(words)).join(' ');
   const house = new House();
-  const sorted = (values: readonly string[]): string[] => values.map(keyOf).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const sorted = (values: readonly string[]): string[] =>
+    values.map(keyOf).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   for (let round = 0; round < 40; round++) {
     for (let change = 0; change < 60; change++) {
       const name = `${integerBetween(random, 0, 300)}`;
@@ -190,16 +258,27 @@ t.test('after any change every list is what plain sorting gives, and its pages h
     for (const order of ['title', 'artist', 'album'] as const) {
       const query = { order, descending: random() < 0.5 };
       const pages = [];
-      for (let offset = 0; offset < all.length; offset += 37) pages.push(...(await house.page(query, { limit: 37, offset })).songs);
+      for (let offset = 0; offset < all.length; offset += 37)
+        pages.push(...(await house.page(query, { limit: 37, offset })).songs);
       t.equal(new Set(pages.map(({ id }) => id)).size, house.songs.size);
       const expected = sorted(all.map(({ tags }) => tags[order]));
-      t.same(pages.map((song) => keyOf(song[order])), query.descending ? expected.reverse() : expected, `seed ${seed}, round ${round}`);
+      t.same(
+        pages.map((song) => keyOf(song[order])),
+        query.descending ? expected.reverse() : expected,
+        `seed ${seed}, round ${round}`,
+      );
       const { letters } = await house.list.letters({ words: '', ...query });
       const firsts = pages.map((song) => keyOf(song[order])[0]?.replace('0', '#').toUpperCase());
-      t.same(letters, [...new Set(firsts)].map((letter) => ({ letter, offset: firsts.indexOf(letter) })));
+      t.same(
+        letters,
+        [...new Set(firsts)].map((letter) => ({ letter, offset: firsts.indexOf(letter) })),
+      );
     }
     const lengths = (await house.page({ order: 'length' })).songs.map(({ durationMs }) => durationMs);
-    t.same(lengths, all.map(({ durationMs }) => durationMs).sort((a, b) => a - b));
+    t.same(
+      lengths,
+      all.map(({ durationMs }) => durationMs).sort((a, b) => a - b),
+    );
     if (!t.passing()) return;
   }
 });
@@ -210,5 +289,8 @@ t.test('very many songs that begin alike are sorted too', async (t) => {
   for (const [i, title] of titles.entries())
     index.put({ id: contentId<SongId>(`${i}`), title, artist: 'a', album: '', albumArtist: '', track: 0, disc: 0 });
   const { songs } = await new SongOrders(index).byText('title');
-  t.same(Array.from(songs, (song) => titles[song]), Array.from(titles, (_, i) => `Track ${i}`));
+  t.same(
+    Array.from(songs, (song) => titles[song]),
+    Array.from(titles, (_, i) => `Track ${i}`),
+  );
 });

@@ -53,7 +53,9 @@ async function live(peer: Peer, songs: readonly SongId[], random: Random): Promi
       const some = draw(favourites, integerBetween(random, 2, 5), random);
       const began = Date.now() - day * DAY_MS;
       for (const [j, song] of some.entries())
-        await peer.core.people(({ plays }) => plays.played(who, song, { at: began + j * SONG_MS, listenedMs: SONG_MS }));
+        await peer.core.people(({ plays }) =>
+          plays.played(who, song, { at: began + j * SONG_MS, listenedMs: SONG_MS }),
+        );
       done.sittings.push({ person: who.name, songs: some });
     }
     const listed = draw(songs, 5, random);
@@ -174,7 +176,9 @@ t.test('a person can keep their history out of it, and clear it', async (t) => {
   for (const day of [1, 2, 3])
     for (const [i, song] of [one, two].entries()) await play(song, Date.now() - day * DAY_MS + i * SONG_MS);
   const whyTwo = async (): Promise<string | undefined> =>
-    (await (await peer.core.session()).suggestions.similar(one as SongId, { limit: 20 })).find(({ song }) => song.id === two)?.reason.kind;
+    (await (await peer.core.session()).suggestions.similar(one as SongId, { limit: 20 })).find(
+      ({ song }) => song.id === two,
+    )?.reason.kind;
   const charted = async (): Promise<number> =>
     (await (await peer.core.session()).suggestions.charts({ from: 0, to: Date.now(), limit: 9 })).plays;
   t.same([await whyTwo(), await charted()], ['played', 6]);
@@ -211,7 +215,9 @@ t.test('a radio does not end, and learns from skips', async (t) => {
   const heard: SongId[] = [];
   const skipped: SongId[] = [];
   for (let i = 0; i < 3 * songs.length; i++) {
-    const [next] = await (await peer.core.session()).suggestions.radio({ from: [from], heard, liked: [], skipped, far: 0.3, limit: 1 });
+    const [next] = await (
+      await peer.core.session()
+    ).suggestions.radio({ from: [from], heard, liked: [], skipped, far: 0.3, limit: 1 });
     if (next === undefined) throw new Error(`it ended after ${i} songs`);
     const id = next.song.id as SongId;
     if (i === 0) t.equal(id, from, 'it begins with its song');
@@ -222,7 +228,17 @@ t.test('a radio does not end, and learns from skips', async (t) => {
     heard.push(id);
   }
   t.equal(new Set(heard.slice(0, songs.length)).size, songs.length, 'every song was heard before one came again');
-  await t.rejects((await peer.core.session()).suggestions.radio({ from: ['f'.repeat(32)], heard, liked: [], skipped, far: 0, limit: 1 }), {
-    code: 'NOT_FOUND',
-  });
+  await t.rejects(
+    (await peer.core.session()).suggestions.radio({
+      from: ['f'.repeat(32)],
+      heard,
+      liked: [],
+      skipped,
+      far: 0,
+      limit: 1,
+    }),
+    {
+      code: 'NOT_FOUND',
+    },
+  );
 });

@@ -46,7 +46,10 @@ function over(connection: () => FakeConnection | undefined, { isOnline = true } 
   return new Paths({ bulkTo: find, controlTo: find, isOnline: () => isOnline });
 }
 
-const ask = async (connection: FakeConnection): Promise<Uint8Array | undefined> => over(() => connection).chunkLink(PEER)?.requestBytes('chunk', []);
+const ask = async (connection: FakeConnection): Promise<Uint8Array | undefined> =>
+  over(() => connection)
+    .chunkLink(PEER)
+    ?.requestBytes('chunk', []);
 
 t.test('what was asked over a connection that ends is asked again over the next', { buffered: true }, async (t) => {
   const [first, second] = [new FakeConnection('control'), new FakeConnection('control')];
@@ -91,11 +94,15 @@ t.test('a request gets past several half-open connections, but gives up in the e
   await t.rejects(askPast(50), { code: 'CONNECTION_LOST' });
 });
 
-t.test('a bulk connection that is silent while an answer is due is closed, so that a fresh one takes its place', { buffered: true }, async (t) => {
-  const connection = new FakeConnection('bulk');
-  await t.rejects(ask(connection), { code: 'TIMED_OUT' });
-  t.match(connection.closed, { code: 'TIMED_OUT' });
-});
+t.test(
+  'a bulk connection that is silent while an answer is due is closed, so that a fresh one takes its place',
+  { buffered: true },
+  async (t) => {
+    const connection = new FakeConnection('bulk');
+    await t.rejects(ask(connection), { code: 'TIMED_OUT' });
+    t.match(connection.closed, { code: 'TIMED_OUT' });
+  },
+);
 
 t.test('a connection whose other end lives is waited for', { buffered: true }, async (t) => {
   const connection = new FakeConnection('bulk', { lives: true });
@@ -103,18 +110,32 @@ t.test('a connection whose other end lives is waited for', { buffered: true }, a
   t.equal(connection.closed, undefined);
 });
 
-t.test('work with a silent peer ends early, and leaves its control connection to membership', { buffered: true }, async (t) => {
-  const connection = new FakeConnection('control');
-  await t.rejects(over(() => connection).sync(PEER, () => new Promise(() => {})), { code: 'TIMED_OUT' });
-  t.equal(connection.closed, undefined);
-});
+t.test(
+  'work with a silent peer ends early, and leaves its control connection to membership',
+  { buffered: true },
+  async (t) => {
+    const connection = new FakeConnection('control');
+    await t.rejects(
+      over(() => connection).sync(PEER, () => new Promise(() => {})),
+      { code: 'TIMED_OUT' },
+    );
+    t.equal(connection.closed, undefined);
+  },
+);
 
-t.test('work waits a moment for a connection that is being made; music is asked of others meanwhile', { buffered: true }, async (t) => {
-  const connections: FakeConnection[] = [];
-  const paths = over(() => connections[0]);
-  t.equal(paths.chunkLink(PEER), undefined);
-  const done = paths.sync(PEER, async (link) => link);
-  connections.push(new FakeConnection('control'));
-  t.equal(await done, connections[0]);
-  await t.rejects(over(() => undefined).sync(PEER, async () => 'done'), { code: 'CONNECTION_LOST' });
-});
+t.test(
+  'work waits a moment for a connection that is being made; music is asked of others meanwhile',
+  { buffered: true },
+  async (t) => {
+    const connections: FakeConnection[] = [];
+    const paths = over(() => connections[0]);
+    t.equal(paths.chunkLink(PEER), undefined);
+    const done = paths.sync(PEER, async (link) => link);
+    connections.push(new FakeConnection('control'));
+    t.equal(await done, connections[0]);
+    await t.rejects(
+      over(() => undefined).sync(PEER, async () => 'done'),
+      { code: 'CONNECTION_LOST' },
+    );
+  },
+);

@@ -40,7 +40,13 @@ t.test('an album of three hosts', { skip: skip || programMissing(), timeout: TES
   const lab = await Lab.create({ name: 'album', hosts: 3 });
   t.teardown(() => lab.close());
   const [attic, kitchen, hall] = lab.hosts as [Host, Host, Host];
-  const files = TRACKS.map((title, i) => wav({ seconds: SECONDS, frequency: 300 + 10 * i, tags: { title, artist: 'Nora Feld', album: 'One Day', track: i + 1 } }));
+  const files = TRACKS.map((title, i) =>
+    wav({
+      seconds: SECONDS,
+      frequency: 300 + 10 * i,
+      tags: { title, artist: 'Nora Feld', album: 'One Day', track: i + 1 },
+    }),
+  );
   for (const [i, file] of files.entries()) writeFileSync(join(musicFolder(attic), `${TRACKS.length - i}.wav`), file);
   const cover = Buffer.concat([Buffer.from('ffd8ffe000104a464946', 'hex'), randomBytes(COVER_BYTES)]);
   writeFileSync(join(musicFolder(attic), 'cover.jpg'), cover);
@@ -49,24 +55,45 @@ t.test('an album of three hosts', { skip: skip || programMissing(), timeout: TES
   writeFileSync(join(programs, 'mpv'), PLAYER);
   chmodSync(join(programs, 'mpv'), 0o755);
 
-  const [owner, , listener] = (await Promise.all(lab.hosts.map((host) => startPeer(host, { folders: [musicFolder(host)] })))) as [Peer, Peer, Peer];
+  const [owner, , listener] = (await Promise.all(
+    lab.hosts.map((host) => startPeer(host, { folders: [musicFolder(host)] })),
+  )) as [Peer, Peer, Peer];
   const apis = await Promise.all([kitchen, hall].map((host) => Api.open(host)));
-  await until('each song is on two machines', PATIENCE_MS, () => (apis[1] as Api).status(), ({ copies }) => copies?.songs['2'] === TRACKS.length);
+  await until(
+    'each song is on two machines',
+    PATIENCE_MS,
+    () => (apis[1] as Api).status(),
+    ({ copies }) => copies?.songs['2'] === TRACKS.length,
+  );
 
   const { songs } = await (apis[0] as Api).get<SearchJson>('/api/search');
   const backwards = TRACKS.toReversed().map((wanted) => songs.find(({ title }) => title === wanted)?.id as string);
   await (apis[0] as Api).post('/api/playlists', { profile: 'Ana', name: 'Backwards', songs: backwards });
-  await until('the playlist is here', PATIENCE_MS, () => (apis[1] as Api).get<PlaylistJson[]>('/api/playlists'), ([playlist]) => playlist?.songs === TRACKS.length);
+  await until(
+    'the playlist is here',
+    PATIENCE_MS,
+    () => (apis[1] as Api).get<PlaylistJson[]>('/api/playlists'),
+    ([playlist]) => playlist?.songs === TRACKS.length,
+  );
 
   const play = (...words: readonly string[]) =>
-    hall.spawn(process.execPath, [join(import.meta.dirname, '../../../program/spotify-peer.js'), ...words, '--data', listener.data], {
-      name: words.join(' '),
-      env: { PATH: `${programs}:${process.env['PATH']}` },
-    });
+    hall.spawn(
+      process.execPath,
+      [join(import.meta.dirname, '../../../program/spotify-peer.js'), ...words, '--data', listener.data],
+      {
+        name: words.join(' '),
+        env: { PATH: `${programs}:${process.env['PATH']}` },
+      },
+    );
   const players = [play('play', '--album', 'one day'), play('playlist', 'play', 'backwards', '--profile', 'Ana')];
   const [second, third] = TRACKS.slice(1);
   for (const [i, title] of [second, third].entries()) {
-    await until(`${title} plays`, PATIENCE_MS, async () => players[i]?.lines() ?? [], (lines) => lines.some((line) => line.includes(title as string)));
+    await until(
+      `${title} plays`,
+      PATIENCE_MS,
+      async () => players[i]?.lines() ?? [],
+      (lines) => lines.some((line) => line.includes(title as string)),
+    );
   }
   await owner.process.kill('SIGKILL');
   const inOrder = TRACKS.map((title, i) => [title, sha256(files[i] as Buffer)]);
@@ -77,9 +104,14 @@ t.test('an album of three hosts', { skip: skip || programMissing(), timeout: TES
   }
 
   for (const api of apis) {
-    const { albums: [album] } = await api.get<AlbumsJson>('/api/albums');
+    const {
+      albums: [album],
+    } = await api.get<AlbumsJson>('/api/albums');
     const { tracks } = await api.get<AlbumPageJson>(`/api/albums/${album?.id}`);
-    t.same(tracks.map(({ title }) => title), TRACKS);
+    t.same(
+      tracks.map(({ title }) => title),
+      TRACKS,
+    );
     const { bytes } = await api.bytes(`/api/covers/${album?.cover}`);
     t.equal(sha256(bytes), sha256(cover), `${api.host.name} shows its cover`);
   }

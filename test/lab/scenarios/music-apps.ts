@@ -24,7 +24,15 @@ type Sequence = readonly (readonly [call: string, parameters?: Parameters])[];
 const byName = { type: 'alphabeticalByName', size: '500' };
 /** What apps ask for after their login. `$album` and the like stand for ids of the answers before. */
 const SEQUENCES: Readonly<Record<string, Sequence>> = {
-  Amperfy: [['ping'], ['getGenres'], ['getArtists'], ['getAlbumList2', byName], ['getPlaylists'], ['getPodcasts'], ['getAlbum', { id: '$album' }]],
+  Amperfy: [
+    ['ping'],
+    ['getGenres'],
+    ['getArtists'],
+    ['getAlbumList2', byName],
+    ['getPlaylists'],
+    ['getPodcasts'],
+    ['getAlbum', { id: '$album' }],
+  ],
   Substreamer: [
     ['ping'],
     ['getOpenSubsonicExtensions'],
@@ -79,15 +87,30 @@ interface Answer {
 }
 
 /** One call of an app, logged in by a token. */
-function call({ socket }: Api, password: string, name: string, parameters: Parameters = {}, headers: Record<string, string> = {}): Promise<Answer> {
+function call(
+  { socket }: Api,
+  password: string,
+  name: string,
+  parameters: Parameters = {},
+  headers: Record<string, string> = {},
+): Promise<Answer> {
   const query = new URLSearchParams({ u: 'anna', t: md5(password + SALT), s: SALT, v: '1.15.0', c: 'test', f: 'json' });
   for (const [key, values] of Object.entries(parameters)) for (const value of [values].flat()) query.append(key, value);
   return new Promise((resolve, reject) => {
-    const asked = request({ socketPath: socket, path: `/rest/${name}.view?${query}`, headers, agent: false, timeout: PATIENCE_MS }, (answer) => {
-      const parts: Buffer[] = [];
-      answer.on('data', (part: Buffer) => parts.push(part)).on('error', reject);
-      answer.on('end', () => resolve({ status: answer.statusCode ?? 0, type: answer.headers['content-type'] ?? '', bytes: Buffer.concat(parts) }));
-    });
+    const asked = request(
+      { socketPath: socket, path: `/rest/${name}.view?${query}`, headers, agent: false, timeout: PATIENCE_MS },
+      (answer) => {
+        const parts: Buffer[] = [];
+        answer.on('data', (part: Buffer) => parts.push(part)).on('error', reject);
+        answer.on('end', () =>
+          resolve({
+            status: answer.statusCode ?? 0,
+            type: answer.headers['content-type'] ?? '',
+            bytes: Buffer.concat(parts),
+          }),
+        );
+      },
+    );
     asked.on('timeout', () => asked.destroy(new Error('no answer'))).on('error', reject);
     asked.end();
   });
@@ -97,7 +120,9 @@ const jsonOf = ({ bytes }: Answer): Record<string, any> => JSON.parse(bytes.toSt
 
 /** What an app may keep for years. */
 const idsIn = (answer: Answer): readonly string[] =>
-  answer.type.includes('json') ? [...answer.bytes.toString().matchAll(/"(?:so|al|ar|pl|co)-[0-9a-z]+"/g)].map(([id]) => id) : [sha256(answer.bytes)];
+  answer.type.includes('json')
+    ? [...answer.bytes.toString().matchAll(/"(?:so|al|ar|pl|co)-[0-9a-z]+"/g)].map(([id]) => id)
+    : [sha256(answer.bytes)];
 
 t.setTimeout(TEST_MS);
 t.test('music apps on three machines', { skip: skip || programMissing(), timeout: TEST_MS }, async (t) => {
@@ -105,7 +130,11 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
   t.teardown(() => lab.close());
   const [attic, , hall] = lab.hosts as [Host, Host, Host];
   const files = Array.from({ length: SONGS }, (_, i) =>
-    wav({ seconds: 2, frequency: 300 + 20 * i, tags: { title: `Song ${i}`, artist: 'Nora Feld', album: i % 2 ? 'One Day' : 'One Night', track: i + 1 } }),
+    wav({
+      seconds: 2,
+      frequency: 300 + 20 * i,
+      tags: { title: `Song ${i}`, artist: 'Nora Feld', album: i % 2 ? 'One Day' : 'One Night', track: i + 1 },
+    }),
   );
   for (const [i, file] of files.entries()) writeFileSync(join(musicFolder(attic), `${i}.wav`), file);
   const start = (host: Host): Promise<Peer> => startPeer(host, { folders: [musicFolder(host)] });
@@ -114,8 +143,15 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
   const apis = await Promise.all(lab.hosts.map((host) => Api.open(host)));
   const [first, , third] = apis as [Api, Api, Api];
   const safe = (): Promise<unknown> =>
-    until('each song is on all machines', PATIENCE_MS, () => Promise.all(apis.map((api) => api.status())), (all) =>
-      all.every(({ copies, members }) => copies?.songs['3'] === SONGS && members.every(({ state }) => state === 'alive')));
+    until(
+      'each song is on all machines',
+      PATIENCE_MS,
+      () => Promise.all(apis.map((api) => api.status())),
+      (all) =>
+        all.every(
+          ({ copies, members }) => copies?.songs['3'] === SONGS && members.every(({ state }) => state === 'alive'),
+        ),
+    );
   const token = readFileSync(join((peers.get(attic) as Peer).data, 'token'), 'utf8').trim();
   await first.asOwner(token).post('/api/network/set', { copies: 3 });
   await safe();
@@ -128,7 +164,11 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
     const id = searchResult3.song[0].id as string;
     const file = files[3] as Buffer;
     t.equal(sha256((await call(third, password, 'stream', { id })).bytes), sha256(file));
-    for (const [range, bytes] of [['bytes=1000-1999', file.subarray(1_000, 2_000)], ['bytes=-777', file.subarray(-777)], ['bytes=5000-', file.subarray(5_000)]] as const) {
+    for (const [range, bytes] of [
+      ['bytes=1000-1999', file.subarray(1_000, 2_000)],
+      ['bytes=-777', file.subarray(-777)],
+      ['bytes=5000-', file.subarray(5_000)],
+    ] as const) {
       const part = await call(third, password, 'download', { id }, { range });
       t.same([part.status, sha256(part.bytes)], [206, sha256(bytes)], range);
     }
@@ -136,51 +176,77 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
 
   /** Whoever has the address http://spotify-peer.local:7700 now. */
   const gateway = async (): Promise<Host> => {
-    const { value } = await until('there is a gateway', PATIENCE_MS, async () => {
-      for (const host of lab.hosts) {
-        const status = await (await Api.open(host)).status().catch(() => undefined);
-        const holder = lab.hosts.find((other) => peers.get(other)?.id === status?.roles.gateway);
-        if (holder !== undefined && (await (await Api.open(holder)).status().catch(() => undefined)) !== undefined) return holder;
-      }
-      return undefined;
-    }, (host) => host !== undefined);
+    const { value } = await until(
+      'there is a gateway',
+      PATIENCE_MS,
+      async () => {
+        for (const host of lab.hosts) {
+          const status = await (await Api.open(host)).status().catch(() => undefined);
+          const holder = lab.hosts.find((other) => peers.get(other)?.id === status?.roles.gateway);
+          if (holder !== undefined && (await (await Api.open(holder)).status().catch(() => undefined)) !== undefined)
+            return holder;
+        }
+        return undefined;
+      },
+      (host) => host !== undefined,
+    );
     return value as Host;
   };
 
-  for (const [app, sequence] of Object.entries(SEQUENCES).filter(([app]) => effort({ short: SHORT.includes(app), long: true }))) {
-    await t.test(`${app} goes on while the machine that it asks is killed between any two calls`, { timeout: TEST_MS }, async (t) => {
-      const known: Record<string, string> = {};
-      const fill = (parameters: Parameters = {}): Parameters =>
-        Object.fromEntries(Object.entries(parameters).map(([key, value]) => [key, known[value as string] ?? value]));
-      for (const [name, parameters] of sequence) {
-        const calm = await call(await Api.open(await gateway()), password, name, fill(parameters));
-        const killed = await gateway();
-        await peers.get(killed)?.process.kill('SIGKILL');
-        const after = await call(await Api.open(await gateway()), password, name, fill(parameters));
-        t.equal(after.status, 200, name);
-        if (after.type.includes('json')) t.equal(jsonOf(after).status, 'ok', name);
-        t.same(idsIn(after), idsIn(calm), `${name}: the same ids`);
-        const text = after.type.includes('json') ? after.bytes.toString() : '';
-        known['$album'] ??= /"id":"(al-[^"]+)"/.exec(text)?.[1] as string;
-        known['$cover'] ??= /"coverArt":"([^"]+)"/.exec(text)?.[1] as string;
-        known['$song'] ??= /"id":"(so-[^"]+)"/.exec(text)?.[1] as string;
-        peers.set(killed, await start(killed));
-      }
-    });
+  for (const [app, sequence] of Object.entries(SEQUENCES).filter(([app]) =>
+    effort({ short: SHORT.includes(app), long: true }),
+  )) {
+    await t.test(
+      `${app} goes on while the machine that it asks is killed between any two calls`,
+      { timeout: TEST_MS },
+      async (t) => {
+        const known: Record<string, string> = {};
+        const fill = (parameters: Parameters = {}): Parameters =>
+          Object.fromEntries(Object.entries(parameters).map(([key, value]) => [key, known[value as string] ?? value]));
+        for (const [name, parameters] of sequence) {
+          const calm = await call(await Api.open(await gateway()), password, name, fill(parameters));
+          const killed = await gateway();
+          await peers.get(killed)?.process.kill('SIGKILL');
+          const after = await call(await Api.open(await gateway()), password, name, fill(parameters));
+          t.equal(after.status, 200, name);
+          if (after.type.includes('json')) t.equal(jsonOf(after).status, 'ok', name);
+          t.same(idsIn(after), idsIn(calm), `${name}: the same ids`);
+          const text = after.type.includes('json') ? after.bytes.toString() : '';
+          known['$album'] ??= /"id":"(al-[^"]+)"/.exec(text)?.[1] as string;
+          known['$cover'] ??= /"coverArt":"([^"]+)"/.exec(text)?.[1] as string;
+          known['$song'] ??= /"id":"(so-[^"]+)"/.exec(text)?.[1] as string;
+          peers.set(killed, await start(killed));
+        }
+      },
+    );
   }
 
   await t.test('two sides of a cut network edit one playlist, star, rate and play', async (t) => {
     await safe();
-    const ask = async (api: Api, name: string, parameters: Parameters): Promise<Record<string, any>> => jsonOf(await call(api, password, name, parameters));
+    const ask = async (api: Api, name: string, parameters: Parameters): Promise<Record<string, any>> =>
+      jsonOf(await call(api, password, name, parameters));
     const { searchResult3 } = await ask(first, 'search3', { query: '', songCount: '10' });
-    const [a, b, c, d] = (searchResult3.song as { id: string }[]).map(({ id }) => id) as [string, string, string, string];
+    const [a, b, c, d] = (searchResult3.song as { id: string }[]).map(({ id }) => id) as [
+      string,
+      string,
+      string,
+      string,
+    ];
     const { playlist } = await ask(first, 'createPlaylist', { name: 'Evening', songId: [a, b] });
     const entries = async (api: Api): Promise<string[]> =>
       ((await ask(api, 'getPlaylist', { id: playlist.id })).playlist?.entry ?? []).map(({ id }: { id: string }) => id);
-    await until('the playlist is on both sides', PATIENCE_MS, () => entries(third), ({ length }) => length === 2);
+    await until(
+      'the playlist is on both sides',
+      PATIENCE_MS,
+      () => entries(third),
+      ({ length }) => length === 2,
+    );
     await lab.partition(lab.hosts.slice(0, 2), [hall]);
     const time = '1797811111111';
-    for (const [api, song] of [[first, c], [third, d]] as const) {
+    for (const [api, song] of [
+      [first, c],
+      [third, d],
+    ] as const) {
       await ask(api, 'updatePlaylist', { playlistId: playlist.id, songIdToAdd: song });
       await ask(api, 'star', { id: song });
       await ask(api, 'setRating', { id: song, rating: '4' });
@@ -193,10 +259,15 @@ t.test('music apps on three machines', { skip: skip || programMissing(), timeout
       ratings: await Promise.all([c, d].map(async (id) => (await ask(api, 'getSong', { id })).song.userRating)),
       plays: (await ask(api, 'getSong', { id: b })).song.playCount,
     });
-    const { value } = await until('all show the same', PATIENCE_MS, () => Promise.all(apis.map(view)), (views) => {
-      const [one, ...others] = views.map((each) => JSON.stringify(each));
-      return others.every((other) => other === one) && (one ?? '').includes(c) && (one ?? '').includes(d);
-    });
+    const { value } = await until(
+      'all show the same',
+      PATIENCE_MS,
+      () => Promise.all(apis.map(view)),
+      (views) => {
+        const [one, ...others] = views.map((each) => JSON.stringify(each));
+        return others.every((other) => other === one) && (one ?? '').includes(c) && (one ?? '').includes(d);
+      },
+    );
     t.match(value[0], { starred: [c, d].sort(), ratings: [4, 4], plays: 1 });
     t.same(new Set((value[0] as { entries: string[] }).entries), new Set([a, b, c, d]));
   });

@@ -35,7 +35,12 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
     startPeer(host, { folders: [musicFolder(host)], ...options });
   const program = releasedProgram(release);
   const today = await start(hall, { args: ['--roles', 'music,users,recommendations'] });
-  await until('today\'s coordinates', MEET_MS, () => status(today), ({ election }) => election === 'coordinating');
+  await until(
+    "today's coordinates",
+    MEET_MS,
+    () => status(today),
+    ({ election }) => election === 'coordinating',
+  );
   const old = await start(attic, { program });
 
   /** @returns songs that do not come from this peer as they are on the disk that they were put on */
@@ -51,17 +56,27 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
 
   await meet([old, today], MEET_MS);
   await agree([old, today], 2 * EACH, MEET_MS);
-  t.strictSame((await status(today)).members.map(({ version }) => version), [release], 'status names the release');
+  t.strictSame(
+    (await status(today)).members.map(({ version }) => version),
+    [release],
+    'status names the release',
+  );
   t.same([...(await wrongOn(old, originals)), ...(await wrongOn(today, originals))], [], 'each plays all songs');
-  const { ms } = await until('each song is on both', COPIED_MS, () => Promise.all([old, today].map((peer) => search(peer))), (views) =>
-    views.every((songs) => songs.length === 2 * EACH && songs.every(({ machines }) => machines === 2)),
+  const { ms } = await until(
+    'each song is on both',
+    COPIED_MS,
+    () => Promise.all([old, today].map((peer) => search(peer))),
+    (views) => views.every((songs) => songs.length === 2 * EACH && songs.every(({ machines }) => machines === 2)),
   );
   t.comment(`copied after ${ms} ms`);
 
   const gatewayIs = async (peer: Peer, observers = [old, today]): Promise<void> => {
     const seen = (): Promise<StatusJson[]> => Promise.all(observers.map(status));
-    await until(`${peer.name} is the gateway for ${observers.map(({ name }) => name).join(' and ')}`, TAKE_OVER_MS, seen, (views) =>
-      views.every(({ roles }) => roles['gateway'] === peer.id),
+    await until(
+      `${peer.name} is the gateway for ${observers.map(({ name }) => name).join(' and ')}`,
+      TAKE_OVER_MS,
+      seen,
+      (views) => views.every(({ roles }) => roles['gateway'] === peer.id),
     );
   };
   await gatewayIs(old);
@@ -76,6 +91,11 @@ async function testMixedVersions(t: Test, release: Release): Promise<void> {
   await updatedFirst.process.kill('SIGKILL');
   await today.process.kill('SIGKILL');
   const updated = await start(attic);
-  await until('its own songs are known', MEET_MS, () => search(updated), ({ length }) => length === 2 * EACH);
+  await until(
+    'its own songs are known',
+    MEET_MS,
+    () => search(updated),
+    ({ length }) => length === 2 * EACH,
+  );
   t.same(await wrongOn(updated, originals), [], 'after the update all songs play on it alone');
 }

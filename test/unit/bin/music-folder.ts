@@ -8,7 +8,11 @@ import { musicFolder } from '../../../bin/start/music-folder.ts';
 function homeOf(t: Test, named?: string): string {
   const home = t.testdir({ house: { ann: { Music: {}, Musik: {}, 'Voice memos': {}, '.config': {} } } });
   const ann = join(home, 'house', 'ann');
-  if (named !== undefined) writeFileSync(join(ann, '.config', 'user-dirs.dirs'), `# comment\nXDG_DESKTOP_DIR="$HOME/"\nXDG_MUSIC_DIR="${named}"\n`);
+  if (named !== undefined)
+    writeFileSync(
+      join(ann, '.config', 'user-dirs.dirs'),
+      `# comment\nXDG_DESKTOP_DIR="$HOME/"\nXDG_MUSIC_DIR="${named}"\n`,
+    );
   return ann;
 }
 
@@ -30,7 +34,17 @@ t.test('the folder that the desktop names is shared, else the one called Music',
 });
 
 t.test('the home folder is never shared by itself, whatever path leads to it', XDG, async (t) => {
-  const paths = ['$HOME', '$HOME/', '$HOME//', '$HOME/.', '$HOME/Music/..', '$HOME/../ann/', '$HOME/link', '$HOME/link/', '$HOME/../by-link'];
+  const paths = [
+    '$HOME',
+    '$HOME/',
+    '$HOME//',
+    '$HOME/.',
+    '$HOME/Music/..',
+    '$HOME/../ann/',
+    '$HOME/link',
+    '$HOME/link/',
+    '$HOME/../by-link',
+  ];
   for (const path of paths) {
     const home = homeOf(t, path);
     symlinkSync('.', join(home, 'link'));
@@ -43,8 +57,13 @@ t.test('the home folder is never shared by itself, whatever path leads to it', X
 });
 
 t.test('a folder that contains the home folder is not shared by itself either', XDG, async (t) => {
-  for (const path of ['/', '//', '$HOME/..', '$HOME/../..', dirname(homeOf(t))]) t.equal(await found(homeOf(t, path)), undefined, path);
-  t.equal(await musicFolder({ home: '/nowhere/ann', config: join(homeOf(t, '/'), '.config') }), undefined, 'also where there is no home folder');
+  for (const path of ['/', '//', '$HOME/..', '$HOME/../..', dirname(homeOf(t))])
+    t.equal(await found(homeOf(t, path)), undefined, path);
+  t.equal(
+    await musicFolder({ home: '/nowhere/ann', config: join(homeOf(t, '/'), '.config') }),
+    undefined,
+    'also where there is no home folder',
+  );
 });
 
 t.test('a variable that is not set leads nowhere', async (t) => {

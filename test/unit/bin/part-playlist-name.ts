@@ -17,19 +17,29 @@ t.test('the first words that are a playlist are its name', async (t) => {
   t.equal(part('Road|first|bus'), undefined);
 });
 
-t.test('a person is told what to type if several playlists fit, and a script gets that of its first word', async (t) => {
-  const says = (typed: string): string => {
-    try {
-      return `took ${part(typed)}`;
-    } catch (error) {
-      return (error as Error).message.replaceAll(/(npx(\.cmd)? )?spotify-peer(\.cmd)? playlist /g, '');
-    }
-  };
-  t.equal(says('Sunday|morning|first|bus'), "this matches 2 playlists; run one of: add Sunday 'morning first bus', or add 'Sunday morning' 'first bus'");
-  t.same(part('Sunday|morning first bus'), ['Sunday', 'morning first bus'], 'each of them is understood');
-  t.same(part('Sunday morning|first bus'), ['Sunday morning', 'first bus']);
-  t.same(part('Sunday|morning|first|bus', { isTerminal: false }), ['Sunday', 'morning', 'first', 'bus']);
-  t.match(says('Road|trip|home|bus'), /^this matches 2 playlists/);
-  t.throws(() => part('Road|trip|home|bus', { isTerminal: false }), { code: 'BAD_USAGE' }, 'no released version took two words');
-  t.equal(says("Ben's|mix"), "specify a song, for example: add 'Ben'\\''s mix' SONG");
-});
+t.test(
+  'a person is told what to type if several playlists fit, and a script gets that of its first word',
+  async (t) => {
+    const says = (typed: string): string => {
+      try {
+        return `took ${part(typed)}`;
+      } catch (error) {
+        return (error as Error).message.replaceAll(/(npx(\.cmd)? )?spotify-peer(\.cmd)? playlist /g, '');
+      }
+    };
+    t.equal(
+      says('Sunday|morning|first|bus'),
+      "this matches 2 playlists; run one of: add Sunday 'morning first bus', or add 'Sunday morning' 'first bus'",
+    );
+    t.same(part('Sunday|morning first bus'), ['Sunday', 'morning first bus'], 'each of them is understood');
+    t.same(part('Sunday morning|first bus'), ['Sunday morning', 'first bus']);
+    t.same(part('Sunday|morning|first|bus', { isTerminal: false }), ['Sunday', 'morning', 'first', 'bus']);
+    t.match(says('Road|trip|home|bus'), /^this matches 2 playlists/);
+    t.throws(
+      () => part('Road|trip|home|bus', { isTerminal: false }),
+      { code: 'BAD_USAGE' },
+      'no released version took two words',
+    );
+    t.equal(says("Ben's|mix"), "specify a song, for example: add 'Ben'\\''s mix' SONG");
+  },
+);

@@ -85,7 +85,11 @@ const moved = silent('192.168.1.9');
 const quiet = ['192.168.1.9', '192.168.1.30', '192.168.1.31'];
 const docker: Interface = { ...wifi, name: 'docker0', address: '172.17.0.1' };
 const cable: Interface = { ...wifi, name: 'eth0', address: '192.168.1.6' };
-const refused: Partial<Evidence> = { sendErrors: new Map([[wifi.address, 'EHOSTUNREACH']]), echoes: new Map(), machines: [] };
+const refused: Partial<Evidence> = {
+  sendErrors: new Map([[wifi.address, 'EHOSTUNREACH']]),
+  echoes: new Map(),
+  machines: [],
+};
 
 const cases: readonly (readonly [what: string, id: FindingId | undefined, evidence: Partial<Evidence>])[] = [
   ['a healthy network', undefined, {}],
@@ -132,7 +136,11 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
   ],
   ['sends that the system refuses', 'send-blocked', { ...refused, arrived: 0 }],
   ['refused sends, where the system does not count', 'send-blocked', { ...refused, arrived: undefined }],
-  ['refused sends on one of two interfaces', undefined, { interfaces: [cable, wifi], sendErrors: new Map([[cable.address, 'EPERM']]) }],
+  [
+    'refused sends on one of two interfaces',
+    undefined,
+    { interfaces: [cable, wifi], sendErrors: new Map([[cable.address, 'EPERM']]) },
+  ],
   ['a send that failed after others came back', undefined, { sendErrors: new Map([[wifi.address, 'ENOBUFS']]) }],
   ['multicast that does not pass either way', 'multicast-blocked', { machines: [machine(blocked)] }],
   [
@@ -200,14 +208,21 @@ t.test('only macOS is asked for the Local Network permission', async (t) => {
 t.test('the settings of Windows Firewall are blamed only while nobody is heard', async (t) => {
   const firewall = { firewall: 'windows', line: 'ALLOW' } as const;
   const blockRule = { name: wifi.name, isPublic: false, hasBlockRule: true };
-  const first = (evidence: Partial<Evidence>) => findingsOf({ ...healthy, platform: 'win32', firewall, machines: [], ...evidence })[0];
-  t.match(first({ blocked: [blockRule] }), { id: 'host-firewall', evidence: /blocks node\.exe/, advice: /^Disable that rule.*\n +ALLOW$/ });
+  const first = (evidence: Partial<Evidence>) =>
+    findingsOf({ ...healthy, platform: 'win32', firewall, machines: [], ...evidence })[0];
+  t.match(first({ blocked: [blockRule] }), {
+    id: 'host-firewall',
+    evidence: /blocks node\.exe/,
+    advice: /^Disable that rule.*\n +ALLOW$/,
+  });
   t.match(first({ blocked: [{ ...blockRule, isPublic: true, hasBlockRule: false }] }), {
     evidence: /public network/,
     advice: /-InterfaceAlias 'wlan0' -NetworkCategory Private\n +ALLOW$/,
   });
   t.equal(first({ blocked: [blockRule], machines: [machine()] }), undefined);
-  t.match(first({ blocked: [{ ...blockRule, name: docker.name }], interfaces: [wifi, docker] }), { id: 'nobody-answers' });
+  t.match(first({ blocked: [{ ...blockRule, name: docker.name }], interfaces: [wifi, docker] }), {
+    id: 'nobody-answers',
+  });
 });
 
 t.test('what stands beside the cause is told too, and consequences are not', async (t) => {

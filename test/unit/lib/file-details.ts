@@ -8,14 +8,20 @@ import { decodeHolding, encodeHolding, type FileDescription } from '../../../lib
 import { describeFile } from '../../fixtures/description.ts';
 
 /** With the prototype that a literal has. */
-const record = <T>(model: { [K in keyof T]: fc.Arbitrary<T[K]> }): fc.Arbitrary<T> => fc.record(model, { noNullPrototype: true }) as fc.Arbitrary<T>;
+const record = <T>(model: { [K in keyof T]: fc.Arbitrary<T[K]> }): fc.Arbitrary<T> =>
+  fc.record(model, { noNullPrototype: true }) as fc.Arbitrary<T>;
 const id = fc.stringMatching(/^[0-9a-f]{32}$/);
 const text = fc.string({ maxLength: 20 });
 const name = fc.string({ minLength: 1, maxLength: 20 });
 const texts = fc.array(name, { maxLength: 3 });
 const date = fc.constantFrom('', '1971', '1971-11', '1971-11-08');
 const count = fc.nat({ max: 100_000 });
-const loudness = fc.option(record({ gainDb: fc.integer({ min: -6_000, max: 6_000 }).map((steps) => steps / 100), peak: fc.nat({ max: 20_000 }).map((steps) => steps / 10_000) }));
+const loudness = fc.option(
+  record({
+    gainDb: fc.integer({ min: -6_000, max: 6_000 }).map((steps) => steps / 100),
+    peak: fc.nat({ max: 20_000 }).map((steps) => steps / 10_000),
+  }),
+);
 const details: fc.Arbitrary<FileDetails> = record({
   guessed: fc.subarray([...GUESSABLE]),
   addedMs: fc.nat({ max: 2 ** 41 }),
@@ -38,7 +44,14 @@ const details: fc.Arbitrary<FileDetails> = record({
   composers: texts,
   folder: id,
   formerAlbums: fc.array(id, { maxLength: 3 }),
-  musicBrainz: record({ recording: id, track: fc.constant(''), release: id, releaseGroup: id, artists: fc.array(id, { maxLength: 3 }), albumArtists: fc.array(id, { maxLength: 3 }) }),
+  musicBrainz: record({
+    recording: id,
+    track: fc.constant(''),
+    release: id,
+    releaseGroup: id,
+    artists: fc.array(id, { maxLength: 3 }),
+    albumArtists: fc.array(id, { maxLength: 3 }),
+  }),
   sort: record({ title: text, artist: text, album: text, albumArtist: text }),
   formerArtists: fc.array(id, { maxLength: 3 }),
   artistSorts: texts,
@@ -80,15 +93,31 @@ t.test('a register without details is that of a peer which knows none', async (t
 
 t.test('of the longest tags the details are cut, the least important first, and no register is too long', async (t) => {
   const long = '夜'.repeat(TAG_CHARACTERS_MAX);
-  const tags = { title: long, artist: long, album: long, albumArtist: long, genre: Array<string>(TAG_VALUES_MAX).fill('夜'.repeat(GENRE_CHARACTERS_MAX)) };
-  const sent = { ...NO_DETAILS, changedMs: 5, samplesPerSecond: 44_100, cover: { id: 'a'.repeat(32), place: 'tags' as const }, artists: [long, long], composers: [long] };
+  const tags = {
+    title: long,
+    artist: long,
+    album: long,
+    albumArtist: long,
+    genre: Array<string>(TAG_VALUES_MAX).fill('夜'.repeat(GENRE_CHARACTERS_MAX)),
+  };
+  const sent = {
+    ...NO_DETAILS,
+    changedMs: 5,
+    samplesPerSecond: 44_100,
+    cover: { id: 'a'.repeat(32), place: 'tags' as const },
+    artists: [long, long],
+    composers: [long],
+  };
   const file: FileDescription = { ...describeFile(tags), details: sent };
   t.ok(encodeHolding(file).byteLength <= VALUE_BYTES_MAX);
   const { tags: whole, details: cut } = received(file);
   t.match(whole, tags);
   t.strictSame(cut, { ...sent, artists: [], composers: [] });
 
-  const some = received({ ...describeFile({ title: 'short' }), details: { ...sent, artists: ['A', 'B'], composers: Array<string>(10).fill(long) } });
+  const some = received({
+    ...describeFile({ title: 'short' }),
+    details: { ...sent, artists: ['A', 'B'], composers: Array<string>(10).fill(long) },
+  });
   t.strictSame([some.details.artists, some.details.composers], [['A', 'B'], []], 'what still fits stays');
 });
 

@@ -32,7 +32,17 @@ t.test('a rate is what was sent in the last seconds, for songs and copies apart'
 });
 
 const playing = (facts: Partial<Playing> = {}): Playing => {
-  return { player: 'a', person: 'Anna', app: 'x', song: SONG, state: 'playing', positionMs: 0, isHere: true, at: 0, ...facts };
+  return {
+    player: 'a',
+    person: 'Anna',
+    app: 'x',
+    song: SONG,
+    state: 'playing',
+    positionMs: 0,
+    isHere: true,
+    at: 0,
+    ...facts,
+  };
 };
 
 t.test('a player that says nothing more sounds until its song would be over', async (t) => {
@@ -125,14 +135,34 @@ t.test('an open page asks a distant machine every ten seconds, while commands ge
 });
 
 t.test('the roles of a machine that goes off pass to the least busy ones that may hold them', async (t) => {
-  const offer = (load: number, roles: readonly Role[] = ROLES): Offerer => ({ roles, load, stability: 1, ready: true, apps: true });
+  const offer = (load: number, roles: readonly Role[] = ROLES): Offerer => ({
+    roles,
+    load,
+    stability: 1,
+    ready: true,
+    apps: true,
+  });
   const offers = new Map([
     [ATTIC, offer(0)],
     [KITCHEN, offer(0, ['users'])],
     [OLD, offer(1)],
   ]);
-  const holders = new Map<Role, PeerId>([['gateway', ATTIC], ['users', ATTIC], ['music', OLD]]);
+  const holders = new Map<Role, PeerId>([
+    ['gateway', ATTIC],
+    ['users', ATTIC],
+    ['music', OLD],
+  ]);
   const after = rolesWithout(ATTIC, offers, { holders, coordinator: OLD });
-  t.same([...after], [['gateway', OLD], ['users', KITCHEN]]);
-  t.same([...rolesWithout(OLD, new Map([[OLD, offer(0)]]), { holders, coordinator: null })], [['music', null]], 'nobody is left');
+  t.same(
+    [...after],
+    [
+      ['gateway', OLD],
+      ['users', KITCHEN],
+    ],
+  );
+  t.same(
+    [...rolesWithout(OLD, new Map([[OLD, offer(0)]]), { holders, coordinator: null })],
+    [['music', null]],
+    'nobody is left',
+  );
 });

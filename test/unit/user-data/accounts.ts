@@ -41,7 +41,11 @@ t.test('a login on one machine counts on all, until its password, its account or
   const second = await one.logIn(here.people, 'Anna', PASSWORD);
   await one.logOut(here.people, second.token);
   await heal(here, there, HERE);
-  t.same([token, second.token].map((each) => isIn(other, there.people, each)), ['Anna', undefined], 'one login ends alone');
+  t.same(
+    [token, second.token].map((each) => isIn(other, there.people, each)),
+    ['Anna', undefined],
+    'one login ends alone',
+  );
   await here.people.accounts.setPassword(anna.id, 'eight blue boats');
   await heal(here, there, HERE);
   t.equal(isIn(other, there.people, token), undefined, 'another password ends all');
@@ -61,34 +65,51 @@ t.test('two sides of a cut give out one name, change one password and remove one
   await here.people.accounts.remove(ben.id);
   await there.people.accounts.setPassword(ben.id, 'ben wants to stay');
   const [fromHere, fromThere] = [here.written.splice(0), there.written.splice(0)];
-  for (const [changes, to, origin] of [[fromHere, there, HERE], [fromThere, here, THERE]] as const)
+  for (const [changes, to, origin] of [
+    [fromHere, there, HERE],
+    [fromThere, here, THERE],
+  ] as const)
     for (const some of changes) for (const { key, value } of some) to.says(origin, key, value);
   await Promise.all([here.people.settled(), there.people.settled()]);
-  const [one, other] = [here, there].map(({ people }) => people.accounts.all().map(({ id, name, wanted }) => [id, name, wanted]));
+  const [one, other] = [here, there].map(({ people }) =>
+    people.accounts.all().map(({ id, name, wanted }) => [id, name, wanted]),
+  );
   t.same(one, other);
   t.same(new Set(one?.map(([, name]) => name)).size, 3, 'Anna, and two people with names of their own');
-  t.notOk(one?.some(([id]) => id === ben.id), 'who was removed is out');
+  t.notOk(
+    one?.some(([id]) => id === ben.id),
+    'who was removed is out',
+  );
   const cleos = ['of this side', 'of that side'].map((password) => here.people.accounts.logIn('Cleo', password));
   t.same((await Promise.all(cleos)).map((cleo) => cleo?.profile).sort(), ['cleo', 'cleo-2'], 'both log in as before');
 });
 
-t.test('whoever outlives a namesake keeps the name, playlists and stars; a later account gets the free name', async (t) => {
-  const [here, there] = [machine(), machine()];
-  const cleo = { name: 'Cleo', rank: 'member', password: PASSWORD } as const;
-  const first = await here.people.accounts.add(cleo);
-  await there.people.accounts.add({ ...cleo, name: 'Anna' });
-  await there.people.accounts.add({ ...cleo, name: 'cleo' });
-  await heal(there, here, THERE);
-  const shown = () =>
-    here.people.accounts.all().map(({ name, profile, wanted }) => [profile, name, wanted]).sort();
-  const second = ['cleo-2', 'cleo-2', 'cleo'];
-  t.same(shown(), [['anna', 'Anna', undefined], ['cleo', 'Cleo', undefined], second]);
-  await here.people.accounts.remove(first.id);
-  await here.people.settled();
-  t.same(shown(), [['anna', 'Anna', undefined], second]);
-  t.equal((await here.people.accounts.add(cleo)).profile, 'cleo');
-  t.same(shown().map(([, name]) => name), ['Anna', 'Cleo', 'cleo-2']);
-});
+t.test(
+  'whoever outlives a namesake keeps the name, playlists and stars; a later account gets the free name',
+  async (t) => {
+    const [here, there] = [machine(), machine()];
+    const cleo = { name: 'Cleo', rank: 'member', password: PASSWORD } as const;
+    const first = await here.people.accounts.add(cleo);
+    await there.people.accounts.add({ ...cleo, name: 'Anna' });
+    await there.people.accounts.add({ ...cleo, name: 'cleo' });
+    await heal(there, here, THERE);
+    const shown = () =>
+      here.people.accounts
+        .all()
+        .map(({ name, profile, wanted }) => [profile, name, wanted])
+        .sort();
+    const second = ['cleo-2', 'cleo-2', 'cleo'];
+    t.same(shown(), [['anna', 'Anna', undefined], ['cleo', 'Cleo', undefined], second]);
+    await here.people.accounts.remove(first.id);
+    await here.people.settled();
+    t.same(shown(), [['anna', 'Anna', undefined], second]);
+    t.equal((await here.people.accounts.add(cleo)).profile, 'cleo');
+    t.same(
+      shown().map(([, name]) => name),
+      ['Anna', 'Cleo', 'cleo-2'],
+    );
+  },
+);
 
 t.test('two people may both have the longest name there is', async (t) => {
   const [here, there] = [machine(), machine()];
@@ -148,5 +169,8 @@ t.test('each music app has a password of its own, which ends alone and with the 
   t.same(logins().apps(people), [], 'with another key none counts');
   await people.accounts.removeApp(anna.id, phone?.app as NonNullable<typeof phone>['app']);
   await people.settled();
-  t.same(people.accounts.apps(anna.id).map(({ label }) => label), ['Car']);
+  t.same(
+    people.accounts.apps(anna.id).map(({ label }) => label),
+    ['Car'],
+  );
 });

@@ -70,7 +70,9 @@ t.test('"Title - Artist" of Apple is turned round where the folders show it', as
   );
   t.match(apple, { title: 'Lantern Street', artist: 'Nora Feld' });
   t.match(other, { title: 'Blue Hour', artist: 'Ivo Stern' });
-  const [escaped] = entriesOf('#EXTM3U\n#EXTINF:213,Lantern Street - Nora Feld\nNora%20Feld/Blue%20Hour/01%20Lantern%20Street.m4a');
+  const [escaped] = entriesOf(
+    '#EXTM3U\n#EXTINF:213,Lantern Street - Nora Feld\nNora%20Feld/Blue%20Hour/01%20Lantern%20Street.m4a',
+  );
   t.match(escaped, { title: 'Lantern Street', artist: 'Nora Feld' });
 });
 
@@ -184,8 +186,12 @@ t.test('WPL and ZPL list their songs as attributes', async (t) => {
 });
 
 t.test('songs on a server keep their names, but not the address', async (t) => {
-  const text = '#EXTINF:9,Ruth - Icicle\nhttp://a.example/stream?id=1\nhttp://me:pw@a.example/x/Ruth/Thaw/02%20Puddle.mp3?p=pw';
-  t.strictSame(entriesOf(text), [{ title: 'Icicle', artist: 'Ruth', durationMs: 9_000 }, { path: '/Ruth/Thaw/02 Puddle.mp3' }]);
+  const text =
+    '#EXTINF:9,Ruth - Icicle\nhttp://a.example/stream?id=1\nhttp://me:pw@a.example/x/Ruth/Thaw/02%20Puddle.mp3?p=pw';
+  t.strictSame(entriesOf(text), [
+    { title: 'Icicle', artist: 'Ruth', durationMs: 9_000 },
+    { path: '/Ruth/Thaw/02 Puddle.mp3' },
+  ]);
 });
 
 t.test('radio stations are counted and left out', async (t) => {
@@ -280,7 +286,12 @@ t.test('what is not a playlist is refused with one line that says why', async (t
   refused(new Uint8Array(), 'BAD_USAGE', /^a b\.m3u is empty$/);
   refused(Buffer.from('\ufeff\r\n \r\n'), 'BAD_USAGE', /^a b\.m3u is empty$/);
   refused(Buffer.from('<!DOCTYPE html><html>not found</html>'), 'UNSUPPORTED', /^a b\.m3u is not a playlist/);
-  refused(Buffer.from('Dear Nora,\nbuy milk, e.g. two bottles.\n'), 'UNSUPPORTED', /^letter\.txt is not a playlist/, 'letter.txt');
+  refused(
+    Buffer.from('Dear Nora,\nbuy milk, e.g. two bottles.\n'),
+    'UNSUPPORTED',
+    /^letter\.txt is not a playlist/,
+    'letter.txt',
+  );
   refused(
     Uint8Array.from({ length: 4_096 }, (_, i) => (i * i) >> 3),
     'UNSUPPORTED',

@@ -213,7 +213,14 @@ t.test('another recording is another song; of equal ones the album decides, then
 });
 
 t.test('the notes that stores add to titles and artists are understood, and other recordings stay apart', async (t) => {
-  const titles = ['Pier', 'Dunes (Radio Edit)', 'Dunes', 'Buoy (2011 Remaster)', 'Tide (Live)', 'Foam (Sam Quill Remix)'];
+  const titles = [
+    'Pier',
+    'Dunes (Radio Edit)',
+    'Dunes',
+    'Buoy (2011 Remaster)',
+    'Tide (Live)',
+    'Foam (Sam Quill Remix)',
+  ];
   const { find } = await house(t, {
     ...Object.fromEntries(titles.map((title) => [title, { title, artist: 'Nell Harrow', seconds: 200 }])),
     duet: { title: 'Gulls', artist: 'Nell Harrow & Sam Quill' },
@@ -263,11 +270,23 @@ t.test('a whole file: what nobody has stays with its text', async (t) => {
 });
 
 t.test('only playlist files in the music folders are offered and read', async (t) => {
-  const folder = t.testdir({ 'private.m3u': 'no', music: { 'a.m3u': 'a.mp3', 'a.mp3': 'sound', more: { 'b.PLS': '[playlist]' } } });
+  const folder = t.testdir({
+    'private.m3u': 'no',
+    music: { 'a.m3u': 'a.mp3', 'a.mp3': 'sound', more: { 'b.PLS': '[playlist]' } },
+  });
   const folders = [join(folder, 'missing'), join(folder, 'music')];
   const unused = () => Promise.reject(new Error('not asked for'));
-  const playlists = new PlaylistFiles({ folders: () => folders, files: { get: unused, paths: unused, pathsOfFile: unused } as never, catalog: unused });
-  t.same(await playlists.offered(), [join(folder, 'music/a.m3u'), join(folder, 'music/more/b.PLS')], 'those of one folder, though another is missing');
+  const playlists = new PlaylistFiles({
+    folders: () => folders,
+    files: { get: unused, paths: unused, pathsOfFile: unused } as never,
+    catalog: unused,
+  });
+  t.same(
+    await playlists.offered(),
+    [join(folder, 'music/a.m3u'), join(folder, 'music/more/b.PLS')],
+    'those of one folder, though another is missing',
+  );
   t.equal(Buffer.from(await playlists.read(join(folder, 'music/a.m3u'))).toString(), 'a.mp3');
-  for (const path of ['private.m3u', 'music/../private.m3u', 'music/a.mp3']) await t.rejects(playlists.read(`${folder}/${path}`), { code: 'NOT_FOUND' }, path);
+  for (const path of ['private.m3u', 'music/../private.m3u', 'music/a.mp3'])
+    await t.rejects(playlists.read(`${folder}/${path}`), { code: 'NOT_FOUND' }, path);
 });

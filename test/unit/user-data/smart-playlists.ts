@@ -19,8 +19,19 @@ import { songsFor } from '../../../peer/user-data/playlists/smart/evaluate.ts';
 import { type Facts, FIELD_NAMES, fieldOf } from '../../../peer/user-data/playlists/smart/fields.ts';
 import { readNsp, toNsp } from '../../../peer/user-data/playlists/smart/nsp.ts';
 import { RuleCounts } from '../../../peer/user-data/playlists/smart/rule-counts.ts';
-import { type Condition, decodeRules, type Order, type Rule, type Rules } from '../../../peer/user-data/playlists/smart/rules.ts';
-import { conditionWords, orderWords, parseCondition, parseOrder } from '../../../peer/user-data/playlists/smart/words.ts';
+import {
+  type Condition,
+  decodeRules,
+  type Order,
+  type Rule,
+  type Rules,
+} from '../../../peer/user-data/playlists/smart/rules.ts';
+import {
+  conditionWords,
+  orderWords,
+  parseCondition,
+  parseOrder,
+} from '../../../peer/user-data/playlists/smart/words.ts';
 import { describeFile } from '../../fixtures/description.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
@@ -376,28 +387,34 @@ t.test('rules of a newer version are refused by name, and survive a new name for
   t.match(decodePlaylist(mine?.value as Uint8Array), { name: 'Quiet', rest: [newer] });
 });
 
-t.test('new rules keep what newer versions store beside them, and a machine of the first release passes them on', async (t) => {
-  const { store, people, says } = peopleInMemory({ knowsSong: () => true, onError: (error) => t.fail(String(error)) });
-  const id = contentId<PlaylistId>('calm');
-  const there = 'b'.repeat(32) as typeof HERE;
-  const { profile } = profileNamed('Nora');
-  const calm = { profile, name: 'Calm', born: 1, createdAt: 1 };
-  says(there, playlistKey(id), encodePlaylist({ ...calm, rest: [{ all: [] }, 'newer'] }));
-  await people.settled();
-  const rules = { all: [{ field: 'genre', op: 'is', value: 'jazz' }] };
-  await people.playlists.changeRules(id, rules);
-  const written = [];
-  for await (const operations of store.registers(playlistKey(id))) written.push(...operations);
-  const mine = decodePlaylist(written.find(({ origin }) => origin === HERE)?.value as Uint8Array);
-  t.same(mine, { ...calm, rest: [rules, 'newer'] });
+t.test(
+  'new rules keep what newer versions store beside them, and a machine of the first release passes them on',
+  async (t) => {
+    const { store, people, says } = peopleInMemory({
+      knowsSong: () => true,
+      onError: (error) => t.fail(String(error)),
+    });
+    const id = contentId<PlaylistId>('calm');
+    const there = 'b'.repeat(32) as typeof HERE;
+    const { profile } = profileNamed('Nora');
+    const calm = { profile, name: 'Calm', born: 1, createdAt: 1 };
+    says(there, playlistKey(id), encodePlaylist({ ...calm, rest: [{ all: [] }, 'newer'] }));
+    await people.settled();
+    const rules = { all: [{ field: 'genre', op: 'is', value: 'jazz' }] };
+    await people.playlists.changeRules(id, rules);
+    const written = [];
+    for await (const operations of store.registers(playlistKey(id))) written.push(...operations);
+    const mine = decodePlaylist(written.find(({ origin }) => origin === HERE)?.value as Uint8Array);
+    t.same(mine, { ...calm, rest: [rules, 'newer'] });
 
-  // The first release knows no rules. It renames a playlist by writing all other parts of the record as it read them.
-  says(there, playlistKey(id), encodePlaylist({ ...mine, name: 'Quiet' }));
-  await people.settled();
-  t.match(people.playlists.playlist(id), { shownName: 'Quiet', rules });
-  await people.playlists.delete(id);
-  await t.rejects(people.playlists.changeRules(id, rules), { code: 'NOT_FOUND' });
-});
+    // The first release knows no rules. It renames a playlist by writing all other parts of the record as it read them.
+    says(there, playlistKey(id), encodePlaylist({ ...mine, name: 'Quiet' }));
+    await people.settled();
+    t.match(people.playlists.playlist(id), { shownName: 'Quiet', rules });
+    await people.playlists.delete(id);
+    await t.rejects(people.playlists.changeRules(id, rules), { code: 'NOT_FOUND' });
+  },
+);
 
 t.test('each rule says how many songs it leaves, and in a group of alternatives how many it finds alone', async (t) => {
   const count = (rules: object): RuleCounts => {

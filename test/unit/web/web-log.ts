@@ -15,7 +15,15 @@ let seq = 0;
 
 const event = (kind: string, fields: Event = {}): Event => {
   seq += 1;
-  const common = { lamport: seq, origin: KITCHEN, epoch: '0'.repeat(16), seq, at: at(seq), settled: true, name: 'kitchen' };
+  const common = {
+    lamport: seq,
+    origin: KITCHEN,
+    epoch: '0'.repeat(16),
+    seq,
+    at: at(seq),
+    settled: true,
+    name: 'kitchen',
+  };
   return { ...common, kind, key: `${kind}/${seq}`, ...fields };
 };
 
@@ -31,7 +39,12 @@ const read = ({ text, parts }: Sentence): string =>
     return part === undefined ? place : (part.name ?? read(part));
   });
 
-const song = (name: string, fields: Event = {}): Event => ({ song: name, id: name, what: 'song', names: { song: name, ...fields } });
+const song = (name: string, fields: Event = {}): Event => ({
+  song: name,
+  id: name,
+  what: 'song',
+  names: { song: name, ...fields },
+});
 const ANNA = { profile: 'anna' };
 
 t.test('events that belong together are one sentence, with names', async (t) => {
@@ -44,9 +57,20 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   const list = { playlist: 'p', key: 'item/p/1' };
 
   t.same(told(event('play', { ...song('Tide'), ...by({ song: 'Tide' }) })), ['Anna listened to Tide']);
-  const ofAlbum = (name: string): Event => ({ song: name, ...by({ song: name, album: 'Salt Hours', albumId: 'al-1' }) });
-  t.same(told(event('play', ofAlbum('Tide')), event('play', ofAlbum('Light'))), ['Anna listened to 2 songs from Salt Hours']);
-  t.same(told(event('play', ofAlbum('Tide')), event('play', { ...ofAlbum('Light'), profile: 'ben', names: { profile: 'Ben' } })), ['Ben listened to a song', 'Anna listened to Tide']);
+  const ofAlbum = (name: string): Event => ({
+    song: name,
+    ...by({ song: name, album: 'Salt Hours', albumId: 'al-1' }),
+  });
+  t.same(told(event('play', ofAlbum('Tide')), event('play', ofAlbum('Light'))), [
+    'Anna listened to 2 songs from Salt Hours',
+  ]);
+  t.same(
+    told(
+      event('play', ofAlbum('Tide')),
+      event('play', { ...ofAlbum('Light'), profile: 'ben', names: { profile: 'Ben' } }),
+    ),
+    ['Ben listened to a song', 'Anna listened to Tide'],
+  );
 
   const put = event('item', { ...list, song: 'Tide', ...by({ song: 'Tide', playlist: 'Kitchen' }) });
   t.same(told(put), ['Anna added Tide to Kitchen']);
@@ -55,18 +79,31 @@ t.test('events that belong together are one sentence, with names', async (t) => 
   t.same(told(put, moved)[0], 'Someone on attic moved Tide in Kitchen', 'an item that was there before');
   const movedHere = event('item', { ...list, song: 'Tide', ...by(names), at: put['at'] });
   const [play, later] = [event('play', ofAlbum('Light')), event('play', ofAlbum('Light'))];
-  t.same(told(event('setting'), play, later, { ...movedHere, lamport: seq + 1, at: at(1) })[0], 'Someone on kitchen moved Tide in Kitchen', 'its time is long past');
+  t.same(
+    told(event('setting'), play, later, { ...movedHere, lamport: seq + 1, at: at(1) })[0],
+    'Someone on kitchen moved Tide in Kitchen',
+    'its time is long past',
+  );
   const took = event('item', { ...list, deleted: true, origin: ATTIC, name: 'attic', names: { playlist: 'Kitchen' } });
   t.same(told(put, took)[0], 'Someone on attic removed Tide from Kitchen');
   t.same(told(took), ['Someone on attic removed a song from Kitchen'], 'nobody knows any more which');
 
-  const made = event('playlist', { playlist: 'p', key: 'playlist/p', playlistName: 'Kitchen', born: seq, ...by({ playlist: 'Food' }) });
+  const made = event('playlist', {
+    playlist: 'p',
+    key: 'playlist/p',
+    playlistName: 'Kitchen',
+    born: seq,
+    ...by({ playlist: 'Food' }),
+  });
   const renamed = event('playlist', { ...made, playlistName: 'Food', lamport: seq + 1, origin: ATTIC, name: 'attic' });
   t.same(told(made, renamed), ['Someone on attic renamed Kitchen to Food', 'Anna created the playlist Kitchen']);
   const [alone, smart] = [{ ...renamed, born: 0, lamport: 1_000 }, { smart: true }];
   t.same(told(alone), ['Someone on attic renamed a playlist to Food'], 'nobody knows any more what it was called');
   t.same(told({ ...alone, ...smart }), ['Someone on attic edited Food']);
-  t.same(told(made, event('playlist', { key: 'playlist/p', deleted: true, names: {} }))[0], 'Someone on kitchen deleted Kitchen');
+  t.same(
+    told(made, event('playlist', { key: 'playlist/p', deleted: true, names: {} }))[0],
+    'Someone on kitchen deleted Kitchen',
+  );
 
   const peers = { names: { before: 'attic', from: 'attic', coordinator: 'kitchen', to: 'kitchen' } };
   const lost = [
@@ -74,17 +111,41 @@ t.test('events that belong together are one sentence, with names', async (t) => 
     event('handover', { role: 'users', from: ATTIC, to: KITCHEN, why: 'left', ...peers }),
   ];
   t.same(told(...lost), ['attic signed off. kitchen took over: coordinator, accounts']);
-  t.same(told(event('election', { coordinator: KITCHEN, before: null, reason: 'first', ...peers })), ['kitchen took on a role: coordinator']);
+  t.same(told(event('election', { coordinator: KITCHEN, before: null, reason: 'first', ...peers })), [
+    'kitchen took on a role: coordinator',
+  ]);
 
   const strange = ['mood', 'constructor', '__proto__'].map((kind) => event(kind));
-  t.same(told(...strange, event('play'), event('handover', { role: 'cook', to: KITCHEN })), [], 'what only newer versions know');
+  t.same(
+    told(...strange, event('play'), event('handover', { role: 'cook', to: KITCHEN })),
+    [],
+    'what only newer versions know',
+  );
 });
 
 t.test('no sentence has an empty place, in either language', async (t) => {
   const kinds = {
-    ...{ play: {}, skip: {}, star: {}, rating: { rating: 4 }, hidden: {}, item: { playlist: 'p' }, correction: { field: 'year' } },
-    ...{ playlist: { playlistName: 'Food' }, forget: { peer: ATTIC }, setting: { setting: 'copies', copies: 2 }, profile: {}, app: { label: 'Car' } },
-    ...{ account: { accountName: 'Ben', rank: 'guest' }, removed: { accountName: 'Ben' }, password: { accountName: 'Ben' } },
+    ...{
+      play: {},
+      skip: {},
+      star: {},
+      rating: { rating: 4 },
+      hidden: {},
+      item: { playlist: 'p' },
+      correction: { field: 'year' },
+    },
+    ...{
+      playlist: { playlistName: 'Food' },
+      forget: { peer: ATTIC },
+      setting: { setting: 'copies', copies: 2 },
+      profile: {},
+      app: { label: 'Car' },
+    },
+    ...{
+      account: { accountName: 'Ben', rank: 'guest' },
+      removed: { accountName: 'Ben' },
+      password: { accountName: 'Ben' },
+    },
     ...{ election: { coordinator: KITCHEN }, handover: { role: 'music', from: ATTIC, to: KITCHEN, why: 'silent' } },
   };
   for (const language of ['en', 'es']) {
@@ -159,14 +220,22 @@ t.test('a notice comes once, whichever machine answers, and tells nothing of wha
   t.same(news(album('new', 12_000), album('other', 11_000), ...old), []);
   t.same(news(album('new', 15_000)), [], 'more songs of the same album came');
   t.same(news(album('corrected', 12_000)), [], 'it has another name now');
-  t.same(news(album('attic', 10_000, ATTIC), album('was there', 8_000, ATTIC)), ['attic'], 'the clock of that machine is late');
+  t.same(
+    news(album('attic', 10_000, ATTIC), album('was there', 8_000, ATTIC)),
+    ['attic'],
+    'the clock of that machine is late',
+  );
 
   const troubles = (nowMs: number, ...present: [string, number][]): string[] => {
     const answer = learnTroubles(known, new Map(present), nowMs);
     known = answer.known;
     return answer.due;
   };
-  const [day, folder, alone] = [86_400_000, ['folder', 0], ['alone', 60_000]] as [number, [string, number], [string, number]];
+  const [day, folder, alone] = [86_400_000, ['folder', 0], ['alone', 60_000]] as [
+    number,
+    [string, number],
+    [string, number],
+  ];
   t.same(troubles(60_000, folder, alone), [], 'it was so before the first visit');
   t.same(troubles(119_000, folder, alone), [], 'copies may still be made');
   t.same(troubles(120_000, folder, alone), ['alone']);

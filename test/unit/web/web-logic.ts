@@ -20,13 +20,22 @@ t.test('Next leaves a song that is on repeat, and only a queue that the page has
   t.equal(indexAfter({ ...last, before: 500 }, 'all'), undefined);
 });
 
-t.test('the page skips deleted songs, and plays the first song after the last one of a long queue on repeat', async (t) => {
-  const { queueOf, EMPTY } = await webModule('player/queue.ts');
-  const entry = (id: number, song: string | null) => ({ id, song: song && { id: song }, isAdded: false });
-  const page = { entries: [entry(1, null), entry(2, 'y'), entry(3, 'z')], next: entry(0, 'a'), offset: 500, index: 502, length: 503 };
-  const queue = queueOf(page, EMPTY);
-  t.has(queue, { entries: [entry(2, 'y'), entry(3, 'z'), entry(0, 'a')], index: 1, before: 500, after: 0 });
-});
+t.test(
+  'the page skips deleted songs, and plays the first song after the last one of a long queue on repeat',
+  async (t) => {
+    const { queueOf, EMPTY } = await webModule('player/queue.ts');
+    const entry = (id: number, song: string | null) => ({ id, song: song && { id: song }, isAdded: false });
+    const page = {
+      entries: [entry(1, null), entry(2, 'y'), entry(3, 'z')],
+      next: entry(0, 'a'),
+      offset: 500,
+      index: 502,
+      length: 503,
+    };
+    const queue = queueOf(page, EMPTY);
+    t.has(queue, { entries: [entry(2, 'y'), entry(3, 'z'), entry(0, 'a')], index: 1, before: 500, after: 0 });
+  },
+);
 
 t.test('dragged rows end up together in the gap, in their order', async () => {
   const { movesInto } = await webModule('song-list/list.ts');
@@ -34,17 +43,25 @@ t.test('dragged rows end up together in the gap, in their order', async () => {
   always(
     fc.property(fc.subarray(all), fc.nat(all.length), (picked, gap) => {
       const rows = [...all];
-      for (const { item, to } of movesInto(picked.map((index) => ({ item: index, index })), gap))
+      for (const { item, to } of movesInto(
+        picked.map((index) => ({ item: index, index })),
+        gap,
+      ))
         rows.splice(to, 0, ...rows.splice(rows.indexOf(item), 1));
       const others = all.filter((row) => !picked.includes(row));
-      return rows.join() === [...others.filter((row) => row < gap), ...picked, ...others.filter((row) => row >= gap)].join();
+      return (
+        rows.join() === [...others.filter((row) => row < gap), ...picked, ...others.filter((row) => row >= gap)].join()
+      );
     }),
   );
 });
 
 t.test('songs of one album keep their differences, and no sample gets louder than full scale', async (t) => {
   const { gainOf } = await webModule('../lib/music/loudness.ts');
-  const [quiet, loud] = [{ gainDb: 6, peak: 0.25 }, { gainDb: 6, peak: 1 }];
+  const [quiet, loud] = [
+    { gainDb: 6, peak: 0.25 },
+    { gainDb: 6, peak: 1 },
+  ];
   const song = { albumId: 'al', trackLoudness: quiet, albumLoudness: { gainDb: -3, peak: 0.9 } };
   t.equal(gainOf(song, { albumId: 'al' }), -3);
   t.equal(gainOf(song, { albumId: 'other' }), 6);
@@ -56,13 +73,24 @@ t.test('songs of one album keep their differences, and no sample gets louder tha
 t.test('beginnings of words are marked, whatever their accents, and no letter is lost', async (t) => {
   const { partsOf } = await webModule('i18n/found.ts');
   const marked = (text: string, words: string): string =>
-    partsOf(text, words).map((part: any) => (part.isFound ? `[${part.text}]` : part.text)).join('');
+    partsOf(text, words)
+      .map((part: any) => (part.isFound ? `[${part.text}]` : part.text))
+      .join('');
   t.equal(marked('Été (Live)', 'ete li'), '[Été] ([Li]ve)');
   t.equal(marked('Cafe\u0301 Blue', 'cafe b'), '[Cafe\u0301] [B]lue');
   t.equal(marked('Harbour', 'bour'), 'Harbour');
   t.equal(marked('한국 노래', '노'), '한국 [노]래');
   const text = fc.string({ unit: fc.constantFrom('a', 'B', 'é', 'e\u0301', ' ', '(', '-', '한', '𝒜', 'ß', '7') });
-  always(fc.property(text, text, (name, words) => partsOf(name, words).map((part: any) => part.text).join('') === name));
+  always(
+    fc.property(
+      text,
+      text,
+      (name, words) =>
+        partsOf(name, words)
+          .map((part: any) => part.text)
+          .join('') === name,
+    ),
+  );
 });
 
 t.test('times and days are written as people say them, in their language', async (t) => {
@@ -84,29 +112,32 @@ t.test('times and days are written as people say them, in their language', async
   t.equal(day(new Date(2024, 1, 3).getTime(), now), '2024');
 });
 
-t.test('an answer that was overtaken never replaces a newer one, and a page that did not come is asked for again', async (t) => {
-  const { Pages } = await webModule('components/pages.ts');
-  const asked: { readonly resolve: (answer: object) => void; readonly reject: (error: Error) => void }[] = [];
-  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
-  const pages = new Pages(() => new Promise((resolve, reject) => asked.push({ resolve, reject })), 2);
-  pages.want(0, 1);
-  pages.refresh();
-  pages.want(0, 1);
-  asked[1]?.resolve({ total: 3, items: ['new', 'b'] });
-  await turn();
-  asked[0]?.resolve({ total: 2, items: ['old', 'b'] });
-  await turn();
-  t.same([pages.at(0), pages.total.value], ['new', 3]);
-  const some = pages.slice(1, 5);
-  await turn();
-  asked[2]?.reject(new Error('nobody answers'));
-  t.same(await some, ['b']);
-  t.ok(pages.error.value);
-  const again = pages.slice(1, 5);
-  await turn();
-  asked[3]?.resolve({ total: 3, items: ['c'] });
-  t.same(await again, ['b', 'c']);
-});
+t.test(
+  'an answer that was overtaken never replaces a newer one, and a page that did not come is asked for again',
+  async (t) => {
+    const { Pages } = await webModule('components/pages.ts');
+    const asked: { readonly resolve: (answer: object) => void; readonly reject: (error: Error) => void }[] = [];
+    const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+    const pages = new Pages(() => new Promise((resolve, reject) => asked.push({ resolve, reject })), 2);
+    pages.want(0, 1);
+    pages.refresh();
+    pages.want(0, 1);
+    asked[1]?.resolve({ total: 3, items: ['new', 'b'] });
+    await turn();
+    asked[0]?.resolve({ total: 2, items: ['old', 'b'] });
+    await turn();
+    t.same([pages.at(0), pages.total.value], ['new', 3]);
+    const some = pages.slice(1, 5);
+    await turn();
+    asked[2]?.reject(new Error('nobody answers'));
+    t.same(await some, ['b']);
+    t.ok(pages.error.value);
+    const again = pages.slice(1, 5);
+    await turn();
+    asked[3]?.resolve({ total: 3, items: ['c'] });
+    t.same(await again, ['b', 'c']);
+  },
+);
 
 t.test('work that is wanted again while it runs is done once more, and never twice at the same time', async (t) => {
   const { oneAtATime } = await webModule('api/one-at-a-time.ts');

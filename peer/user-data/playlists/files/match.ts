@@ -74,7 +74,8 @@ export async function matchEntries(
     byName(meaning, songs) ??
     (meaning.artist === '' || extraSearches++ < EXTRA_SEARCHES_MAX ? bySearch(meaning, songs) : undefined);
   for await (const { entry, whole, here } of inTurns(wanted)) {
-    const found = here ?? (await amongFiles(whole, { files, guesses, songs })) ?? (await byTags(meaningOf(whole, guesses)));
+    const found =
+      here ?? (await amongFiles(whole, { files, guesses, songs })) ?? (await byTags(meaningOf(whole, guesses)));
     matches.push({ entry, song: found?.song });
   }
   return matches;
@@ -92,7 +93,12 @@ async function amongFiles(entry: PlaylistEntry, { files, guesses, songs }: Paths
   const known: KnownSong[] = [];
   for (const path of paths) {
     const song = await songs.at(path);
-    if (song !== undefined && !isOtherSong(entry, song) && (!isNameAlone || isSameArtist(certainArtist(entry, guesses), song.artist))) known.push(song);
+    if (
+      song !== undefined &&
+      !isOtherSong(entry, song) &&
+      (!isNameAlone || isSameArtist(certainArtist(entry, guesses), song.artist))
+    )
+      known.push(song);
   }
   return nearest(entry, known);
 }
@@ -131,8 +137,13 @@ async function bySearch({ entry, artist, title }: Meaning, songs: KnownSongs): P
   await setImmediate();
   const found = await songs.search(`${withoutGuests(artist)} ${withoutGuests(title)}`);
   const alike = found.filter(
-    (song) => isSameTitle(title, song.title) && isSameArtist(artist, song.artist) && recordingAmong(entry, { artist, title }, [song]),
+    (song) =>
+      isSameTitle(title, song.title) &&
+      isSameArtist(artist, song.artist) &&
+      recordingAmong(entry, { artist, title }, [song]),
   );
   // Without an artist the title has to be unique: songs of several artists would leave a choice.
-  return new Set(alike.map((song) => plainName(song.artist))).size === 1 ? recordingAmong(entry, { artist, title }, alike) : undefined;
+  return new Set(alike.map((song) => plainName(song.artist))).size === 1
+    ? recordingAmong(entry, { artist, title }, alike)
+    : undefined;
 }

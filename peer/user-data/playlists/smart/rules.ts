@@ -39,7 +39,12 @@ type PlaylistCondition = { readonly field: 'playlist'; readonly op: 'is' | 'isNo
 /** Asks whether a song has the field at all. */
 type ExistsCondition = { readonly field: FieldOf<'text' | 'number'>; readonly op: 'exists'; readonly value: boolean };
 export type Condition =
-  TextCondition | NumberCondition | DateCondition | FlagCondition | PlaylistCondition | ExistsCondition;
+  | TextCondition
+  | NumberCondition
+  | DateCondition
+  | FlagCondition
+  | PlaylistCondition
+  | ExistsCondition;
 
 /** A group of rules, with at least one in it. */
 export type Group = { readonly all: readonly Rule[] } | { readonly any: readonly Rule[] };
@@ -190,7 +195,9 @@ function refuseMore(rest: object, what: string): void {
 
 function oneOf<T extends object>(known: T, name: unknown, what: string): keyof T & string {
   if (typeof name === 'string' && Object.hasOwn(known, name)) return name as keyof T & string;
-  return refuse(`this version does not support the ${what} ${quoted(name)}; use one of ${Object.keys(known).join(', ')}`);
+  return refuse(
+    `this version does not support the ${what} ${quoted(name)}; use one of ${Object.keys(known).join(', ')}`,
+  );
 }
 
 /** A value as somebody wrote it, on one line. */

@@ -8,7 +8,14 @@ import { LibraryApi } from '../../../../peer/library/browse.ts';
 import { mostPlayed, Shuffle } from '../../../../storage/library/album-orders.ts';
 import type { Library } from '../../../../storage/library/library.ts';
 import { matching } from '../../../../storage/library/matching.ts';
-import { albumIdOf, albumsOfTags, artistIdOf, plainName, sortText, splitDisc } from '../../../../storage/library/names.ts';
+import {
+  albumIdOf,
+  albumsOfTags,
+  artistIdOf,
+  plainName,
+  sortText,
+  splitDisc,
+} from '../../../../storage/library/names.ts';
 import { mergeSong, type Song } from '../../../../storage/library/song-view.ts';
 import type { Album, LibrarySong } from '../../../../storage/library/album-artist-genre.ts';
 import { describeFile } from '../../../fixtures/description.ts';
@@ -25,7 +32,11 @@ interface Made extends Partial<Tags> {
 
 function song(name: string, { folder = '', durationMs = 180_000, details = {}, ...tags }: Made = {}): Song {
   const id = contentId<SongId>('song', name);
-  const description = { ...describeFile({ song: id, title: name, ...tags }), durationMs, details: { ...NO_DETAILS, folder: folder && contentId<string>(folder), ...details } };
+  const description = {
+    ...describeFile({ song: id, title: name, ...tags }),
+    durationMs,
+    details: { ...NO_DETAILS, folder: folder && contentId<string>(folder), ...details },
+  };
   return mergeSong(id, [{ origin: self, description }], { self, copies: new Map() }) as Song;
 }
 
@@ -36,57 +47,122 @@ const libraryOf = (songs: Iterable<Song>): Library => {
 };
 
 const shown = ({ name, facts: { artist, year } }: Album): string => `${artist}: ${name}${year > 0 ? ` (${year})` : ''}`;
-const albumsIn = (...songs: readonly Song[]): string[] => libraryOf(songs).albums('artist').map((album) => `${shown(album)}, ${album.songs.size}`);
+const albumsIn = (...songs: readonly Song[]): string[] =>
+  libraryOf(songs)
+    .albums('artist')
+    .map((album) => `${shown(album)}, ${album.songs.size}`);
 
-t.test('spellings that a listener takes for one name are one album and one artist, under the name that most songs use', async (t) => {
-  for (const [a, b] of [['Beyoncé', 'BEYONCE'], ['The Beatles', 'Beatles'], ['AC/DC', 'AC-DC'], ['Rock & Rye', 'rock and rye'], ['Don’t Wait', "Don't wait"]] as const) {
-    t.equal(plainName(a), plainName(b), `${a} and ${b}`);
-  }
-  for (const [a, b] of [['!!!', '÷'], ['Blur', 'Blue'], ['The The', 'The Who'], ['か', 'が']] as const) t.not(plainName(a), plainName(b), `${a} and ${b}`);
-  const library = libraryOf(['Lemonade', 'LEMONADE', 'Lemonade'].map((album, i) => song(`${i}`, { album, artist: i === 1 ? 'BEYONCE' : 'Beyoncé' })));
-  t.same(library.albums('name').map(shown), ['Beyoncé: Lemonade']);
-  t.same(library.artists.map(({ name }) => name), ['Beyoncé']);
-  t.has(library.counts, { albums: 1, artists: 1 });
-  t.match(albumIdOf('Beyoncé', 'Lemonade'), /^al-[0-9a-f]{32}$/);
-});
+t.test(
+  'spellings that a listener takes for one name are one album and one artist, under the name that most songs use',
+  async (t) => {
+    for (const [a, b] of [
+      ['Beyoncé', 'BEYONCE'],
+      ['The Beatles', 'Beatles'],
+      ['AC/DC', 'AC-DC'],
+      ['Rock & Rye', 'rock and rye'],
+      ['Don’t Wait', "Don't wait"],
+    ] as const) {
+      t.equal(plainName(a), plainName(b), `${a} and ${b}`);
+    }
+    for (const [a, b] of [
+      ['!!!', '÷'],
+      ['Blur', 'Blue'],
+      ['The The', 'The Who'],
+      ['か', 'が'],
+    ] as const)
+      t.not(plainName(a), plainName(b), `${a} and ${b}`);
+    const library = libraryOf(
+      ['Lemonade', 'LEMONADE', 'Lemonade'].map((album, i) =>
+        song(`${i}`, { album, artist: i === 1 ? 'BEYONCE' : 'Beyoncé' }),
+      ),
+    );
+    t.same(library.albums('name').map(shown), ['Beyoncé: Lemonade']);
+    t.same(
+      library.artists.map(({ name }) => name),
+      ['Beyoncé'],
+    );
+    t.has(library.counts, { albums: 1, artists: 1 });
+    t.match(albumIdOf('Beyoncé', 'Lemonade'), /^al-[0-9a-f]{32}$/);
+  },
+);
 
 t.test('guests of single songs, discs and a missing album artist tear no album apart', async (t) => {
   const folder = 'Blue Hour';
-  t.same(albumsIn(
-    song('a', { folder, album: 'Blue Hour', artist: 'Nora Feld', track: 1 }),
-    song('b', { folder, album: 'Blue Hour', artist: 'Nora Feld feat. Ben Arlt', track: 2 }),
-    song('c', { folder, album: 'Blue Hour', artist: 'Ben Arlt & Nora Feld', track: 3 }),
-    song('d', { folder, album: 'Blue Hour (Disc 2)', artist: 'Nora Feld', track: 1 }),
-  ), ['Nora Feld: Blue Hour, 4']);
+  t.same(
+    albumsIn(
+      song('a', { folder, album: 'Blue Hour', artist: 'Nora Feld', track: 1 }),
+      song('b', { folder, album: 'Blue Hour', artist: 'Nora Feld feat. Ben Arlt', track: 2 }),
+      song('c', { folder, album: 'Blue Hour', artist: 'Ben Arlt & Nora Feld', track: 3 }),
+      song('d', { folder, album: 'Blue Hour (Disc 2)', artist: 'Nora Feld', track: 1 }),
+    ),
+    ['Nora Feld: Blue Hour, 4'],
+  );
 });
 
-t.test('a compilation is one album, though nothing says so but its folder; greatest hits of several bands are several', async (t) => {
-  const artists = ['Ann', 'Ben', 'Cleo', 'Dora'];
-  const compiled = artists.map((artist, i) => song(`${i}`, { folder: 'Hits 2011', album: 'Hits 2011', artist, track: i + 1 }));
-  t.same(albumsIn(...compiled), ['Various Artists: Hits 2011, 4']);
-  const half = compiled.map((each, i) => (i < 2 ? each : song(`${i}`, { folder: 'Hits 2011', album: 'Hits 2011', artist: 'Ann', albumArtist: 'VA', track: i + 1 })));
-  t.same(albumsIn(...half), ['Various Artists: Hits 2011, 4'], 'some songs say so');
-  t.same(albumsIn(...compiled.slice(0, 2)), ['Ann: Hits 2011, 1', 'Ben: Hits 2011, 1'], 'two do not tell');
-  const hits = artists.flatMap((artist) => [1, 2].map((track) => song(`${artist} ${track}`, { folder: 'Downloads', album: 'Greatest Hits', artist, track })));
-  t.equal(albumsIn(...hits).length, 4);
-  const apart = artists.map((artist, i) => song(`${i}`, { folder: artist, album: 'Greatest Hits', artist, track: i + 1 }));
-  t.equal(albumsIn(...apart).length, 4);
-});
+t.test(
+  'a compilation is one album, though nothing says so but its folder; greatest hits of several bands are several',
+  async (t) => {
+    const artists = ['Ann', 'Ben', 'Cleo', 'Dora'];
+    const compiled = artists.map((artist, i) =>
+      song(`${i}`, { folder: 'Hits 2011', album: 'Hits 2011', artist, track: i + 1 }),
+    );
+    t.same(albumsIn(...compiled), ['Various Artists: Hits 2011, 4']);
+    const half = compiled.map((each, i) =>
+      i < 2
+        ? each
+        : song(`${i}`, { folder: 'Hits 2011', album: 'Hits 2011', artist: 'Ann', albumArtist: 'VA', track: i + 1 }),
+    );
+    t.same(albumsIn(...half), ['Various Artists: Hits 2011, 4'], 'some songs say so');
+    t.same(albumsIn(...compiled.slice(0, 2)), ['Ann: Hits 2011, 1', 'Ben: Hits 2011, 1'], 'two do not tell');
+    const hits = artists.flatMap((artist) =>
+      [1, 2].map((track) => song(`${artist} ${track}`, { folder: 'Downloads', album: 'Greatest Hits', artist, track })),
+    );
+    t.equal(albumsIn(...hits).length, 4);
+    const apart = artists.map((artist, i) =>
+      song(`${i}`, { folder: artist, album: 'Greatest Hits', artist, track: i + 1 }),
+    );
+    t.equal(albumsIn(...apart).length, 4);
+  },
+);
 
 /** Songs of one folder, numbered from 1 on. */
 const album = (name: string, artists: readonly string[], more: Made = {}): Song[] =>
   artists.map((artist, i) => {
     const track = i + 1;
-    return song(`${name} ${artist} ${track} ${more.details?.addedMs}`, { title: `${artist} ${track}`, folder: 'Music', album: name, artist, track, ...more });
+    return song(`${name} ${artist} ${track} ${more.details?.addedMs}`, {
+      title: `${artist} ${track}`,
+      folder: 'Music',
+      album: name,
+      artist,
+      track,
+      ...more,
+    });
   });
 
 t.test('songs without an album artist go to the album whose other songs name one', (t) => {
-  const named = album('Blue Hour', ['Nora', 'Nora', 'Nora', 'Nora'], { albumArtist: 'Nora Feld, Ben', details: { albumArtists: ['Nora Feld', 'Ben'] } });
+  const named = album('Blue Hour', ['Nora', 'Nora', 'Nora', 'Nora'], {
+    albumArtist: 'Nora Feld, Ben',
+    details: { albumArtists: ['Nora Feld', 'Ben'] },
+  });
   const remix = song('remix', { folder: 'Music', album: 'Blue Hour', artist: 'Cleo', track: 5 });
-  for (const songs of [[...named, remix], [remix, ...named]]) {
+  for (const songs of [
+    [...named, remix],
+    [remix, ...named],
+  ]) {
     const library = libraryOf(songs);
-    t.same(library.albums('name').map((each) => [shown(each), each.songs.size]), [['Nora Feld: Blue Hour', 5]]);
-    t.same(library.artists.map(({ name, albums }) => [name, albums.size]), [['Ben', 1], ['Cleo', 0], ['Nora', 0], ['Nora Feld', 1]]);
+    t.same(
+      library.albums('name').map((each) => [shown(each), each.songs.size]),
+      [['Nora Feld: Blue Hour', 5]],
+    );
+    t.same(
+      library.artists.map(({ name, albums }) => [name, albums.size]),
+      [
+        ['Ben', 1],
+        ['Cleo', 0],
+        ['Nora', 0],
+        ['Nora Feld', 1],
+      ],
+    );
     const [now, before] = [library.albums('name')[0]?.id ?? '', albumIdOf('Cleo', 'Blue Hour')];
     t.equal(library.album(before)?.id, now, 'the id that the song alone had leads there');
     t.ok(library.formerIds(now).includes(before), 'and so do its stars');
@@ -96,20 +172,35 @@ t.test('songs without an album artist go to the album whose other songs name one
 
 t.test('a song whose album artist was forgotten joins the album that is mostly by its artist', (t) => {
   const by = (albumArtist: string, artists: readonly string[]): Song[] =>
-    artists.map((artist, i) => song(`${albumArtist} ${i}`, { folder: 'Music', album: 'Hits', albumArtist, artist, track: i + 1 }));
+    artists.map((artist, i) =>
+      song(`${albumArtist} ${i}`, { folder: 'Music', album: 'Hits', albumArtist, artist, track: i + 1 }),
+    );
   const forgotten = song('forgotten', { folder: 'Music', album: 'Hits', artist: 'Nora', track: 3 });
-  t.same(albumsIn(...by('Nora & Ben', ['Nora', 'Nora']), ...by('Cleo', ['Cleo']), forgotten), ['Cleo: Hits, 1', 'Nora & Ben: Hits, 3']);
+  t.same(albumsIn(...by('Nora & Ben', ['Nora', 'Nora']), ...by('Cleo', ['Cleo']), forgotten), [
+    'Cleo: Hits, 1',
+    'Nora & Ben: Hits, 3',
+  ]);
   const two = [...by('Nora & Ben', ['Nora']), ...by('Nora & Cleo', ['Nora'])];
-  t.same(albumsIn(...two, forgotten), ['Nora: Hits, 1', 'Nora & Ben: Hits, 1', 'Nora & Cleo: Hits, 1'], 'two albums do not tell');
+  t.same(
+    albumsIn(...two, forgotten),
+    ['Nora: Hits, 1', 'Nora & Ben: Hits, 1', 'Nora & Cleo: Hits, 1'],
+    'two albums do not tell',
+  );
   const [compiled, own] = [by('VA', ['Nora', 'Ben', 'Cleo']), album('Hits', Array(5).fill('Nora'))];
   t.same(albumsIn(...compiled, ...own), ['Nora: Hits, 5', 'Various Artists: Hits, 3'], 'a compilation is by nobody');
   const hers = by('VA', ['Nora', 'Nora', 'Ben']);
-  t.same(albumsIn(...hers, ...own), ['Nora: Hits, 5', 'Various Artists: Hits, 3'], 'nor one that is mostly hers has her own album');
+  t.same(
+    albumsIn(...hers, ...own),
+    ['Nora: Hits, 5', 'Various Artists: Hits, 3'],
+    'nor one that is mostly hers has her own album',
+  );
   t.end();
 });
 
 t.test('albums with album artists make no compilation of a song beside them', (t) => {
-  const named = ['Ann', 'Ben'].map((artist, i) => song(artist, { folder: 'Music', album: 'Live', albumArtist: artist, artist, track: i + 1 }));
+  const named = ['Ann', 'Ben'].map((artist, i) =>
+    song(artist, { folder: 'Music', album: 'Live', albumArtist: artist, artist, track: i + 1 }),
+  );
   const single = song('single', { folder: 'Music', album: 'Live', artist: 'Cleo', track: 3 });
   t.same(albumsIn(...named, single), ['Ann: Live, 1', 'Ben: Live, 1', 'Cleo: Live, 1']);
   t.end();
@@ -125,7 +216,9 @@ t.test('albums of one name in one folder stay apart, however many songs each has
 
 t.test('a compilation in two encodings is one album', (t) => {
   const artists = ['Ann', 'Ben', 'Cleo', 'Dora'];
-  t.same(albumsIn(...album('Mix', artists), ...album('Mix', artists, { details: { addedMs: 1 } })), ['Various Artists: Mix, 4']);
+  t.same(albumsIn(...album('Mix', artists), ...album('Mix', artists, { details: { addedMs: 1 } })), [
+    'Various Artists: Mix, 4',
+  ]);
   t.end();
 });
 
@@ -133,12 +226,18 @@ t.test('two artists who share the numbers of an album share the album', (t) => {
   t.same(albumsIn(...album('Split', ['Ann', 'Ben', 'Ann', 'Ben'])), ['Various Artists: Split, 4']);
   const others = album('Split', ['', 'Ann', 'Ben', 'Ann', 'Ben']).slice(1);
   t.equal(albumsIn(...others).length, 2, 'numbers with a gap do not tell');
-  t.same(albumsIn(song('one', { folder: 'Music', album: 'Split', albumArtist: 'Ann & Ben', track: 1 }), ...others), ['Ann & Ben: Split, 5']);
+  t.same(albumsIn(song('one', { folder: 'Music', album: 'Split', albumArtist: 'Ann & Ben', track: 1 }), ...others), [
+    'Ann & Ben: Split, 5',
+  ]);
   t.end();
 });
 
 t.test('one recording in two encodings is one row; songs that only share their title are several', async (t) => {
-  const [mp3, flac, live] = [song('a', { title: 'Rain' }), song('b', { title: 'Rain', durationMs: 180_900 }), song('c', { title: 'Rain', durationMs: 240_000 })];
+  const [mp3, flac, live] = [
+    song('a', { title: 'Rain' }),
+    song('b', { title: 'Rain', durationMs: 180_900 }),
+    song('c', { title: 'Rain', durationMs: 240_000 }),
+  ];
   t.same(albumsIn(mp3, flac), ['artist: album, 1']);
   t.same(albumsIn(mp3, flac, live), ['artist: album, 2']);
   t.same(albumsIn(mp3, song('b', { title: 'Rain', track: 2 })), ['artist: album, 2']);
@@ -146,17 +245,22 @@ t.test('one recording in two encodings is one row; songs that only share their t
 
 t.test('an album is found by the ids that it had before its tags were put right', async (t) => {
   const before: Tags = song('a', { album: 'Blue Huor', artist: 'Nora' }).shown.description.tags;
-  const library = libraryOf([song('a', { album: 'Blue Hour', artist: 'Nora', details: { formerAlbums: albumsOfTags(before) } })]);
+  const library = libraryOf([
+    song('a', { album: 'Blue Hour', artist: 'Nora', details: { formerAlbums: albumsOfTags(before) } }),
+  ]);
   t.equal(library.album(albumIdOf('Nora', 'Blue Huor'))?.name, 'Blue Hour');
   t.equal(library.album(albumIdOf('Nora', 'Blue')), undefined);
-  const hasFormer = (): boolean => library.formerIds(albumIdOf('Nora', 'Blue Hour')).includes(albumIdOf('Nora', 'Blue Huor'));
+  const hasFormer = (): boolean =>
+    library.formerIds(albumIdOf('Nora', 'Blue Hour')).includes(albumIdOf('Nora', 'Blue Huor'));
   t.ok(hasFormer(), 'and names these ids');
   putSong(library, song('b', { album: 'Blue Huor', artist: 'Nora' }));
   t.notOk(hasFormer(), 'unless the id belongs to an album that is there');
 });
 
 t.test('a compilation keeps the ids that it had while fewer of its songs were known', async (t) => {
-  const songs = ['Ann', 'Ben', 'Cleo', 'Ann', 'Ann', 'Ann', 'Ann'].map((artist, i) => song(`${i}`, { folder: 'Mix', album: 'Mix', artist, track: i + 1 }));
+  const songs = ['Ann', 'Ben', 'Cleo', 'Ann', 'Ann', 'Ann', 'Ann'].map((artist, i) =>
+    song(`${i}`, { folder: 'Mix', album: 'Mix', artist, track: i + 1 }),
+  );
   const library = emptyLibrary();
   const ids = new Set<string>();
   for (const each of songs) {
@@ -164,7 +268,10 @@ t.test('a compilation keeps the ids that it had while fewer of its songs were kn
     for (const { id } of library.albums('name')) ids.add(id);
   }
   t.ok(ids.size > 1);
-  t.same([...ids].map((id) => library.album(id)?.name), [...ids].map(() => 'Mix'));
+  t.same(
+    [...ids].map((id) => library.album(id)?.name),
+    [...ids].map(() => 'Mix'),
+  );
 });
 
 t.test('discs that only the names of albums tell apart play one after the other', async (t) => {
@@ -177,20 +284,56 @@ t.test('discs that only the names of albums tell apart play one after the other'
   const people = { plays: { times: () => new Map() } };
   const api = new LibraryApi({ catalog, people, lives: () => true });
   const page = await api.album(library.albums('name')[0]?.id as string);
-  t.same(page?.tracks.map(({ title }) => title), ['Live (Disc 1) 1', 'Live (Disc 1) 2', 'Live (Disc 2) 1', 'Live (Disc 2) 2']);
-  t.same(page?.tracks.map(({ disc, track }) => [disc, track]), [[1, 1], [1, 2], [2, 1], [2, 2]]);
+  t.same(
+    page?.tracks.map(({ title }) => title),
+    ['Live (Disc 1) 1', 'Live (Disc 1) 2', 'Live (Disc 2) 1', 'Live (Disc 2) 2'],
+  );
+  t.same(
+    page?.tracks.map(({ disc, track }) => [disc, track]),
+    [
+      [1, 1],
+      [1, 2],
+      [2, 1],
+      [2, 2],
+    ],
+  );
 });
 
 t.test('only discs are taken off the names of albums', async (t) => {
-  const cases = { 'Blue Hour (Disc 2)': 2, 'Blue Hour CD2': 2, 'Blue Hour [disco 1]': 1, 'Pure Disco 2': 0, 'Disc 1': 0, 'Vol. 2': 0 };
-  for (const [album, disc] of Object.entries(cases)) t.same(splitDisc(album), { album: disc > 0 ? 'Blue Hour' : album, disc });
+  const cases = {
+    'Blue Hour (Disc 2)': 2,
+    'Blue Hour CD2': 2,
+    'Blue Hour [disco 1]': 1,
+    'Pure Disco 2': 0,
+    'Disc 1': 0,
+    'Vol. 2': 0,
+  };
+  for (const [album, disc] of Object.entries(cases))
+    t.same(splitDisc(album), { album: disc > 0 ? 'Blue Hour' : album, disc });
 });
 
 t.test('names are found as people type them, the very name first', async (t) => {
-  const library = libraryOf(['R.E.M.', 'AC/DC', 'Simon & Garfunkel', 'P!nk', 'Remy', 'Remy Zero'].map((artist, i) => song(`${i}`, { artist, album: '' })));
+  const library = libraryOf(
+    ['R.E.M.', 'AC/DC', 'Simon & Garfunkel', 'P!nk', 'Remy', 'Remy Zero'].map((artist, i) =>
+      song(`${i}`, { artist, album: '' }),
+    ),
+  );
   const found = (words: string): string[] => matching(library.artists, words, library.version).map(({ name }) => name);
-  t.same(['acdc', 'ac/dc', 'simon and garfunkel', 'garfunkel', 'pink', 'zz'].map(found), [['AC/DC'], ['AC/DC'], ['Simon & Garfunkel'], ['Simon & Garfunkel'], ['P!nk'], []]);
-  t.same([found('rem'), found('remy')], [['R.E.M.', 'Remy', 'Remy Zero'], ['Remy', 'Remy Zero']]);
+  t.same(['acdc', 'ac/dc', 'simon and garfunkel', 'garfunkel', 'pink', 'zz'].map(found), [
+    ['AC/DC'],
+    ['AC/DC'],
+    ['Simon & Garfunkel'],
+    ['Simon & Garfunkel'],
+    ['P!nk'],
+    [],
+  ]);
+  t.same(
+    [found('rem'), found('remy')],
+    [
+      ['R.E.M.', 'Remy', 'Remy Zero'],
+      ['Remy', 'Remy Zero'],
+    ],
+  );
 });
 
 t.test('lists stand in their order, without regard to articles', async (t) => {
@@ -199,26 +342,69 @@ t.test('lists stand in their order, without regard to articles', async (t) => {
     song('b', { album: 'La Luna', artist: 'The Cure', year: 1999, details: { addedMs: 9_000 } }),
     song('c', { album: 'Aria', artist: 'Zed', year: 2010, details: { addedMs: 6_000 } }),
   ]);
-  const names = (order: 'artist' | 'name' | 'newest' | 'year'): string[] => library.albums(order).map(({ name }) => name);
-  t.same([names('name'), names('artist'), names('newest'), names('year')], [['Aria', 'La Luna', 'The Zoo'], ['The Zoo', 'La Luna', 'Aria'], ['La Luna', 'Aria', 'The Zoo'], ['Aria', 'The Zoo', 'La Luna']]);
-  t.same(library.artists.map(({ name }) => name), ['Ann', 'The Cure', 'Zed']);
+  const names = (order: 'artist' | 'name' | 'newest' | 'year'): string[] =>
+    library.albums(order).map(({ name }) => name);
+  t.same(
+    [names('name'), names('artist'), names('newest'), names('year')],
+    [
+      ['Aria', 'La Luna', 'The Zoo'],
+      ['The Zoo', 'La Luna', 'Aria'],
+      ['La Luna', 'Aria', 'The Zoo'],
+      ['Aria', 'The Zoo', 'La Luna'],
+    ],
+  );
+  t.same(
+    library.artists.map(({ name }) => name),
+    ['Ann', 'The Cure', 'Zed'],
+  );
   t.equal(sortText('The Beatles', 'Beatles, The'), 'beatles, the');
   const albums = library.albums('name');
   const shuffled = (some: readonly Album[], seed: number): Album[] => new Shuffle(some).first(Infinity, seed);
   t.same(new Set(shuffled(albums, 7)), new Set(albums));
   t.same(shuffled(albums, 7), shuffled([...albums].reverse(), 7), 'one seed, one order');
-  t.ok(Array.from({ length: 20 }, (_, seed) => shuffled(albums, seed)[0]).some((first) => first !== shuffled(albums, 7)[0]));
-  const plays = new Map([['c', 2], ['a', 5]].map(([name, count]) => [contentId<SongId>('song', name as string), count as number]));
-  t.same(mostPlayed(plays, (id) => library.song(id)?.album?.of).map(({ name }) => name), ['The Zoo', 'Aria']);
+  t.ok(
+    Array.from({ length: 20 }, (_, seed) => shuffled(albums, seed)[0]).some(
+      (first) => first !== shuffled(albums, 7)[0],
+    ),
+  );
+  const plays = new Map(
+    [
+      ['c', 2],
+      ['a', 5],
+    ].map(([name, count]) => [contentId<SongId>('song', name as string), count as number]),
+  );
+  t.same(
+    mostPlayed(plays, (id) => library.song(id)?.album?.of).map(({ name }) => name),
+    ['The Zoo', 'Aria'],
+  );
 });
 
 /** Everything that lists and pages show. */
 function whole(library: Library): unknown {
   const ids = (songs: Iterable<LibrarySong>): string[] => [...songs].map(({ id }) => id).sort();
   return {
-    albums: (['artist', 'name', 'newest', 'year'] as const).map((order) => library.albums(order).map((album) => [album.id, shown(album), { ...album.facts, mainArtist: album.facts.mainArtist?.id }, ids(album.songs)])),
-    artists: library.artists.map((artist) => [artist.id, artist.name, ids(artist.songs), [...artist.albums].map(([{ id }, songs]) => `${id} ${songs}`).sort()]),
-    genres: library.genres.map((genre) => [genre.id, genre.name, genre.songs, library.albums('name').filter((album) => album.has(genre)).length]),
+    albums: (['artist', 'name', 'newest', 'year'] as const).map((order) =>
+      library
+        .albums(order)
+        .map((album) => [
+          album.id,
+          shown(album),
+          { ...album.facts, mainArtist: album.facts.mainArtist?.id },
+          ids(album.songs),
+        ]),
+    ),
+    artists: library.artists.map((artist) => [
+      artist.id,
+      artist.name,
+      ids(artist.songs),
+      [...artist.albums].map(([{ id }, songs]) => `${id} ${songs}`).sort(),
+    ]),
+    genres: library.genres.map((genre) => [
+      genre.id,
+      genre.name,
+      genre.songs,
+      library.albums('name').filter((album) => album.has(genre)).length,
+    ]),
     former: ['One', 'Two'].map((name) => library.album(albumIdOf('Ann', name))?.id),
     covers: ['x', 'y'].map((name) => library.songsWithCover(contentId(name)).sort()),
   };

@@ -18,22 +18,50 @@ function searchIn(rows: readonly Row[]): (words: string) => string[] {
 }
 
 t.test('a name joined in one way is found by every other', async (t) => {
-  const find = searchIn([['Kettle Song', 'Rock & Rye'], ['Harbour Song', 'Salt and Silver'], ['Gate Song', "Guns N' Petals"], ['Mill Song', "Flour'n'Water"], ['Tower Song', 'Flora + The Engine'], ['Hill Song', 'Berg und Tal'], ['Letters', 'R&B']]);
+  const find = searchIn([
+    ['Kettle Song', 'Rock & Rye'],
+    ['Harbour Song', 'Salt and Silver'],
+    ['Gate Song', "Guns N' Petals"],
+    ['Mill Song', "Flour'n'Water"],
+    ['Tower Song', 'Flora + The Engine'],
+    ['Hill Song', 'Berg und Tal'],
+    ['Letters', 'R&B'],
+  ]);
   for (const [song, ...queries] of [
-    ['Kettle Song', 'rock and rye', 'rock & rye', 'rock n rye', "rock 'n' rye", 'rock + rye', 'rock und rye', 'rock et rye', 'rock y rye', 'rock e rye', 'rock och rye', 'rock rye', 'Rock AND Rye kettle'],
+    [
+      'Kettle Song',
+      'rock and rye',
+      'rock & rye',
+      'rock n rye',
+      "rock 'n' rye",
+      'rock + rye',
+      'rock und rye',
+      'rock et rye',
+      'rock y rye',
+      'rock e rye',
+      'rock och rye',
+      'rock rye',
+      'Rock AND Rye kettle',
+    ],
     ['Harbour Song', 'salt & silver', 'salt and silver', "salt 'n' silver", 'salt + silver', 'salt silver'],
     ['Gate Song', 'guns and petals', 'guns & petals', 'guns n petals', "guns n' petals"],
     ['Mill Song', 'flour and water', 'flour & water', "flour'n'water", 'flournwater'],
     ['Tower Song', 'flora and the engine', 'flora & the engine', 'flora the engine'],
     ['Hill Song', 'berg & tal', 'berg and tal', 'berg und tal'],
     ['Letters', 'r and b', 'r&b', 'r & b', 'r n b'],
-  ] as const) for (const query of queries) t.strictSame(find(query), [song], query);
+  ] as const)
+    for (const query of queries) t.strictSame(find(query), [song], query);
 });
 
 t.test('a song stays in sight at every letter of "and"', async (t) => {
-  const find = searchIn([['Kettle Song', 'Rock & Rye'], ['Gate Song', "Rock 'n' Rye"], ['Mill Song', 'Rock and Rye']]);
+  const find = searchIn([
+    ['Kettle Song', 'Rock & Rye'],
+    ['Gate Song', "Rock 'n' Rye"],
+    ['Mill Song', 'Rock and Rye'],
+  ]);
   const query = 'rock and rye';
-  for (let length = 1; length <= query.length; length++) t.equal(find(query.slice(0, length)).length, 3, query.slice(0, length));
+  for (let length = 1; length <= query.length; length++)
+    t.equal(find(query.slice(0, length)).length, 3, query.slice(0, length));
 });
 
 t.test('a title spelled as typed comes before its other spellings', async (t) => {
@@ -48,14 +76,26 @@ t.test('a title spelled as typed comes before its other spellings', async (t) =>
 });
 
 t.test('"and" alone, in front or behind an article finds titles that have the word', async (t) => {
-  const find = searchIn([['And', 'x'], ['The And', 'y'], ['Salt & Silver', 'z'], ['Salt and Pepper', 'z'], ['The Salt & The Silver', 'z']]);
+  const find = searchIn([
+    ['And', 'x'],
+    ['The And', 'y'],
+    ['Salt & Silver', 'z'],
+    ['Salt and Pepper', 'z'],
+    ['The Salt & The Silver', 'z'],
+  ]);
   t.strictSame(find('and'), ['And', 'The And', 'Salt and Pepper']);
   t.equal(find('the and')[0], 'The And');
   t.strictSame(find('and pepper'), ['Salt and Pepper']);
 });
 
 t.test('a word that begins like "and" is found before names that are joined', async (t) => {
-  const find = searchIn([['Silver & Gold', 'Nora'], ['Nevermore', 'Nora'], ['Anthem', 'Nora'], ['Vitamin E', 'Nora'], ['Ever', 'Nora']]);
+  const find = searchIn([
+    ['Silver & Gold', 'Nora'],
+    ['Nevermore', 'Nora'],
+    ['Anthem', 'Nora'],
+    ['Vitamin E', 'Nora'],
+    ['Ever', 'Nora'],
+  ]);
   t.strictSame(find('nora ant'), ['Anthem']);
   t.strictSame(find('nora ne'), ['Nevermore']);
   t.equal(find('nora e')[0], 'Vitamin E');

@@ -4,7 +4,18 @@ import t from 'tap';
 import { type CodePage, codePageNamed, codePageOf, decodeText } from '../../../../storage/scanner/tags/code-page.ts';
 
 /** What windows-1252 has between 0x80 and 0x9f, as far as the titles need it. */
-const MARKS_1252: Record<string, number> = { '…': 0x85, 'Š': 0x8a, 'Œ': 0x8c, '‘': 0x91, '’': 0x92, '“': 0x93, '”': 0x94, '–': 0x96, 'š': 0x9a, 'œ': 0x9c };
+const MARKS_1252: Record<string, number> = {
+  '…': 0x85,
+  Š: 0x8a,
+  Œ: 0x8c,
+  '‘': 0x91,
+  '’': 0x92,
+  '“': 0x93,
+  '”': 0x94,
+  '–': 0x96,
+  š: 0x9a,
+  œ: 0x9c,
+};
 
 /** The bytes of each character in a page: its decoder, turned round. */
 const bytesIn = new Map<CodePage, Map<string, readonly number[]>>();
@@ -27,12 +38,15 @@ function bytesOf(page: CodePage): Map<string, readonly number[]> {
 
 function write(text: string, page: CodePage): Uint8Array {
   if (page === 'utf-8') return Buffer.from(text);
-  if (page === 'windows-1252') return Uint8Array.from(text, (character) => MARKS_1252[character] ?? character.charCodeAt(0));
-  return Uint8Array.from([...text].flatMap((character) => {
-    const bytes = bytesOf(page).get(character);
-    if (!bytes) throw new Error(`${page} has no ${character}`);
-    return [...bytes];
-  }));
+  if (page === 'windows-1252')
+    return Uint8Array.from(text, (character) => MARKS_1252[character] ?? character.charCodeAt(0));
+  return Uint8Array.from(
+    [...text].flatMap((character) => {
+      const bytes = bytesOf(page).get(character);
+      if (!bytes) throw new Error(`${page} has no ${character}`);
+      return [...bytes];
+    }),
+  );
 }
 
 /** Read back as the scanner does it: first the folder's page, then each text. */
@@ -51,14 +65,40 @@ interface Album {
 
 const ALBUMS: readonly Album[] = [
   { language: 'Chinese', pages: ['gbk'], titles: ['雨停之后的城市', '陈小北', '把信寄给明年的自己'] },
-  { language: 'Chinese in traditional characters', pages: ['big5', 'gbk'], titles: ['雨停之後的城市', '把信寄給明年的自己', '誰在樓下彈鋼琴'] },
+  {
+    language: 'Chinese in traditional characters',
+    pages: ['big5', 'gbk'],
+    titles: ['雨停之後的城市', '把信寄給明年的自己', '誰在樓下彈鋼琴'],
+  },
   { language: 'Japanese', pages: ['shift_jis'], titles: ['雨上がりの駅で', '北川みなと', 'ガラスのシンフォニー'] },
   { language: 'Korean', pages: ['euc-kr'], titles: ['비 갠 뒤의 정류장', '한새벽', '편지를 쓰는 밤'] },
-  { language: 'Russian', pages: ['windows-1251', 'koi8-u', 'ibm866'], titles: ['Город после дождя', 'Вера Полянская', 'Письмо самому себе'] },
-  { language: 'Russian in capitals', pages: ['windows-1251', 'koi8-u', 'ibm866'], titles: ['ГОРОД ПОСЛЕ ДОЖДЯ', 'ПИСЬМО САМОМУ СЕБЕ', 'НОЧНОЙ ТРАМВАЙ'], isOnlyKnownAsAlbum: true },
-  { language: 'Ukrainian', pages: ['windows-1251', 'koi8-u'], titles: ['Місто після дощу', 'Лист у майбутнє', 'Нічний трамвай їде додому'] },
-  { language: 'Greek', pages: ['windows-1253'], titles: ['Η πόλη μετά τη βροχή', 'Ένα γράμμα για μένα', 'Το τελευταίο τραμ'] },
-  { language: 'Hebrew', pages: ['windows-1255'], titles: ['העיר אחרי הגשם', 'מכתב לעצמי', 'הרכבת האחרונה הביתה'], isOnlyKnownAsAlbum: true },
+  {
+    language: 'Russian',
+    pages: ['windows-1251', 'koi8-u', 'ibm866'],
+    titles: ['Город после дождя', 'Вера Полянская', 'Письмо самому себе'],
+  },
+  {
+    language: 'Russian in capitals',
+    pages: ['windows-1251', 'koi8-u', 'ibm866'],
+    titles: ['ГОРОД ПОСЛЕ ДОЖДЯ', 'ПИСЬМО САМОМУ СЕБЕ', 'НОЧНОЙ ТРАМВАЙ'],
+    isOnlyKnownAsAlbum: true,
+  },
+  {
+    language: 'Ukrainian',
+    pages: ['windows-1251', 'koi8-u'],
+    titles: ['Місто після дощу', 'Лист у майбутнє', 'Нічний трамвай їде додому'],
+  },
+  {
+    language: 'Greek',
+    pages: ['windows-1253'],
+    titles: ['Η πόλη μετά τη βροχή', 'Ένα γράμμα για μένα', 'Το τελευταίο τραμ'],
+  },
+  {
+    language: 'Hebrew',
+    pages: ['windows-1255'],
+    titles: ['העיר אחרי הגשם', 'מכתב לעצמי', 'הרכבת האחרונה הביתה'],
+    isOnlyKnownAsAlbum: true,
+  },
   { language: 'Arabic', pages: ['windows-1256'], titles: ['المدينة بعد المطر', 'رسالة إلى نفسي', 'آخر قطار في الليل'] },
   { language: 'Thai', pages: ['windows-874'], titles: ['เมืองหลังฝนตก', 'จดหมายถึงตัวเอง', 'รถไฟขบวนสุดท้าย'] },
 ];
@@ -82,12 +122,15 @@ const WESTERN: Record<string, readonly string[]> = {
 
 for (const { language, pages, titles, isOnlyKnownAsAlbum = false } of ALBUMS) {
   for (const page of pages) {
-    t.test(`${language} in ${page} is read right, as an album${isOnlyKnownAsAlbum ? '' : ' and each title alone'}`, (t) => {
-      const texts = titles.map((title) => write(title, page));
-      t.strictSame(readFolder(texts), titles);
-      if (!isOnlyKnownAsAlbum) for (const [i, text] of texts.entries()) t.strictSame(readFolder([text]), [titles[i]]);
-      t.end();
-    });
+    t.test(
+      `${language} in ${page} is read right, as an album${isOnlyKnownAsAlbum ? '' : ' and each title alone'}`,
+      (t) => {
+        const texts = titles.map((title) => write(title, page));
+        t.strictSame(readFolder(texts), titles);
+        if (!isOnlyKnownAsAlbum) for (const [i, text] of texts.entries()) t.strictSame(readFolder([text]), [titles[i]]);
+        t.end();
+      },
+    );
   }
 }
 
@@ -102,7 +145,14 @@ for (const [language, titles] of Object.entries(WESTERN)) {
 }
 
 t.test('a folder of all western languages stays windows-1252', (t) => {
-  t.equal(codePageOf(Object.values(WESTERN).flat().map((title) => write(title, 'windows-1252'))), 'windows-1252');
+  t.equal(
+    codePageOf(
+      Object.values(WESTERN)
+        .flat()
+        .map((title) => write(title, 'windows-1252')),
+    ),
+    'windows-1252',
+  );
   t.end();
 });
 
@@ -110,7 +160,10 @@ t.test('Central European and Turkish albums are told apart from western ones', (
   const albums: [CodePage, string[]][] = [
     ['windows-1250', ['Książę i żaba', 'Życie jest snem', 'Gdzieś za rzeką', 'Mała łódka', 'Śnieżna noc']],
     ['windows-1250', ['Dům u řeky', 'Poslední tramvaj už odjíždí', 'Děti z předměstí', 'Kočičí věž', 'Růžový dům']],
-    ['windows-1254', ['Yağmurdan sonra şehir', 'Kendime mektup yazdım', 'Işıklar sönünce', 'Gece treni çağırıyor', 'Kış güneşi']],
+    [
+      'windows-1254',
+      ['Yağmurdan sonra şehir', 'Kendime mektup yazdım', 'Işıklar sönünce', 'Gece treni çağırıyor', 'Kış güneşi'],
+    ],
   ];
   for (const [page, titles] of albums) t.strictSame(readFolder(titles.map((title) => write(title, page))), titles);
   t.end();
@@ -118,10 +171,19 @@ t.test('Central European and Turkish albums are told apart from western ones', (
 
 t.test('the page that a person names settles what cannot be told, and leaves western albums alone', (t) => {
   const shortest = (titles: readonly string[]): string => titles.toSorted((a, b) => a.length - b.length)[0] as string;
-  for (const { pages, titles } of ALBUMS) for (const page of pages) t.equal(codePageOf([write(shortest(titles), page)], page), page, `${shortest(titles)} in ${page}`);
+  for (const { pages, titles } of ALBUMS)
+    for (const page of pages)
+      t.equal(codePageOf([write(shortest(titles), page)], page), page, `${shortest(titles)} in ${page}`);
   for (const [language, titles] of Object.entries(WESTERN)) {
     for (const page of ['windows-1251', 'gbk', 'shift_jis', 'euc-kr'] as const) {
-      t.equal(codePageOf(titles.map((title) => write(title, 'windows-1252')), page), 'windows-1252', `${language} where ${page} is named`);
+      t.equal(
+        codePageOf(
+          titles.map((title) => write(title, 'windows-1252')),
+          page,
+        ),
+        'windows-1252',
+        `${language} where ${page} is named`,
+      );
     }
   }
   t.end();
@@ -137,7 +199,12 @@ t.test('UTF-8 that claims to be Latin-1 is UTF-8, in languages without a sample 
 t.test('a western or UTF-8 text in a folder of another page is still read right', (t) => {
   for (const { language, pages, titles } of ALBUMS) {
     for (const page of pages) {
-      const texts = [...titles.map((title) => write(title, page)), write('Café Möwe', 'windows-1252'), write('Don’t Blink', 'windows-1252'), write('Café Möwe', 'utf-8')];
+      const texts = [
+        ...titles.map((title) => write(title, page)),
+        write('Café Möwe', 'windows-1252'),
+        write('Don’t Blink', 'windows-1252'),
+        write('Café Möwe', 'utf-8'),
+      ];
       t.strictSame(readFolder(texts), [...titles, 'Café Möwe', 'Don’t Blink', 'Café Möwe'], `${language} in ${page}`);
     }
   }
@@ -159,7 +226,8 @@ t.test('a text that ID3v1 cut at 30 bytes loses no more than the half character'
 
 t.test('a folder is judged by its first texts, and a text by its beginning', (t) => {
   const [chinese, russian] = [write('雨停之后的城市', 'gbk'), write('Город после дождя', 'windows-1251')];
-  const numbered = (text: Uint8Array, count: number): Uint8Array[] => Array.from({ length: count }, (_, i) => Buffer.concat([text, Buffer.from(` ${i}`)]));
+  const numbered = (text: Uint8Array, count: number): Uint8Array[] =>
+    Array.from({ length: count }, (_, i) => Buffer.concat([text, Buffer.from(` ${i}`)]));
   t.equal(codePageOf([...numbered(chinese, 64), ...numbered(russian, 5_000)]), 'gbk');
   t.equal(codePageOf([Buffer.concat([...numbered(chinese, 10), ...numbered(russian, 50_000)])]), 'gbk');
   t.end();
@@ -167,17 +235,38 @@ t.test('a folder is judged by its first texts, and a text by its beginning', (t)
 
 t.test('no bytes make it throw', (t) => {
   const pages = ['utf-8', 'windows-1252', 'gbk', 'big5', 'shift_jis', 'euc-kr', 'windows-1251', 'windows-874'] as const;
-  fc.assert(fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 4 }), fc.constantFrom(...pages), (texts, page) => {
-    readFolder(texts);
-    for (const text of texts) decodeText(text, page);
-  }), { numRuns: 200 });
+  fc.assert(
+    fc.property(
+      fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 4 }),
+      fc.constantFrom(...pages),
+      (texts, page) => {
+        readFolder(texts);
+        for (const text of texts) decodeText(text, page);
+      },
+    ),
+    { numRuns: 200 },
+  );
   t.end();
 });
 
 t.test('a page is known by the names that people type', (t) => {
   const names: Record<string, CodePage> = {
-    gbk: 'gbk', GB2312: 'gbk', cp936: 'gbk', Big5: 'big5', sjis: 'shift_jis', 'Shift-JIS': 'shift_jis', cp932: 'shift_jis', 'EUC-KR': 'euc-kr', cp949: 'euc-kr',
-    'windows-1251': 'windows-1251', cp1251: 'windows-1251', ' 1251 ': 'windows-1251', 'koi8-r': 'koi8-u', cp866: 'ibm866', 'latin1': 'windows-1252', 'UTF-8': 'utf-8',
+    gbk: 'gbk',
+    GB2312: 'gbk',
+    cp936: 'gbk',
+    Big5: 'big5',
+    sjis: 'shift_jis',
+    'Shift-JIS': 'shift_jis',
+    cp932: 'shift_jis',
+    'EUC-KR': 'euc-kr',
+    cp949: 'euc-kr',
+    'windows-1251': 'windows-1251',
+    cp1251: 'windows-1251',
+    ' 1251 ': 'windows-1251',
+    'koi8-r': 'koi8-u',
+    cp866: 'ibm866',
+    latin1: 'windows-1252',
+    'UTF-8': 'utf-8',
   };
   for (const [name, page] of Object.entries(names)) t.equal(codePageNamed(name), page, name);
   for (const name of ['', 'klingon', 'cp437', 'constructor']) t.equal(codePageNamed(name), undefined, name);

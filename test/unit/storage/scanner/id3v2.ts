@@ -18,7 +18,9 @@ function read(...tags: readonly Buffer[]): Id3v2 {
 
 /** Title, artist and album as music-metadata finds them. */
 async function shown(...tags: readonly Buffer[]): Promise<(string | undefined)[]> {
-  const { common } = await parseBuffer(Buffer.concat([read(...tags).plain(fromLatin1), AUDIO]), { mimeType: 'audio/mpeg' });
+  const { common } = await parseBuffer(Buffer.concat([read(...tags).plain(fromLatin1), AUDIO]), {
+    mimeType: 'audio/mpeg',
+  });
   return [common.title, common.artist, common.album];
 }
 
@@ -28,8 +30,16 @@ const EXTENDED = 0x40;
 t.test('unsynchronisation of a whole tag is undone, frame headers included', async (t) => {
   // The comment's size has a byte 0xff, behind which unsynchronisation puts a zero.
   const comment = latin1(`eng\0${'x'.repeat(250)}`);
-  const v22 = Buffer.concat([frame(2, 'COM', comment), frame(2, 'TT2', utf16('Unsync')), frame(2, 'TP1', utf16('Two'))]);
-  const v23 = Buffer.concat([frame(3, 'COMM', comment), frame(3, 'TIT2', utf16('Unsync')), frame(3, 'TPE1', utf16('Three'))]);
+  const v22 = Buffer.concat([
+    frame(2, 'COM', comment),
+    frame(2, 'TT2', utf16('Unsync')),
+    frame(2, 'TP1', utf16('Two')),
+  ]);
+  const v23 = Buffer.concat([
+    frame(3, 'COMM', comment),
+    frame(3, 'TIT2', utf16('Unsync')),
+    frame(3, 'TPE1', utf16('Three')),
+  ]);
   t.equal(comment.byteLength, 0xff);
   t.strictSame(await shown(tag(2, [unsynchronise(v22)], UNSYNCHRONISED)), ['Unsync', 'Two', undefined]);
   t.strictSame(await shown(tag(3, [unsynchronise(v23)], UNSYNCHRONISED)), ['Unsync', 'Three', undefined]);
@@ -38,8 +48,16 @@ t.test('unsynchronisation of a whole tag is undone, frame headers included', asy
 t.test('unsynchronisation of ID3v2.4 is undone where the tag, a frame or both say so', async (t) => {
   const title = unsynchronise(utf16('Unsync'));
   const artist = frame(4, 'TPE1', latin1('Four'));
-  for (const [ofTag, flags] of [[UNSYNCHRONISED, 0], [0, 2], [UNSYNCHRONISED, 2]] as const) {
-    t.strictSame(await shown(tag(4, [frame(4, 'TIT2', title, { flags }), artist], ofTag)), ['Unsync', 'Four', undefined]);
+  for (const [ofTag, flags] of [
+    [UNSYNCHRONISED, 0],
+    [0, 2],
+    [UNSYNCHRONISED, 2],
+  ] as const) {
+    t.strictSame(await shown(tag(4, [frame(4, 'TIT2', title, { flags }), artist], ofTag)), [
+      'Unsync',
+      'Four',
+      undefined,
+    ]);
   }
 });
 
@@ -53,9 +71,21 @@ t.test('plain frame sizes in ID3v2.4 are understood, as old versions of iTunes w
   const long = latin1('A'.repeat(300));
   const artist = frame(4, 'TPE1', latin1('Apple'));
   const picture = Buffer.alloc(5_000);
-  t.strictSame(await shown(tag(4, [frame(4, 'TIT2', long, { size: iTunesSize(301) }), artist, Buffer.alloc(50)])), ['A'.repeat(300), 'Apple', undefined]);
-  t.strictSame(await shown(tag(4, [frame(4, 'APIC', picture, { size: iTunesSize(5_000) }), artist])), [undefined, 'Apple', undefined], 'behind a picture with zeros');
-  t.strictSame(await shown(tag(4, [artist, frame(4, 'TIT2', long, { size: iTunesSize(301) })])), ['A'.repeat(300), 'Apple', undefined], 'in the last frame');
+  t.strictSame(await shown(tag(4, [frame(4, 'TIT2', long, { size: iTunesSize(301) }), artist, Buffer.alloc(50)])), [
+    'A'.repeat(300),
+    'Apple',
+    undefined,
+  ]);
+  t.strictSame(
+    await shown(tag(4, [frame(4, 'APIC', picture, { size: iTunesSize(5_000) }), artist])),
+    [undefined, 'Apple', undefined],
+    'behind a picture with zeros',
+  );
+  t.strictSame(
+    await shown(tag(4, [artist, frame(4, 'TIT2', long, { size: iTunesSize(301) })])),
+    ['A'.repeat(300), 'Apple', undefined],
+    'in the last frame',
+  );
 });
 
 t.test('an extended header costs no frame, and its flag alone none either', async (t) => {
@@ -73,7 +103,11 @@ t.test('an extended header costs no frame, and its flag alone none either', asyn
 
 t.test('of several tags the first one that names the song counts', async (t) => {
   const renamed = tag(3, [frame(3, 'TIT2', latin1('New')), frame(3, 'TPE1', latin1('Now'))]);
-  const old = tag(4, [frame(4, 'TIT2', latin1('Old')), frame(4, 'TPE1', latin1('Once')), frame(4, 'TALB', latin1('Then'))]);
+  const old = tag(4, [
+    frame(4, 'TIT2', latin1('Old')),
+    frame(4, 'TPE1', latin1('Once')),
+    frame(4, 'TALB', latin1('Then')),
+  ]);
   const encoder = tag(4, [frame(4, 'TSSE', latin1('Lavf58')), frame(4, 'TIT2', latin1(''))]);
   t.strictSame(await shown(renamed, old), ['New', 'Now', undefined]);
   t.strictSame(await shown(encoder, old), ['Old', 'Once', 'Then']);
@@ -91,9 +125,14 @@ t.test('texts in another code page are handed out, and come back as they were de
     frame(3, 'TXXX', bytes('6d6f6f6400cdeef7fc00')),
   ]);
   const found = read(russian);
-  t.strictSame(found.latin1.map((text) => Buffer.from(text).toString('hex')), ['cde5e1ee', 'c0edede0', 'cdeef7fc']);
+  t.strictSame(
+    found.latin1.map((text) => Buffer.from(text).toString('hex')),
+    ['cde5e1ee', 'c0edede0', 'cdeef7fc'],
+  );
   const cyrillic = new TextDecoder('windows-1251');
-  const { common, native } = await parseBuffer(Buffer.concat([found.plain((text) => cyrillic.decode(text)), AUDIO]), { mimeType: 'audio/mpeg' });
+  const { common, native } = await parseBuffer(Buffer.concat([found.plain((text) => cyrillic.decode(text)), AUDIO]), {
+    mimeType: 'audio/mpeg',
+  });
   t.strictSame([common.title, common.artist, common.album], ['Небо', 'Анна', 'Plain']);
   t.equal(native['ID3v2.3']?.find(({ id }) => id === 'TXXX:mood')?.value, 'Ночь');
 });
@@ -102,8 +141,16 @@ t.test('grouped and measured frames are read, and those that are encrypted or co
   const size = Buffer.from([0, 0, 0, 9]);
   const group = Buffer.from([0x81]);
   const secret = Buffer.concat([group, latin1('Secret')]);
-  const v23 = [frame(3, 'TIT2', latin1('Packed'), { flags: 0x80 }), frame(3, 'TPE1', Buffer.concat([group, latin1('Group')]), { flags: 0x20 }), frame(3, 'TALB', secret, { flags: 0x40 })];
-  const v24 = [frame(4, 'TIT2', latin1('Packed'), { flags: 0x08 }), frame(4, 'TPE1', Buffer.concat([group, size, latin1('Group')]), { flags: 0x41 }), frame(4, 'TALB', secret, { flags: 0x04 })];
+  const v23 = [
+    frame(3, 'TIT2', latin1('Packed'), { flags: 0x80 }),
+    frame(3, 'TPE1', Buffer.concat([group, latin1('Group')]), { flags: 0x20 }),
+    frame(3, 'TALB', secret, { flags: 0x40 }),
+  ];
+  const v24 = [
+    frame(4, 'TIT2', latin1('Packed'), { flags: 0x08 }),
+    frame(4, 'TPE1', Buffer.concat([group, size, latin1('Group')]), { flags: 0x41 }),
+    frame(4, 'TALB', secret, { flags: 0x04 }),
+  ];
   t.strictSame(await shown(tag(3, v23)), [undefined, 'Group', undefined]);
   t.strictSame(await shown(tag(4, v24)), [undefined, 'Group', undefined]);
 });
@@ -121,9 +168,14 @@ t.test('a malformed frame costs none of the others', async (t) => {
     'a chapter without times': frame(3, 'CHAP', Buffer.from('one\0')),
     'a packed text that is none': frame(3, 'TALB', Buffer.from('0000nothing'), { flags: 0x80 }),
   };
-  for (const [fault, bytes] of Object.entries(malformed)) t.strictSame(await shown(tag(3, [title, bytes, artist])), ['Before', 'Behind', undefined], fault);
+  for (const [fault, bytes] of Object.entries(malformed))
+    t.strictSame(await shown(tag(3, [title, bytes, artist])), ['Before', 'Behind', undefined], fault);
   const tooLong = frame(3, 'TIT2', latin1('Endless'), { size: Buffer.from([0, 0, 9, 9]) });
-  t.strictSame(await shown(tag(3, [tooLong, artist, Buffer.alloc(30)])), ['Endless', 'Behind', undefined], 'a title whose size is too large');
+  t.strictSame(
+    await shown(tag(3, [tooLong, artist, Buffer.alloc(30)])),
+    ['Endless', 'Behind', undefined],
+    'a title whose size is too large',
+  );
 });
 
 t.test('a tag that needs no change is handed on without a copy', (t) => {
@@ -153,7 +205,8 @@ t.test('a file whose start is replaced reads like the two parts in one', (t) => 
   const whole = 'new, then audio';
   t.equal(replaced.size, whole.length);
   for (let from = 0; from <= whole.length; from++) {
-    for (let to = from; to <= whole.length + 1; to++) t.equal(replaced.read(from, to - from).toString(), whole.slice(from, to));
+    for (let to = from; to <= whole.length + 1; to++)
+      t.equal(replaced.read(from, to - from).toString(), whole.slice(from, to));
   }
   t.end();
 });
@@ -161,14 +214,28 @@ t.test('a file whose start is replaced reads like the two parts in one', (t) => 
 t.test('no bytes make it throw or take long', (t) => {
   const random = seededRandom(7);
   const pick = <T>(items: readonly T[]): T => items[integerBetween(random, 0, items.length - 1)] as T;
-  const noise = (most: number): Buffer => Buffer.from(Array.from({ length: integerBetween(random, 0, most) }, () => pick([0, 0, 1, 2, 0x54, 0x78, 0xff, integerBetween(random, 0, 255)])));
+  const noise = (most: number): Buffer =>
+    Buffer.from(
+      Array.from({ length: integerBetween(random, 0, most) }, () =>
+        pick([0, 0, 1, 2, 0x54, 0x78, 0xff, integerBetween(random, 0, 255)]),
+      ),
+    );
   for (let round = 0; round < 2_000; round++) {
     const version = pick([2, 3, 4] as const);
     const ids = version === 2 ? ['TT2', 'TXX', 'COM', 'PIC'] : ['TIT2', 'TXXX', 'COMM', 'APIC', 'SYLT'];
     const parts = Array.from({ length: integerBetween(random, 0, 6) }, () =>
-      random() < 0.2 ? noise(20) : frame(version, pick(ids), noise(40), { flags: pick([0, 0, 0, integerBetween(random, 0, 255)]), ...(random() < 0.2 && { size: Buffer.concat([noise(4), Buffer.alloc(4)]).subarray(0, 4) }) }),
+      random() < 0.2
+        ? noise(20)
+        : frame(version, pick(ids), noise(40), {
+            flags: pick([0, 0, 0, integerBetween(random, 0, 255)]),
+            ...(random() < 0.2 && { size: Buffer.concat([noise(4), Buffer.alloc(4)]).subarray(0, 4) }),
+          }),
     );
-    const bytes = tag(pick([version, version, version, 5]), parts, pick([0, UNSYNCHRONISED, EXTENDED, integerBetween(random, 0, 255)]));
+    const bytes = tag(
+      pick([version, version, version, 5]),
+      parts,
+      pick([0, UNSYNCHRONISED, EXTENDED, integerBetween(random, 0, 255)]),
+    );
     readId3v2(bufferSource(Buffer.concat([bytes, AUDIO])))?.plain(fromLatin1);
   }
   // Each by the megabyte: frames without content, sizes that are too large, what looks like a frame, and a million texts.

@@ -20,7 +20,11 @@ const apart = (one: number, other: number): number => Math.abs(one - other);
 const FIVE_HOURS = 5 * 3600 * 48_000;
 
 t.test('an Ogg file that begins in mid-stream is as long as what it holds', async (t) => {
-  for (const [name, file] of Object.entries({ vorbis: await ogg({ seconds: 10 }), opus: opus({ seconds: 10 }), flac: oggFlac() })) {
+  for (const [name, file] of Object.entries({
+    vorbis: await ogg({ seconds: 10 }),
+    opus: opus({ seconds: 10 }),
+    flac: oggFlac(),
+  })) {
     const usual = await lengthOf(file);
     t.ok(apart(await lengthOf(inMidStream(file, FIVE_HOURS)), usual) < 100, name);
   }
@@ -42,15 +46,24 @@ t.test('a FLAC file that was written to a pipe is as long as its frames say', as
   // Frame 128 needs a second byte for its number, sample 2^21 a fifth.
   for (const seconds of [0.05, 1, 15, 100]) {
     for (const variable of [false, true]) {
-      t.equal(await lengthOf(flac({ seconds, variable, piped: true })), seconds * 1000, `${seconds} s, ${variable ? 'variable' : 'fixed'} frames`);
+      t.equal(
+        await lengthOf(flac({ seconds, variable, piped: true })),
+        seconds * 1000,
+        `${seconds} s, ${variable ? 'variable' : 'fixed'} frames`,
+      );
     }
   }
-  const tagged = Buffer.concat([id3v2({ title: 'In front' }), flac({ seconds: 2.5, piped: true }), id3v1({ title: 'Behind' })]);
+  const tagged = Buffer.concat([
+    id3v2({ title: 'In front' }),
+    flac({ seconds: 2.5, piped: true }),
+    id3v1({ title: 'Behind' }),
+  ]);
   t.equal(await lengthOf(tagged), 2500, 'between tags of other formats');
 });
 
 t.test('a FLAC file without its first frames is as long as the others', async (t) => {
-  for (const variable of [false, true]) t.equal(await lengthOf(flac({ seconds: 3, variable, piped: true, framesBefore: 100_000 })), 3000);
+  for (const variable of [false, true])
+    t.equal(await lengthOf(flac({ seconds: 3, variable, piped: true, framesBefore: 100_000 })), 3000);
 });
 
 t.test('what looks like the header of a FLAC frame and has another checksum or rate is none', async (t) => {
@@ -60,7 +73,11 @@ t.test('what looks like the header of a FLAC frame and has another checksum or r
     Buffer.from(header).copy(copy, file.byteLength - 1000);
     return lengthOf(copy);
   };
-  t.equal(await lengthWith([0xff, 0xf8, 0xc9, 0x08, 0x7f, 0xef]), Math.round((128 * 4096 * 1000) / 44_100), 'a true header of frame 127');
+  t.equal(
+    await lengthWith([0xff, 0xf8, 0xc9, 0x08, 0x7f, 0xef]),
+    Math.round((128 * 4096 * 1000) / 44_100),
+    'a true header of frame 127',
+  );
   t.equal(await lengthWith([0xff, 0xf8, 0xc9, 0x08, 0x7f, 0xee]), 2000, 'another checksum');
   t.equal(await lengthWith([0xff, 0xf8, 0xca, 0x08, 0x7f, 0x52]), 2000, '48 kHz');
 });
@@ -85,7 +102,7 @@ t.test('an MP3 is as long whatever the pieces in which it is read', async (t) =>
   const bytes = await mp3({ seconds: 5 });
   const countedIn = (sizes: () => number): number => {
     const counter = new FrameCounter(parseFrame(bytes, 0)!);
-    for (let at = 0; at < bytes.byteLength; ) {
+    for (let at = 0; at < bytes.byteLength;) {
       const size = at === 0 ? 4_096 : sizes();
       counter.feed(bytes.subarray(at, at + size));
       at += size;
@@ -95,5 +112,10 @@ t.test('an MP3 is as long whatever the pieces in which it is read', async (t) =>
   const whole = countedIn(() => bytes.byteLength);
   t.ok(apart(whole, 5_000) < 100, `${whole} ms`);
   const random = seededRandom(7);
-  for (const most of [3, 9, 500, 5_000]) t.equal(countedIn(() => integerBetween(random, 1, most)), whole, `up to ${most} bytes`);
+  for (const most of [3, 9, 500, 5_000])
+    t.equal(
+      countedIn(() => integerBetween(random, 1, most)),
+      whole,
+      `up to ${most} bytes`,
+    );
 });

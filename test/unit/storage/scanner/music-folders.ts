@@ -1,5 +1,15 @@
 // How music folders are looked at: what in them is music, what has changed, and what only seems to be gone.
-import { linkSync, mkdirSync, renameSync, rmSync, type Stats, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  linkSync,
+  mkdirSync,
+  renameSync,
+  rmSync,
+  type Stats,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import t, { type Test } from 'tap';
@@ -7,9 +17,11 @@ import { FileIndex } from '../../../../storage/scanner/folders/file-index.ts';
 import { FolderTree } from '../../../../storage/scanner/folders/folder-tree.ts';
 
 /** Says that `folder` and everything in it is on another device than the rest, as long as it is mounted. */
-const mountedAt = (folder: string, isMounted: () => boolean = () => true) => ({ dev }: Stats, path: string): Partial<Stats> => ({
-  dev: dev + (isMounted() && `${resolve(path)}/`.startsWith(`${folder}/`) ? 1 : 0),
-});
+const mountedAt =
+  (folder: string, isMounted: () => boolean = () => true) =>
+  ({ dev }: Stats, path: string): Partial<Stats> => ({
+    dev: dev + (isMounted() && `${resolve(path)}/`.startsWith(`${folder}/`) ? 1 : 0),
+  });
 
 /** A music folder whose looks are believed at once: what a look tells is known at the next one. */
 class Music {
@@ -54,7 +66,9 @@ class Music {
 
   /** @returns what the look told, a line each: 'gone Album/song.mp3' */
   async look(...folders: readonly string[]): Promise<string[]> {
-    const look = await this.#tree.look(folders.length === 0 ? undefined : new Set(folders.map((folder) => join(this.folder, folder))));
+    const look = await this.#tree.look(
+      folders.length === 0 ? undefined : new Set(folders.map((folder) => join(this.folder, folder))),
+    );
     for (const path of look.gone) this.index.delete(path);
     for (const { from, file } of look.renamed) {
       this.index.set(file.path, { ...this.index.get(from)!, disk: file.disk });
@@ -93,56 +107,103 @@ class Music {
   }
 }
 
-t.test('bins, snapshots and indexes of other systems are no music, and albums that are called nearly so are', async (t) => {
-  const bins = [
-    ...['#recycle', '@Recycle', 'Album/@eaDir/a.mp3', '#snapshot/GMT-2026.12.01', '@Recently-Snapshot/1', '~snapshot', 'trashbox', 'files_trashbin/files'],
-    ...['$RECYCLE.BIN/S-1-5-21', 'RECYCLER', 'System Volume Information', '__MACOSX/Album', 'Network Trash Folder', 'lost+found', 'LOST.DIR'],
-    ...['.Trash-1000/files', '.stversions', '.zfs/snapshot', '.AppleDouble', '.snapshot'],
-  ];
-  const albums = ['Album', '#1 Hits', '@ Home', 'Nektar/Recycled', 'Lost + Found', 'Recycle', 'Snapshot', '...And Justice for All'];
-  const music = new Music(t, ...[...bins, ...albums].map((folder) => `${folder}/song.mp3`), 'Album/._song.mp3', '...Baby One More Time.mp3');
-  await music.look();
-  t.strictSame(music.songs, [...albums.map((folder) => `${folder}/song.mp3`), '...Baby One More Time.mp3'].sort());
-});
+t.test(
+  'bins, snapshots and indexes of other systems are no music, and albums that are called nearly so are',
+  async (t) => {
+    const bins = [
+      ...[
+        '#recycle',
+        '@Recycle',
+        'Album/@eaDir/a.mp3',
+        '#snapshot/GMT-2026.12.01',
+        '@Recently-Snapshot/1',
+        '~snapshot',
+        'trashbox',
+        'files_trashbin/files',
+      ],
+      ...[
+        '$RECYCLE.BIN/S-1-5-21',
+        'RECYCLER',
+        'System Volume Information',
+        '__MACOSX/Album',
+        'Network Trash Folder',
+        'lost+found',
+        'LOST.DIR',
+      ],
+      ...['.Trash-1000/files', '.stversions', '.zfs/snapshot', '.AppleDouble', '.snapshot'],
+    ];
+    const albums = [
+      'Album',
+      '#1 Hits',
+      '@ Home',
+      'Nektar/Recycled',
+      'Lost + Found',
+      'Recycle',
+      'Snapshot',
+      '...And Justice for All',
+    ];
+    const music = new Music(
+      t,
+      ...[...bins, ...albums].map((folder) => `${folder}/song.mp3`),
+      'Album/._song.mp3',
+      '...Baby One More Time.mp3',
+    );
+    await music.look();
+    t.strictSame(music.songs, [...albums.map((folder) => `${folder}/song.mp3`), '...Baby One More Time.mp3'].sort());
+  },
+);
 
 t.test('songs that an earlier version found in a bin are forgotten', async (t) => {
   const music = new Music(t, '#recycle/old.mp3', 'Album/song.mp3');
-  music.index.set(music.at('#recycle/old.mp3'), { sizeBytes: 1, mtimeMs: 1, ctimeMs: 1, inode: 1, song: true, disk: '' });
+  music.index.set(music.at('#recycle/old.mp3'), {
+    sizeBytes: 1,
+    mtimeMs: 1,
+    ctimeMs: 1,
+    inode: 1,
+    song: true,
+    disk: '',
+  });
   t.strictSame(await music.look(), ['changed Album/song.mp3', 'gone #recycle/old.mp3']);
 });
 
-t.test('a FAT disk that is mounted again has other numbers: nothing is read again, nothing is lost, and all is watched anew', async (t) => {
-  const music = new Music(t, 'a.mp3', 'one/b.mp3', 'two/deep/c.mp3');
-  const folders = ['', 'one', 'two', 'two/deep'];
-  await music.look();
-  t.strictSame(music.watched.splice(0), folders);
-  t.strictSame(await music.look(), []);
-  t.strictSame(music.watched, []);
+t.test(
+  'a FAT disk that is mounted again has other numbers: nothing is read again, nothing is lost, and all is watched anew',
+  async (t) => {
+    const music = new Music(t, 'a.mp3', 'one/b.mp3', 'two/deep/c.mp3');
+    const folders = ['', 'one', 'two', 'two/deep'];
+    await music.look();
+    t.strictSame(music.watched.splice(0), folders);
+    t.strictSame(await music.look(), []);
+    t.strictSame(music.watched, []);
 
-  music.disk = ({ dev, ino }) => ({ dev: dev + 1, ino: ino + 1 });
-  t.strictSame(await music.look(), []);
-  t.strictSame(music.watched.splice(0), folders);
+    music.disk = ({ dev, ino }) => ({ dev: dev + 1, ino: ino + 1 });
+    t.strictSame(await music.look(), []);
+    t.strictSame(music.watched.splice(0), folders);
 
-  // The numbers that folders had before now belong to others.
-  music.disk = ({ dev }, path) => {
-    const other = { [music.at('one')]: music.at('two'), [music.at('two')]: music.at('one') }[path];
-    return { dev: dev + 1, ino: statSync(other ?? path).ino + 1 };
-  };
-  t.strictSame(await music.look(), []);
-  t.strictSame(music.watched.splice(0), ['one', 'two', 'two/deep']);
-});
+    // The numbers that folders had before now belong to others.
+    music.disk = ({ dev }, path) => {
+      const other = { [music.at('one')]: music.at('two'), [music.at('two')]: music.at('one') }[path];
+      return { dev: dev + 1, ino: statSync(other ?? path).ino + 1 };
+    };
+    t.strictSame(await music.look(), []);
+    t.strictSame(music.watched.splice(0), ['one', 'two', 'two/deep']);
+  },
+);
 
-t.test('a file whose time was put back is read again, and exFAT, which forgets the ctime, is not taken for a tag editor', async (t) => {
-  const music = new Music(t, 'a.mp3', 'b.mp3');
-  for (const name of ['a.mp3', 'b.mp3']) utimesSync(music.at(name), 1_000, 1_000);
-  await music.look();
-  music.disk = ({ mtime, mtimeMs }) => ({ ctime: mtime, ctimeMs: mtimeMs });
-  t.strictSame(await music.look(), [], 'exFAT, mounted again');
-  music.disk = () => ({});
-  writeFileSync(music.at('a.mp3'), 'A.MP3');
-  utimesSync(music.at('a.mp3'), 1_000, 1_000);
-  t.strictSame(await music.look(), ['changed a.mp3']);
-});
+t.test(
+  'a file whose time was put back is read again, and exFAT, which forgets the ctime, is not taken for a tag editor',
+  async (t) => {
+    const music = new Music(t, 'a.mp3', 'b.mp3');
+    for (const name of ['a.mp3', 'b.mp3']) utimesSync(music.at(name), 1_000, 1_000);
+    await music.look();
+    music.disk = ({ mtime, mtimeMs }) => ({ ctime: mtime, ctimeMs: mtimeMs });
+    t.strictSame(await music.look(), [], 'exFAT, mounted again');
+    music.disk = () => ({});
+    writeFileSync(music.at('a.mp3'), 'A.MP3');
+    utimesSync(music.at('a.mp3'), 1_000, 1_000);
+    t.strictSame(await music.look(), ['changed a.mp3']);
+  },
+);
 
 t.test('a renamed file is known at once, and read once more where renaming may hide another change', async (t) => {
   const music = new Music(t, 'a.mp3');
@@ -157,37 +218,44 @@ t.test('a renamed file is known at once, and read once more where renaming may h
 
 const NAS_AWAY = 'missing: nas is on a disk that is missing; its songs are kept';
 
-t.test('a disk below a music folder that goes takes no song with it, and is watched again when it is back', async (t) => {
-  const music = new Music(t, 'local.mp3', 'nas/Album/1.mp3', 'nas/Album/2.mp3');
-  const [nas, away] = [music.at('nas'), music.beside('away')];
-  let isMounted = true;
-  music.disk = mountedAt(nas, () => isMounted);
-  await music.look();
-  t.equal(await music.isRootMissing(), false);
+t.test(
+  'a disk below a music folder that goes takes no song with it, and is watched again when it is back',
+  async (t) => {
+    const music = new Music(t, 'local.mp3', 'nas/Album/1.mp3', 'nas/Album/2.mp3');
+    const [nas, away] = [music.at('nas'), music.beside('away')];
+    let isMounted = true;
+    music.disk = mountedAt(nas, () => isMounted);
+    await music.look();
+    t.equal(await music.isRootMissing(), false);
 
-  renameSync(nas, away);
-  mkdirSync(nas);
-  isMounted = false;
-  t.equal(await music.isRootMissing(), true, 'whoever wants to leave is told before any event has come');
-  // A disk that goes tells it of each of its folders.
-  t.strictSame(await music.look('nas/Album'), [NAS_AWAY]);
-  t.strictSame(await music.look('nas/Album', 'nas'), [NAS_AWAY]);
-  t.strictSame(await music.look(''), [NAS_AWAY]);
-  t.strictSame(await music.look(), [NAS_AWAY]);
-  music.add('other/x.mp3');
-  t.strictSame(await music.look(''), ['changed other/x.mp3', NAS_AWAY]);
-  t.strictSame(await music.look('other'), [NAS_AWAY], 'a look elsewhere does not forget that it is missing');
+    renameSync(nas, away);
+    mkdirSync(nas);
+    isMounted = false;
+    t.equal(await music.isRootMissing(), true, 'whoever wants to leave is told before any event has come');
+    // A disk that goes tells it of each of its folders.
+    t.strictSame(await music.look('nas/Album'), [NAS_AWAY]);
+    t.strictSame(await music.look('nas/Album', 'nas'), [NAS_AWAY]);
+    t.strictSame(await music.look(''), [NAS_AWAY]);
+    t.strictSame(await music.look(), [NAS_AWAY]);
+    music.add('other/x.mp3');
+    t.strictSame(await music.look(''), ['changed other/x.mp3', NAS_AWAY]);
+    t.strictSame(await music.look('other'), [NAS_AWAY], 'a look elsewhere does not forget that it is missing');
 
-  music.watched.length = 0;
-  rmSync(nas, { recursive: true });
-  renameSync(away, nas);
-  isMounted = true;
-  t.strictSame(await music.look(), [], 'nothing is read again');
-  t.strictSame(music.watched, ['nas', 'nas/Album'], 'although all numbers are as before');
+    music.watched.length = 0;
+    rmSync(nas, { recursive: true });
+    renameSync(away, nas);
+    isMounted = true;
+    t.strictSame(await music.look(), [], 'nothing is read again');
+    t.strictSame(music.watched, ['nas', 'nas/Album'], 'although all numbers are as before');
 
-  rmSync(music.at('nas/Album'), { recursive: true });
-  t.strictSame(await music.look(), ['gone nas/Album/1.mp3', 'gone nas/Album/2.mp3'], 'what is deleted from it is gone');
-});
+    rmSync(music.at('nas/Album'), { recursive: true });
+    t.strictSame(
+      await music.look(),
+      ['gone nas/Album/1.mp3', 'gone nas/Album/2.mp3'],
+      'what is deleted from it is gone',
+    );
+  },
+);
 
 t.test('a folder that is emptied or deleted on purpose loses its songs', async (t) => {
   const music = new Music(t, 'emptied/a.mp3', 'deleted/b.mp3', 'local.mp3');
@@ -204,52 +272,62 @@ t.test('a folder that was emptied or deleted on purpose while the program was of
   for (const song of ['emptied/a.mp3', 'nas/c.mp3', 'nas/emptied/d.mp3']) rmSync(music.at(song));
   rmSync(music.at('deleted'), { recursive: true });
   music.restart();
-  t.strictSame(await music.look(), ['gone deleted/b.mp3', 'gone emptied/a.mp3', 'gone nas/c.mp3', 'gone nas/emptied/d.mp3'], 'also on a disk that is there');
+  t.strictSame(
+    await music.look(),
+    ['gone deleted/b.mp3', 'gone emptied/a.mp3', 'gone nas/c.mp3', 'gone nas/emptied/d.mp3'],
+    'also on a disk that is there',
+  );
 });
 
 for (const isRestarted of [false, true]) {
-  t.test(`a stick whose folder goes with it loses no song, ${isRestarted ? 'also where the program starts without it' : 'as desktops remove it'}`, async (t) => {
-    const music = new Music(t, 'local.mp3', 'ada/stick/a.mp3', 'ada/stick/Album/b.mp3');
-    const [stick, away] = [music.at('ada/stick'), music.beside('away')];
-    music.disk = mountedAt(stick);
-    await music.look();
-    renameSync(stick, away);
-    const missing = ['missing: ada/stick is on a disk that is missing; its songs are kept'];
-    if (isRestarted) {
-      music.restart();
-      t.strictSame(await music.look(), missing);
-    }
-    t.strictSame(await music.look('ada/stick/Album', 'ada/stick'), missing);
-    t.strictSame(await music.look('ada'), missing);
-    t.equal(await music.isRootMissing(), true);
-    rmSync(music.at('ada'), { recursive: true });
-    t.strictSame(await music.look(), missing, 'also where the folder around it goes');
+  t.test(
+    `a stick whose folder goes with it loses no song, ${isRestarted ? 'also where the program starts without it' : 'as desktops remove it'}`,
+    async (t) => {
+      const music = new Music(t, 'local.mp3', 'ada/stick/a.mp3', 'ada/stick/Album/b.mp3');
+      const [stick, away] = [music.at('ada/stick'), music.beside('away')];
+      music.disk = mountedAt(stick);
+      await music.look();
+      renameSync(stick, away);
+      const missing = ['missing: ada/stick is on a disk that is missing; its songs are kept'];
+      if (isRestarted) {
+        music.restart();
+        t.strictSame(await music.look(), missing);
+      }
+      t.strictSame(await music.look('ada/stick/Album', 'ada/stick'), missing);
+      t.strictSame(await music.look('ada'), missing);
+      t.equal(await music.isRootMissing(), true);
+      rmSync(music.at('ada'), { recursive: true });
+      t.strictSame(await music.look(), missing, 'also where the folder around it goes');
 
-    mkdirSync(music.at('ada'));
-    music.watched.length = 0;
-    renameSync(away, stick);
-    t.strictSame(await music.look(''), [], 'nothing is read again');
-    t.strictSame(music.watched, ['ada', 'ada/stick', 'ada/stick/Album']);
-    t.equal(await music.isRootMissing(), false);
-    rmSync(music.at('ada/stick/a.mp3'));
-    t.strictSame(await music.look('ada/stick'), ['gone ada/stick/a.mp3']);
-  });
+      mkdirSync(music.at('ada'));
+      music.watched.length = 0;
+      renameSync(away, stick);
+      t.strictSame(await music.look(''), [], 'nothing is read again');
+      t.strictSame(music.watched, ['ada', 'ada/stick', 'ada/stick/Album']);
+      t.equal(await music.isRootMissing(), false);
+      rmSync(music.at('ada/stick/a.mp3'));
+      t.strictSame(await music.look('ada/stick'), ['gone ada/stick/a.mp3']);
+    },
+  );
 }
 
-t.test('the songs of a disk that will not come back are given up by a folder in its place that is not empty', async (t) => {
-  const music = new Music(t, 'local.mp3', 'stick/a.mp3', 'stick/Album/b.mp3');
-  music.disk = mountedAt(music.at('stick'));
-  await music.look();
-  rmSync(music.at('stick'), { recursive: true });
-  music.disk = () => ({});
-  music.restart();
-  const missing = ['missing: stick is on a disk that is missing; its songs are kept'];
-  t.strictSame(await music.look(), missing);
-  mkdirSync(music.at('stick'));
-  t.strictSame(await music.look(), missing, 'an empty one may be its mount point');
-  mkdirSync(music.at('stick/nothing'));
-  t.strictSame(await music.look(), ['gone stick/Album/b.mp3', 'gone stick/a.mp3']);
-});
+t.test(
+  'the songs of a disk that will not come back are given up by a folder in its place that is not empty',
+  async (t) => {
+    const music = new Music(t, 'local.mp3', 'stick/a.mp3', 'stick/Album/b.mp3');
+    music.disk = mountedAt(music.at('stick'));
+    await music.look();
+    rmSync(music.at('stick'), { recursive: true });
+    music.disk = () => ({});
+    music.restart();
+    const missing = ['missing: stick is on a disk that is missing; its songs are kept'];
+    t.strictSame(await music.look(), missing);
+    mkdirSync(music.at('stick'));
+    t.strictSame(await music.look(), missing, 'an empty one may be its mount point');
+    mkdirSync(music.at('stick/nothing'));
+    t.strictSame(await music.look(), ['gone stick/Album/b.mp3', 'gone stick/a.mp3']);
+  },
+);
 
 t.test('a stick that comes back under another name is known, and no more missing under the old one', async (t) => {
   const music = new Music(t, 'local.mp3', 'stick/a.mp3', 'stick/Album/b.mp3');
@@ -260,20 +338,27 @@ t.test('a stick that comes back under another name is known, and no more missing
   renameSync(music.at('stick'), music.at('stick1'));
   name = 'stick1';
   music.restart();
-  t.match(await music.look(), ['renamed stick/a.mp3 to stick1/a.mp3', 'renamed stick/Album/b.mp3 to stick1/Album/b.mp3']);
+  t.match(await music.look(), [
+    'renamed stick/a.mp3 to stick1/a.mp3',
+    'renamed stick/Album/b.mp3 to stick1/Album/b.mp3',
+  ]);
   t.strictSame(await music.look(), []);
 });
 
-t.test('a disk that is mounted a second time, under a name that comes first, is not missing under the other', async (t) => {
-  const music = new Music(t, 'b/x.mp3');
-  music.disk = mountedAt(music.at('b'));
-  await music.look();
-  mkdirSync(music.at('a'));
-  linkSync(music.at('b/x.mp3'), music.at('a/x.mp3'));
-  music.disk = ({ dev, ino }, path) => (path === music.folder ? {} : { dev: dev + 1, ino: path === music.at('a') ? statSync(music.at('b')).ino : ino });
-  music.restart();
-  t.strictSame(await music.look(), ['renamed b/x.mp3 to a/x.mp3']);
-});
+t.test(
+  'a disk that is mounted a second time, under a name that comes first, is not missing under the other',
+  async (t) => {
+    const music = new Music(t, 'b/x.mp3');
+    music.disk = mountedAt(music.at('b'));
+    await music.look();
+    mkdirSync(music.at('a'));
+    linkSync(music.at('b/x.mp3'), music.at('a/x.mp3'));
+    music.disk = ({ dev, ino }, path) =>
+      path === music.folder ? {} : { dev: dev + 1, ino: path === music.at('a') ? statSync(music.at('b')).ino : ino };
+    music.restart();
+    t.strictSame(await music.look(), ['renamed b/x.mp3 to a/x.mp3']);
+  },
+);
 
 t.test('a song that was recorded without its disk is recorded again, once', async (t) => {
   const music = new Music(t, 'nas/a.mp3', 'b.mp3');
@@ -310,7 +395,8 @@ t.test('a linked folder whose disk is away, and a server that does not answer, l
   t.strictSame(await music.look(), ['changed link/a.mp3', 'changed local.mp3', 'changed server/b.mp3']);
   rmSync(music.beside('usb'), { recursive: true });
   music.disk = (_stats, path) => {
-    if (path === music.at('server') || path === music.at('local.mp3')) throw Object.assign(new Error('no answer'), { code: 'ENOTCONN' });
+    if (path === music.at('server') || path === music.at('local.mp3'))
+      throw Object.assign(new Error('no answer'), { code: 'ENOTCONN' });
     return {};
   };
   t.strictSame(await music.look(), [

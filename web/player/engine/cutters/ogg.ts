@@ -50,8 +50,7 @@ export const cutOgg: Cutter = async (bytes, seconds) => {
   const packet = first?.bytes.subarray(PAGE_HEADER_BYTES + (first.bytes[26] as number));
   const isOpus = packet !== undefined && textAt(packet, 0, 8) === 'OpusHead';
   const isVorbis = packet !== undefined && textAt(packet, 0, 7) === '\x01vorbis';
-  if (packet === undefined || packet.length < 19 || !(isOpus || isVorbis))
-    throw new NotCut('neither Vorbis nor Opus');
+  if (packet === undefined || packet.length < 19 || !(isOpus || isVorbis)) throw new NotCut('neither Vorbis nor Opus');
   const view = viewOf(packet);
   const samplesPerSecond = isOpus ? 48_000 : view.getUint32(12, true);
   const skipped = isOpus ? view.getUint16(10, true) : 0;

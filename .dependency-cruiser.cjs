@@ -13,6 +13,7 @@ const LAYERS = {
 /** The folders of peer/, from the top down. Each may import only those after it. peer/peer.ts is above them all. */
 const PEER_ORDER = [
   'http',
+  'speakers',
   'core',
   'imports',
   'recovery',

@@ -1,7 +1,7 @@
 // Follows one player from its start to its end, so that `listening` knows how long its song plays.
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
-import { type Progress, TICK_MS } from './play-time.ts';
+import { type Progress, TICK_MS } from '../../lib/music/play-time.ts';
 import { followMpv, placeForSocket } from './mpv.ts';
 import type { FindNext } from './mpv-playlist.ts';
 import type { PlayerName } from './player-names.ts';

@@ -1,7 +1,7 @@
 // Keeps the next song in mpv's playlist, so that mpv moves on to it without a gap. Whenever that is not possible, mpv
 // simply exits after the current song, and the caller reports what went wrong or starts another mpv.
 import { printable } from '../output/text.ts';
-import type { MpvNews, MpvSocket } from './mpv-socket.ts';
+import type { MpvNews, MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
 
 export interface NextSong {
   readonly url: string;

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
 import { type FindNext, MpvPlaylist } from './mpv-playlist.ts';
-import { MpvSocket } from './mpv-socket.ts';
-import type { Listening } from './play-time.ts';
+import { MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
+import type { Listening } from '../../lib/music/play-time.ts';
 
 /** Hides mpv's lines about tags and sound cards. Our own line says what is played. */
 export const QUIET = '--msg-level=all=error,statusline=status';

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { messageOf } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
-import type { Listened } from './play-time.ts';
+import type { Listened } from '../../lib/music/play-time.ts';
 
 /** A peer answers within half a second; one that does not is frozen, and must not keep the command from its end. */
 const ANSWER_MS_MAX: Millis = 3_000;

@@ -3,7 +3,7 @@
 import type { SongJson } from '../../lib/api/songs.ts';
 import { systemClock } from '../../lib/time.ts';
 import { titleOf } from '../output/user-data.ts';
-import { Listening } from './play-time.ts';
+import { Listening } from '../../lib/music/play-time.ts';
 import { clearProgress } from './mpv.ts';
 import type { PlayRecorder } from './record-plays.ts';
 

@@ -8,7 +8,7 @@ import { createConnection } from 'node:net';
 import { delimiter, join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
-import { mpvSpeaker } from '../../../bin/speaker/mpv-speaker.ts';
+import { mpvSpeaker } from '../../../peer/speakers/mpv/mpv-speaker.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import { profileNamed } from '../../../peer/user-data/profile.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import t, { type Test } from 'tap';
-import { type Listened, Listening } from '../../../bin/player/play-time.ts';
+import { type Listened, Listening } from '../../../lib/music/play-time.ts';
 import { followMpv } from '../../../bin/player/mpv.ts';
 import { play } from '../../../bin/player/player.ts';
 import { findProgram } from '../../../lib/programs.ts';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { Listening } from '../../../bin/player/play-time.ts';
+import { Listening } from '../../../lib/music/play-time.ts';
 import { choosePlayer, play, playerArguments } from '../../../bin/player/player.ts';
 import { findProgram, thisSystem } from '../../../lib/programs.ts';
 import { systemClock } from '../../../lib/time.ts';

@@ -14,7 +14,7 @@ import { colorsFor, columnsOf, songTable } from '../../../bin/output/table.ts';
 import { fit, formatAge, formatBytes, formatSpan, printable, widthOf } from '../../../bin/output/text.ts';
 import { playlistTable, playlistText } from '../../../bin/output/user-data.ts';
 import { QUIET } from '../../../bin/player/mpv.ts';
-import { Listening } from '../../../bin/player/play-time.ts';
+import { Listening } from '../../../lib/music/play-time.ts';
 import { choosePlayer, play, playerArguments } from '../../../bin/player/player.ts';
 import { appLogin, onAppPassword, passwordForLogs } from '../../../bin/start/app-login.ts';
 import { type MemberFacts, MemberLines } from '../../../bin/start/member-lines.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { Client } from '../../../bin/client.ts';
 import { play } from '../../../bin/commands/playback/play.ts';
-import { mpvSpeaker } from '../../../bin/speaker/mpv-speaker.ts';
+import { mpvSpeaker } from '../../../peer/speakers/mpv/mpv-speaker.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';

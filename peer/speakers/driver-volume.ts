@@ -1,0 +1,46 @@
+// Keeps track of a renderer's own volume. It is only read while someone is interested, so an idle speaker costs nothing.
+import { type Millis, systemClock } from '../../lib/time.ts';
+import type { Renderer } from './renderer.ts';
+
+const FRESH_MS: Millis = 1_500;
+
+export class DeviceVolume {
+  readonly #renderer: () => Renderer;
+  readonly #onChange: () => void;
+  #percent: number | undefined;
+  #freshUntil: Millis = Number.NEGATIVE_INFINITY;
+  #isReading = false;
+  /** Counts what people have set, because a reading that began before is out of date. */
+  #changes = 0;
+
+  constructor(renderer: () => Renderer, onChange: () => void) {
+    this.#renderer = renderer;
+    this.#onChange = onChange;
+  }
+
+  /** Returns the last known volume, and refreshes it in the background. */
+  read(): number | undefined {
+    if (!this.#isReading && systemClock.now() > this.#freshUntil) void this.#refresh();
+    return this.#percent;
+  }
+
+  async set(percent: number): Promise<void> {
+    await this.#renderer().setVolume(percent);
+    this.#changes += 1;
+    this.#percent = percent;
+  }
+
+  async #refresh(): Promise<void> {
+    const changes = this.#changes;
+    this.#isReading = true;
+    // A speaker that doesn't respond is reported when someone plays on it.
+    const percent = await this.#renderer()
+      .volume()
+      .catch(() => undefined);
+    this.#isReading = false;
+    this.#freshUntil = systemClock.now() + FRESH_MS;
+    if (percent === undefined || percent === this.#percent || changes !== this.#changes) return;
+    this.#percent = percent;
+    this.#onChange();
+  }
+}

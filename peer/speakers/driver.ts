@@ -1,0 +1,331 @@
+// Lists a network speaker as a device, and drives it when it has music and no other driver.
+import { ownAddresses } from '../../discovery/interfaces.ts';
+import type { Member } from '../../discovery/membership.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { messageOf } from '../../lib/errors.ts';
+import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
+import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { type Millis, systemClock } from '../../lib/time.ts';
+import type { Core } from '../core/core.ts';
+import { type NetworkSpeaker, networkSpeakerIdOf, type NetworkSpeakerState } from '../playback/open-devices.ts';
+import type { HouseQueue } from '../playback/remote.ts';
+import type { Client } from '../../bin/client.ts';
+import { Speaker } from './speaker.ts';
+import type { OutputSource } from './output.ts';
+import { DriverChoice, isSongUrl, type Server, type Sighting } from './driver-choice.ts';
+import { isCutOff } from './driver-isolation.ts';
+import { fetchMedia } from './driver-media.ts';
+import { DeviceVolume } from './driver-volume.ts';
+import { type Loss, type SongMedia, UpnpOutput } from './renderer-output.ts';
+import type { Renderer } from './renderer.ts';
+
+export interface DriverOptions {
+  readonly core: Core;
+  readonly client: Client;
+  /** The speaker has stopped responding. */
+  readonly onFailure: () => void;
+  readonly onTrouble: (why: string) => void;
+}
+
+interface Drive {
+  readonly end: AbortController;
+  readonly ended: Promise<void>;
+  readonly output: () => UpnpOutput | undefined;
+}
+
+/** While the speaker has music. */
+const CHECK_MS: Millis = 1_000;
+/** A paused speaker is watched for this long, so that its own play button works. Then it may go to standby. */
+const PAUSED_MS_MAX: Millis = 10 * 60_000;
+/** A problem is shown for this long, and keeps a speaker that has gone in the list. */
+const PROBLEM_MS: Millis = 60_000;
+/** A computer that could not use the speaker leaves it to the others for this long. */
+const REST_MS: Millis = 3_000;
+/** Within this time of a song's end, a driver that neither answers nor sends its heartbeat is replaced. */
+const URGENT_MS: Millis = 6_000;
+const SILENT_MS: Millis = 1_400;
+const TAKEN = 'another app has taken over this speaker';
+const GONE = 'the speaker is not on the network; check that it is switched on';
+const HIDDEN = 'this speaker is hidden';
+/** After someone presses play, another computer may still find a speaker that this one doesn't see. */
+const GONE_AFTER_MS: Millis = 6_000;
+
+export class Driver implements NetworkSpeaker {
+  readonly id: DeviceId;
+  readonly #options: DriverOptions;
+  readonly #volume: DeviceVolume;
+  #renderer: Renderer;
+  #isPresent = true;
+  #hasQueue = false;
+  #wasPlaying = false;
+  /** The time at which its queue began to play while it was gone. */
+  #missedSince: Millis | undefined;
+  #choice: DriverChoice;
+  #drive: Drive | undefined;
+  #playedAt: Millis = 0;
+  #restsUntil: Millis = 0;
+  #problem: { readonly text: string; readonly expiry: NodeJS.Timeout } | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #work: Promise<void> = Promise.resolve();
+  #isClosed = false;
+  #isChecking = false;
+
+  constructor(renderer: Renderer, options: DriverOptions) {
+    const { core } = options;
+    this.id = networkSpeakerIdOf(renderer.udn);
+    this.#options = options;
+    this.#renderer = renderer;
+    this.#choice = new DriverChoice(core.id);
+    this.#volume = new DeviceVolume(
+      () => this.#renderer,
+      () => this.#list(),
+    );
+    this.#list();
+  }
+
+  /** Whether there is nothing left to show or to do. */
+  get isOver(): boolean {
+    return !this.#isPresent && !this.#problem && !this.#drive && !this.#hasQueue;
+  }
+
+  get localHost(): string {
+    return this.#renderer.localHost;
+  }
+
+  state(): NetworkSpeakerState {
+    const volume = this.#isPresent ? this.#volume.read() : undefined;
+    return { name: this.#renderer.name, volume, isDriven: this.#drive !== undefined, problem: this.#problem?.text };
+  }
+
+  setVolume(percent: number): Promise<void> {
+    return this.#volume.set(percent);
+  }
+
+  /** Discovery has found it again, perhaps at another address. */
+  found(renderer: Renderer): void {
+    this.#enqueue(async () => {
+      if (renderer.host !== this.#renderer.host) await this.#release();
+      this.#renderer = renderer;
+      this.#isPresent = true;
+      if (this.#problem?.text === GONE) this.#report(undefined);
+      this.#list();
+    });
+    this.check();
+  }
+
+  lost(): void {
+    this.#enqueue(async () => {
+      this.#isPresent = false;
+      this.#choice = new DriverChoice(this.#options.core.id);
+      if (this.#drive) await this.#fail(GONE);
+      this.#list();
+    });
+  }
+
+  /** Call this after a queue or a member has changed. */
+  check(): void {
+    if (this.#isChecking) return;
+    this.#isChecking = true;
+    this.#enqueue(async () => {
+      this.#isChecking = false;
+      clearTimeout(this.#timer);
+      if (this.#isClosed) return;
+      const queue = await this.#queue();
+      const isPlaying = queue?.place.playing === true;
+      // Only a fresh press counts. A computer that has lost its connection still sees a queue that was playing.
+      if (!isPlaying || this.#isPresent) this.#missedSince = undefined;
+      else if (!this.#wasPlaying) this.#missedSince = systemClock.now();
+      [this.#hasQueue, this.#wasPlaying] = [queue !== undefined, isPlaying];
+      if (isPlaying || this.#drive) this.#timer = setTimeout(() => this.check(), CHECK_MS);
+      if (this.#drive) await this.#review(queue);
+      else if (this.#isPresent) await this.#offerToDrive(queue);
+      else if (this.#missedSince !== undefined) await this.#reportMissing(this.#missedSince);
+    });
+  }
+
+  /** @param mayHandOver whether the music goes on if another computer sees the speaker */
+  close({ mayHandOver }: { readonly mayHandOver: boolean }): Promise<void> {
+    this.#enqueue(async () => {
+      this.#isClosed = true;
+      this.#isPresent = false;
+      clearTimeout(this.#timer);
+      clearTimeout(this.#problem?.expiry);
+      this.#problem = undefined;
+      if (this.#drive && !(mayHandOver && (await this.#sightings()).length > 0)) {
+        if (!(await this.#isCutOff())) await this.#pauseQueue();
+        await this.#release({ stops: true });
+      }
+      await this.#release();
+    });
+    return this.#work;
+  }
+
+  #enqueue(work: () => Promise<void>): void {
+    this.#work = this.#work.then(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
+  }
+
+  #list(): void {
+    this.#options.core.house.devices.setNetworkSpeaker(this.id, this.#isPresent || this.#problem ? this : undefined);
+  }
+
+  async #queue(): Promise<HouseQueue | undefined> {
+    return (await this.#options.core.remote.queues()).find(({ devices }) => devices.includes(this.id));
+  }
+
+  async #sightings(): Promise<Sighting[]> {
+    const { core } = this.#options;
+    const [activities, session] = await Promise.all([core.house.activities({ isExact: false }), core.session()]);
+    return [...activities].flatMap(([peer, { devices }]) => {
+      const speaker = devices.find(({ id }) => id === this.id)?.network;
+      return speaker && peer !== core.id && session.lives(peer) ? [{ peer, isDriving: speaker.isDriven }] : [];
+    });
+  }
+
+  async #isCutOff(): Promise<boolean> {
+    const { members } = (await this.#options.core.session()).neighbours.presence;
+    return isCutOff(members, { hasAddress: ownAddresses().includes(this.localHost), now: systemClock.now() });
+  }
+
+  #serverOf(url: string, members: readonly Member[], isOnline: (peer: PeerId) => boolean): Server {
+    const host = URL.canParse(url) ? new URL(url).hostname : '';
+    if (host === this.#renderer.localHost) return 'self';
+    const there = members.filter(({ address }) => address?.host === host);
+    if (there.some(({ peer }) => isOnline(peer))) return 'online';
+    return there.some(({ why }) => why === 'refused' || why === 'goodbye') ? 'stopped' : 'unknown';
+  }
+
+  // --- taking and releasing the speaker
+
+  async #offerToDrive(queue: HouseQueue | undefined): Promise<void> {
+    const { core } = this.#options;
+    if (!queue?.place.playing) {
+      this.#choice = new DriverChoice(core.id);
+      return;
+    }
+    // Releases before 0.3 don't know that it is hidden.
+    if (await core.people(({ devices }) => devices.get(this.id).isHidden)) return this.#giveUp(HIDDEN);
+    const [others, session] = await Promise.all([this.#sightings(), core.session()]);
+    if (this.#problem && others.some(({ isDriving }) => isDriving)) this.#report(undefined);
+    // The wall clock keeps running while this computer sleeps, so what it saw before has expired afterwards.
+    const now = (): Millis => systemClock.wall();
+    const { members } = session.neighbours.presence;
+    // The speaker's buffer ends with the song, so there is then no time to wait for membership's verdict.
+    const lengthMs = (await core.song(queue.queue.songs[queue.place.index] as SongId))?.durationMs ?? 0;
+    const isUrgent = queue.place.positionMs > lengthMs - URGENT_MS;
+    const isSilent = (peer: PeerId): boolean =>
+      members.some((member) => member.peer === peer && systemClock.now() - member.lastDirectAt > SILENT_MS);
+    const isOnline = (peer: PeerId): boolean => session.lives(peer) && !(isUrgent && isSilent(peer));
+    if (!this.#choice.isOwnTurn(others, isOnline, now()) || systemClock.now() < this.#restsUntil) return;
+    let decision: ReturnType<DriverChoice['decide']>;
+    try {
+      const status = await this.#renderer.status();
+      decision = this.#choice.decide(status, now(), this.#serverOf(status.url, members, isOnline));
+    } catch (error) {
+      return this.#fail(messageOf(error));
+    }
+    if (decision === 'drive') this.#start();
+    else if (decision === 'leave') await this.#giveUp(TAKEN);
+  }
+
+  /** Someone has pressed play on a speaker that is gone. It must not start by itself when it is switched on later. */
+  async #reportMissing(since: Millis): Promise<void> {
+    // A laptop that has left the speaker's LAN is no judge of that.
+    const isElsewhere = !ownAddresses().includes(this.localHost) || (await this.#isCutOff());
+    if (isElsewhere || (await this.#sightings()).some(({ isDriving }) => isDriving)) this.#missedSince = undefined;
+    else if (systemClock.now() - since > GONE_AFTER_MS) await this.#giveUp(GONE);
+  }
+
+  async #review(queue: HouseQueue | undefined): Promise<void> {
+    if (queue?.place.playing) this.#playedAt = systemClock.now();
+    if (!queue || systemClock.now() - this.#playedAt > PAUSED_MS_MAX) await this.#release({ stops: true });
+  }
+
+  #start(): void {
+    const { core, client } = this.#options;
+    const renderer = this.#renderer;
+    const { isTakeover } = this.#choice;
+    const end = new AbortController();
+    let output: UpnpOutput | undefined;
+    let contentTypes: readonly string[] | undefined;
+    const mediaOf = async (song: SongJson, fromSeconds: number): Promise<SongMedia> => {
+      contentTypes ??= await renderer.contentTypes();
+      return fetchMedia({ client, renderer, contentTypes }, song, fromSeconds);
+    };
+    const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
+    const source: OutputSource<SongJson> = {
+      open: async (onEvent) => (output = new UpnpOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss })),
+      trackOf: async (song) => song,
+    };
+    const ended = new Speaker({
+      client,
+      device: this.id,
+      source,
+      isShared: true,
+      now: () => core.house.time.now(),
+      onTrouble: (why) => this.#report(why),
+    }).run(end.signal);
+    this.#drive = { end, ended, output: () => output };
+    this.#playedAt = systemClock.now();
+    this.#report(undefined);
+  }
+
+  /** @param options.stops whether to silence the speaker too */
+  async #release({ stops } = { stops: false }): Promise<void> {
+    const drive = this.#drive;
+    drive?.end.abort();
+    await drive?.ended;
+    // A speaker that doesn't respond stops by itself when its stream ends.
+    if (stops)
+      await drive
+        ?.output()
+        ?.stop()
+        .catch(() => undefined);
+    this.#drive = undefined;
+    this.#choice = new DriverChoice(this.#options.core.id);
+    this.#list();
+  }
+
+  async #lose(loss: Loss): Promise<void> {
+    if (loss.kind === 'failed') await this.#fail(loss.why);
+    // Another computer has taken over, and the music goes on.
+    else if (isSongUrl(loss.url)) await this.#release();
+    else await this.#giveUp(TAKEN);
+  }
+
+  async #fail(why: string): Promise<void> {
+    // A pause written behind a pulled cable would stop the music later, when another computer is playing it.
+    if (await this.#isCutOff()) {
+      this.#restsUntil = systemClock.now() + REST_MS;
+      await this.#release();
+    } else await this.#giveUp(why);
+    this.#options.onFailure();
+  }
+
+  /** The queue is paused first, or another computer would step in. */
+  async #giveUp(why: string): Promise<void> {
+    // Switching a paused speaker off, or to another app, is no problem.
+    if ((await this.#queue())?.place.playing) this.#report(why);
+    await this.#pauseQueue().finally(() => this.#release());
+  }
+
+  /** Other rooms of the queue play on. */
+  async #pauseQueue(): Promise<void> {
+    const queue = await this.#queue();
+    if (!queue?.place.playing) return;
+    const devices = queue.devices.filter((id) => id !== this.id);
+    const owner = { who: { profile: queue.profile, name: queue.person }, device: queue.device };
+    await this.#options.core.remote.change(owner, devices.length > 0 ? { devices } : { playing: false });
+    this.#wasPlaying = false;
+  }
+
+  #report(why: string | undefined): void {
+    clearTimeout(this.#problem?.expiry);
+    this.#problem = undefined;
+    if (why !== undefined) {
+      const expiry = setTimeout(() => this.#report(undefined), PROBLEM_MS).unref();
+      this.#problem = { text: why.slice(0, SPEAKER_PROBLEM_CHARACTERS_MAX), expiry };
+      this.#options.onTrouble(`${this.#renderer.name}: ${why}`);
+    }
+    this.#list();
+  }
+}

@@ -1,0 +1,240 @@
+// Drives one long-lived mpv, which makes this machine a loudspeaker of the house.
+import { systemClock } from '../../../lib/time.ts';
+import { supportedOptions } from './mpv-options.ts';
+import type { MpvNews, MpvSocket } from './mpv-socket.ts';
+import { type MpvProcess, startMpv } from './mpv-process.ts';
+import type { Mixer, Output, OutputEvent, Place } from '../output.ts';
+
+export interface Track {
+  /** Address at this peer, for any format. */
+  readonly url: string;
+  readonly gainDb: number;
+}
+
+const OPTIONS = [
+  '--no-config', // options for films, such as a start in a pause, would break the speaker
+  '--no-video', // covers are pictures too
+  '--access-references=no', // a song that is a playlist inside leads nowhere
+  '--idle=yes',
+  // The sound card stays open if all songs have the same format. Otherwise a pause comes between two formats.
+  '--gapless-audio=yes',
+  '--audio-samplerate=48000',
+  '--audio-channels=stereo',
+  '--prefetch-playlist=yes',
+  // MP3 and Opus need earlier frames to decode one. Without them a seek begins with up to 0.2 s of silence.
+  '--hr-seek-demuxer-offset=0.3',
+  '--audio-pitch-correction=no', // its filter clicks when it comes and goes; a change of 1 % in pitch is not heard
+  // Whole songs, on small machines too. mpv would take 200 MiB.
+  '--demuxer-max-bytes=32MiB',
+  '--demuxer-max-back-bytes=32MiB',
+] as const;
+/** Only builds with scripting support have these. */
+const SCRIPT_OPTIONS = ['--ytdl=no', '--load-scripts=no'];
+
+const NO_SOUND_CARD = 'audio output initialization failed';
+/** mpv says so of a start behind the end, too. */
+const NOTHING_PLAYED = 'no audio or video data played';
+/** A track that begins within this time is heard now. */
+const SOON_SECONDS = 0.005;
+const PLACE = ['get_property', 'audio-pts'] as const;
+
+/** Track in mpv's playlist. The heard one stands first there, the next one second. */
+interface Entry {
+  readonly track: Track;
+  readonly isFromStart: boolean;
+  /** mpv's name for it, which it tells a little later. */
+  id?: number | undefined;
+}
+
+export class Mpv implements Output<Track> {
+  /** More than the time that a message takes. */
+  readonly toleranceSeconds: number = 0.3;
+  readonly mixer: Mixer = this;
+  readonly #process: MpvProcess;
+  readonly #socket: MpvSocket;
+  readonly #onEvent: (event: OutputEvent) => void;
+  #heard: Entry | undefined;
+  #next: Entry | undefined;
+  /** Track that mpv reads. It begins with the next one while the end of the heard one still sounds. */
+  #read: Entry | undefined;
+  /** Track that mpv has read to its end. */
+  #over: Entry | undefined;
+  /** Waits until the next track is heard. */
+  #border: NodeJS.Timeout | undefined;
+  #isPaused = false;
+  #speed = 1;
+
+  private constructor(started: MpvProcess, onEvent: (event: OutputEvent) => void) {
+    this.#process = started;
+    this.#socket = started.socket;
+    this.#onEvent = onEvent;
+  }
+
+  /** Starts mpv, silent.
+   *  @param options.program path of mpv
+   *  @param options.arguments further options, such as `--audio-device`
+   *  @throws PeerError NO_PLAYER */
+  static async open(options: {
+    readonly program: string;
+    readonly onEvent: (event: OutputEvent) => void;
+    readonly arguments?: readonly string[];
+    readonly platform?: NodeJS.Platform;
+  }): Promise<Mpv> {
+    const { program, onEvent, platform = process.platform } = options;
+    let mpv: Mpv | undefined = undefined;
+    const started = await startMpv({
+      program,
+      arguments: [...OPTIONS, ...(await supportedOptions(program, SCRIPT_OPTIONS)), ...(options.arguments ?? [])],
+      platform,
+      onNews: (news) => mpv && mpv.#follow(news),
+      onExit: (why) => onEvent({ kind: 'gone', why }),
+    });
+    mpv = new Mpv(started, onEvent);
+    return mpv;
+  }
+
+  /** Plays this instead of whatever sounds now. */
+  play(
+    track: Track,
+    start: { readonly atSeconds: number; readonly paused: boolean; readonly next?: Track | undefined },
+  ): void {
+    this.#isPaused = start.paused;
+    if (start.paused) this.#set('pause', true);
+    this.#next = undefined;
+    this.#heard = this.#load(track, 'replace', start.atSeconds);
+    this.next(start.next);
+  }
+
+  /** Says what follows without a gap. A change during the last 0.3 s of a track cuts off its end. */
+  next(track: Track | undefined): void {
+    if (!this.#heard) return;
+    const former = this.#next;
+    this.#next = track && this.#load(track, 'append', 0);
+    if (former) this.#socket.send(['playlist-remove', 1]);
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    this.#set('pause', true);
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    // A track that mpv has not begun yet starts by itself. Until then, the former one would sound again.
+    if (!this.#read || (this.#read !== this.#heard && this.#read !== this.#next)) return;
+    this.#set('pause', false);
+    this.#tellSound();
+  }
+
+  seek(seconds: number): void {
+    if (!this.#heard) return;
+    const canJump = this.#read === this.#heard && this.#over !== this.#heard;
+    if (canJump) this.#socket.send(['seek', Math.max(0, seconds), 'absolute+exact']);
+    else this.play(this.#heard.track, { atSeconds: seconds, paused: this.#isPaused, next: this.#next?.track });
+  }
+
+  stop(): void {
+    this.#heard = this.#next = undefined;
+    this.#socket.send(['stop']);
+  }
+
+  /** Linear gain from 0 to 1, as in the web player. */
+  set volume(gain: number) {
+    this.#set('volume', 100 * Math.cbrt(gain));
+  }
+
+  /** Speed with its pitch. mpv changes it without a click between 0.99 and 1.01. */
+  set speed(speed: number) {
+    if (speed === this.#speed) return;
+    this.#speed = speed;
+    this.#set('speed', speed);
+  }
+
+  /** Place in the heard track. Undefined while mpv loads or seeks, and for a moment between two tracks. A track that
+   *  waits for its first sound may tell a place that is 0.1 s too early. */
+  async place(): Promise<Place | undefined> {
+    const askedMs = systemClock.now();
+    const seconds = await new Promise((resolve) => this.#socket.send(PLACE, resolve));
+    if (typeof seconds !== 'number' || !this.#heard || this.#read !== this.#heard) return undefined;
+    return { seconds, atMs: (askedMs + systemClock.now()) / 2 };
+  }
+
+  close(): Promise<void> {
+    return this.#process.close();
+  }
+
+  #set(property: string, value: unknown): void {
+    this.#socket.send(['set_property', property, value]);
+  }
+
+  #load(track: Track, flags: 'replace' | 'append', atSeconds: number): Entry {
+    const entry: Entry = { track, isFromStart: atSeconds <= 0 };
+    const options = {
+      // A start at 0 would be a seek, which cuts off the end of the former track.
+      ...(atSeconds > 0 && { start: atSeconds.toFixed(3) }),
+      ...(track.gainDb !== 0 && { af: `lavfi=[volume=${track.gainDb.toFixed(2)}dB]` }),
+    };
+    this.#socket.send({ name: 'loadfile', url: track.url, flags, options }, (answer) => {
+      entry.id = (answer as { playlist_entry_id: number } | undefined)?.playlist_entry_id;
+    });
+    return entry;
+  }
+
+  #follow({ event, playlist_entry_id: id, reason, file_error: why }: MpvNews): void {
+    // Late news of a replaced track has no entry.
+    const entry = id === undefined ? undefined : [this.#heard, this.#next].find((known) => known?.id === id);
+    if (event === 'playback-restart') this.#tellSound();
+    if (event === 'idle' && this.#heard && this.#over === this.#heard) this.#end();
+    if (!entry) return;
+    if (event === 'start-file') {
+      this.#read = entry;
+      this.#set('pause', this.#isPaused);
+    } else if (event === 'end-file') {
+      this.#over = entry;
+      if (reason === 'error') this.#fail(entry, why ?? "mpv couldn't play it");
+    }
+  }
+
+  /** Tells what is heard since mpv began to play, sought or went on. */
+  #tellSound(): void {
+    const entry = this.#read;
+    clearTimeout(this.#border);
+    this.#socket.send(PLACE, (seconds) => {
+      if (typeof seconds !== 'number' || !entry || entry !== this.#read || this.#isPaused) return;
+      if (entry === this.#heard) this.#onEvent({ kind: 'playing' });
+      else if (entry === this.#next) {
+        if (seconds < -SOON_SECONDS) this.#border = setTimeout(() => this.#tellSound(), -1_000 * seconds);
+        else this.#goOn();
+      }
+    });
+  }
+
+  #goOn(): void {
+    this.#heard = this.#next;
+    this.#next = undefined;
+    this.#socket.send(['playlist-remove', 0]);
+    this.#onEvent({ kind: 'next' });
+  }
+
+  #fail(entry: Entry, why: string): void {
+    if (why === NO_SOUND_CARD) {
+      this.stop();
+      this.#onEvent({ kind: 'mute' });
+      return;
+    }
+    if (why === NOTHING_PLAYED && !entry.isFromStart) return;
+    if (entry === this.#next) this.#goOn();
+    this.#onEvent({ kind: 'trouble', why });
+  }
+
+  /** mpv has nothing more to play. */
+  #end(): void {
+    const next = this.#next;
+    this.#heard = undefined;
+    // The next track came too late for mpv.
+    if (next) {
+      this.play(next.track, { atSeconds: 0, paused: this.#isPaused });
+      this.#onEvent({ kind: 'next' });
+    } else this.#onEvent({ kind: 'ended' });
+  }
+}

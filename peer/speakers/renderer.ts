@@ -1,0 +1,48 @@
+// The interface of a UPnP media renderer, such as a network amplifier, a TV or a Sonos.
+import type { Millis } from '../../lib/time.ts';
+
+/** A song's URL and metadata, as sent to a renderer. */
+export interface Media {
+  readonly url: string;
+  /** In the renderer's own spelling. */
+  readonly contentType: string;
+  readonly durationMs: Millis;
+  readonly title: string;
+  readonly artist: string;
+  readonly album: string;
+  readonly coverUrl: string | undefined;
+}
+
+export interface RendererStatus {
+  readonly state: 'stopped' | 'loading' | 'playing' | 'paused';
+  /** The URL of the current track; empty if there is none. */
+  readonly url: string;
+  /** Many devices count whole seconds, and some report no position at all. */
+  readonly seconds: number | undefined;
+}
+
+/** Each call rejects with a PeerError whose message a listener can understand: TIMED_OUT or NO_PEER if the device
+ *  doesn't respond, BAD_MESSAGE if its response makes no sense, FORBIDDEN if it doesn't allow remote control, and
+ *  UNSUPPORTED if it refuses the action. */
+export interface Renderer {
+  /** The device's unique name, which survives restarts and new addresses. */
+  readonly udn: string;
+  readonly name: string;
+  /** Its IP address. */
+  readonly host: string;
+  /** This computer's address on the interface that leads to it. */
+  readonly localHost: string;
+  /** The content types that it says it can play; empty if it doesn't say. */
+  contentTypes(): Promise<readonly string[]>;
+  status(): Promise<RendererStatus>;
+  load(media: Media): Promise<void>;
+  /** Sets or clears the track that follows without a gap. */
+  loadNext(media: Media | undefined): Promise<void>;
+  play(): Promise<void>;
+  pause(): Promise<void>;
+  stop(): Promise<void>;
+  seek(seconds: number): Promise<void>;
+  /** In percent of the device's own scale; undefined if it has no volume control. */
+  volume(): Promise<number | undefined>;
+  setVolume(percent: number): Promise<void>;
+}

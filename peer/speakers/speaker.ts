@@ -1,0 +1,406 @@
+// A speaker follows the house's queues as an open web page does, and plays them through an output.
+import { setTimeout as pause } from 'node:timers/promises';
+import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
+import type { Input } from '../../lib/api/request.ts';
+import type { SongJson } from '../../lib/api/songs.ts';
+import { codeOf, messageOf } from '../../lib/errors.ts';
+import type { DeviceId } from '../../lib/ids.ts';
+import type { EntryId } from '../../lib/music/queue-edits.ts';
+import { type Millis, systemClock } from '../../lib/time.ts';
+import type { Client } from '../../bin/client.ts';
+import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
+import { KeepInStep } from './keep-in-step.ts';
+import type { Output, OutputEvent, OutputSource, Place } from './output.ts';
+
+export interface SpeakerOptions<Track> {
+  readonly client: Client;
+  readonly device: DeviceId;
+  readonly source: OutputSource<Track>;
+  /** Other computers can take the device over. The caller then lists it, and decides whether its music goes on. */
+  readonly isShared?: boolean;
+  /** Time of the house's clock. */
+  readonly now: () => Millis;
+  readonly onTrouble: (why: string) => void;
+}
+
+/** Pause before the next try, when the peer does not answer or the output has ended. */
+const PAUSE_MS: Millis = 1_000;
+/** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
+const RETRY_MPV_MS: Millis = 10_000;
+/** Error of the place that nobody hears when the music moves on. */
+const EXACT_SECONDS = 0.03;
+/** Time between two looks at mpv's place, while other devices play too. */
+const STEP_MS: Millis = 200;
+const TOLD_STEP_MS: Millis = 2_000;
+/** Time that a device has to tell the house of a new song, before the next one does. */
+const TURN_MS: Millis = 2_000;
+/** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
+const CUT_OFF_SECONDS = 3;
+
+type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
+
+/** The song that sounds here. */
+interface Playing {
+  readonly queue: QueuePageJson;
+  readonly entry: EntryId;
+  readonly song: SongJson;
+  /** The entry that the output has preloaded. */
+  readonly next: { readonly id: EntryId; readonly song: SongJson } | undefined;
+  readonly listening: Listening;
+  readonly step: KeepInStep;
+  /** How often it was started again after being cut off. */
+  readonly restarts: number;
+}
+
+export class Speaker<Track> {
+  readonly #options: SpeakerOptions<Track>;
+  #output: Output<Track> | undefined;
+  /** Ends the event stream, which is what lists this speaker as a device. Undefined while there is none. */
+  #listing: AbortController | undefined;
+  #playing: Playing | undefined;
+  #isPaused = false;
+  /** Time that the sound takes to the ears, beyond what the output knows. */
+  #lateMs: Millis = 0;
+  #toldStepAt: Millis = 0;
+  /** Work that runs now. Each change of the house waits for the one before. */
+  #work: Promise<void> = Promise.resolve();
+  #isLooking = false;
+  /** The output has finished the song, and that news is waiting for its turn. */
+  #isSongOver = false;
+  /** Songs that people chose. */
+  #choices = 0;
+  /** The position and time of the last start or seek. */
+  #aim: Place = { seconds: 0, atMs: 0 };
+
+  constructor(options: SpeakerOptions<Track>) {
+    this.#options = options;
+  }
+
+  /** Follows the house until `signal` aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    const ticks = setInterval(() => this.#isPaused || this.#playing?.listening.tick(), TICK_MS);
+    const { isShared } = this.#options;
+    const steps = isShared ? undefined : setInterval(() => void this.#keepStep(), STEP_MS);
+    let reported: string | undefined;
+    while (!signal.aborted) {
+      let pauseMs = PAUSE_MS;
+      try {
+        await this.#work;
+        await this.#open();
+        reported = undefined;
+        await this.#serve(signal);
+      } catch (error) {
+        if (codeOf(error) === 'NO_PLAYER') pauseMs = RETRY_MPV_MS;
+        if (!signal.aborted && messageOf(error) !== reported) this.#options.onTrouble(messageOf(error));
+        reported = messageOf(error);
+      }
+      await pause(pauseMs, undefined, { signal }).catch(() => undefined);
+    }
+    clearInterval(ticks);
+    clearInterval(steps);
+    await this.#work;
+    if (!isShared) await this.#endAlone();
+    await this.#output?.close();
+  }
+
+  /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
+  async #serve(signal: AbortSignal): Promise<void> {
+    const { client, device, isShared } = this.#options;
+    const listing = new AbortController();
+    this.#listing = listing;
+    try {
+      const news = await client.follow('GET /api/events', {
+        query: isShared ? {} : { device, type: 'speaker' },
+        signal: AbortSignal.any([signal, listing.signal]),
+      });
+      this.#look();
+      for await (const _ of news) this.#look();
+    } catch (error) {
+      if (!listing.signal.aborted) throw error;
+    } finally {
+      this.#listing = undefined;
+    }
+  }
+
+  /** Music that nobody can hear any more waits. */
+  async #endAlone(): Promise<void> {
+    if (this.#isPaused || this.#playing?.queue.devices.length !== 1) return;
+    const place = await this.#output?.place();
+    await this.#tell({ ...(place && this.#placeOf(place)), playing: false }).catch(() => undefined);
+  }
+
+  /** Does what the house wants now, once for many changes. */
+  #look(): void {
+    if (this.#isLooking || !this.#listing) return;
+    this.#isLooking = true;
+    this.#enqueue(async () => {
+      this.#isLooking = false;
+      await this.#follow();
+    });
+  }
+
+  #enqueue(work: () => Promise<void>): void {
+    this.#work = this.#work.then(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
+  }
+
+  /** Drops news of a song if somebody has chosen another one meanwhile. */
+  #enqueueNews(work: () => Promise<unknown>): void {
+    const choice = this.#choices;
+    this.#enqueue(async () => {
+      if (this.#choices === choice) await work();
+    });
+  }
+
+  async #follow(): Promise<void> {
+    const { client, device } = this.#options;
+    const output = await this.#open().catch(() => undefined);
+    // run() tries again, and reports why the output does not open.
+    if (!output) return this.#listing?.abort();
+    const pageOf = (params: QueueJson): Promise<QueuePageJson> =>
+      client.api('GET /api/queues/:person/:id/entries', { params, query: { limit: 0 } });
+    // Most changes concern the queue that is already playing, so asking for it at once saves a round trip.
+    const [queues, known, likely] = await Promise.all([
+      client.api('GET /api/queues'),
+      client.api('GET /api/devices/:id', { params: { id: device } }),
+      this.#playing && pageOf(this.#playing.queue).catch(() => undefined),
+    ]);
+    const followed = queues.find(({ devices }) => devices.includes(device));
+    if (!followed?.playing) return this.#pause();
+    const queue = likely?.devices.includes(device) ? likely : await pageOf(followed);
+    if (!queue.playing || !queue.song || queue.entry === null) return this.#pause();
+    if (output.mixer) output.mixer.volume = (known.volume ?? 100) / 100;
+    this.#lateMs = known.lateMs;
+    // The entry gets a new id when an app or an older computer saves the whole queue again.
+    const before = this.#playing;
+    const isSame =
+      before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
+    if (!isSame) {
+      const track = await this.#options.source.trackOf(queue.song);
+      this.#choices += 1;
+      output.play(track, { atSeconds: this.#aimAt(queue), paused: false });
+    } else if (this.#isPaused) {
+      output.seek(this.#aimAt(queue));
+      output.resume();
+    } else await this.#followSeek(output, before, queue);
+    this.#isPaused = false;
+    if (isSame && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
+    else this.#begin(queue, queue.entry, queue.song);
+    await this.#prepareNext();
+  }
+
+  async #followSeek(output: Output<Track>, before: Playing, queue: QueuePageJson): Promise<void> {
+    const place = await output.place();
+    // The output may already be in the next song. Seeking to the queue's position there would skip that song.
+    if (this.#isSongOver) return;
+    const isElsewhere = (seconds: number): boolean =>
+      Math.abs(seconds - this.#secondsOf(queue)) > output.toleranceSeconds;
+    if (place) {
+      if (isElsewhere(place.seconds)) output.seek(this.#aimAt(queue));
+    } else if (before.queue.entry === before.entry && isElsewhere(this.#secondsOf(before.queue))) {
+      // An output cannot seek while it is loading, and #tellStart would then move the queue back to where it started.
+      const track = await this.#options.source.trackOf(before.song);
+      this.#choices += 1;
+      output.play(track, { atSeconds: this.#aimAt(queue), paused: false });
+      this.#playing = { ...before, next: undefined };
+    }
+  }
+
+  #aimAt(queue: QueueJson): number {
+    this.#aim = { seconds: this.#secondsOf(queue), atMs: systemClock.now() };
+    return this.#aim.seconds;
+  }
+
+  /** Second that should be heard now. */
+  #secondsOf({ positionMs, placeAtMs }: QueueJson): number {
+    return Math.max(0, positionMs + this.#options.now() - placeAtMs + this.#lateMs) / 1_000;
+  }
+
+  /** Stays where the other devices of the queue are. */
+  async #keepStep(): Promise<void> {
+    const playing = this.#playing;
+    const output = this.#output;
+    if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
+    const heard = await output.place();
+    // A song that began by itself waits for the word of the first device.
+    if (!heard || playing !== this.#playing || playing.queue.entry !== playing.entry) return;
+    const should = { seconds: this.#secondsOf(playing.queue), atMs: systemClock.now() };
+    const correction = playing.step.correct({ should, heard });
+    this.#tellStep((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
+    if (correction.kind === 'speed') output.mixer.speed = correction.speed;
+    else output.seek(correction.seconds);
+  }
+
+  /** Tells now and then how far the sound is off. */
+  #tellStep(offMs: Millis): void {
+    const now = systemClock.now();
+    if (now - this.#toldStepAt < TOLD_STEP_MS) return;
+    this.#toldStepAt = now;
+    const { client, device } = this.#options;
+    client.api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs } }).catch(() => undefined);
+  }
+
+  #pause(): void {
+    this.#isPaused = true;
+    this.#output?.pause();
+  }
+
+  async #open(): Promise<Output<Track>> {
+    this.#output ??= await this.#options.source.open((event) => this.#hear(event));
+    return this.#output;
+  }
+
+  #begin(queue: QueuePageJson, entry: EntryId, song: SongJson): void {
+    const { client, device } = this.#options;
+    this.#playing?.listening.leave();
+    const listening = new Listening({
+      durationMs: song.durationMs,
+      clock: systemClock,
+      record: (kind, listened) => {
+        // Another device of the queue records for all.
+        if (queue.devices[0] !== device) return;
+        client
+          .api(`POST /api/${kind}`, { body: { profile: queue.person, song: song.id, ...listened } })
+          .catch(() => undefined);
+      },
+    });
+    this.#playing = { queue, entry, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
+  }
+
+  /** Has the output go on to the next song without a gap. */
+  async #prepareNext(): Promise<void> {
+    const playing = this.#playing;
+    // After a song has begun by itself, the queue has to catch up before it can name the next one.
+    if (playing === undefined || playing.queue.entry !== playing.entry) return;
+    const { id, song } = playing.queue.next ?? {};
+    const next = id !== undefined && song ? { id, song } : undefined;
+    this.#playing = { ...playing, next };
+    if (next?.song.id !== playing.next?.song.id)
+      this.#output?.next(next && (await this.#options.source.trackOf(next.song, playing.song)));
+  }
+
+  #hear(event: OutputEvent): void {
+    if (event.kind === 'next' || event.kind === 'ended') {
+      this.#isSongOver = true;
+      this.#enqueue(async () => void (this.#isSongOver = false));
+    }
+    if (event.kind === 'playing') this.#enqueue(() => this.#tellStart());
+    else if (event.kind === 'next') this.#enqueueNews(async () => (await this.#restart()) || this.#goOn());
+    else if (event.kind === 'ended') this.#enqueueNews(async () => (await this.#restart()) || this.#end());
+    else if (event.kind === 'moved') this.#enqueueNews(() => this.#tellMove());
+    else if (event.kind === 'paused' || event.kind === 'resumed')
+      this.#enqueueNews(() => this.#followButton(event.kind === 'resumed'));
+    else if (event.kind === 'trouble')
+      this.#options.onTrouble(`${this.#playing?.song.title ?? 'a song'}: ${event.why}`);
+    else if (event.kind === 'mute') {
+      this.#options.onTrouble('mpv found no audio output; choose one with --sound-card');
+      this.#enqueue(async () => {
+        await this.#endAlone();
+        this.#playing = undefined;
+      });
+    } else if (event.kind === 'gone') {
+      this.#options.onTrouble(event.why);
+      // In its turn, or work that is under way would believe that the next output plays already.
+      this.#enqueue(async () => {
+        this.#output = undefined;
+        this.#playing = undefined;
+      });
+      setTimeout(() => this.#look(), PAUSE_MS);
+    }
+  }
+
+  /** An output takes a moment to start. Whoever takes the music over later has to know where it really is. */
+  async #tellStart(): Promise<void> {
+    const queue = this.#playing?.queue;
+    const place = await this.#output?.place();
+    if (!queue || !place || queue.devices.length > 1) return;
+    // mpv reports its former position until it has carried out a seek. Passing that on would undo the seek.
+    const played = place.seconds - this.#aim.seconds;
+    const tolerance = this.#output?.toleranceSeconds ?? 0;
+    if (played < -tolerance || played > (place.atMs - this.#aim.atMs) / 1_000 + tolerance) return;
+    const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
+    const ifBeganAtMs = queue.placeAtMs - queue.positionMs;
+    if (Math.abs(late) > EXACT_SECONDS) await this.#tell({ ...this.#placeOf(place), ifBeganAtMs });
+  }
+
+  /** The queue follows the device, unless someone has just moved the queue. */
+  async #tellMove(): Promise<void> {
+    const queue = this.#playing?.queue;
+    const place = await this.#output?.place();
+    if (place && queue?.devices.length === 1)
+      await this.#tell({ ...this.#placeOf(place), ifBeganAtMs: queue.placeAtMs - queue.positionMs });
+  }
+
+  async #followButton(playing: boolean): Promise<void> {
+    this.#isPaused = !playing;
+    // Work that was already under way may have undone the button.
+    if (playing) this.#output?.resume();
+    else this.#output?.pause();
+    const place = await this.#output?.place();
+    await this.#tell({ ...(place && this.#placeOf(place)), playing });
+  }
+
+  /** The output's position as the house is told it. */
+  #placeOf({ seconds, atMs }: Place): QueueUpdate {
+    const positionMs = Math.max(0, Math.round(seconds * 1_000));
+    // The position is a whole number. The rest of it is in the time.
+    const placeAtMs = this.#options.now() - (systemClock.now() - atMs) + positionMs - seconds * 1_000 + this.#lateMs;
+    return { positionMs, placeAtMs };
+  }
+
+  /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
+   *  new stream gets another one. @returns whether the song plays on */
+  async #restart(): Promise<boolean> {
+    const playing = this.#playing;
+    if (!playing || playing.queue.entry !== playing.entry) return false;
+    const { queue, song, restarts } = playing;
+    const isCutOff = this.#secondsOf(queue) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
+    if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
+    const track = await this.#options.source.trackOf(song);
+    this.#choices += 1;
+    this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused: this.#isPaused });
+    this.#playing = { ...playing, next: undefined, restarts: restarts + 1 };
+    await this.#prepareNext();
+    return true;
+  }
+
+  async #goOn(): Promise<void> {
+    const playing = this.#playing;
+    if (playing?.next === undefined) return;
+    const { queue, next, listening } = playing;
+    listening.ended();
+    this.#begin(queue, next.id, next.song);
+    const turn = queue.devices.indexOf(this.#options.device);
+    if (turn === 0) await this.#tellSong();
+    // Another device tells it, unless that one has vanished.
+    else setTimeout(() => this.#enqueue(() => this.#tellForgotten()), turn * TURN_MS);
+    await this.#prepareNext();
+  }
+
+  async #tellForgotten(): Promise<void> {
+    if (this.#playing?.queue.entry !== this.#playing?.entry) await this.#tellSong();
+  }
+
+  async #tellSong(): Promise<void> {
+    const place = await this.#output?.place();
+    const { entry, song } = this.#playing ?? {};
+    await this.#tell({ entry, song: song?.id, ...(place ? this.#placeOf(place) : { positionMs: 0 }) });
+  }
+
+  async #end(): Promise<void> {
+    this.#playing?.listening.ended();
+    const { queue, entry } = this.#playing ?? {};
+    if (queue?.devices[0] === this.#options.device) await this.#tell({ ended: entry });
+    this.#playing = undefined;
+  }
+
+  /** Tells the house what happened by itself. */
+  async #tell(place: QueueUpdate): Promise<void> {
+    const queue = this.#playing?.queue;
+    if (queue === undefined) return;
+    await this.#options.client
+      .api('POST /api/queues/:person/:id', { params: queue, body: place })
+      .catch((error: unknown) => {
+        if (codeOf(error) !== 'NO_PEER') throw error;
+      });
+  }
+}

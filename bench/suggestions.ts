@@ -17,7 +17,7 @@ import { integerBetween, seededRandom } from '../lib/random.ts';
 import { parseHoldingKey } from '../lib/music/song.ts';
 import { encodeSound, SOUND_NUMBERS, soundKey } from '../lib/music/audio-features.ts';
 import { encodePlay, playKey } from '../peer/user-data/play.ts';
-import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/profile.ts';
+import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/base/profile.ts';
 import { CATALOG, readCatalog, type Row } from './catalog-rows.ts';
 import { type ForeignLog, foreignLogs, writeForeignLogs } from './foreign-songs.ts';
 import { memoryOf, startProgram, type Started } from './program.ts';

@@ -21,7 +21,7 @@ import {
 } from '../lib/ids.ts';
 import { songIdShown } from '../peer/http/subsonic/ids.ts';
 import { encodePlay, playKey } from '../peer/user-data/play.ts';
-import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/profile.ts';
+import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/base/profile.ts';
 import { visit } from '../test/browser/app-parts/visitor.ts';
 import { findShell } from '../test/fixtures/chromium.ts';
 import { openBrowser } from '../test/browser/engine-parts/browser.ts';

@@ -28,7 +28,7 @@ import { type Running, RUNNING_FILE } from './core/running.ts';
 import { Session } from './core/session.ts';
 import type { StartPlan } from './core/startup/start-plan.ts';
 import { mayBeGateway, urlOf } from './http/listen.ts';
-import { type HttpServer, openHttp } from './http/server.ts';
+import { type HttpServer, openHttp } from './http/server/server.ts';
 import { damagedDatabase } from './recovery/database-health.ts';
 import { createBatteryCheck } from './recommendations/battery.ts';
 import { OwnNames } from './transport/own-names.ts';

@@ -5,7 +5,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { PROFILE_CHARACTERS_MAX } from '../../lib/limits.ts';
-import { PARTY, profileNamed } from '../../peer/user-data/profile.ts';
+import { PARTY, profileNamed } from '../../peer/user-data/base/profile.ts';
 import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { program } from '../program.ts';

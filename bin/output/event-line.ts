@@ -4,7 +4,7 @@
 // moved in it. That is told where the reader has seen the word before (`before`); else the commoner of the two is said.
 import type { EventJson } from '../../lib/api/log.ts';
 import { shortId } from '../../lib/ids.ts';
-import type { Event, Names, Said, Sentence } from '../../peer/user-data/kind.ts';
+import type { Event, Names, Said, Sentence } from '../../peer/user-data/base/kind.ts';
 import { REGISTERS } from '../../peer/user-data/kinds.ts';
 import { isMaking } from '../../peer/user-data/playlists/playlist.ts';
 import { electionWords, handOverWords, passedWords } from './coordination-words.ts';

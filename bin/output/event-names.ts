@@ -4,7 +4,7 @@ import { LRUCache } from 'lru-cache';
 import type { EventJson } from '../../lib/api/log.ts';
 import { shortId } from '../../lib/ids.ts';
 import { compareStamps, type Stamp } from '../../lib/protocol/operation.ts';
-import type { Names } from '../../peer/user-data/kind.ts';
+import type { Names } from '../../peer/user-data/base/kind.ts';
 import type { Client } from '../client.ts';
 
 /** Titles and playlist events that are remembered while a log is followed for weeks. */

@@ -3,7 +3,7 @@ import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, PeerError } from '../../lib/errors.ts';
 import { comparable } from '../../lib/typed-names.ts';
-import { PARTY } from '../../peer/user-data/profile.ts';
+import { PARTY } from '../../peer/user-data/base/profile.ts';
 import type { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { plural, printable } from '../output/text.ts';

@@ -2,8 +2,8 @@
 import type { Collection } from '../../lib/api/copies.ts';
 import type { PlaylistId, SongId } from '../../lib/ids.ts';
 import type { Library } from '../../storage/library/library.ts';
-import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { SmartLists } from '../user-data/smart-lists.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
 export interface Contents {

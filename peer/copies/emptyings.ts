@@ -17,7 +17,7 @@ import type { Clock, Millis, WallClock } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Change } from '../replication/transaction.ts';
-import { readable } from '../user-data/merge.ts';
+import { readable } from '../user-data/base/merge.ts';
 
 export interface Deletion {
   readonly song: SongId;

@@ -10,7 +10,7 @@ import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Replica } from '../replication/replica.ts';
 import type { Known } from '../transport/known-peers.ts';
-import { readable } from '../user-data/merge.ts';
+import { readable } from '../user-data/base/merge.ts';
 
 const KEY = 'holding/computer/name';
 const check = checker('BAD_OPERATION');

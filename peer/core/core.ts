@@ -25,7 +25,7 @@ import type { ExchangeStats } from '../sharing/exchange-stats.ts';
 import type { AudioSource } from '../streaming/audio-source.ts';
 import type { AudioOptions } from '../streaming/audio.ts';
 import type { TrustedLans } from '../transport/trusted-lans.ts';
-import { Logins } from '../user-data/accounts/logins.ts';
+import { Logins } from '../user-data/logins.ts';
 import type { People } from '../user-data/user-data.ts';
 import { ProgressStore } from '../verification/progress-store.ts';
 import { StoredAudio } from '../verification/stored-audio.ts';

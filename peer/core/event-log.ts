@@ -8,7 +8,7 @@ import { stampToText } from '../../lib/protocol/stamp-text.ts';
 import type { EventFilter, EventLog } from '../../storage/event-log.ts';
 import { describeEvent, type EventFacts } from '../user-data/describe-event.ts';
 import { adderOf, decodeItem, decodePlaylist, rulesIn } from '../user-data/playlists/playlist-records.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
 /** Selects events of the log: at most `limit` events after a stamp (null: from the first event on), or the latest

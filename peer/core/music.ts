@@ -54,7 +54,7 @@ import { OutdatedCopies } from '../copies/outdated-copies.ts';
 import { Trash } from '../copies/trash.ts';
 import { UnreadableFiles } from '../copies/unreadable-files.ts';
 import type { Readers } from '../recovery/restore-plan.ts';
-import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import type { SmartLists } from '../user-data/smart-lists.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import type { FullCopy } from '../copies/offline.ts';
 

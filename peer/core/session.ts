@@ -31,7 +31,7 @@ import type { MachineAddress } from '../transport/http-addresses.ts';
 import type { Browser } from '../transport/overlay.ts';
 import { isOlderRelease } from '../transport/stream/program-version.ts';
 import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
-import type { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import type { SmartLists } from '../user-data/smart-lists.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
 import { DepartureCheck } from '../verification/departure-check.ts';

@@ -15,7 +15,7 @@ import type { KindName } from '../user-data/kinds.ts';
 import { openPeople, type People } from '../user-data/user-data.ts';
 import { DeletionWatcher } from '../user-data/playlists/deletion-watcher.ts';
 import { playlistKey } from '../user-data/playlists/playlist-records.ts';
-import { SmartLists } from '../user-data/playlists/smart-lists.ts';
+import { SmartLists } from '../user-data/smart-lists.ts';
 import { Regrouping } from '../user-data/regrouping.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { Replica } from '../replication/replica.ts';

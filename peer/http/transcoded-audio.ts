@@ -6,18 +6,12 @@ import { PeerError } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Core } from '../core/core.ts';
-import {
-  type FormatName,
-  type Target,
-  targetOf,
-  transcoded,
-  type Transcoding,
-} from '../streaming/transcoding/formats.ts';
+import { type FormatName, type Target, targetOf, transcoded, type Transcoding } from '../streaming/ffmpeg/formats.ts';
 import type { Transcoder } from '../streaming/transcoding/transcoder.ts';
 import { goneSignal } from './audio.ts';
 import { urlOf } from './listen.ts';
 import type { RouteCall } from './route.ts';
-import { found } from './routes/shared.ts';
+import { found } from './shared.ts';
 
 type Call = Pick<RouteCall<unknown>, 'core' | 'playUrls' | 'request' | 'reply'>;
 

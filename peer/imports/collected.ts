@@ -3,7 +3,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import { IMPORT_PLAYLISTS_MAX, IMPORT_PLAYS_MAX, IMPORT_SONGS_MAX } from '../../lib/limits.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
-import type { FormatRecord, ImportedSong, ImportRecord } from './records.ts';
+import type { FormatRecord, ImportedSong, ImportRecord } from './readers/records.ts';
 
 /** A song and all that the files say about it. */
 export interface Collected {

@@ -6,10 +6,10 @@ import { randomId, type SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { Merge, type MergeOptions } from '../recovery/backup/merge.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
-import type { NamedProfile } from '../user-data/profile.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
 import { Collection } from './collected.ts';
 import { Plan } from './plan.ts';
-import type { FormatRecord } from './records.ts';
+import type { FormatRecord } from './readers/records.ts';
 
 export interface ImportOptions {
   /** Waits until the whole library is known, since a song that is not would count as missing. */

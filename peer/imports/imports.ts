@@ -5,9 +5,9 @@ import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { Upload, Uploads } from '../../storage/uploads.ts';
 import { tidy } from '../user-data/playlists/files/entries.ts';
-import type { NamedProfile } from '../user-data/profile.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
 import { Import, type ImportOptions } from './import.ts';
-import type { FormatRecord } from './records.ts';
+import type { FormatRecord } from './readers/records.ts';
 
 export interface ImportsOptions extends Omit<ImportOptions, 'inTurn'> {
   readonly uploads: Uploads;

@@ -6,7 +6,7 @@ import type { FileStore } from '../../storage/file-store.ts';
 import { RatingReader } from '../../storage/scanner/ratings/rating-reader.ts';
 import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
 import { type PlaylistFile, readPlaylistFile } from '../user-data/playlists/files/read.ts';
-import type { FormatRecord } from './records.ts';
+import type { FormatRecord } from './readers/records.ts';
 
 export interface MusicFolders {
   readonly playlistPaths: () => Promise<readonly string[]>;

@@ -11,7 +11,7 @@ import type { BackupRecord, ItemRecord, MarkRecord, PlaylistRecord } from '../re
 import { calledBy, tidy } from '../user-data/playlists/files/entries.ts';
 import { type CalledSong, calledItem } from '../user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../user-data/playlists/position.ts';
-import type { NamedProfile } from '../user-data/profile.ts';
+import type { NamedProfile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Collected, CollectedPlaylist, Collection, LikedName } from './collected.ts';
 import { type Play, playsNotIn, timesForCount, withPlays } from './new-plays.ts';

@@ -11,7 +11,7 @@ import { isRecordsFile, readRecordsFile } from './readers/records-file.ts';
 import { headOf, naming, type Reader, type Source, type Upload } from './readers/source.ts';
 import { spotifyExtendedHistory, spotifyHistory, spotifyLibrary, spotifyPlaylists } from './readers/spotify.ts';
 import { filesInZip, isZip } from './readers/zip.ts';
-import type { ExportFile, FormatRecord } from './records.ts';
+import type { ExportFile, FormatRecord } from './readers/records.ts';
 
 /** The first reader that recognises a file reads it. */
 const READERS: readonly Reader[] = [

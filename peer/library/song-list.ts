@@ -17,7 +17,7 @@ import {
 } from '../../storage/library/song-orders.ts';
 import { machinesOf } from '../../storage/library/song-view.ts';
 import { SongSelection } from '../../storage/library/song-selection.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Page } from './browse.ts';
 import { toSongsJson } from './song-json.ts';

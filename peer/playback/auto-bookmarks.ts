@@ -4,7 +4,7 @@ import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { PARTY, type Profile } from '../user-data/profile.ts';
+import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Place } from './position.ts';
 import { isAtEnd, isResumable } from './resume.ts';

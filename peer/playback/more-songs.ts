@@ -7,7 +7,7 @@ import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { RadioQuery, Suggestions } from '../recommendations/suggestions.ts';
 import { hiddenRecordings } from '../user-data/hidden.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { LibraryShuffle, QueueEntry, Radio } from '../user-data/queues/queue.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type Contents, isEndless, type List, RADIO_FAR } from './edit-queue.ts';

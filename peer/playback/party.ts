@@ -10,7 +10,7 @@ import type { Suggestions } from '../recommendations/suggestions.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { hiddenRecordings } from '../user-data/hidden.ts';
 import { isParty, PARTY_QUEUE, type PartyGuest, type PartyLink, type WaitingSong } from '../user-data/party.ts';
-import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/profile.ts';
+import { type NamedProfile, PARTY, type Profile, profileNamed } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { HouseQueue, Remote } from './remote.ts';
 

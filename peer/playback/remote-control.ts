@@ -4,7 +4,7 @@ import type { QueueUpdate } from '../../lib/api/playback.ts';
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import type { Millis } from '../../lib/time.ts';
-import { type NamedProfile, PARTY, type Profile } from '../user-data/profile.ts';
+import { type NamedProfile, PARTY, type Profile } from '../user-data/base/profile.ts';
 import {
   NO_SOURCE,
   type OwnedQueue,

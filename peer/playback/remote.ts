@@ -8,7 +8,7 @@ import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Device } from '../user-data/device.ts';
 import { isParty, PARTY_QUEUE, withBegun, withWaiting } from '../user-data/party.ts';
-import { PARTY } from '../user-data/profile.ts';
+import { PARTY } from '../user-data/base/profile.ts';
 import type { OwnedQueue, Queue, QueueOwner } from '../user-data/queues/queue.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Activity } from './activity.ts';

@@ -4,7 +4,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
 import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
-import { PARTY, type Profile } from '../user-data/profile.ts';
+import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 
 /** Longer than nearly every song, and shorter than most DJ sets and lectures. */

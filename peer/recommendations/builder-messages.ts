@@ -2,7 +2,7 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { LibraryPart } from './library-copy.ts';
 import type { PackedLists } from './song-lists.ts';
 import type { Group } from './together.ts';

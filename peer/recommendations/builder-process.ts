@@ -2,7 +2,7 @@
 import { messageOf } from '../../lib/errors.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { ProcessReply } from '../services/service-process.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { BuilderRequest } from './builder-messages.ts';
 import { LibraryCopy } from './library-copy.ts';
 import { mixesFor, type Taste } from './mixes.ts';

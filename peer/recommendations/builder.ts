@@ -3,7 +3,7 @@
 import { codeOf } from '../../lib/errors.ts';
 import { type Connection, ServiceProcess } from '../services/service-process.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { BuilderRequest } from './builder-messages.ts';
 import { partsOf } from './library-copy.ts';
 import { type Mix, mixesFor, type MixOptions, type tasteOf } from './mixes.ts';

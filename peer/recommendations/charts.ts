@@ -4,7 +4,7 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Artist } from '../../storage/library/album-artist-genre.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 
 export interface Ranked<T> {
   readonly thing: T;

@@ -5,7 +5,7 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { Change } from '../replication/transaction.ts';
 import { encodeMix, mixesOf, mixKey, mixPrefix } from './mix-records.ts';
 import type { Mix } from './mixes.ts';

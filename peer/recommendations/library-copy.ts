@@ -2,7 +2,7 @@
 // never busy for long and never holds a second library.
 import type { SongId } from '../../lib/ids.ts';
 import { SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
-import { UNRELATED } from '../user-data/song-relations.ts';
+import { UNRELATED } from '../user-data/base/song-relations.ts';
 import type { Collection, Track, TrackArtist } from './collection.ts';
 import type { Sources } from './ranking.ts';
 import { Sounds } from './sounds.ts';

@@ -7,7 +7,7 @@ import { decode, encode } from '../../lib/codec.ts';
 import { idToBytes, type SongId } from '../../lib/ids.ts';
 import { TAG_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
-import { type Profile, profilePart } from '../user-data/profile.ts';
+import { type Profile, profilePart } from '../user-data/base/profile.ts';
 import type { Mix } from './mixes.ts';
 
 /** Kinds by their numbers in a record. New ones are appended. */

@@ -6,7 +6,7 @@ import type { WallClock } from '../../lib/time.ts';
 import { VARIOUS_ARTISTS } from '../../storage/library/names.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import { draw, loosened, shuffled } from './chance.ts';
 import type { Track, TrackArtist } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';

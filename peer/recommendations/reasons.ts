@@ -1,7 +1,7 @@
 // The reason why a song is suggested: the fact that speaks most for it, and its sentence in English.
 import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { Sources } from './ranking.ts';
 
 export type Reason =

@@ -10,7 +10,7 @@ import type { Millis } from '../../lib/time.ts';
 import type { Duties } from '../coordination/duties.ts';
 import type { ProcessService } from '../services/process-holding.ts';
 import { unknownMethod } from '../services/service.ts';
-import { checkProfile, type Profile } from '../user-data/profile.ts';
+import { checkProfile, type Profile } from '../user-data/base/profile.ts';
 import type { Builder } from './builder.ts';
 import { decodeMix, EDITION_CHARACTERS_MAX, encodeMix } from './mix-records.ts';
 import type { Mix } from './mixes.ts';

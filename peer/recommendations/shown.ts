@@ -5,7 +5,7 @@ import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { toSongsJson } from '../library/song-json.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Mix } from './mixes.ts';
 import type { Suggested } from './radio.ts';

@@ -3,7 +3,7 @@
 import type { SongId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { decodeSound, parseSoundKey, type Sound, SOUND_NUMBERS } from '../../lib/music/audio-features.ts';
-import { type SongRelations, UNRELATED } from '../user-data/song-relations.ts';
+import { type SongRelations, UNRELATED } from '../user-data/base/song-relations.ts';
 import { Best } from '../../storage/library/search/best.ts';
 
 const ROWS_AT_FIRST = 1_024;

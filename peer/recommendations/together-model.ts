@@ -4,7 +4,7 @@ import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { REGISTERS } from '../user-data/kinds.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type Archive, sittingsOf, splitAt } from './sittings.ts';
 import { packLists, SongLists } from './song-lists.ts';

@@ -1,6 +1,6 @@
 // Songs that people hear together: played in one go, put into one playlist, or loved about the same time.
 import type { SongId } from '../../lib/ids.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { SongLists } from './song-lists.ts';
 
 /** Ways of hearing songs together, with the weight of each, and how near two songs have to stand there. */

@@ -2,7 +2,7 @@
 import type { ReasonJson } from '../../lib/api/recommendations.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { SongId } from '../../lib/ids.ts';
-import type { Profile } from '../user-data/profile.ts';
+import type { Profile } from '../user-data/base/profile.ts';
 import type { Reason } from './reasons.ts';
 import type { Viewer } from '../user-data/viewer.ts';
 import { UNDATED_BEFORE } from '../user-data/play.ts';

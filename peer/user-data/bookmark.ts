@@ -10,10 +10,10 @@ import { BOOKMARK_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limi
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setWithin } from './merge.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
-import type { Writer } from './writer.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { newest, setWithin } from './base/merge.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import type { Writer } from './base/writer.ts';
 
 interface BookmarkValue {
   readonly positionMs: Millis;

@@ -2,7 +2,7 @@
 import { USER_DATA_KINDS, type UserDataChange, type UserDataKind } from '../../lib/api/events.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import { REGISTERS } from './kinds.ts';
-import { parseProfilePart } from './profile.ts';
+import { parseProfilePart } from './base/profile.ts';
 
 /** The kinds that make up a person's listening. The second part of their keys is the profile. */
 export const LISTENING: ReadonlySet<string> = new Set<UserDataKind>([

@@ -14,11 +14,11 @@ import type { WallClock } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
 import type { Correction, CorrectionScope } from '../../storage/library/correction.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { piecesOf, readChosenCover } from './chosen-cover.ts';
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setWithin } from './merge.ts';
-import { checkProfile, type NamedProfile, type Profile } from './profile.ts';
-import type { Writer } from './writer.ts';
+import { piecesOf, readChosenCover } from './base/chosen-cover.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { newest, setWithin } from './base/merge.ts';
+import { checkProfile, type NamedProfile, type Profile } from './base/profile.ts';
+import type { Writer } from './base/writer.ts';
 
 const FIELDS = ['title', 'artist', 'album', 'track', 'year', 'cover', 'genre'] as const;
 export type Field = (typeof FIELDS)[number];

@@ -8,7 +8,7 @@ import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import { tokenText } from '../../lib/protocol/roles.ts';
 import { COPIES_SETTING, decodeCopies, TRASH_SETTING } from '../../lib/protocol/setting.ts';
-import type { Facts, Register } from './kind.ts';
+import type { Facts, Register } from './base/kind.ts';
 import { REGISTERS } from './kinds.ts';
 
 /** JSON of one event, without what depends on who looks. */

@@ -10,8 +10,8 @@ import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis } from '../../lib/time.ts';
 import { typedName } from '../../lib/typed-names.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setOrDelete } from './merge.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { newest, setOrDelete } from './base/merge.ts';
 
 export interface Device {
   /** Undefined until somebody names it. */

@@ -7,7 +7,7 @@ import type { WallClock } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineMarks, type Thing } from './marks.ts';
-import type { NamedProfile, Profile } from './profile.ts';
+import type { NamedProfile, Profile } from './base/profile.ts';
 
 export interface HideableThing extends Thing {
   readonly what: 'song' | 'artist';

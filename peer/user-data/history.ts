@@ -7,8 +7,8 @@ import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Clearing, clearingByTime, clearingFromTuple, clearingToTuple, mergeClearings } from './clearing.ts';
-import { newest, readable, type Winners } from './merge.ts';
-import { parseProfilePart, type Profile, profilePart } from './profile.ts';
+import { newest, readable, type Winners } from './base/merge.ts';
+import { parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 export interface History {
   /** Whether suggestions and charts may use what this person hears. */

@@ -4,7 +4,7 @@ import { bookmarks } from './bookmark.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
-import type { Kind, Register } from './kind.ts';
+import type { Kind, Register } from './base/kind.ts';
 import { lateLikes } from './late-likes.ts';
 import { party } from './party.ts';
 import { plays } from './play.ts';

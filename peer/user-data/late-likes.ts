@@ -11,11 +11,11 @@ import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
-import { defineKind, defineRegister } from './kind.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
 import { encodeMark, markKey } from './marks.ts';
-import { isDeleted, newest, setOrDelete } from './merge.ts';
+import { isDeleted, newest, setOrDelete } from './base/merge.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 export interface LateLike {
   readonly song: CalledSong;

@@ -15,11 +15,11 @@ import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineKind, defineRegister, type Facts, type Kind, type Said } from './kind.ts';
-import { newest, setWithin } from './merge.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
-import { allIdsOf } from './song-relations.ts';
-import type { Writer } from './writer.ts';
+import { defineKind, defineRegister, type Facts, type Kind, type Said } from './base/kind.ts';
+import { newest, setWithin } from './base/merge.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { allIdsOf } from './base/song-relations.ts';
+import type { Writer } from './base/writer.ts';
 
 export interface Thing {
   readonly what: 'song' | 'album' | 'artist';

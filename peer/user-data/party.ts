@@ -17,9 +17,9 @@ import { PROFILE_CHARACTERS_MAX, QUEUE_WINDOW_SONGS_MAX, VALUE_BYTES_MAX } from 
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setOrDelete, setWithin, type Stamped } from './merge.ts';
-import { type NamedProfile, parseProfilePart, PARTY, type Profile, profileNamed, profilePart } from './profile.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { newest, setOrDelete, setWithin, type Stamped } from './base/merge.ts';
+import { type NamedProfile, parseProfilePart, PARTY, type Profile, profileNamed, profilePart } from './base/profile.ts';
 import { entriesOfSongs, type Queue, type QueueChange, type QueueOwner } from './queues/queue.ts';
 
 const PARTY_DEVICE = contentId<DeviceId>('party');

@@ -18,7 +18,7 @@ import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { RegisterChange } from '../replication/transaction.ts';
 import { hides, including, type StampedPlay } from './clearing.ts';
-import { defineKind, defineRegister } from './kind.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
 import {
   clearingOf,
   decodeHistory,
@@ -29,10 +29,10 @@ import {
   NEVER_ASKED,
   parseHistoryKey,
 } from './history.ts';
-import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './merge.ts';
-import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
-import type { SongRelations } from './song-relations.ts';
-import type { Writer } from './writer.ts';
+import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from './base/merge.ts';
+import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import type { SongRelations } from './base/song-relations.ts';
+import type { Writer } from './base/writer.ts';
 
 export interface PlayRecord {
   /** Wall time at the beginning, for people and for statistics by the day. Merging ignores it. */

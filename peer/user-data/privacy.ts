@@ -7,9 +7,9 @@ import { decode, encode } from '../../lib/codec.ts';
 import { VALUE_BYTES_MAX } from '../../lib/limits.ts';
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setOrDelete } from './merge.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './profile.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { newest, setOrDelete } from './base/merge.ts';
+import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 interface Privacy {
   readonly isListeningPrivate: boolean;

@@ -1,9 +1,9 @@
 // The list of all profiles, as a kind of user data.
 //
 // `profile/<profile>` -> [name as shown, …]
-import { defineKind, defineRegister } from './kind.ts';
-import { newest, setOrDelete } from './merge.ts';
-import { decodeProfile, type NamedProfile, parseProfileKey, type Profile } from './profile.ts';
+import { defineKind, defineRegister } from './base/kind.ts';
+import { newest, setOrDelete } from './base/merge.ts';
+import { decodeProfile, type NamedProfile, parseProfileKey, type Profile } from './base/profile.ts';
 
 export const profiles = defineKind({
   registers: {

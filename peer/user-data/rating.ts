@@ -7,7 +7,7 @@ import { checker } from '../../lib/check.ts';
 import type { SongId } from '../../lib/ids.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineMarks, type Thing } from './marks.ts';
-import type { NamedProfile, Profile } from './profile.ts';
+import type { NamedProfile, Profile } from './base/profile.ts';
 
 export type Rating = 1 | 2 | 3 | 4 | 5;
 

@@ -2,7 +2,7 @@
 // better file takes over a liked song. Pages reload all their likes when told, so other changes must not tell them.
 import { createHash } from 'node:crypto';
 import type { Millis } from '../../lib/time.ts';
-import type { SongRelations } from './song-relations.ts';
+import type { SongRelations } from './base/song-relations.ts';
 import type { People } from './user-data.ts';
 
 /** A check reads everybody's likes, and a scan changes the catalog many times a second. */

@@ -7,7 +7,7 @@ import type { SongId } from '../../lib/ids.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import { defineMarks, type Marks, type Thing } from './marks.ts';
-import type { NamedProfile, Profile } from './profile.ts';
+import type { NamedProfile, Profile } from './base/profile.ts';
 
 export interface NamedStar {
   readonly id: string;

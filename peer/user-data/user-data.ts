@@ -10,11 +10,11 @@ import type { Operation } from '../../lib/protocol/operation.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { Changes } from './changes.ts';
 import { type Actions, type KindName, KINDS, REGISTERS } from './kinds.ts';
-import type { Kind } from './kind.ts';
-import type { Winners } from './merge.ts';
-import { type SongRelations, UNRELATED } from './song-relations.ts';
+import type { Kind } from './base/kind.ts';
+import type { Winners } from './base/merge.ts';
+import { type SongRelations, UNRELATED } from './base/song-relations.ts';
 import type { Summaries } from './summaries.ts';
-import { Writer, type WriterOptions } from './writer.ts';
+import { Writer, type WriterOptions } from './base/writer.ts';
 
 export interface PeopleOptions extends Pick<
   WriterOptions,

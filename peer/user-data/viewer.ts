@@ -7,7 +7,7 @@ import { command } from '../../lib/command.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { textTest } from './playlists/smart/fits.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
-import { PARTY, type Profile } from './profile.ts';
+import { PARTY, type Profile } from './base/profile.ts';
 import type { People } from './user-data.ts';
 
 /** Who is asking. A computer's own login is unrestricted, because whoever has its token can also read its database. */

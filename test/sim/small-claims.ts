@@ -4,7 +4,7 @@ import { digestOf } from '../../lib/protocol/digest.ts';
 import { hex } from '../../lib/ids.ts';
 import { compareStamps, type Operation } from '../../lib/protocol/operation.ts';
 import { covers } from '../../lib/protocol/vector.ts';
-import { newest as newestWord } from '../../peer/user-data/merge.ts';
+import { newest as newestWord } from '../../peer/user-data/base/merge.ts';
 import { decodeMark, parseMarkKey } from '../../peer/user-data/marks.ts';
 import { Oracle, Winners } from './oracle.ts';
 import { type DeltaQuestion, nameOf, operationText, SmallPeer } from './small-peer.ts';

@@ -7,7 +7,7 @@
 import type { PeerId } from '../../lib/ids.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
 import { covers, EMPTY_VECTOR, headOf } from '../../lib/protocol/vector.ts';
-import type { Profile } from '../../peer/user-data/profile.ts';
+import type { Profile } from '../../peer/user-data/base/profile.ts';
 import { encodeMark, markKey } from '../../peer/user-data/marks.ts';
 import type { Change, Delta } from '../../peer/replication/transaction.ts';
 import type { Model } from './exhaustive.ts';

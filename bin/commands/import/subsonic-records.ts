@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { IMPORT_FILE_BYTES_MAX, IMPORT_PLAYLISTS_MAX, IMPORT_SERVER_ITEMS_MAX } from '../../../lib/limits.ts';
 import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
-import type { ImportedSong, ImportRecord } from '../../../peer/imports/records.ts';
+import type { ImportedSong, ImportRecord } from '../../../peer/imports/readers/records.ts';
 import type { Progress } from '../../output/progress-line.ts';
 import { formatBytes, plural } from '../../output/text.ts';
 import { type Call, type Fields, fieldsOf, logIn, type ServerLogin } from './subsonic-server.ts';

@@ -21,7 +21,7 @@ import {
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { Rank } from '../../user-data/accounts/account-records.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { cookieIn, cookieSet } from './cookies.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';

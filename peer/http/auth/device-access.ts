@@ -4,7 +4,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import type { Core } from '../../core/core.ts';
 import { isNetworkSpeakerId, speakerIdOf } from '../../playback/open-devices.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
-import type { Profile } from '../../user-data/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 
 export const OWN_DEVICES_ONLY = 'guests can only play music on their own device';

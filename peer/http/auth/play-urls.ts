@@ -8,7 +8,7 @@ import { type FileId, hex, type SongId } from '../../../lib/ids.ts';
 import { PLAY_URL_LIFE_MS, PLAY_URLS_MAX } from '../../../lib/limits.ts';
 import type { Clock, Millis } from '../../../lib/time.ts';
 import type { RendererFormat } from '../../streaming/renderer-format.ts';
-import type { Transcoding } from '../../streaming/transcoding/formats.ts';
+import type { Transcoding } from '../../streaming/ffmpeg/formats.ts';
 
 export interface Playable {
   readonly song: SongId;

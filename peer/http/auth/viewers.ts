@@ -3,7 +3,7 @@ import type { FastifyRequest } from 'fastify';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
 import { type Identity, Viewer } from '../../user-data/viewer.ts';
 import type { Access } from './access.ts';
 

@@ -2,9 +2,9 @@
 import type { correctionRoutes } from '../../../lib/api/corrections.ts';
 import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
 import { pictureDecoder } from '../../library/picture-decoder.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, songData, withSongs, written } from './shared.ts';
+import { pageOf, songData, withSongs, written } from '../shared.ts';
 
 /** Side lengths to try for a chosen cover. The first is enough for a screen. A smaller one follows if the picture still
  *  takes too many bytes, since every machine keeps it. */

@@ -1,6 +1,6 @@
 // Routes for live notifications of changes.
 import type { eventRoutes } from '../../../lib/api/events.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { isSomeoneElses } from '../auth/device-access.ts';
 import { isFromHere } from '../auth/origins.ts';
 import { identityOfVisitor } from '../auth/viewers.ts';

@@ -3,11 +3,11 @@ import type { HiddenJson, hiddenRoutes } from '../../../lib/api/hidden.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { parseId, type SongId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
-import { type Profile, profileNamed } from '../../user-data/profile.ts';
-import { allIdsOf } from '../../user-data/song-relations.ts';
+import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
+import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { songData, thingsOf, withNames, written } from './shared.ts';
+import { songData, thingsOf, withNames, written } from '../shared.ts';
 
 /** Songs that a person never wants to hear: hidden ones under all their ids, and all of hidden artists. */
 export async function songsHiddenBy(core: Core, who: Profile): Promise<ReadonlySet<string>> {

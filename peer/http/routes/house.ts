@@ -4,7 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Activity, Listener } from '../../playback/activity.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { isFromHere } from '../auth/origins.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';

@@ -1,7 +1,7 @@
 // Routes for imports from other programs.
 import type { importRoutes } from '../../../lib/api/imports.ts';
 import type { Import } from '../../imports/import.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers, RouteCall } from '../route.ts';
 
 type Call = Pick<RouteCall<(typeof importRoutes)['GET /api/imports/:id']>, 'access' | 'core' | 'params' | 'request'>;

@@ -2,7 +2,7 @@
 import type { libraryRoutes } from '../../../lib/api/library.ts';
 import type { Page } from '../../library/browse.ts';
 import type { Handlers } from '../route.ts';
-import { found } from './shared.ts';
+import { found } from '../shared.ts';
 
 const LIMIT_DEFAULT = 50;
 const SEEDS = 2 ** 31;

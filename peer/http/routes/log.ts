@@ -5,7 +5,7 @@ import type { logRoutes } from '../../../lib/api/log.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { stampFromText } from '../../../lib/protocol/stamp-text.ts';
 import { type LogQuery, withDeletion } from '../../core/event-log.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { Viewer } from '../../user-data/viewer.ts';
 import { identityOf, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';

@@ -1,9 +1,9 @@
 // Routes for the party of the house.
 import type { partyRoutes } from '../../../lib/api/party.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
-import { written } from './shared.ts';
+import { written } from '../shared.ts';
 
 const FOUND = 10;
 

@@ -8,12 +8,12 @@ import { checkSpeakerIsOnline } from '../../playback/offline-speaker.ts';
 import { isNetworkSpeakerId } from '../../playback/open-devices.ts';
 import { queuePageJson, toQueuesJson } from '../../playback/queue-json.ts';
 import type { HouseQueue } from '../../playback/remote.ts';
-import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { devicesOf, isSomeoneElses, OWN_DEVICES_ONLY, queuesFor } from '../auth/device-access.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf, RouteCall } from '../route.ts';
-import { written } from './shared.ts';
+import { written } from '../shared.ts';
 
 /** Silent queues that are shown. Those of devices that nobody uses any more lie behind them. */
 const SILENT_SHOWN_MAX = 20;

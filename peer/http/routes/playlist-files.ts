@@ -5,7 +5,7 @@ import type { Core } from '../../core/core.ts';
 import { calledBy, nameOf } from '../../user-data/playlists/files/entries.ts';
 import { readPlaylistFile } from '../../user-data/playlists/files/read.ts';
 import { readNsp } from '../../user-data/playlists/smart/nsp.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import type { Handlers } from '../route.ts';
 
 export const playlistFileHandlers: Handlers<typeof playlistFileRoutes> = {

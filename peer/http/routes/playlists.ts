@@ -8,13 +8,13 @@ import { type CalledSong, calledSongOf } from '../../user-data/playlists/playlis
 import type { Playlist, ShownItem } from '../../user-data/playlists/playlist.ts';
 import { decodeRules } from '../../user-data/playlists/smart/rules.ts';
 import { indexesInView } from '../../user-data/playlists/view.ts';
-import { type Profile, profileNamed } from '../../user-data/profile.ts';
+import { type Profile, profileNamed } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 import { coverFrom } from './corrections.ts';
-import { pageOf, songData, withSongs, withSongsOrTags, written } from './shared.ts';
+import { pageOf, songData, withSongs, withSongsOrTags, written } from '../shared.ts';
 
 const RESTRICTING = 'restricting who can see or edit a playlist';
 

@@ -5,11 +5,11 @@ import { isAudiobook } from '../../../storage/library/audiobooks.ts';
 import { mostPlayedIn, recentlyPlayed } from '../../library/listening-history.ts';
 import { resumePosition } from '../../playback/resume.ts';
 import type { Report } from '../../user-data/play.ts';
-import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
-import { allIdsOf } from '../../user-data/song-relations.ts';
+import { type NamedProfile, profileNamed } from '../../user-data/base/profile.ts';
+import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
-import { pageOf, songData, withSongs, written } from './shared.ts';
+import { pageOf, songData, withSongs, written } from '../shared.ts';
 import { PeerError } from '../../../lib/errors.ts';
 
 const HISTORY_LIMIT_DEFAULT = 20;

@@ -1,11 +1,11 @@
 // Routes for queues, which this API calls playback sessions.
 import type { queueRoutes } from '../../../lib/api/queues.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { isSomeoneElses, OWN_DEVICES_ONLY } from '../auth/device-access.ts';
 import { readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { songData, written } from './shared.ts';
+import { songData, written } from '../shared.ts';
 
 export const queueHandlers: Handlers<typeof queueRoutes> = {
   'GET /api/playback-sessions': async (call) => {

@@ -1,9 +1,9 @@
 // Routes for ratings.
 import type { ratingRoutes } from '../../../lib/api/ratings.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, songData, withSongsOrTags, written } from './shared.ts';
+import { pageOf, songData, withSongsOrTags, written } from '../shared.ts';
 
 export const ratingHandlers: Handlers<typeof ratingRoutes> = {
   'GET /api/ratings': async (call) => {

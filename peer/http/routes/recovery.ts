@@ -4,7 +4,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { backupName } from '../../recovery/backup/automatic.ts';
 import { toTrashJson } from '../../recovery/trash-json.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, written } from './shared.ts';
+import { pageOf, written } from '../shared.ts';
 
 export const recoveryHandlers: Handlers<typeof recoveryRoutes> = {
   'GET /api/trash': async ({ query, core }) => {

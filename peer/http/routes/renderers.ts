@@ -9,7 +9,7 @@ import type { Playable } from '../auth/play-urls.ts';
 import { DLNA_IMAGE_HEADERS } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { coverOf } from './artwork.ts';
-import { found } from './shared.ts';
+import { found } from '../shared.ts';
 
 /** Fits DLNA's profile for small pictures, which allows 640 by 480 pixels. */
 const COVER_SIDE = 480;

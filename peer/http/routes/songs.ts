@@ -9,7 +9,7 @@ import { addressOf } from '../auth/origins.ts';
 import { dlnaAudioHeaders } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { sendTranscoding, transcoderFor, transcodingOf } from '../transcoded-audio.ts';
-import { found } from './shared.ts';
+import { found } from '../shared.ts';
 
 async function play(
   find: (gone: AbortSignal) => AudioSource | null | Promise<AudioSource | null>,

@@ -1,12 +1,12 @@
 // Routes for stars.
 import type { starRoutes } from '../../../lib/api/stars.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import { profileNamed } from '../../user-data/profile.ts';
-import { allIdsOf } from '../../user-data/song-relations.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
+import { allIdsOf } from '../../user-data/base/song-relations.ts';
 import type { NamedStar } from '../../user-data/star.ts';
 import { readableProfile } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
-import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from './shared.ts';
+import { pageOf, songData, thingsOf, withNames, withSongsOrTags, written } from '../shared.ts';
 
 const toJson = ({ id: thing, name, at }: NamedStar) => ({ id: thing, name, starredAtMs: at });
 

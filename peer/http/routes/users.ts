@@ -7,11 +7,11 @@ import type { UserJson, userRoutes } from '../../../lib/api/users.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Visitor } from '../auth/access.ts';
 import type { Handlers } from '../route.ts';
-import { written } from './shared.ts';
+import { written } from '../shared.ts';
 import { command } from '../../../lib/command.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,5 +1,5 @@
 // Calls by which apps save and read a person's position in a recording.
-import { songData } from '../routes/shared.ts';
+import { songData } from '../shared.ts';
 import type { Content } from './answer.ts';
 import { dateShown } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';

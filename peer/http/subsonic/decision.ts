@@ -2,7 +2,7 @@
 // bits per second here, and in kilobits everywhere else.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { containerOf } from '../../../storage/scanner/formats/formats.ts';
-import { type FormatName, FORMATS, isFormat, type Target, targetOf } from '../../streaming/transcoding/formats.ts';
+import { type FormatName, FORMATS, isFormat, type Target, targetOf } from '../../streaming/ffmpeg/formats.ts';
 import { type Content, Refusal } from './answer.ts';
 
 type Facts = Readonly<Record<string, unknown>>;

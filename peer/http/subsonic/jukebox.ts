@@ -7,7 +7,7 @@ import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import { shuffle } from '../../../lib/music/queue-edits.ts';
 import { changeDevice } from '../../playback/change-device.ts';
 import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { queuesFor } from '../auth/device-access.ts';
 import { type Content, Refusal } from './answer.ts';

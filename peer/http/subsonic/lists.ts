@@ -6,7 +6,7 @@ import { genreIdOf } from '../../../storage/library/names.ts';
 import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other-songs.ts';
 import type { AlbumQuery, Page } from '../../library/browse.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
-import { songData } from '../routes/shared.ts';
+import { songData } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { albumsShown, artistsShown, foldersShown, songsShown } from './shown.ts';

@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { spellingsOf } from '../../../lib/crypto/app-password.ts';
 import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
 import type { Core } from '../../core/core.ts';
-import type { AppLogin } from '../../user-data/accounts/logins.ts';
-import { type NamedProfile, profileNamed } from '../../user-data/profile.ts';
+import type { AppLogin } from '../../user-data/logins.ts';
+import { type NamedProfile, profileNamed } from '../../user-data/base/profile.ts';
 import { Refusal } from './answer.ts';
 import { command } from '../../../lib/command.ts';
 

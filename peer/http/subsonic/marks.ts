@@ -1,7 +1,7 @@
 // Calls by which a person stars and rates music.
 import type { Thing } from '../../user-data/marks.ts';
 import type { Rating } from '../../user-data/rating.ts';
-import { withNames } from '../routes/shared.ts';
+import { withNames } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { thingOf } from './ids.ts';

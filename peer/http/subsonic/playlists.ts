@@ -6,7 +6,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { checkVisibilityChange, shownItems } from '../routes/playlists.ts';
-import { songData } from '../routes/shared.ts';
+import { songData } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import { dateShown } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';

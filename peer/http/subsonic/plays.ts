@@ -5,7 +5,7 @@ import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
 import { isFromHere } from '../auth/origins.ts';
-import { songData } from '../routes/shared.ts';
+import { songData } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import { dateShown } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';

@@ -1,7 +1,7 @@
 // The addresses under /rest, which music apps call. Reads the parameters, checks the login and finds the endpoint.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
-import { profileNamed } from '../../user-data/profile.ts';
+import { profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import type { RouteContext } from '../route.ts';
 import { Answers, formatOf, Refusal, type Written } from './answer.ts';

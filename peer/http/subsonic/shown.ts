@@ -9,7 +9,7 @@ import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { albumOrOthers, NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
-import type { Profile } from '../../user-data/profile.ts';
+import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Content } from './answer.ts';
 import { dateShown } from './date.ts';

@@ -16,7 +16,7 @@ import {
   type Target,
   targetOf,
   transcoded,
-} from '../../streaming/transcoding/formats.ts';
+} from '../../streaming/ffmpeg/formats.ts';
 import type { Original } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
 import { inputUrlOf } from '../transcoded-audio.ts';

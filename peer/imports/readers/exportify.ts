@@ -1,6 +1,6 @@
 // Reads the CSV files of the two programs called Exportify. Each file is one playlist, named by the file.
 import { nameOf } from '../../user-data/playlists/files/entries.ts';
-import type { ImportedSong } from '../records.ts';
+import type { ImportedSong } from './records.ts';
 import { songOf, textField, timeField } from './fields.ts';
 import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';

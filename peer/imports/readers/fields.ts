@@ -2,7 +2,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
-import type { ImportedSong } from '../records.ts';
+import type { ImportedSong } from './records.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

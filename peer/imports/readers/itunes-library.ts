@@ -2,7 +2,7 @@
 import { PeerError } from '../../../lib/errors.ts';
 import { IMPORT_PLAYLISTS_MAX, IMPORT_SONGS_MAX } from '../../../lib/limits.ts';
 import { pathIn } from '../../user-data/playlists/files/location.ts';
-import type { ImportedSong, ImportRecord } from '../records.ts';
+import type { ImportedSong, ImportRecord } from './records.ts';
 import { countField, type Fields, fieldsOf, songOf, textField, timeField } from './fields.ts';
 import { plistEntries } from './plist.ts';
 import type { Reader } from './source.ts';

@@ -1,7 +1,7 @@
 // Reads a playlist that iTunes or Apple Music exported as text.
 import { nameOf } from '../../user-data/playlists/files/entries.ts';
 import { pathIn } from '../../user-data/playlists/files/location.ts';
-import type { ImportedSong } from '../records.ts';
+import type { ImportedSong } from './records.ts';
 import { countField, songOf, textField } from './fields.ts';
 import { addSong } from './song-list.ts';
 import type { Reader } from './source.ts';

@@ -1,6 +1,6 @@
 // Reads Last.fm and Libre.fm histories as the usual export tools save them, and the logs of portable players.
 import type { WallClock } from '../../../lib/time.ts';
-import type { ImportRecord } from '../records.ts';
+import type { ImportRecord } from './records.ts';
 import { countField, fieldsOf, playTimeField, songOf } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import { headOf, type Reader } from './source.ts';

@@ -11,7 +11,7 @@ import {
   PLAYLIST_COMMENT_CHARACTERS_MAX,
 } from '../../../lib/limits.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
-import type { ExportFile, FormatRecord, ImportedSong, ImportRecord } from '../records.ts';
+import type { ExportFile, FormatRecord, ImportedSong, ImportRecord } from './records.ts';
 import { naming } from './source.ts';
 
 export const RECORDS_FILE_HEADER = '{"format":"spotify-peer import"}';

@@ -3,7 +3,7 @@ import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import { utf16OrderOf } from '../../../storage/scanner/tags/plain-text.ts';
 import { textOf } from '../../user-data/playlists/files/file-text.ts';
-import type { ImportRecord } from '../records.ts';
+import type { ImportRecord } from './records.ts';
 
 /** An uploaded file, or one file of an uploaded archive. */
 export interface Source {

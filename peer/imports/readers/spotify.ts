@@ -1,7 +1,7 @@
 // Reads the JSON files of Spotify's account export.
 import type { Millis } from '../../../lib/time.ts';
 import { unescaped } from '../../user-data/playlists/files/location.ts';
-import type { ImportedSong } from '../records.ts';
+import type { ImportedSong } from './records.ts';
 import { countField, type Fields, fieldsOf, songOf, textField, playTimeField } from './fields.ts';
 import { isJsonWith, jsonItems } from './json.ts';
 import type { Reader } from './source.ts';

@@ -5,7 +5,7 @@ import { CsvError, type Options, parse } from 'csv-parse';
 import { parse as parseAll } from 'csv-parse/sync';
 import { entryTooLarge } from '../../../lib/json-limits.ts';
 import { PARSED_VALUE_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import type { ImportRecord } from '../records.ts';
+import type { ImportRecord } from './records.ts';
 import { headOf, type Reader, type Source, textIn } from './source.ts';
 
 export type Row = readonly string[];

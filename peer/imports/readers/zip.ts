@@ -10,7 +10,7 @@ import {
   IMPORT_ZIP_RATIO_MAX,
 } from '../../../lib/limits.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
-import type { ExportFile } from '../records.ts';
+import type { ExportFile } from './records.ts';
 import { naming, type Source } from './source.ts';
 
 const TEXT_FILE = /\.(?:json|jsonl|ndjson|csv|tsv|txt|log|xml|m3u8?|pls|xspf|wpl|zpl)$/i;

@@ -9,7 +9,6 @@ import type { Clock } from '../../../lib/time.ts';
 import type { Catalog } from '../../../storage/library/catalog.ts';
 import type { Upload, Uploads } from '../../../storage/uploads.ts';
 import type { Replica } from '../../replication/replica.ts';
-import type { DatabaseHealth } from '../database-health.ts';
 import { AutomaticBackups, backupsFolder } from './automatic.ts';
 import { exportUserData, type UserData } from './export.ts';
 import { type BackupFile, encodeBackup } from './file.ts';
@@ -23,7 +22,7 @@ interface BackupSession extends Omit<UserData, 'library'> {
 export interface BackupsOptions {
   readonly data: string;
   readonly uploads: Uploads;
-  readonly health: Pick<DatabaseHealth, 'damage' | 'loss'>;
+  readonly health: { readonly damage: string | undefined; readonly loss: { readonly backup: string | null } | null };
   readonly clock: Clock;
   readonly background: Background;
   readonly log: Log;

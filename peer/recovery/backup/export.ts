@@ -5,7 +5,7 @@ import type { Operation } from '../../../lib/protocol/operation.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import type { OperationStore } from '../../../storage/operation-store.ts';
 import { decodeMark, parseMarkKey } from '../../user-data/marks.ts';
-import { isDeleted, newest, type Winners } from '../../user-data/merge.ts';
+import { isDeleted, newest, type Winners } from '../../user-data/base/merge.ts';
 import { decodePlay, parsePlayKey } from '../../user-data/play.ts';
 import { adderOf, calledSongOf, pickedTrackOf } from '../../user-data/playlists/playlist-records.ts';
 import type { People } from '../../user-data/user-data.ts';

@@ -11,12 +11,12 @@ import {
   TAG_CHARACTERS_MAX,
 } from '../../../lib/limits.ts';
 import type { WallClock } from '../../../lib/time.ts';
-import { piecesOf } from '../../user-data/chosen-cover.ts';
+import { piecesOf } from '../../user-data/base/chosen-cover.ts';
 import { decodeCorrection, encodeCorrection, type Field, parseCorrectionKey } from '../../user-data/correction.ts';
 import { markKey, type Thing } from '../../user-data/marks.ts';
 import { type CalledSong, playlistName } from '../../user-data/playlists/playlist-records.ts';
 import { isPosition, type Position } from '../../user-data/playlists/position.ts';
-import { checkProfile, type Profile, profileNamed } from '../../user-data/profile.ts';
+import { checkProfile, type Profile, profileNamed } from '../../user-data/base/profile.ts';
 import { checkRating } from '../../user-data/rating.ts';
 
 export interface SongRecord extends CalledSong {

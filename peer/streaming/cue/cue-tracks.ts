@@ -7,7 +7,7 @@ import { CHOSEN_FILES_MAX, CHUNK_BYTES } from '../../../lib/limits.ts';
 import type { Excerpt, FileDescription } from '../../../lib/music/song.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { FileRange, FileReader } from '../../sharing/file-reader.ts';
-import { Ffmpeg } from '../transcoding/ffmpeg.ts';
+import { Ffmpeg } from '../ffmpeg/ffmpeg.ts';
 import { basicFormatOf, hasBasicLayout, with16Bits } from './basic-pcm.ts';
 import { ffmpegImage } from './ffmpeg-image.ts';
 import { flacImage } from './flac-image.ts';

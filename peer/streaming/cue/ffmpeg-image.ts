@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { sizeOf } from '../../../lib/music/song.ts';
-import type { Ffmpeg } from '../transcoding/ffmpeg.ts';
-import { ffmpegArguments } from '../transcoding/formats.ts';
+import type { Ffmpeg } from '../ffmpeg/ffmpeg.ts';
+import { ffmpegArguments } from '../ffmpeg/formats.ts';
 import { blockBytesOf, type PcmFormat } from './format.ts';
 import { bytesFor, type Image, type ImageFile } from './image.ts';
 

@@ -4,7 +4,7 @@ import type { SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedSongs } from '../../../storage/cache/transcoded-songs.ts';
 import type { AudioSource } from '../audio-source.ts';
-import { Ffmpeg } from './ffmpeg.ts';
+import { Ffmpeg } from '../ffmpeg/ffmpeg.ts';
 import {
   estimatedBytes,
   ffmpegArguments,
@@ -13,7 +13,7 @@ import {
   type Output,
   type Target,
   transcoded,
-} from './formats.ts';
+} from '../ffmpeg/formats.ts';
 import { Making } from './making.ts';
 
 /** Where the original comes from. */

@@ -18,7 +18,7 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
-import { profileNamed } from '../profile.ts';
+import { profileNamed } from '../base/profile.ts';
 
 export type AccountId = string & { readonly __brand: 'AccountId' };
 /** One password of a music app. */

@@ -14,10 +14,10 @@ import type { WallClock } from '../../../lib/time.ts';
 import { comparable, typedName } from '../../../lib/typed-names.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { defineKind, defineRegister, type Register } from '../kind.ts';
-import { isDeleted, newest, readable, setOrDelete, setWithin } from '../merge.ts';
-import { type NamedProfile, type Profile, profileNamed } from '../profile.ts';
-import type { Writer } from '../writer.ts';
+import { defineKind, defineRegister, type Register } from '../base/kind.ts';
+import { isDeleted, newest, readable, setOrDelete, setWithin } from '../base/merge.ts';
+import { type NamedProfile, type Profile, profileNamed } from '../base/profile.ts';
+import type { Writer } from '../base/writer.ts';
 import {
   type AccountId,
   accountKey,

@@ -12,9 +12,9 @@ import { VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Operation, Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { isDeleted, newest, readable, setOrDelete, type Winners } from '../merge.ts';
-import { checkProfile, type Profile } from '../profile.ts';
-import type { Writer } from '../writer.ts';
+import { isDeleted, newest, readable, setOrDelete, type Winners } from '../base/merge.ts';
+import { checkProfile, type Profile } from '../base/profile.ts';
+import type { Writer } from '../base/writer.ts';
 import {
   decodeItem,
   decodePlaylist,

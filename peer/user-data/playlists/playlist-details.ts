@@ -12,8 +12,8 @@ import { isId, type PlaylistId } from '../../../lib/ids.ts';
 import { PLAYLIST_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { defineRegister, type Register } from '../kind.ts';
-import { newest, setOrDelete } from '../merge.ts';
+import { defineRegister, type Register } from '../base/kind.ts';
+import { newest, setOrDelete } from '../base/merge.ts';
 
 export interface Details {
   readonly visibility: Visibility;

@@ -24,7 +24,7 @@ import type { Lamport } from '../../../lib/lamport.ts';
 import { PLAYLIST_NAME_CHARACTERS_MAX, POSITION_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { isPosition, type Position } from './position.ts';
-import { checkProfile, type Profile } from '../profile.ts';
+import { checkProfile, type Profile } from '../base/profile.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import { typedName } from '../../../lib/typed-names.ts';
 

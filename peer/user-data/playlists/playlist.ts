@@ -19,9 +19,9 @@ import { comparable } from '../../../lib/typed-names.ts';
 import { findableWords, matching } from '../../../storage/library/matching.ts';
 import type { Acknowledgement } from '../../replication/acknowledgement.ts';
 import type { Change } from '../../replication/transaction.ts';
-import { piecesOf } from '../chosen-cover.ts';
-import { defineKind, defineRegister, type Event, type Said } from '../kind.ts';
-import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../merge.ts';
+import { piecesOf } from '../base/chosen-cover.ts';
+import { defineKind, defineRegister, type Event, type Said } from '../base/kind.ts';
+import { isDeleted, newest, readable, setOrDelete, setWithin, type Winners } from '../base/merge.ts';
 import { arrange } from './reorder.ts';
 import { place } from './placing.ts';
 import { type AllDetails, detailChanges, detailRegister, type Details, detailsOf } from './playlist-details.ts';
@@ -47,8 +47,8 @@ import {
   type PlaylistRecord,
   rulesIn,
 } from './playlist-records.ts';
-import { type NamedProfile, type Profile, profilePart } from '../profile.ts';
-import type { Writer } from '../writer.ts';
+import { type NamedProfile, type Profile, profilePart } from '../base/profile.ts';
+import type { Writer } from '../base/writer.ts';
 import {
   type Deletion,
   deletionChanges,

@@ -3,7 +3,7 @@
 // new list at the same time. All other edits end with their list.
 import type { PeerId } from '../../../lib/ids.ts';
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
-import { newest, readable, type Winners } from '../merge.ts';
+import { newest, readable, type Winners } from '../base/merge.ts';
 import { type Position, positionsBetween } from '../playlists/position.ts';
 import {
   decodeEdits,

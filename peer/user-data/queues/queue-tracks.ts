@@ -2,7 +2,7 @@
 // those don't tell a deluxe edition from the standard album. A second list of whole ids would not fit into the
 // register, so the queue adds the first two bytes of each picked id: enough to choose among one recording's ids.
 import { hex, type SongId } from '../../../lib/ids.ts';
-import { allIdsOf, type SongRelations } from '../song-relations.ts';
+import { allIdsOf, type SongRelations } from '../base/song-relations.ts';
 
 const HINT_DIGITS = 4;
 

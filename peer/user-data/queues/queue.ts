@@ -6,7 +6,7 @@ import type { DeviceId, SongId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
 import type { EntryId, EntryList, Listed } from '../../../lib/music/queue-edits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
-import type { NamedProfile, Profile } from '../profile.ts';
+import type { NamedProfile, Profile } from '../base/profile.ts';
 
 export type Repeat = (typeof REPEATS)[number];
 

@@ -1,7 +1,7 @@
 // Builds a queue from its session record and its list, and works out what an older computer did to the window.
 import type { SongId } from '../../../lib/ids.ts';
 import { type EntryList, indexOfEntry } from '../../../lib/music/queue-edits.ts';
-import type { SongRelations } from '../song-relations.ts';
+import type { SongRelations } from '../base/song-relations.ts';
 import type { MergedList } from './merge-list.ts';
 import { toPickedSongs } from './queue-tracks.ts';
 import { entriesOfSongs, NO_SOURCE, type Queue, type QueueEntry } from './queue.ts';

@@ -22,7 +22,7 @@ import {
 import type { EntryId } from '../../../lib/music/queue-edits.ts';
 import { compareStamps, type Value } from '../../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
-import { readable, type Winners } from '../merge.ts';
+import { readable, type Winners } from '../base/merge.ts';
 import { isPosition, type Position } from '../playlists/position.ts';
 import type { Sleep, Sounding } from './queue.ts';
 

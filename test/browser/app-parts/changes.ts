@@ -1,7 +1,7 @@
 // An open page misses no change, and fetches only what a change affects.
 import type { Route } from 'playwright-core';
 import type { SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { replace } from '../../fixtures/replace.ts';
 import { songsOf } from '../../fixtures/whole-peer.ts';
 import { appTest } from './app-test.ts';

@@ -1,7 +1,7 @@
 // Somebody listens on an open network: the player, the keyboard and the queue.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Request } from 'playwright-core';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { asMachine } from '../../fixtures/closed-house.ts';
 import { SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -2,7 +2,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { scriptLog } from '../../fixtures/scripted-log.ts';

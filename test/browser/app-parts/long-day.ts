@@ -1,5 +1,5 @@
 // A page that stays open. Its clock runs fast: an hour passes in half a minute, with news all the time.
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isLong } from '../../fixtures/effort.ts';
 import { appTest } from './app-test.ts';
 import { twoComputers } from './two-computers.ts';

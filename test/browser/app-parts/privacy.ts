@@ -1,5 +1,5 @@
 // Privacy in the web app: a private playlist, private listening, and the warnings that go with them.
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { closedPeer, PASSWORD } from '../../fixtures/closed-house.ts';
 import { appTest } from './app-test.ts';
 import { visit } from './visitor.ts';

@@ -1,6 +1,6 @@
 // A phone as the remote control of a speaker. The speaker is only listed here; test/lab has real ones.
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

@@ -1,7 +1,7 @@
 // Every list of songs reacts in the same way to a mouse, a keyboard and a finger.
 import type { Locator, Page } from 'playwright-core';
 import type { SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { songsOf, SOON_MS } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 import { appTest } from './app-test.ts';

@@ -11,7 +11,7 @@ import { Client } from '../../../bin/client.ts';
 import { mpvSpeaker } from '../../../peer/speakers/mpv/mpv-speaker.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
 import { cueTrack } from '../../fixtures/cue.ts';

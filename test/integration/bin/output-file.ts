@@ -5,7 +5,7 @@ import { readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { findProgram } from '../../../lib/programs.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, run } from '../../fixtures/command.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { memorySource, replaceAudio } from '../../fixtures/memory-source.ts';

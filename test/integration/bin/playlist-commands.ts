@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
-import type { NamedProfile } from '../../../peer/user-data/profile.ts';
+import type { NamedProfile } from '../../../peer/user-data/base/profile.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { flac } from '../../fixtures/audio.ts';
 import { quickly, run } from '../../fixtures/command.ts';

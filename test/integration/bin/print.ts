@@ -37,7 +37,7 @@ import type { HandOverReason } from '../../../peer/coordination/grants.ts';
 import { firewallAdvice } from '../../../peer/doctor/firewall.ts';
 import { encodePassword } from '../../../peer/user-data/accounts/account-records.ts';
 import { describeEvent } from '../../../peer/user-data/describe-event.ts';
-import type { Names } from '../../../peer/user-data/kind.ts';
+import type { Names } from '../../../peer/user-data/base/kind.ts';
 import { encodeMark } from '../../../peer/user-data/marks.ts';
 import { ROLE_HOLDERS, SONGS, STATUS } from '../../fixtures/example-json.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';

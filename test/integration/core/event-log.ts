@@ -35,7 +35,7 @@ import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay } from '../../../peer/user-data/play.ts';
 import { encodeItem, encodePlaylist } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
-import { encodeProfile, profileNamed } from '../../../peer/user-data/profile.ts';
+import { encodeProfile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { encodeSession } from '../../../peer/user-data/queues/session-record.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';

@@ -1,7 +1,7 @@
 // The shared app password after a computer has adopted another network id.
 import t from 'tap';
 import type { Peer } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

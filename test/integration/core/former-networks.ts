@@ -12,7 +12,7 @@ import { FormerNetworks } from '../../../peer/core/networks/former.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
 import { encodePlaylist, GONE, goneKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { encodeProfile, profileKey, profileNamed } from '../../../peer/user-data/profile.ts';
+import { encodeProfile, profileKey, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { type Database, openDatabase } from '../../../storage/database.ts';

@@ -5,7 +5,7 @@ import { networkFromText } from '../../../lib/crypto/network-key.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import type { Account } from '../../../peer/user-data/accounts/account.ts';
-import { Logins } from '../../../peer/user-data/accounts/logins.ts';
+import { Logins } from '../../../peer/user-data/logins.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';

@@ -3,7 +3,7 @@ import t, { type Test } from 'tap';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { PROGRAM, quickly } from '../../fixtures/command.ts';
 import { releasedMissing, releasedProgram, runReleased, startProgram } from '../../fixtures/released.ts';
 import { GROUP, home, type Home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';

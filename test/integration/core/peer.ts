@@ -23,7 +23,7 @@ import type { Peer } from '../../../peer/peer.ts';
 import { Replica } from '../../../peer/replication/replica.ts';
 import { Known } from '../../../peer/transport/known-peers.ts';
 import { Streams } from '../../../peer/transport/stream/streams.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
 import { m4a, mp3, wav } from '../../fixtures/audio.ts';

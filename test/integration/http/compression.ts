@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import fastify from 'fastify';
 import t from 'tap';
-import { acceptsGzip, compressResponse } from '../../../peer/http/compression.ts';
+import { acceptsGzip, compressResponse } from '../../../peer/http/server/compression.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 

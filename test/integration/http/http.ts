@@ -8,7 +8,7 @@ import { routes } from '../../../lib/api/index.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { ROLES } from '../../../lib/protocol/roles.ts';
 import { listen, mayBeGateway, parseHttpAddress, urlOf } from '../../../peer/http/listen.ts';
-import { compileInput } from '../../../peer/http/validate.ts';
+import { compileInput } from '../../../peer/http/server/validate.ts';
 import { ROLE_HOLDERS, STATUS } from '../../fixtures/example-json.ts';
 import { failed, serve } from '../../fixtures/http-server.ts';
 import { numberedSongs, startLonePeer } from '../../fixtures/lone-peer.ts';

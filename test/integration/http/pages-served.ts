@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { request } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import t, { type Test } from 'tap';
-import { openHttp } from '../../../peer/http/server.ts';
+import { openHttp } from '../../../peer/http/server/server.ts';
 import { startLonePeer } from '../../fixtures/lone-peer.ts';
 
 const openPeer = await startLonePeer(t, { songs: [] });

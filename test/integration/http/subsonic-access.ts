@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto';
 import { request } from 'node:http';
 import t, { type Test } from 'tap';
-import { openHttp } from '../../../peer/http/server.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { openHttp } from '../../../peer/http/server/server.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { type LonePeer, startLonePeer } from '../../fixtures/lone-peer.ts';
 import { recordCalls, replace } from '../../fixtures/replace.ts';
 

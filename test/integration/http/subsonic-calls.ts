@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { decodeRules } from '../../../peer/user-data/playlists/smart/rules.ts';
 import { mp3 } from '../../fixtures/audio.ts';
 import { MusicApp, type Values } from '../../fixtures/music-app.ts';

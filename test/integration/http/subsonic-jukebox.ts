@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
 import { wav } from '../../fixtures/audio.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ListedSpeaker } from '../../fixtures/listed-speaker.ts';
 import { MusicApp, type Values } from '../../fixtures/music-app.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';

@@ -5,7 +5,7 @@ import { crc32 } from 'node:zlib';
 import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { ChangeTimes } from '../../../peer/library/change-times.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { MusicApp } from '../../fixtures/music-app.ts';
 import { privateHouse } from '../../fixtures/private-house.ts';
 import { flacFile } from '../../fixtures/tags/tagged-files.ts';

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import t from 'tap';
 import type { Import } from '../../../peer/imports/import.ts';
 import { RECORDS_FILE_HEADER } from '../../../peer/imports/readers/records-file.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { addPeople } from '../../fixtures/closed-house.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { home, startPeerOf } from '../../fixtures/whole-peer.ts';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { contentId, type DeviceId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { isAudiobookGenre } from '../../../storage/library/audiobooks.ts';
 import { flac, m4a } from '../../fixtures/audio.ts';
 import { audiobookPeer, CHAPTERS, SONGS } from '../../fixtures/audiobook.ts';

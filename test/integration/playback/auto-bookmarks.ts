@@ -3,7 +3,7 @@ import t from 'tap';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { AutoBookmarks, SAVE_EVERY_MS, type WatchedQueue } from '../../../peer/playback/auto-bookmarks.ts';
 import { resumePosition } from '../../../peer/playback/resume.ts';
-import { PARTY, profileNamed } from '../../../peer/user-data/profile.ts';
+import { PARTY, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { audiobookPeer, CHAPTER_MS, SET_MS } from '../../fixtures/audiobook.ts';
 import { eventually } from '../../fixtures/listener.ts';
 import { ManualClock } from '../../fixtures/clocks.ts';

@@ -9,7 +9,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import type { UserJson } from '../../../lib/api/users.ts';
 import type { SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac, inMidStream, opus } from '../../fixtures/audio.ts';
 import { Browser } from '../../fixtures/browser.ts';
 import { PROGRAM } from '../../fixtures/command.ts';

@@ -8,7 +8,7 @@ import type { Role } from '../../../lib/protocol/roles.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
 import { PROGRAMS } from '../../../peer/services/programs.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { home, songsOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 

@@ -7,7 +7,7 @@ import type { ReasonJson, SuggestionJson } from '../../../lib/api/recommendation
 import type { SongId } from '../../../lib/ids.ts';
 import { integerBetween, type Random, seededRandom } from '../../../lib/random.ts';
 import type { Peer } from '../../../peer/peer.ts';
-import { type Profile, profileNamed } from '../../../peer/user-data/profile.ts';
+import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { home, songsOf, startPeerOf } from '../../fixtures/whole-peer.ts';
 

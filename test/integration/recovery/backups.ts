@@ -7,7 +7,7 @@ import t, { type Test } from 'tap';
 import { unrestricted } from '../../../lib/background.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { AutomaticBackups } from '../../../peer/recovery/backup/automatic.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';

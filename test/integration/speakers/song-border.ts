@@ -6,7 +6,7 @@ import { Client } from '../../../bin/client.ts';
 import { Speaker } from '../../../peer/speakers/speaker.ts';
 import type { Output, OutputEvent } from '../../../peer/speakers/output.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -8,7 +8,7 @@ import { NetworkSpeakers } from '../../../peer/speakers/network-speakers.ts';
 import type { QueueUpdate } from '../../../lib/api/playback.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { networkSpeakerIdOf } from '../../../peer/playback/open-devices.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { MockRenderer } from '../../fixtures/renderer.ts';
 import { home, songsOf, SOON_MS, startPeerOf, tags } from '../../fixtures/whole-peer.ts';

@@ -10,7 +10,7 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { WAV_HEADER_BYTES } from '../../../peer/streaming/cue/format.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { flac, wav } from '../../fixtures/audio.ts';
 import { BackgroundControl } from '../../fixtures/background.ts';
 import { decoded, withFfmpeg, writeNoise } from '../../fixtures/images.ts';

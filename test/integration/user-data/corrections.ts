@@ -5,7 +5,7 @@ import t from 'tap';
 import type { SongId } from '../../../lib/ids.ts';
 import { CHOSEN_COVER_BYTES_MAX } from '../../../lib/limits.ts';
 
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { wav } from '../../fixtures/audio.ts';
 import { home, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';

@@ -1,7 +1,7 @@
 // Playlist entries and likes of songs that arrive in the library later.
 import { dirname, join } from 'node:path';
 import t from 'tap';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { writeAlbum } from '../../fixtures/album-files.ts';
 import { type Computer, computer } from '../../fixtures/computer.ts';
 import { eventually } from '../../fixtures/listener.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { crc32, deflateRawSync } from 'node:zlib';
 import t from 'tap';
 import { readExport } from '../../../peer/imports/read-export.ts';
-import type { ImportRecord } from '../../../peer/imports/records.ts';
+import type { ImportRecord } from '../../../peer/imports/readers/records.ts';
 
 const path = join(t.testdir(), 'upload');
 

@@ -4,7 +4,7 @@ import type { DeviceId, PeerId } from '../../../lib/ids.ts';
 import type { Value } from '../../../lib/protocol/operation.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { decodeSession, encodeSession, type SessionRecord } from '../../../peer/user-data/queues/session-record.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { ATTIC, houseInMemory, KITCHEN, PHONE, SONG_MS, songNamed, START } from '../../fixtures/house-in-memory.ts';
 
 const [ONE, TWO] = [songNamed('one'), songNamed('two')];

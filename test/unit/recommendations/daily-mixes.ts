@@ -2,7 +2,7 @@
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import type { Operation } from '../../../lib/protocol/operation.ts';
-import type { Profile } from '../../../peer/user-data/profile.ts';
+import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { DailyMixes, type DailyMixesOptions } from '../../../peer/recommendations/daily-mixes.ts';
 import type { Mix } from '../../../peer/recommendations/mixes.ts';
 

@@ -6,8 +6,8 @@ import { Holder, recommendationsService, type RoleDuties } from '../../../peer/r
 import { type Archive, archiveOf, decodeArchive, encodeArchive } from '../../../peer/recommendations/sittings.ts';
 import { TogetherModel } from '../../../peer/recommendations/together-model.ts';
 import type { TimesOfSongs } from '../../../peer/user-data/play.ts';
-import type { Profile } from '../../../peer/user-data/profile.ts';
-import { UNRELATED } from '../../../peer/user-data/song-relations.ts';
+import type { Profile } from '../../../peer/user-data/base/profile.ts';
+import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 
 const ANNA = 'anna' as Profile;
 const MINUTE_MS = 60_000;

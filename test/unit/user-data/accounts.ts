@@ -2,7 +2,7 @@
 import t from 'tap';
 import type { PeerId } from '../../../lib/ids.ts';
 import { closeNetwork } from '../../../lib/crypto/network-key.ts';
-import { Logins } from '../../../peer/user-data/accounts/logins.ts';
+import { Logins } from '../../../peer/user-data/logins.ts';
 import type { AccountId } from '../../../peer/user-data/accounts/account-records.ts';
 import type { People } from '../../../peer/user-data/user-data.ts';
 import { HERE, peopleInMemory, type PeopleInMemory, type PeopleInMemoryOptions } from '../../fixtures/people.ts';

@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import t from 'tap';
 import { contentId, type PeerId, type SongId } from '../../../lib/ids.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
-import { type SongRelations, UNRELATED } from '../../../peer/user-data/song-relations.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
+import { type SongRelations, UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import { operationOf } from '../../fixtures/registers.ts';
 

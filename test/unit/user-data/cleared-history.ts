@@ -8,7 +8,7 @@ import type { WallClock } from '../../../lib/time.ts';
 import type { Change } from '../../../peer/replication/transaction.ts';
 import { clearingByTime, hides, including } from '../../../peer/user-data/clearing.ts';
 import { clearingOf, decodeHistory, encodeHistory, historyKey } from '../../../peer/user-data/history.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { openPeople, type People } from '../../../peer/user-data/user-data.ts';
 import { operationOf, Registers } from '../../fixtures/registers.ts';
 

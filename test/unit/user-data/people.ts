@@ -11,7 +11,7 @@ import { comparable } from '../../../lib/typed-names.ts';
 import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
 import { decodeMark, encodeMark, markKey, parseMarkKey, type Thing } from '../../../peer/user-data/marks.ts';
 import { encodeHistory, historyKey } from '../../../peer/user-data/history.ts';
-import { newest } from '../../../peer/user-data/merge.ts';
+import { newest } from '../../../peer/user-data/base/merge.ts';
 import { openPeople, type People, type PeopleOptions } from '../../../peer/user-data/user-data.ts';
 import { place } from '../../../peer/user-data/playlists/placing.ts';
 import { decodePlay, encodePlay, parsePlayKey, playKey, timesHeard } from '../../../peer/user-data/play.ts';
@@ -19,7 +19,7 @@ import { mergeItem, mergePlaylist } from '../../../peer/user-data/playlists/play
 import { shownNames } from '../../../peer/user-data/playlists/playlist-names.ts';
 import { decodeItem, decodePlaylist, encodeItem, encodePlaylist, itemKey, parseItemKey, parsePlaylistKey, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
 import { isPosition, type Position, positionsBetween } from '../../../peer/user-data/playlists/position.ts';
-import { decodeProfile, encodeProfile, parseProfileKey, type Profile, profileKey, profileNamed } from '../../../peer/user-data/profile.ts';
+import { decodeProfile, encodeProfile, parseProfileKey, type Profile, profileKey, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey, queues } from '../../../peer/user-data/queues/queues.ts';
 import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
 import { checkRating } from '../../../peer/user-data/rating.ts';

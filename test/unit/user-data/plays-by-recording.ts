@@ -3,8 +3,8 @@ import t from 'tap';
 import { contentId, type PeerId, type PlayId, type SongId } from '../../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import { encodePlay, playKey } from '../../../peer/user-data/play.ts';
-import type { Profile } from '../../../peer/user-data/profile.ts';
-import { UNRELATED } from '../../../peer/user-data/song-relations.ts';
+import type { Profile } from '../../../peer/user-data/base/profile.ts';
+import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 
 const ANNA = 'anna' as Profile;

@@ -7,10 +7,10 @@ import type { Change } from '../../../peer/replication/transaction.ts';
 import { correctionKey, encodeCorrection } from '../../../peer/user-data/correction.ts';
 import { encodeMark, markKey } from '../../../peer/user-data/marks.ts';
 import { decodeItem } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { queueKey } from '../../../peer/user-data/queues/queues.ts';
 import { decodeSession, encodeSession } from '../../../peer/user-data/queues/session-record.ts';
-import { type SongRelations, UNRELATED } from '../../../peer/user-data/song-relations.ts';
+import { type SongRelations, UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { HERE, peopleInMemory } from '../../fixtures/people.ts';
 import { operationOf } from '../../fixtures/registers.ts';
 

@@ -14,7 +14,7 @@ import {
   VALUE_BYTES_MAX,
 } from '../../../lib/limits.ts';
 import { decodePlaylist, encodePlaylist, playlistKey } from '../../../peer/user-data/playlists/playlist-records.ts';
-import { type Profile, profileNamed } from '../../../peer/user-data/profile.ts';
+import { type Profile, profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { songsFor } from '../../../peer/user-data/playlists/smart/evaluate.ts';
 import { type Facts, FIELD_NAMES, fieldOf } from '../../../peer/user-data/playlists/smart/fields.ts';
 import { readNsp, toNsp } from '../../../peer/user-data/playlists/smart/nsp.ts';

@@ -3,7 +3,7 @@ import t, { type Test } from 'tap';
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import { archiveOf } from '../../../peer/recommendations/sittings.ts';
 import { TogetherModel } from '../../../peer/recommendations/together-model.ts';
-import { profileNamed } from '../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Viewer } from '../../../peer/user-data/viewer.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
 

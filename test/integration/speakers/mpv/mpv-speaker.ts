@@ -9,7 +9,7 @@ import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../../lib/ids.ts';
 import { findProgram } from '../../../../lib/programs.ts';
-import { profileNamed } from '../../../../peer/user-data/profile.ts';
+import { profileNamed } from '../../../../peer/user-data/base/profile.ts';
 import type { QueueUpdate } from '../../../../lib/api/playback.ts';
 import { mp3, wav } from '../../../fixtures/audio.ts';
 import { writeScript } from '../../../fixtures/mpv.ts';

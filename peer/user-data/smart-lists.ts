@@ -2,19 +2,19 @@
 // somebody opens a smart playlist after a change. If that takes long, the playlist shows its
 // former songs, and the new ones the next time.
 import { setImmediate, setTimeout as pause } from 'node:timers/promises';
-import { PeerError } from '../../../lib/errors.ts';
-import type { PlaylistId, SongId } from '../../../lib/ids.ts';
-import type { Millis, WallClock } from '../../../lib/time.ts';
-import type { LibrarySong } from '../../../storage/library/album-artist-genre.ts';
-import type { Catalog } from '../../../storage/library/catalog.ts';
-import type { Library } from '../../../storage/library/library.ts';
-import type { People } from '../user-data.ts';
-import type { Profile } from '../profile.ts';
-import { Selection } from './smart/evaluate.ts';
-import type { Facts } from './smart/fields.ts';
-import { dayOf } from './smart/fits.ts';
-import { RuleCounts } from './smart/rule-counts.ts';
-import { decodeRules, type Rules } from './smart/rules.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { PlaylistId, SongId } from '../../lib/ids.ts';
+import type { Millis, WallClock } from '../../lib/time.ts';
+import type { LibrarySong } from '../../storage/library/album-artist-genre.ts';
+import type { Catalog } from '../../storage/library/catalog.ts';
+import type { Library } from '../../storage/library/library.ts';
+import type { People } from './user-data.ts';
+import type { Profile } from './base/profile.ts';
+import { Selection } from './playlists/smart/evaluate.ts';
+import type { Facts } from './playlists/smart/fields.ts';
+import { dayOf } from './playlists/smart/fits.ts';
+import { RuleCounts } from './playlists/smart/rule-counts.ts';
+import { decodeRules, type Rules } from './playlists/smart/rules.ts';
 
 export interface SmartListsOptions {
   readonly people: People;

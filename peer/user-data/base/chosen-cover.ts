@@ -2,11 +2,11 @@
 // machine has the picture, and none has to stay on for it. The id is a hash of the picture, as for all covers.
 //
 // `picture/<cover>/<number of the piece>` -> bytes
-import { decode, encode } from '../../lib/codec.ts';
-import { coverId } from '../../lib/music/sidecars.ts';
-import { PeerError } from '../../lib/errors.ts';
-import { CHOSEN_COVER_BYTES_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Change } from '../replication/transaction.ts';
+import { decode, encode } from '../../../lib/codec.ts';
+import { coverId } from '../../../lib/music/sidecars.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { CHOSEN_COVER_BYTES_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import type { Change } from '../../replication/transaction.ts';
 import type { Writer } from './writer.ts';
 
 /** Room for the picture in one register. CBOR puts the length before the bytes. */

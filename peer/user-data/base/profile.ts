@@ -1,11 +1,11 @@
 // Profiles: the people who listen, on a network without passwords. A profile is identified by its name in lower case.
 // So if two machines that cannot reach each other both create 'Anna', there is one profile afterwards.
-import { checker } from '../../lib/check.ts';
-import { decode, encode } from '../../lib/codec.ts';
-import { PeerError } from '../../lib/errors.ts';
-import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limits.ts';
-import type { Value } from '../../lib/protocol/operation.ts';
-import { comparable, typedName } from '../../lib/typed-names.ts';
+import { checker } from '../../../lib/check.ts';
+import { decode, encode } from '../../../lib/codec.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import { PROFILE_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../../lib/limits.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
+import { comparable, typedName } from '../../../lib/typed-names.ts';
 
 export type Profile = string & { readonly __brand: 'Profile' };
 

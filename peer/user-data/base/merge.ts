@@ -1,8 +1,8 @@
 // Merging: what several machines wrote about the same thing becomes one answer. Each machine has a register of its
 // own, and its latest value there is its winner. The functions here depend on the winners alone, and not on their
 // order or on wall clocks. So machines with equal winners show the same. Values that cannot be read are ignored.
-import type { Lamport } from '../../lib/lamport.ts';
-import { compareStamps, type Operation, type Value } from '../../lib/protocol/operation.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import { compareStamps, type Operation, type Value } from '../../../lib/protocol/operation.ts';
 
 /** All winners of one unit, which is mostly a single key. */
 export type Winners = readonly Operation[];

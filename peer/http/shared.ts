@@ -1,14 +1,14 @@
 // Helpers that several subjects' handlers share.
-import type { WrittenJson } from '../../../lib/api/fields.ts';
-import type { MissingJson, SongJson } from '../../../lib/api/songs.ts';
-import { PeerError } from '../../../lib/errors.ts';
-import type { SongId } from '../../../lib/ids.ts';
-import { HTTP_PAGE_SONGS_MAX } from '../../../lib/limits.ts';
-import type { Core } from '../../core/core.ts';
-import type { Page } from '../../library/browse.ts';
-import type { Acknowledgement } from '../../replication/acknowledgement.ts';
-import type { Thing } from '../../user-data/marks.ts';
-import type { People } from '../../user-data/user-data.ts';
+import type { WrittenJson } from '../../lib/api/fields.ts';
+import type { MissingJson, SongJson } from '../../lib/api/songs.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import { HTTP_PAGE_SONGS_MAX } from '../../lib/limits.ts';
+import type { Core } from '../core/core.ts';
+import type { Page } from '../library/browse.ts';
+import type { Acknowledgement } from '../replication/acknowledgement.ts';
+import type { Thing } from '../user-data/marks.ts';
+import type { People } from '../user-data/user-data.ts';
 
 /** Reads user data about songs. Which ids belong together is only known once the catalog has caught up. Logins and
  *  other data use `core.people`, so that they don't wait for a large catalog to load. */

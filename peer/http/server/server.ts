@@ -1,30 +1,30 @@
 // The HTTP server of one peer: the API, the web page and the addresses that players open. The server checks a request,
 // asks the peer and answers. Finding music is the work of the peer.
 import fastify, { type FastifyInstance, type FastifyReply } from 'fastify';
-import { routes } from '../../lib/api/index.ts';
-import type { RouteName } from '../../lib/api/request.ts';
-import { type InputPart, type Route, splitRoute } from '../../lib/api/route.ts';
-import type { HttpAddress } from '../../lib/http-address.ts';
-import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../lib/limits.ts';
-import { type Clock, systemClock } from '../../lib/time.ts';
-import type { Core } from '../core/core.ts';
-import { SmallPictures } from '../library/thumbnails.ts';
-import { Access } from './auth/access.ts';
-import { secureCookies } from './auth/cookies.ts';
-import { PersonLogins } from './auth/login.ts';
-import { RunningAnswers } from './auth/open-responses.ts';
-import { Origins, PREFLIGHT } from './auth/origins.ts';
-import { Outsiders } from './auth/outsiders.ts';
-import { PlayUrls } from './auth/play-urls.ts';
+import { routes } from '../../../lib/api/index.ts';
+import type { RouteName } from '../../../lib/api/request.ts';
+import { type InputPart, type Route, splitRoute } from '../../../lib/api/route.ts';
+import type { HttpAddress } from '../../../lib/http-address.ts';
+import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../../lib/limits.ts';
+import { type Clock, systemClock } from '../../../lib/time.ts';
+import type { Core } from '../../core/core.ts';
+import { SmallPictures } from '../../library/thumbnails.ts';
+import { Access } from '../auth/access.ts';
+import { secureCookies } from '../auth/cookies.ts';
+import { PersonLogins } from '../auth/login.ts';
+import { RunningAnswers } from '../auth/open-responses.ts';
+import { Origins, PREFLIGHT } from '../auth/origins.ts';
+import { Outsiders } from '../auth/outsiders.ts';
+import { PlayUrls } from '../auth/play-urls.ts';
 import { compressResponse } from './compression.ts';
-import { httpErrorOf, NOTHING_HERE } from './errors.ts';
-import { EventStreams } from './events.ts';
-import { listen, urlOf } from './listen.ts';
-import { LogStreams } from './log-streams.ts';
+import { httpErrorOf, NOTHING_HERE } from '../errors.ts';
+import { EventStreams } from '../events.ts';
+import { listen, urlOf } from '../listen.ts';
+import { LogStreams } from '../log-streams.ts';
 import { registerPage, SECURITY_HEADERS } from './page.ts';
-import type { RouteContext } from './route.ts';
-import { handlers } from './routes/index.ts';
-import { registerSubsonic } from './subsonic/server.ts';
+import type { RouteContext } from '../route.ts';
+import { handlers } from '../routes/index.ts';
+import { registerSubsonic } from '../subsonic/server.ts';
 import { compileInput } from './validate.ts';
 
 export interface HttpOptions {

@@ -2,8 +2,8 @@
 // route is registered. Fastify's default, ajv, compiles code at each start: 50 ms and 8 MB for a dozen tiny objects. The
 // whole start should take less than half a second.
 import assert from 'node:assert/strict';
-import type { Schema } from '../../lib/api/schema.ts';
-import { PeerError } from '../../lib/errors.ts';
+import type { Schema } from '../../../lib/api/schema.ts';
+import { PeerError } from '../../../lib/errors.ts';
 
 type Check = (value: unknown) => unknown;
 

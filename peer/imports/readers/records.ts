@@ -1,8 +1,8 @@
 // What the readers of other programs' exports produce. Each format has one reader, and all feed the same matcher and
 // writer. A record holds only these fields, so nothing else in an export, such as an IP address, can be stored.
-import type { SongId } from '../../lib/ids.ts';
-import type { Millis, WallClock } from '../../lib/time.ts';
-import type { PlaylistEntry } from '../user-data/playlists/files/entries.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import type { Millis, WallClock } from '../../../lib/time.ts';
+import type { PlaylistEntry } from '../../user-data/playlists/files/entries.ts';
 
 /** A song as another program describes it. Texts are tidied, and what the export doesn't say is left out. */
 export interface ImportedSong extends PlaylistEntry {

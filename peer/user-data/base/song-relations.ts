@@ -1,8 +1,8 @@
 // How user data finds its recording. Registers keep the song id under which they were written and are never migrated,
 // because every computer, old or new, must be able to read them. The catalog relates the ids when data is read.
-import type { SongId } from '../../lib/ids.ts';
-import { everythingUnder } from '../../storage/library/correction.ts';
-import type { Recordings } from '../../storage/library/recordings.ts';
+import type { SongId } from '../../../lib/ids.ts';
+import { everythingUnder } from '../../../storage/library/correction.ts';
+import type { Recordings } from '../../../storage/library/recordings.ts';
 
 export type SongRelations = Pick<
   Recordings,

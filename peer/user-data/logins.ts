@@ -1,9 +1,9 @@
 // Who is who on a closed network: logins of people on the web page, and of their music apps. Every machine decides by
 // itself, since all hold the network's key and everybody's accounts.
 import { randomBytes } from 'node:crypto';
-import { PeerError } from '../../../lib/errors.ts';
-import { hex, randomHalfId } from '../../../lib/ids.ts';
-import { LOGIN_LIFE_MS } from '../../../lib/limits.ts';
+import { PeerError } from '../../lib/errors.ts';
+import { hex, randomHalfId } from '../../lib/ids.ts';
+import { LOGIN_LIFE_MS } from '../../lib/limits.ts';
 import {
   openText,
   type PartyPass,
@@ -13,13 +13,13 @@ import {
   signLogin,
   signPass,
   traceOf,
-} from '../../../lib/crypto/login-token.ts';
-import { deriveFrom, type Network } from '../../../lib/crypto/network-key.ts';
-import type { WallClock } from '../../../lib/time.ts';
-import { wordsOf } from '../../../lib/crypto/proquint.ts';
-import type { Account } from './account.ts';
-import type { AccountId, AppId, LoginId } from './account-records.ts';
-import type { People } from '../user-data.ts';
+} from '../../lib/crypto/login-token.ts';
+import { deriveFrom, type Network } from '../../lib/crypto/network-key.ts';
+import type { WallClock } from '../../lib/time.ts';
+import { wordsOf } from '../../lib/crypto/proquint.ts';
+import type { Account } from './accounts/account.ts';
+import type { AccountId, AppId, LoginId } from './accounts/account-records.ts';
+import type { People } from './user-data.ts';
 
 /** Six words: nobody types them twice. */
 const APP_PASSWORD_BYTES = 12;

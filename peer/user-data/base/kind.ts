@@ -1,7 +1,7 @@
 // The contract between a kind of data (star, playlist, play, …) and the rest of the program. Each kind has one file in
 // this folder and one line in kinds.ts. The index, the event log and the commands derive from these.
-import type { Value } from '../../lib/protocol/operation.ts';
-import type { WallClock } from '../../lib/time.ts';
+import type { Value } from '../../../lib/protocol/operation.ts';
+import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from './merge.ts';
 import type { Writer } from './writer.ts';
 

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
-import { PeerError } from '../../lib/errors.ts';
+import { PeerError } from '../../../lib/errors.ts';
 
 /** Scripts and styles come from here alone. Music, covers and answers also come from other machines of the house.
  *  Machines have any address and port, and more of them join while a page is open, so a list would be too short. */

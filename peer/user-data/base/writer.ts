@@ -1,13 +1,13 @@
 // The writer of all commands that people give. A command reads what is shown, decides, and writes one batch. Commands
 // about the same thing take turns. Otherwise a rename could run beside a deletion, and bring the playlist back.
-import { PeerError } from '../../lib/errors.ts';
-import type { PeerId, PlaylistId, SongId } from '../../lib/ids.ts';
-import type { Lamport } from '../../lib/lamport.ts';
-import type { Operation } from '../../lib/protocol/operation.ts';
-import type { WallClock } from '../../lib/time.ts';
-import type { DeletionTime } from '../../storage/seen-deletions.ts';
-import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import type { Change } from '../replication/transaction.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { PeerId, PlaylistId, SongId } from '../../../lib/ids.ts';
+import type { Lamport } from '../../../lib/lamport.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { DeletionTime } from '../../../storage/seen-deletions.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
 import { encodeProfile, type NamedProfile, PARTY, type Profile, profileKey } from './profile.ts';
 import type { SongRelations } from './song-relations.ts';
 

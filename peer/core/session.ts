@@ -4,6 +4,7 @@ import { tunnelNames } from '../../discovery/tunnels.ts';
 import type { Network } from '../../lib/crypto/network-key.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { NetworkId, PeerId } from '../../lib/ids.ts';
+import { type Feature, lacks, supports } from '../../lib/protocol/features.ts';
 import type { Lamport } from '../../lib/lamport.ts';
 import { headOf } from '../../lib/protocol/vector.ts';
 import { eachStep } from '../../lib/steps.ts';
@@ -29,14 +30,13 @@ import { Settled } from '../replication/settled.ts';
 import { Traffic } from '../replication/traffic.ts';
 import type { MachineAddress } from '../transport/http-addresses.ts';
 import type { Browser } from '../transport/overlay.ts';
-import { isOlderRelease } from '../transport/stream/program-version.ts';
 import { type Neighbour, Neighbourhood } from '../transport/transport.ts';
 import type { SmartLists } from '../user-data/smart-lists.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { People } from '../user-data/user-data.ts';
 import { DepartureCheck } from '../verification/departure-check.ts';
 import { verifyRemoteFile } from '../verification/remote-file.ts';
-import { FeatureSupport } from './feature-support.ts';
+import { FeatureRegister } from '../replication/feature-register.ts';
 import { NeighbourTalk } from './membership-events.ts';
 import { Music } from './music.ts';
 import { Household } from './networks/household.ts';
@@ -47,7 +47,7 @@ import { type NetworkStores, openNetworkStores } from './stores.ts';
 import { TableViews } from './views.ts';
 import { ComputerNames } from './computer-names.ts';
 import { CopyWarnings } from './copy-warnings.ts';
-import { recordDeletedPlaylists, recordDeletions } from './deletions-by-older-peers.ts';
+import { recordDeletedPlaylists, recordDeletions } from './compat/missing-deletion-records.ts';
 import { Successions } from './successions.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 
@@ -72,7 +72,7 @@ export class Session {
   readonly suggestions: Suggestions;
   readonly music: Music;
   readonly copies: CopiesApi;
-  readonly verificationOff: FeatureSupport;
+  readonly verificationOff: FeatureRegister;
   readonly duties: Duties;
   readonly otherNetworks: OtherNetworks;
   readonly household: Household;
@@ -93,11 +93,6 @@ export class Session {
   readonly #distantLinks: DistantLinks;
   readonly #seenDeletions: NetworkStores['seenDeletions'];
   #stopped = false;
-  /** Whether a computer is known to run release 0.4 or later. */
-  readonly #isUpdated = (peer: PeerId): boolean => {
-    const version = this.neighbours.members.find((member) => member.peer === peer)?.programVersion;
-    return version !== undefined && !isOlderRelease(version);
-  };
 
   static async start(options: SessionOptions): Promise<Session> {
     let session: Session | undefined;
@@ -300,10 +295,10 @@ export class Session {
       network: this.otherNetworks,
       isDistant: (peer) => neighbours.presence.isDistant(peer),
       distantLinks: this.#distantLinks,
-      keepsLastCopies: this.#isUpdated,
+      keepsLastCopies: (peer) => this.#supports(peer, 'last-copies'),
       trouble,
     });
-    this.verificationOff = new FeatureSupport('verification-off', { store, replica, catalog: this.catalog });
+    this.verificationOff = new FeatureRegister('verification-off', { store, replica, catalog: this.catalog });
     this.#departureCheck = new DepartureCheck({
       self,
       catalog: this.catalog,
@@ -370,7 +365,8 @@ export class Session {
         this.#names.learn(after);
         if (after.some(({ key, value }) => value !== null && key.startsWith('late-like/'))) this.#lateLikes.changed();
         const { catalog, replica } = this;
-        recordDeletions(changes, { ...this.#options, self, catalog, replica, writesRecords: this.#isUpdated }).catch(
+        const writesRecords = (peer: PeerId): boolean => this.#supports(peer, 'deletion-records');
+        recordDeletions(changes, { ...this.#options, self, catalog, replica, writesRecords }).catch(
           this.#trouble('cannot record deleted songs'),
         );
         this.music.refresh(after);
@@ -474,6 +470,11 @@ export class Session {
     return this.neighbours.presence.isDistant(peer);
   }
 
+  #supports(peer: PeerId, feature: Feature): boolean {
+    const member = this.neighbours.members.find((each) => each.peer === peer);
+    return supports(member, feature);
+  }
+
   #links(): Link[] {
     const controls = [...this.neighbours.connections].filter(({ purpose }) => purpose === 'control');
     const hellos = new Map(controls.map(({ hello }) => [hello.peer, hello]));
@@ -481,7 +482,7 @@ export class Session {
       const hello = hellos.get(peer);
       if (hello === undefined || state !== 'alive' || apart !== undefined) return [];
       return [
-        { peer, name, distant, lastHeardMs, tunnel: hello.tunnels?.[0] ?? '', isOlder: hello.route === undefined },
+        { peer, name, distant, lastHeardMs, tunnel: hello.tunnels?.[0] ?? '', isOlder: lacks(hello, 'tunnel-addresses') },
       ];
     });
   }

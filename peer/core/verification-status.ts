@@ -1,7 +1,7 @@
 // The part of `status` that says when files were verified, what is damaged, and which computers don't verify theirs.
 import type { VerificationJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import { isOlderRelease } from '../transport/stream/program-version.ts';
+import { lacks } from '../../lib/protocol/features.ts';
 import type { Originals } from '../verification/originals.ts';
 import type { Verification } from '../verification/verification.ts';
 import type { Session } from './session.ts';
@@ -22,7 +22,7 @@ export async function verificationStatus(session: Session, facts: VerificationFa
   const older = session
     .members()
     .filter(({ peer, apart }) => apart === undefined && !session.catalog.isForgotten(peer))
-    .filter(({ programVersion = '' }) => isOlderRelease(programVersion))
+    .filter((member) => lacks(member, 'verification'))
     .map(({ peer }) => peer);
   // The registers can't be read while the database is being reopened.
   const off = (await session.verificationOff.having().catch(() => [])).filter((peer) => !older.includes(peer));

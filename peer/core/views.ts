@@ -19,7 +19,7 @@ import { SmartLists } from '../user-data/smart-lists.ts';
 import { Regrouping } from '../user-data/regrouping.ts';
 import { Summaries } from '../user-data/summaries.ts';
 import type { Replica } from '../replication/replica.ts';
-import { FeatureSupport } from './feature-support.ts';
+import { FeatureRegister } from '../replication/feature-register.ts';
 
 export interface TableViewsOptions {
   readonly self: PeerId;
@@ -51,7 +51,7 @@ export class TableViews {
   readonly people: People;
   readonly smartLists: SmartLists;
   readonly songList: SongList;
-  readonly privacySupport: FeatureSupport;
+  readonly privacySupport: FeatureRegister;
   readonly playlistDeletions: DeletionWatcher;
   readonly #options: TableViewsOptions;
 
@@ -71,8 +71,8 @@ export class TableViews {
       onProgress: options.onIndexing,
       onError: trouble('cannot read or save the catalog'),
     });
-    this.privacySupport = new FeatureSupport('privacy', { store, replica, catalog: this.catalog });
-    const queueSupport = new FeatureSupport('queues', { store, replica, catalog: this.catalog });
+    this.privacySupport = new FeatureRegister('privacy', { store, replica, catalog: this.catalog });
+    const queueSupport = new FeatureRegister('queues', { store, replica, catalog: this.catalog });
     this.playlistDeletions = new DeletionWatcher({
       store,
       seen: options.seenDeletions,

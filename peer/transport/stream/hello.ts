@@ -33,7 +33,7 @@ export interface Hello {
   readonly tunnels?: readonly string[] | undefined;
   /** This connection's route as the sender sees it. Releases 0.1 and 0.2 don't say. */
   readonly route?: Route | undefined;
-  /** The version of spotify-peer that it runs. Only for display: what a peer supports never follows from it. */
+  /** The version of spotify-peer that it runs. `supports` derives its features from this. */
   readonly programVersion?: string | undefined;
   readonly version: number;
 }

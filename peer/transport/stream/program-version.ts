@@ -15,8 +15,5 @@ export function programVersionOf(extras: unknown, httpPort: number): string | un
   return httpPort > 0 ? '0.1' : '0.1/0.2';
 }
 
-/** Whether this is one of the versions that `programVersionOf` gives to releases before 0.4. */
-export const isOlderRelease = (version: string): boolean => /^0\.[123](?:\/0\.2)?$/.test(version);
-
 const isVersion = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= PROGRAM_VERSION_CHARACTERS_MAX && VERSION.test(value);

@@ -3,8 +3,8 @@ import t from 'tap';
 import { generateIdentity } from '../../../lib/crypto/identity.ts';
 import { type BootId, randomId } from '../../../lib/ids.ts';
 import { PROGRAM_VERSION_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { lacks } from '../../../lib/protocol/features.ts';
 import { decodeHello, encodeHello, type Hello, PROTOCOL_VERSION } from '../../../peer/transport/stream/hello.ts';
-import { isOlderRelease } from '../../../peer/transport/stream/program-version.ts';
 
 const identity = generateIdentity();
 const END = { side: 'client', binding: new Uint8Array(32) } as const;
@@ -36,5 +36,6 @@ t.test('releases that announce no version are recognised by the rest of their he
 
 t.test('only those releases count as older', async (t) => {
   const older = ['0.1', '0.1/0.2', '0.2', '0.3'];
+  const isOlderRelease = (programVersion: string): boolean => lacks({ programVersion }, 'verification');
   t.strictSame([...older, '0.4.0', '0.10.0', '0.30', '1.0.3'].filter(isOlderRelease), older);
 });

@@ -1,30 +1,30 @@
-// Finds the computers whose version lacks a feature.
+// Finds the computers that lack a feature, including offline ones, whose version `supports` may not know.
 //
 // `holding/feature/<name>` -> true: the origin has it. A register is used instead of a flag in the beat, because it also
 // answers for computers that are offline. It is below `holding/`, where older versions don't take it for user data.
 import type { PeerId } from '../../lib/ids.ts';
+import type { Feature } from '../../lib/protocol/features.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import type { Replica } from '../replication/replica.ts';
+import type { Replica } from './replica.ts';
 
-/** `privacy`: it enforces privacy settings. `queues`: it reads a queue's whole list. `verification-off`: its monthly
- *  check for damaged files is turned off. */
-export type Feature = 'privacy' | 'queues' | 'verification-off';
+/** `verification-off` is a setting: the computer's monthly check for damaged files is turned off. */
+type Announcement = Extract<Feature, 'privacy' | 'queues'> | 'verification-off';
 
 /** CBOR true. */
 const VALUE = Uint8Array.of(0xf5);
 
-export interface FeatureSupportOptions {
+export interface FeatureRegisterOptions {
   readonly store: Pick<OperationStore, 'held'>;
   readonly replica: Pick<Replica, 'origins' | 'self' | 'write'>;
   readonly catalog: Pick<Catalog, 'isForgotten'>;
 }
 
-export class FeatureSupport {
+export class FeatureRegister {
   readonly #key: string;
-  readonly #options: FeatureSupportOptions;
+  readonly #options: FeatureRegisterOptions;
 
-  constructor(feature: Feature, options: FeatureSupportOptions) {
+  constructor(feature: Announcement, options: FeatureRegisterOptions) {
     this.#key = `holding/feature/${feature}`;
     this.#options = options;
   }

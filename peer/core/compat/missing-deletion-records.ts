@@ -1,15 +1,15 @@
 // Releases before 0.3 leave no record of a deleted file, so likes and playlist entries could not pass to its replacement.
 // They leave none of a deleted playlist either. A computer that sees such a deletion writes the record on their behalf.
-import type { PeerId } from '../../lib/ids.ts';
-import { GONE_SUFFIX, parseHoldingKey } from '../../lib/music/song.ts';
-import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Clock } from '../../lib/time.ts';
-import type { Catalog } from '../../storage/library/catalog.ts';
-import { recordOf } from '../replication/deletion-records.ts';
-import type { Replica } from '../replication/replica.ts';
-import { parseDeletionKey } from '../user-data/playlists/deleted.ts';
-import { parsePlaylistKey } from '../user-data/playlists/playlist-records.ts';
-import type { People } from '../user-data/user-data.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import { GONE_SUFFIX, parseHoldingKey } from '../../../lib/music/song.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Clock } from '../../../lib/time.ts';
+import type { Catalog } from '../../../storage/library/catalog.ts';
+import { recordOf } from '../../replication/deletion-records.ts';
+import type { Replica } from '../../replication/replica.ts';
+import { parseDeletionKey } from '../../user-data/playlists/deleted.ts';
+import { parsePlaylistKey } from '../../user-data/playlists/playlist-records.ts';
+import type { People } from '../../user-data/user-data.ts';
 
 export interface DeletionWatcher {
   readonly self: PeerId;

@@ -9,8 +9,6 @@ import {
   type PreparedRequest,
   type RouteName,
 } from '../../lib/api/request.ts';
-import { common } from '../i18n/common.ts';
-import { errorText } from '../i18n/errors.ts';
 import { recordGuestRequest } from './guest-activity.ts';
 import { ask, NoAnswer } from './machines.ts';
 
@@ -32,12 +30,6 @@ export class Refusal extends Error {
 /** Whether an address leads nowhere: to something that is gone, or that never was. */
 export const isGone = (error: Error | undefined): boolean =>
   error instanceof Refusal && (error.code === 'NOT_FOUND' || error.code === 'BAD_USAGE');
-
-/** Sentence that tells somebody about an error. */
-export function reasonOf(error: unknown): string {
-  if (error instanceof Refusal) return errorText(error);
-  return error instanceof NoAnswer ? common.nobodyAnswered : common.wentWrong;
-}
 
 /** Reads why a machine refused. */
 export async function refusalOf(answer: Response): Promise<Refusal> {

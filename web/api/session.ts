@@ -6,12 +6,8 @@ import { claimGuestActivity, NOBODY } from './guest-activity.ts';
 import { learnMachines, pass } from './machines.ts';
 import { store, stored } from './stored.ts';
 import { setCommand } from '../../lib/command.ts';
-import { common } from '../i18n/common.ts';
 
 export { NOBODY };
-
-/** A profile's name in the language of the page. */
-export const shownName = (name: string): string => (name === NOBODY ? common.guest : name);
 
 const STORED = 'profile';
 

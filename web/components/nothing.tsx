@@ -1,6 +1,7 @@
 // Texts for places with nothing to show, and for answers that did not come.
 import type { ComponentChildren } from 'preact';
-import { isGone, reasonOf } from '../api/client.ts';
+import { isGone } from '../api/client.ts';
+import { reasonOf } from './error-message.ts';
 import { changes, userDataChanged } from '../api/live.ts';
 import { common } from '../i18n/common.ts';
 import { Button } from './controls.tsx';

@@ -1,7 +1,8 @@
 // One short message at a time, with a way to undo what it tells.
 import { signal } from '@preact/signals';
 import { common } from '../i18n/common.ts';
-import { reasonOf, Refusal } from '../api/client.ts';
+import { Refusal } from '../api/client.ts';
+import { reasonOf } from './error-message.ts';
 import { NoAnswer } from '../api/machines.ts';
 import { Button } from './controls.tsx';
 import './toast.css';

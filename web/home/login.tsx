@@ -1,6 +1,6 @@
 // The door of a closed house. It shows only names that were used on this device: nobody else sees who lives here.
 import { useSignal } from '@preact/signals';
-import { reasonOf } from '../api/client.ts';
+import { reasonOf } from '../components/error-message.ts';
 import { namesHere, rememberName } from '../api/names-here.ts';
 import { logIn } from '../api/session.ts';
 import { Icon } from '../components/icon.tsx';

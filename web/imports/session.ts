@@ -3,7 +3,8 @@
 import { effect, signal } from '@preact/signals';
 import type { ImportJson } from '../../lib/api/imports.ts';
 import { IMPORT_FILE_BYTES_MAX } from '../../lib/limits.ts';
-import { apiHere, reasonOf, Refusal, uploadHere } from '../api/client.ts';
+import { apiHere, Refusal, uploadHere } from '../api/client.ts';
+import { reasonOf } from '../components/error-message.ts';
 import { profile } from '../api/session.ts';
 import { store, stored } from '../api/stored.ts';
 import { language, size } from '../i18n/language.ts';

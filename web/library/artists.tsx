@@ -3,7 +3,8 @@ import { Nothing } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
 import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
-import { ListPage, NoneWith } from './list-page.tsx';
+import { ListPage } from './list-page.tsx';
+import { NoneWith } from './no-matches.tsx';
 import { lists as words } from './words.ts';
 
 const NoArtists = ({ q, only }: Choice) => {

@@ -3,22 +3,12 @@ import type { ComponentChildren, VNode } from 'preact';
 import { Shelves } from '../layout/side.tsx';
 import { Icon } from '../components/icon.tsx';
 import { LongTiles } from '../components/long-tiles.tsx';
-import { Nothing, Trouble } from '../components/nothing.tsx';
+import { Trouble } from '../components/nothing.tsx';
 import { common } from '../i18n/common.ts';
 import { number } from '../i18n/language.ts';
 import { type Chosen, useChoice } from './choice.ts';
 import './list-page.css';
 import { lists as words } from './words.ts';
-
-/** For a list where no name has these words. */
-export const NoneWith = ({ text }: { readonly text: string }) => (
-  <Nothing title={words.noneWith(text)} text={words.noneWithMore}>
-    <a class="button" href={`/search?q=${encodeURIComponent(text)}`}>
-      <Icon name="search" />
-      {words.searchAll(text)}
-    </a>
-  </Nothing>
-);
 
 interface ListPageProps<T> extends Chosen<T> {
   readonly title: string;

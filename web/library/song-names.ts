@@ -1,6 +1,10 @@
-// The title and artist to display for a song, with placeholders for missing tags.
+// Display names of songs and profiles, with translated placeholders for missing tags and for the guest.
 import type { SongJson } from '../../lib/api/songs.ts';
+import { NOBODY } from '../api/session.ts';
 import { common } from '../i18n/common.ts';
 
 export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
 export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;
+
+/** A profile's name in the language of the page. */
+export const shownName = (name: string): string => (name === NOBODY ? common.guest : name);

@@ -1,6 +1,6 @@
 // Asks for a name, so that requests and votes can be told apart.
 import { useSignal } from '@preact/signals';
-import { reasonOf } from '../api/client.ts';
+import { reasonOf } from '../components/error-message.ts';
 import { party as words } from './words.ts';
 
 interface PorchProps {

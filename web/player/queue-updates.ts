@@ -1,6 +1,7 @@
 // Sends this page's changes of a queue to the peers, in the order in which they were made.
 import type { QueueJson } from '../../lib/api/playback.ts';
-import { api, type BodyOf, reasonOf, Refusal } from '../api/client.ts';
+import { api, type BodyOf, Refusal } from '../api/client.ts';
+import { reasonOf } from '../components/error-message.ts';
 import { machines, passOver } from '../api/machines.ts';
 import { tell } from '../components/toast.tsx';
 

@@ -5,7 +5,7 @@ import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { PLAYLIST_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { reasonOf } from '../api/client.ts';
+import { reasonOf } from '../components/error-message.ts';
 import { profile } from '../api/session.ts';
 import { Cover } from '../components/cover.tsx';
 import { Icon } from '../components/icon.tsx';
@@ -16,8 +16,7 @@ import { common } from '../i18n/common.ts';
 import { plain } from '../i18n/found.ts';
 import { artistOf, titleOf } from '../library/song-names.ts';
 import { lastUsed } from './last-used.ts';
-import { addChosen, canEdit, makePlaylist } from './making.ts';
-import { isOwn, peopleOf } from './playlists.tsx';
+import { addChosen, canEdit, makePlaylist, isOwn, peopleOf } from './making.ts';
 import './sheets.css';
 import { playlists as words } from './words.ts';
 

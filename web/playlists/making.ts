@@ -11,6 +11,12 @@ import { playlists as words } from './words.ts';
 /** Computers with an older version don't send `editable`. */
 export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;
 
+/** People who own or changed a playlist, its owner first. */
+export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string[] => [...new Set([owner, ...editors])];
+
+/** Whether only this person made a playlist. */
+export const isOwn = (playlist: PlaylistJson): boolean => peopleOf(playlist).every((name) => name === profile.value);
+
 /** A song by its id, or by its names if nobody has it yet. */
 export type Addable = string | NonNullable<ItemJson['called']>;
 

@@ -3,7 +3,7 @@ import { lazy, useLocation, useRoute } from 'preact-iso';
 import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { isGone } from '../api/client.ts';
 import { profile } from '../api/session.ts';
-import { NoneWith } from '../library/list-page.tsx';
+import { NoneWith } from '../library/no-matches.tsx';
 import { PlayButtons } from '../library/play-lamp.tsx';
 import { Button, IconButton } from '../components/controls.tsx';
 import { Cover } from '../components/cover.tsx';

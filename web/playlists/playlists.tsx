@@ -3,7 +3,7 @@ import type { PlaylistJson } from '../../lib/api/playlists.ts';
 import { Shelves } from '../layout/side.tsx';
 import { PLAYLIST_TOPICS } from '../api/live.ts';
 import { useAnswer } from '../api/use-query.ts';
-import { isGuest, profile } from '../api/session.ts';
+import { isGuest } from '../api/session.ts';
 import { Button } from '../components/controls.tsx';
 import { Icon } from '../components/icon.tsx';
 import { Nothing, Trouble } from '../components/nothing.tsx';
@@ -13,17 +13,12 @@ import { common } from '../i18n/common.ts';
 import { ArchedTile } from './arched-tile.tsx';
 import { ArchedWindow } from './arched-window.tsx';
 import { DeletedPlaylists } from './deleted.tsx';
+import { isOwn, peopleOf } from './making.ts';
 import { newSheet } from './new-sheet.tsx';
 import './playlists.css';
 import './states.css';
 import { playlists as words } from './words.ts';
 import { words as imports } from '../imports/words.ts';
-
-/** People who own or changed a playlist, its owner first. */
-export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string[] => [...new Set([owner, ...editors])];
-
-/** Whether only this person made a playlist. */
-export const isOwn = (playlist: PlaylistJson): boolean => peopleOf(playlist).every((name) => name === profile.value);
 
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
   <li class={playlist.cover === undefined ? undefined : 'own-cover'}>

@@ -1,6 +1,7 @@
 // The avatar in the corner. It switches profiles on an open network, and leads to Settings on a private one.
 import type { VNode } from 'preact';
-import { profile, session, shownName } from '../api/session.ts';
+import { profile, session } from '../api/session.ts';
+import { shownName } from '../library/song-names.ts';
 import { later } from '../components/later.ts';
 import { Person } from '../components/person.tsx';
 import { tellTrouble } from '../components/toast.tsx';

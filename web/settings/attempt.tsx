@@ -1,7 +1,8 @@
 // Changes that may be refused. The reason stands beside the control, where it can be mended.
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { reasonOf, Refusal } from '../api/client.ts';
+import { Refusal } from '../api/client.ts';
+import { reasonOf } from '../components/error-message.ts';
 
 /** Better sentences for some refusals, by their codes. */
 type Reasons = Readonly<Record<string, string>>;

@@ -3,14 +3,7 @@
 import { Refusal, refusalOf, urlOf } from '../../api/client.ts';
 import { machines, passOver } from '../../api/machines.ts';
 import { askForAudio } from './conversion.ts';
-
-/** A file from which cutters read. */
-export interface Bytes {
-  /** Length of the file, known after the first read. */
-  readonly size: number;
-  /** Bytes from `start` up to `end`, or fewer where the file ends. */
-  read(start: number, end: number): Promise<Uint8Array<ArrayBuffer>>;
-}
+import { type Bytes, joined } from './cutters/cutter.ts';
 
 /** Only another file or encoding of this song is left, in which the same second lies at another byte. */
 export class OtherFile extends Error {}
@@ -28,16 +21,6 @@ const REFUSALS_MAX = 20;
 const SKIP_BYTES = 256 * 1024;
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-
-export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
-}
 
 interface SongBytesOptions {
   /** Another reading of the same file, which must not have changed. */

@@ -5,7 +5,7 @@ import { cutM4a } from './cutters/m4a.ts';
 import { cutMp3 } from './cutters/mp3.ts';
 import { cutOgg } from './cutters/ogg.ts';
 import { cutWav } from './cutters/wav.ts';
-import type { Bytes } from './bytes.ts';
+import type { Bytes } from './cutters/cutter.ts';
 
 /** How APE, WavPack, DSF, AIFF, Musepack and Matroska begin. Their data could be mistaken for MP3 frames. */
 const UNCUT = ['MAC ', 'wvpk', 'DSD ', 'FORM', 'MPCK', '\x1a\x45\xdf\xa3'];

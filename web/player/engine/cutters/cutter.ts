@@ -1,6 +1,13 @@
 // Parts that all cutters share. A cutter takes slices of a few seconds out of a song, each a small file that a browser
 // decodes to exactly the samples of the whole.
-import type { Bytes } from '../bytes.ts';
+
+/** A file from which cutters read. */
+export interface Bytes {
+  /** Length of the file, known after the first read. */
+  readonly size: number;
+  /** Bytes from `start` up to `end`, or fewer where the file ends. */
+  read(start: number, end: number): Promise<Uint8Array<ArrayBuffer>>;
+}
 
 export interface Slice {
   /** A file for decodeAudioData(), which takes it away. */
@@ -74,4 +81,14 @@ export async function pointBefore(sample: number, { first, last, near, after }: 
     else high = { offset: guess, sample: Math.min(high.sample, point?.sample ?? high.sample) };
   }
   return low;
+}
+
+export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
 }

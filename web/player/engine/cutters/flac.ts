@@ -1,7 +1,16 @@
 // FLAC: frames that stand for themselves (RFC 9639). A frame does not say its length, so the next header has to be
 // searched for.
-import { type Bytes, joined } from '../bytes.ts';
-import { type Cutter, NotCut, type Point, pointBefore, SEARCH_BYTES, textAt, viewOf } from './cutter.ts';
+import {
+  type Cutter,
+  NotCut,
+  type Point,
+  pointBefore,
+  SEARCH_BYTES,
+  textAt,
+  viewOf,
+  type Bytes,
+  joined,
+} from './cutter.ts';
 
 const INFO_BYTES = 34;
 /** 4 bytes, a number of up to 7, block size and sample rate of up to 2 each, and the checksum. */

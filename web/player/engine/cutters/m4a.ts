@@ -1,7 +1,6 @@
 // AAC in M4A: tables tell where each frame lies (ISO/IEC 14496-12). A slice is a row of frames, each with a small
 // header (ADTS).
-import { joined } from '../bytes.ts';
-import { type Cutter, NotCut, textAt, trimmed, viewOf } from './cutter.ts';
+import { type Cutter, NotCut, textAt, trimmed, viewOf, joined } from './cutter.ts';
 
 const FRAME_SAMPLES = 1024;
 /** Frames before a slice that are decoded and thrown away. One was enough in tests. */

@@ -1,7 +1,6 @@
 // MP3: frames that each say their length (ISO/IEC 11172-3). A frame uses bytes of those before it, so some of them
 // are decoded too.
-import { type Bytes, joined } from '../bytes.ts';
-import { type Cutter, NotCut, SEARCH_BYTES, textAt, trimmed } from './cutter.ts';
+import { type Cutter, NotCut, SEARCH_BYTES, textAt, trimmed, type Bytes, joined } from './cutter.ts';
 
 const KBIT = [
   [0, 32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320],

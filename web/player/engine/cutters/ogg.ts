@@ -1,7 +1,16 @@
 // Ogg with Vorbis or Opus: pages that tell the sample with which they end (RFC 3533, RFC 7845). Every slice begins
 // with the pages of the header. Decoders are not exact at first, so some sound before a slice is decoded too.
-import { type Bytes, joined } from '../bytes.ts';
-import { type Cutter, NotCut, type Point, pointBefore, SEARCH_BYTES, textAt, viewOf } from './cutter.ts';
+import {
+  type Cutter,
+  NotCut,
+  type Point,
+  pointBefore,
+  SEARCH_BYTES,
+  textAt,
+  viewOf,
+  type Bytes,
+  joined,
+} from './cutter.ts';
 
 const PAGE_HEADER_BYTES = 27;
 /** A page holds up to 255 pieces of 255 bytes. */

@@ -1,6 +1,5 @@
 // WAV: samples as they are. A slice is a part of them behind a header of its own.
-import { joined } from '../bytes.ts';
-import { type Cutter, NotCut, textAt, viewOf } from './cutter.ts';
+import { type Cutter, NotCut, textAt, viewOf, joined } from './cutter.ts';
 
 const CHUNKS_MAX = 1_000;
 const FORMAT_BYTES_MAX = 64;

@@ -2,7 +2,7 @@
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
-import { Side, Tabs } from './layout/side.tsx';
+import { Side, Tabs } from './widgets/layout/side.tsx';
 import { frame as words } from './layout/words.ts';
 import { isConnected } from './api/live.ts';
 import { needsLogin, session } from './api/session.ts';
@@ -10,14 +10,14 @@ import { later } from './components/later.ts';
 import { MenuPlace } from './components/menu.tsx';
 import { SheetPlace } from './components/sheet.tsx';
 import { tellTrouble } from './components/toast.tsx';
-import { ExpiredLink } from './layout/expired-link.tsx';
-import { IndexingBanner } from './layout/indexing-banner.tsx';
-import { MovedBanner } from './layout/moved-banner.tsx';
-import { NetworkBanner } from './layout/network-banner.tsx';
-import { StorageBanner } from './layout/storage-banner.tsx';
-import { PlayerBar } from './player/player-bar.tsx';
-import { QueuePanel } from './player/queue-panel.tsx';
-import { WhosListening } from './profiles/whos-listening.tsx';
+import { ExpiredLink } from './widgets/layout/expired-link.tsx';
+import { IndexingBanner } from './widgets/layout/indexing-banner.tsx';
+import { MovedBanner } from './widgets/layout/moved-banner.tsx';
+import { NetworkBanner } from './widgets/layout/network-banner.tsx';
+import { StorageBanner } from './widgets/layout/storage-banner.tsx';
+import { PlayerBar } from './widgets/player/player-bar.tsx';
+import { QueuePanel } from './widgets/player/queue-panel.tsx';
+import { WhosListening } from './widgets/profiles/whos-listening.tsx';
 import './app.css';
 
 function page<T extends string>(load: () => Promise<{ readonly [K in T]: ComponentType }>, name: T) {
@@ -25,39 +25,39 @@ function page<T extends string>(load: () => Promise<{ readonly [K in T]: Compone
   return lazy(() => loaded().then((module) => module[name]));
 }
 
-const Home = page(() => import('./home/home.tsx'), 'Home');
-const Login = page(() => import('./home/login.tsx'), 'Login');
-const Refused = page(() => import('./home/refused.tsx'), 'Refused');
-const Albums = page(() => import('./library/albums.tsx'), 'Albums');
-const Album = page(() => import('./library/album.tsx'), 'Album');
-const Artists = page(() => import('./library/artists.tsx'), 'Artists');
-const Artist = page(() => import('./library/artist.tsx'), 'Artist');
-const Songs = page(() => import('./songs/songs.tsx'), 'Songs');
-const Search = page(() => import('./songs/search.tsx'), 'Search');
-const Genres = page(() => import('./library/genres.tsx'), 'Genres');
-const Genre = page(() => import('./library/genre.tsx'), 'Genre');
-const Liked = page(() => import('./listening/liked.tsx'), 'Liked');
-const History = page(() => import('./listening/history.tsx'), 'History');
-const Log = page(() => import('./log/log.tsx'), 'Log');
-const Playlists = page(() => import('./playlists/playlists.tsx'), 'Playlists');
-const Playlist = page(() => import('./playlists/playlist.tsx'), 'Playlist');
-const Playing = page(() => import('./player/playing.tsx'), 'Playing');
-const PartyPage = page(() => import('./party/party-page.tsx'), 'PartyPage');
-const PartyScreen = page(() => import('./party/screen.tsx'), 'PartyScreen');
-const GuestParty = page(() => import('./party/guest-party.tsx'), 'GuestParty');
-const House = page(() => import('./house-page/house.tsx'), 'House');
-const Radio = page(() => import('./recommendations/radio-page.tsx'), 'RadioPage');
-const Mix = page(() => import('./recommendations/mix.tsx'), 'Mix');
-const Charts = page(() => import('./recommendations/charts.tsx'), 'Charts');
-const Similar = page(() => import('./recommendations/similar.tsx'), 'Similar');
-const Settings = page(() => import('./settings/settings.tsx'), 'Settings');
-const MusicApp = page(() => import('./settings/music-app.tsx'), 'MusicApp');
-const Recovery = page(() => import('./recovery/recovery.tsx'), 'Recovery');
-const Import = page(() => import('./imports/import-page.tsx'), 'ImportPage');
+const Home = page(() => import('./pages/home/home.tsx'), 'Home');
+const Login = page(() => import('./pages/home/login.tsx'), 'Login');
+const Refused = page(() => import('./pages/home/refused.tsx'), 'Refused');
+const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums');
+const Album = page(() => import('./pages/library/album.tsx'), 'Album');
+const Artists = page(() => import('./pages/library/artists.tsx'), 'Artists');
+const Artist = page(() => import('./pages/library/artist.tsx'), 'Artist');
+const Songs = page(() => import('./pages/songs/songs.tsx'), 'Songs');
+const Search = page(() => import('./pages/songs/search.tsx'), 'Search');
+const Genres = page(() => import('./pages/library/genres.tsx'), 'Genres');
+const Genre = page(() => import('./pages/library/genre.tsx'), 'Genre');
+const Liked = page(() => import('./pages/listening/liked.tsx'), 'Liked');
+const History = page(() => import('./pages/listening/history.tsx'), 'History');
+const Log = page(() => import('./pages/log/log.tsx'), 'Log');
+const Playlists = page(() => import('./pages/playlists/playlists.tsx'), 'Playlists');
+const Playlist = page(() => import('./pages/playlists/playlist.tsx'), 'Playlist');
+const Playing = page(() => import('./pages/playing/playing.tsx'), 'Playing');
+const PartyPage = page(() => import('./pages/party/party-page.tsx'), 'PartyPage');
+const PartyScreen = page(() => import('./pages/party/screen.tsx'), 'PartyScreen');
+const GuestParty = page(() => import('./pages/party/guest-party.tsx'), 'GuestParty');
+const House = page(() => import('./pages/house/house.tsx'), 'House');
+const Radio = page(() => import('./pages/recommendations/radio-page.tsx'), 'RadioPage');
+const Mix = page(() => import('./pages/recommendations/mix.tsx'), 'Mix');
+const Charts = page(() => import('./pages/recommendations/charts.tsx'), 'Charts');
+const Similar = page(() => import('./pages/recommendations/similar.tsx'), 'Similar');
+const Settings = page(() => import('./pages/settings/settings.tsx'), 'Settings');
+const MusicApp = page(() => import('./pages/settings/music-app.tsx'), 'MusicApp');
+const Recovery = page(() => import('./pages/recovery/recovery.tsx'), 'Recovery');
+const Import = page(() => import('./pages/imports/import-page.tsx'), 'ImportPage');
 
-later(() => import('./devices/told.ts'));
-later(() => import('./notices/notices.ts'));
-later(() => import('./notices/morning.ts'));
+later(() => import('./state/player/told.ts'));
+later(() => import('./widgets/notices/notices.ts'));
+later(() => import('./widgets/notices/morning.ts'));
 
 const NoPage = () => (
   <section>

@@ -1,14 +1,14 @@
 // Starts the web app.
 import { render } from 'preact';
 import { App } from './app.tsx';
-import { followKeys } from './layout/keys.tsx';
+import { followKeys } from './widgets/layout/keys.tsx';
 import './api/look.ts';
 import { listen } from './api/live.ts';
-import { arriveFromMove } from './layout/move.ts';
+import { arriveFromMove } from './state/player/move.ts';
 import { entered, openSession } from './api/session.ts';
-import { followMediaKeys, nameSongInTitle } from './player/media-keys.ts';
+import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
 import { loadParts } from './components/later.ts';
-import { restorePlace } from './player/now.ts';
+import { restorePlace } from './state/player/now.ts';
 import { language } from './i18n/language.ts';
 import './style/tokens.css';
 import './style/base.css';

@@ -30,7 +30,7 @@ export default defineConfig({
         postBanner: '/*! Third-party licences: /LICENSES.txt */',
         codeSplitting: {
           groups: [
-            { name: 'first', test: /web[\\/](index\.html|home[\\/](home|login)\.tsx)$/, priority: 1 },
+            { name: 'first', test: /web[\\/](index\.html|pages[\\/]home[\\/](home|login)\.tsx)$/, priority: 1 },
             { name: 'rest' },
           ],
         },

@@ -1,5 +1,5 @@
 // A person: an arched door with the first letter of the name.
-import { shownName } from '../library/song-names.ts';
+import { shownName } from './names.ts';
 import { hueOf } from './hue.ts';
 import './person.css';
 

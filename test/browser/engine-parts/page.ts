@@ -4,12 +4,12 @@
 import { seededRandom } from '../../../lib/random.ts';
 import { urlOf } from '../../../web/api/client.ts';
 import { type Machine, learnMachines, machines } from '../../../web/api/machines.ts';
-import { SongBytes } from '../../../web/player/engine/bytes.ts';
-import { NotCut } from '../../../web/player/engine/cutters/cutter.ts';
-import { openEngine } from '../../../web/player/engine/engine.ts';
-import { heardTime } from '../../../web/player/engine/in-step.ts';
-import { cutSong, decode } from '../../../web/player/engine/sound.ts';
-import type { Engine } from '../../../web/player/engine/types.ts';
+import { SongBytes } from '../../../web/state/engine/bytes.ts';
+import { NotCut } from '../../../web/state/engine/cutters/cutter.ts';
+import { openEngine } from '../../../web/state/engine/engine.ts';
+import { heardTime } from '../../../web/state/engine/in-step.ts';
+import { cutSong, decode } from '../../../web/state/engine/sound.ts';
+import type { Engine } from '../../../web/state/engine/types.ts';
 import type { Controlled, Damaged, Difference, Heard, SliceDifference, Stepped, TestSong } from './types.ts';
 
 const audioUrl = ({ id }: TestSong): string => urlOf('GET /api/songs/:id/audio', { params: { id } });

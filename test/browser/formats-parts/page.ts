@@ -1,7 +1,7 @@
 // Runs in the browser: plays the songs that the test server lists, seeks in them, and reports the tones that it heard.
 // It needs no remote control, so it also works in a stock Firefox.
-import { openEngine } from '../../../web/player/engine/engine.ts';
-import type { Engine, Playable } from '../../../web/player/engine/types.ts';
+import { openEngine } from '../../../web/state/engine/engine.ts';
+import type { Engine, Playable } from '../../../web/state/engine/types.ts';
 import type { Plan, Result } from './types.ts';
 
 const TIMEOUT_MS = 90_000;

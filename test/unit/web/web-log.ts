@@ -49,7 +49,7 @@ const ANNA = { profile: 'anna' };
 
 t.test('events that belong together are one sentence, with names', async (t) => {
   speaks('en');
-  const { entriesOf } = await webModule('log/tale.ts');
+  const { entriesOf } = await webModule('widgets/log/tale.ts');
   /** @param events in their order */
   const told = (...events: Event[]): string[] =>
     entriesOf([...events].reverse()).map(({ sentence }: { readonly sentence: Sentence }) => read(sentence));
@@ -163,8 +163,8 @@ t.test('no sentence has an empty place, in either language', async (t) => {
 
 t.test('an open log shows what the house has, whatever comes late or is replaced, and asks for little', async (t) => {
   speaks('en');
-  const { LogEvents } = await webModule('log/log-events.ts');
-  const { placeOf } = await webModule('log/place.ts');
+  const { LogEvents } = await webModule('pages/log/log-events.ts');
+  const { placeOf } = await webModule('widgets/log/place.ts');
   const change = fc.record({ lateBy: fc.nat(40), key: fc.nat(300), isRead: fc.boolean(), isScrolled: fc.boolean() });
   await fc.assert(
     fc.asyncProperty(fc.nat(400), fc.array(change, { maxLength: 60 }), async (many, changes) => {
@@ -205,7 +205,7 @@ t.test('an open log shows what the house has, whatever comes late or is replaced
 });
 
 t.test('a notice comes once, whichever machine answers, and tells nothing of what was before', async (t) => {
-  const { firstVisit, learnAlbums, learnTroubles } = await webModule('notices/known.ts');
+  const { firstVisit, learnAlbums, learnTroubles } = await webModule('widgets/notices/known.ts');
   const album = (id: string, addedAtMs: number, addedBy = KITCHEN) => ({ id, name: id, addedAtMs, addedBy });
   const old = [album('old', 9_000), album('older', 1_000)];
   let known = firstVisit(old, ['folder'], 50_000);

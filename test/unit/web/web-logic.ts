@@ -11,7 +11,7 @@ const SEED = 20;
 const always = (property: fc.IProperty<any>): void => fc.assert(property, { seed: SEED, numRuns: 300 });
 
 t.test('Next leaves a song that is on repeat, and only a queue that the page has in full starts over', async (t) => {
-  const { indexAfter, EMPTY } = await webModule('player/queue.ts');
+  const { indexAfter, EMPTY } = await webModule('state/player/queue.ts');
   const last = { ...EMPTY, entries: [{}, {}], index: 1 };
   t.equal(indexAfter(last, 'off'), undefined);
   t.equal(indexAfter(last, 'all'), 0);
@@ -23,7 +23,7 @@ t.test('Next leaves a song that is on repeat, and only a queue that the page has
 t.test(
   'the page skips deleted songs, and plays the first song after the last one of a long queue on repeat',
   async (t) => {
-    const { queueOf, EMPTY } = await webModule('player/queue.ts');
+    const { queueOf, EMPTY } = await webModule('state/player/queue.ts');
     const entry = (id: number, song: string | null) => ({ id, song: song && { id: song }, isAdded: false });
     const page = {
       entries: [entry(1, null), entry(2, 'y'), entry(3, 'z')],
@@ -38,7 +38,7 @@ t.test(
 );
 
 t.test('dragged rows end up together in the gap, in their order', async () => {
-  const { movesInto } = await webModule('song-list/list.ts');
+  const { movesInto } = await webModule('widgets/song-list/list.ts');
   const all = [0, 1, 2, 3, 4, 5, 6];
   always(
     fc.property(fc.subarray(all), fc.nat(all.length), (picked, gap) => {
@@ -115,7 +115,7 @@ t.test('times and days are written as people say them, in their language', async
 t.test(
   'an answer that was overtaken never replaces a newer one, and a page that did not come is asked for again',
   async (t) => {
-    const { Pages } = await webModule('components/pages.ts');
+    const { Pages } = await webModule('components/lists/pages.ts');
     const asked: { readonly resolve: (answer: object) => void; readonly reject: (error: Error) => void }[] = [];
     const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
     const pages = new Pages(() => new Promise((resolve, reject) => asked.push({ resolve, reject })), 2);
@@ -224,7 +224,7 @@ t.test('a page has the time of the house, and a slow answer does not spoil it', 
 });
 
 t.test('a slice gains what is missing, and no more than anybody hears', async (t) => {
-  const { gainOfSlice } = await webModule('player/engine/in-step.ts');
+  const { gainOfSlice } = await webModule('state/engine/in-step.ts');
   t.equal(gainOfSlice(4, 0.001), 0.001);
   t.equal(gainOfSlice(4, 0.02), 0.008);
   t.equal(gainOfSlice(1, -0.02), -0.002);

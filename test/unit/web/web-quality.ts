@@ -2,7 +2,7 @@
 import t from 'tap';
 import { webModule } from '../../fixtures/web-module.ts';
 
-const { bitrateFor, isStarving } = await webModule('player/engine/quality.ts');
+const { bitrateFor, isStarving } = await webModule('state/engine/quality.ts');
 
 t.test('a fixed quality caps the bitrate, whatever the connection', async (t) => {
   for (const linkKbps of [50, Infinity]) {

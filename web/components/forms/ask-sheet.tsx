@@ -1,0 +1,38 @@
+// Asks before something that cannot be undone.
+import type { VNode } from 'preact';
+import { Button } from '../controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
+import { useAttempt } from './attempt.tsx';
+import { page as words } from '../../settings/words/page.ts';
+import './forms.css';
+
+interface Question {
+  readonly title: string;
+  readonly text: string;
+  /** What the button says that does it. */
+  readonly action: string;
+  /** Whether nothing is lost by it, so that the button needn't be red. */
+  readonly isHarmless?: boolean;
+  readonly act: () => Promise<unknown>;
+}
+
+function AskSheet({ title, text, action, isHarmless, act }: Question): VNode {
+  const { isBusy, attempt, fault } = useAttempt();
+  const agree = async (): Promise<void> => {
+    if (await attempt(act)) closeSheet();
+  };
+  return (
+    <Sheet title={title} onClose={closeSheet}>
+      <p>{text}</p>
+      {fault}
+      <div class="line wrap">
+        <Button class={isHarmless ? 'main' : 'bad'} aria-disabled={isBusy} onClick={() => void agree()}>
+          {action}
+        </Button>
+        <Button onClick={closeSheet}>{words.cancel}</Button>
+      </div>
+    </Sheet>
+  );
+}
+
+export const askFirst = (question: Question): void => openSheet(<AskSheet {...question} />);

@@ -1,0 +1,40 @@
+// Changes that may be refused. The reason stands beside the control, where it can be mended.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { Refusal } from '../../api/client.ts';
+import { reasonOf } from '../error-message.ts';
+
+/** Better sentences for some refusals, by their codes. */
+type Reasons = Readonly<Record<string, string>>;
+
+export interface Attempt {
+  readonly isBusy: boolean;
+  /** Does one thing at a time. @returns whether it was done */
+  readonly attempt: (work: () => Promise<unknown>, reasons?: Reasons) => Promise<boolean>;
+  /** Why the latest attempt failed. */
+  readonly fault: VNode | null;
+}
+
+export function useAttempt(): Attempt {
+  const isBusy = useSignal(false);
+  const reason = useSignal('');
+  const attempt = async (work: () => Promise<unknown>, reasons: Reasons = {}): Promise<boolean> => {
+    if (isBusy.value) return false;
+    isBusy.value = true;
+    reason.value = '';
+    try {
+      await work();
+    } catch (error) {
+      reason.value = (error instanceof Refusal && reasons[error.code]) || reasonOf(error);
+    }
+    isBusy.value = false;
+    return reason.value === '';
+  };
+  const fault =
+    reason.value === '' ? null : (
+      <p class="setting-fault" role="alert">
+        {reason.value}
+      </p>
+    );
+  return { isBusy: isBusy.value, attempt, fault };
+}

@@ -1,0 +1,38 @@
+// Puts a text on the clipboard. Browsers keep their newer way for pages with a certificate, which a house has not.
+import { Button, IconButton } from '../controls.tsx';
+import { tell } from '../toast.tsx';
+import { page as words } from '../../settings/words/page.ts';
+
+function copyBeside(button: HTMLElement, text: string): void {
+  const field = document.createElement('textarea');
+  field.value = text;
+  field.className = 'unseen';
+  // In an open dialog, nothing outside of it can be selected.
+  button.after(field);
+  field.select();
+  const isCopied = document.execCommand('copy');
+  field.remove();
+  button.focus();
+  tell(isCopied ? words.copied : words.notCopied);
+}
+
+/** @param what name of the text
+ *  @param children words on the button; without them it is a drawing */
+export const CopyButton = ({
+  text,
+  what,
+  children,
+}: {
+  readonly text: string;
+  readonly what: string;
+  readonly children?: string;
+}) => {
+  const copy = ({ currentTarget }: { readonly currentTarget: HTMLElement }): void => copyBeside(currentTarget, text);
+  return children === undefined ? (
+    <IconButton icon="copies" label={words.copyText(what)} onClick={copy} />
+  ) : (
+    <Button icon="copies" class="main" onClick={copy}>
+      {children}
+    </Button>
+  );
+};

@@ -1,0 +1,52 @@
+// An album, an artist or a playlist as a picture with its name.
+import type { ComponentChildren } from 'preact';
+import { useRef } from 'preact/hooks';
+import { Cover } from '../cover.tsx';
+import { useRowKeys } from './row-keys.ts';
+import './tile.css';
+
+interface TileProps {
+  readonly href: string;
+  readonly name: string;
+  readonly detail?: string | undefined;
+  readonly cover: string | null;
+  /** People have the shape of a door. */
+  readonly isPerson?: boolean;
+  /** Content over the cover. */
+  readonly children?: ComponentChildren;
+}
+
+export const Tile = ({ href, name, detail, cover, isPerson = false, children }: TileProps) => (
+  <div class={`tile ${isPerson ? 'tile-person' : ''}`}>
+    <a href={href}>
+      <Cover id={cover} name={name} />
+      <div class="tile-names">
+        <h3 dir="auto">{name}</h3>
+        <p class="soft small cut" dir="auto">
+          {detail}
+        </p>
+      </div>
+    </a>
+    {children}
+  </div>
+);
+
+/** Tiles beside and below each other. Arrows move between them. */
+export function Tiles({ children }: { readonly children: ComponentChildren }) {
+  const list = useRef<HTMLDivElement>(null);
+  useRowKeys(list, true);
+  return (
+    <div class="tiles" ref={list}>
+      {children}
+    </div>
+  );
+}
+
+export const WaitingTile = ({ isPerson = false }: { readonly isPerson?: boolean }) => (
+  <div class={`tile ${isPerson ? 'tile-person' : ''}`} aria-hidden="true">
+    <span class="cover waiting" />
+    <div class="tile-names">
+      <span class="waiting">Name of it</span>
+    </div>
+  </div>
+);

@@ -1,0 +1,32 @@
+// Favourites of the house lately, on the first page.
+import { CHART_TOPICS } from '../../api/live.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
+import { charts as words } from '../../recommendations/words.ts';
+
+const SONGS = 6;
+const DAYS = 30;
+
+/** Days rather than the month, which is empty when it begins. */
+function daysAgo(days: number): number {
+  const now = new Date();
+  return new Date(now.getFullYear(), now.getMonth(), now.getDate() - days).getTime();
+}
+
+/** Draws nothing before something was played. */
+export function Favourites() {
+  const songs =
+    useAnswer('GET /api/charts', { query: { from: daysAgo(DAYS), limit: SONGS } }, CHART_TOPICS).value.value?.songs ??
+    [];
+  if (songs.length === 0) return null;
+  return (
+    <section>
+      <div class="heading">
+        <h2>{words.favourites}</h2>
+        <span class="soft small">{words.lately}</span>
+        <a href="/charts">{words.all}</a>
+      </div>
+      <ChartSongs songs={songs} source={{ name: words.favourites, href: '/' }} columns="home-favourites" />
+    </section>
+  );
+}

@@ -1,0 +1,138 @@
+// Where somebody stopped, here or on another device, and how to go on.
+import { useComputed, useSignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { namesOf } from '../../state/player/devices.ts';
+import { api } from '../../api/client.ts';
+import { hasName, profile } from '../../api/session.ts';
+import { device } from '../../api/this-device.ts';
+import { Button, Lamp } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { current, isPlaying, position, queue } from '../../state/player/now.ts';
+import { seek, soundOn, toggle } from '../../state/player/player.ts';
+import { playHere } from '../../state/player/play-there.ts';
+import {
+  isHere,
+  isMine,
+  isSame,
+  isSameName,
+  queues,
+  secondsOf,
+  shown,
+  sounding,
+} from '../../state/player/shared-queue.ts';
+import { common } from '../../i18n/common.ts';
+import { clock, day } from '../../i18n/language.ts';
+import './go-on.css';
+import { home as words } from '../../home/words.ts';
+
+const FOLLOWING = 2;
+
+interface Stopped {
+  readonly song: SongJson;
+  readonly then: readonly SongJson[];
+  readonly told: string;
+  /** Words on the button that goes on. */
+  readonly button: string;
+  goOn(): void;
+  restart(): void;
+}
+
+function stoppedHere(): Stopped | undefined {
+  const song = current.value;
+  if (song === undefined) return undefined;
+  const { entries, index } = queue.value;
+  const then = entries.slice(index + 1, index + 1 + FOLLOWING).map((entry) => entry.song);
+  const restart = (): void => {
+    seek(0);
+    if (!isPlaying.value) toggle();
+  };
+  if (isPlaying.value && !isHere.value) {
+    const goOn = (): void => soundOn([device]);
+    return { song, then, told: words.playsOn(namesOf(sounding.value)), button: words.playHere, goOn, restart };
+  }
+  // The button tells the seconds while the music stands still.
+  if (isPlaying.value) return { song, then, told: words.playing, button: common.pause, goOn: toggle, restart };
+  return { song, then, told: words.stopped, button: words.goOn(clock(position.value)), goOn: toggle, restart };
+}
+
+/** The queue that this person played last on another device. */
+const latestElsewhere = (): QueueJson | undefined => {
+  const isOwn = (one: QueueJson): boolean => isSameName(one.person, profile.value) && !isSame(one, shown.value);
+  // People who have not said their names share one.
+  return hasName.value ? queues.value.find((one) => isOwn(one) && one.song !== null) : undefined;
+};
+
+function stoppedElsewhere(place: QueueJson, then: readonly SongJson[]): Stopped | undefined {
+  const { song, savedAtMs } = place;
+  if (song == null) return undefined;
+  const isOn = place.playing && place.devices.length > 0;
+  return {
+    song,
+    then,
+    told: isOn ? words.playsOn(namesOf(place.devices)) : words.stoppedElsewhere(day(savedAtMs)),
+    button: isOn ? words.playHere : words.goOn(clock(secondsOf(place))),
+    goOn: () => void playHere(place).catch(tellTrouble),
+    restart: () => void playHere(place, { seconds: 0 }).catch(tellTrouble),
+  };
+}
+
+async function followingOf(place: QueueJson): Promise<readonly SongJson[]> {
+  const query = { offset: place.index + 1, limit: FOLLOWING };
+  const { entries = [] } = await api('GET /api/queues/:person/:id/entries', { params: place, query });
+  return entries.flatMap(({ song }) => song ?? []);
+}
+
+/** Draws nothing for somebody who has not played anything yet. */
+export function GoOn() {
+  const elsewhere = useComputed(latestElsewhere).value;
+  const then = useSignal<readonly SongJson[]>([]);
+  /** Music that begins later must not push the page down under the finger that began it. */
+  const isShown = useRef(current.peek() !== undefined);
+  // A page with nothing to play switches to the listener's queue on another device, which is then no longer `elsewhere`.
+  const isFromElsewhere = shown.value.id !== device && isMine(shown.value);
+  if (elsewhere !== undefined || isFromElsewhere) isShown.current = true;
+  useEffect(() => {
+    if (elsewhere) followingOf(elsewhere).then((songs) => (then.value = songs), console.warn);
+  }, [elsewhere?.savedAtMs]);
+  const there = elsewhere && stoppedElsewhere(elsewhere, then.value);
+  const here = isShown.current ? stoppedHere() : undefined;
+  // Music that sounds now comes before music that waits.
+  const stopped = elsewhere?.playing && !isPlaying.value ? there : (here ?? there);
+  if (stopped === undefined) return null;
+  const { song, told, button, goOn, restart } = stopped;
+  const name = song.album || titleOf(song);
+  const href = song.albumId == null ? '/playing' : `/albums/${song.albumId}`;
+  return (
+    <section class="go-on">
+      <a href={href} aria-label={name} tabIndex={-1}>
+        <Cover id={song.cover} name={name} pixels={800} />
+      </a>
+      <div>
+        <p class="soft">{told}</p>
+        <h1 dir="auto">
+          <a href={href}>{name}</a>
+        </h1>
+        <p class="soft" dir="auto">
+          {artistOf(song)}, {titleOf(song)}
+        </p>
+        <div class="line wrap">
+          <Lamp isPlaying={button === common.pause} onClick={goOn}>
+            {button}
+          </Lamp>
+          <Button onClick={restart}>{words.fromStart}</Button>
+        </div>
+        <ol class="go-on-next wide">
+          {stopped.then.map((next) => (
+            <li key={next.id} class="cut" dir="auto">
+              <span class="soft">{words.then}</span> {titleOf(next)}
+            </li>
+          ))}
+        </ol>
+      </div>
+    </section>
+  );
+}

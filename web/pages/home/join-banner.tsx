@@ -1,0 +1,27 @@
+// The link to a running party on Home. Phones have no sidebar, so this is how they find it.
+import { Cover } from '../../components/cover.tsx';
+import { artistOf, titleOf } from '../../components/names.ts';
+import './join-banner.css';
+import { party } from '../../state/player/party.ts';
+import { party as words } from '../../party/words.ts';
+
+export function JoinBanner() {
+  const { queue, playing, isPaused } = party.value;
+  if (queue === null) return null;
+  return (
+    <section class="join-party night" aria-label={words.title}>
+      {playing && <Cover id={playing.cover} name={playing.album || playing.title} pixels={96} />}
+      <div>
+        <h2>{isPaused ? words.paused : words.isOn}</h2>
+        {playing && (
+          <p class="soft cut" dir="auto">
+            {titleOf(playing)} · {artistOf(playing)}
+          </p>
+        )}
+      </div>
+      <a class="button main" href="/party">
+        {words.enterTitle}
+      </a>
+    </section>
+  );
+}

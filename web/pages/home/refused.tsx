@@ -1,0 +1,27 @@
+// The page for visitors who reach an open network from outside its home.
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { command } from '../../../lib/command.ts';
+import { openSession, session } from '../../api/session.ts';
+import { access as words } from '../../layout/network-words.ts';
+
+const RETRY_MS = 3_000;
+
+export function Refused(): VNode {
+  // The library appears by itself once someone has trusted the network.
+  useEffect(() => {
+    const timer = setInterval(() => void openSession().catch(console.warn), RETRY_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const reason = session.value?.refused;
+  const needsClosing = reason === 'internet' || reason === 'tunnel';
+  return (
+    <main class="refused-page">
+      <h1>{words.unavailable}</h1>
+      <p class="soft">{needsClosing ? words[reason] : `${words.untrusted} ${words.ifHome}`}</p>
+      <p class="line">
+        <code>{`${command()} network ${needsClosing ? 'close' : 'trust'}`}</code>
+      </p>
+    </main>
+  );
+}

@@ -1,0 +1,91 @@
+// What others in the house listen to right now, and where.
+import { computed } from '@preact/signals';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import { type Listener, type Room, rooms } from '../../api/rooms.ts';
+import { api } from '../../api/client.ts';
+import { isGuest } from '../../api/session.ts';
+import { device } from '../../api/this-device.ts';
+import { Button } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { canSync, deviceWith } from '../../state/player/devices.ts';
+import { playWhenHere } from '../../state/player/player.ts';
+import { listenAlong } from '../../state/player/play-there.ts';
+import { queues, sounding } from '../../state/player/shared-queue.ts';
+import { common } from '../../i18n/common.ts';
+import './sounding-now.css';
+import { home as words } from '../../home/words.ts';
+
+/** More of them stand on the page of the house. */
+const SHOWN = 3;
+
+const playToo = (id: string): Promise<void> =>
+  playWhenHere(api('GET /api/songs/:id', { params: { id } }).then((song) => ({ songs: [song], isShuffled: false })));
+
+/** Music that a device of the house plays goes on here in step. An app only tells which song it plays. */
+function join({ player, song }: Listener): Promise<void> {
+  const queue = queueOn(player);
+  return queue === undefined ? playToo(song.id) : listenAlong(queue);
+}
+
+/** Guests change nothing, and network speakers can't play in sync. In both cases the song plays separately. */
+const queueOn = (player: string): QueueJson | undefined =>
+  isGuest.value || !canSync([player]) ? undefined : queues.value.find(({ devices }) => devices.includes(player));
+
+const Sounding = ({ room, listener }: { readonly room: Room; readonly listener: Listener }) => {
+  const { person, song, player } = listener;
+  const speaker = deviceWith(player);
+  return (
+    <li>
+      <Cover id={song.cover} name={song.album || song.title} pixels={96} />
+      <span class="sounding-song">
+        <span class="small" dir="auto">
+          {words.listens(person, (speaker?.isNetworkSpeaker && speaker.name) || room.name)}
+        </span>
+        <b class="cut" dir="auto">
+          {song.title || common.unknownTitle}
+        </b>
+        <span class="small cut" dir="auto">
+          {song.artist || common.unknownArtist}
+        </span>
+      </span>
+      <Button onClick={() => void join(listener).catch(tellTrouble)}>
+        {queueOn(player) ? words.listenAlong : words.playToo}
+      </Button>
+    </li>
+  );
+};
+
+/** True if this page hears or controls that music already. */
+const isShownHere = (player: string): boolean => player === device || sounding.value.includes(player);
+
+interface Elsewhere {
+  readonly room: Room;
+  readonly listener: Listener;
+}
+
+/** Music that sounds elsewhere. */
+export const othersListening = computed<readonly Elsewhere[]>(() =>
+  rooms.value
+    .flatMap((room) => room.listeners.map((listener) => ({ room, listener })))
+    .filter(({ listener }) => !isShownHere(listener.player)),
+);
+
+/** Draws nothing while nobody else listens. */
+export function SoundingNow() {
+  const others = othersListening.value.slice(0, SHOWN);
+  if (others.length === 0) return null;
+  return (
+    <section>
+      <div class="heading">
+        <h2>{words.sounding}</h2>
+        <a href="/house">{words.seeHouse}</a>
+      </div>
+      <ul class="sounding">
+        {others.map(({ room, listener }) => (
+          <Sounding key={listener.player} room={room} listener={listener} />
+        ))}
+      </ul>
+    </section>
+  );
+}

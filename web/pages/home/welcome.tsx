@@ -1,0 +1,152 @@
+// The first run: choose folders, enter a name, play, and add more devices.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { api, urlOf } from '../../api/client.ts';
+import { beCalled, hasName, profile, session } from '../../api/session.ts';
+import { computers, status } from '../../api/status.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button, Lamp } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { NameField } from '../../widgets/profiles/name-field.tsx';
+import { number } from '../../i18n/language.ts';
+import { openJoin } from '../../widgets/accounts/network-sheets.tsx';
+import { playWhenHere } from '../../state/player/player.ts';
+import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
+import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
+import { finishFirstRun } from '../../state/first-run.ts';
+import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
+import './welcome.css';
+import { devices, welcome as words } from '../../setup/words.ts';
+
+/** A dark house. The lit windows are the computers that are on. */
+const DarkHouse = ({ lit }: { readonly lit: number }): VNode => (
+  <svg class="first-house wide" viewBox="0 0 420 420" role="img" aria-label={words.house}>
+    <path fill="var(--ground)" d="M50 420V170H24L210 40l62 43V50h34v57l90 63h-26v250z" />
+    {[3, 0, 4, 1, 2, 5].map((window, i) => (
+      <path
+        key={window}
+        fill={i < lit ? 'var(--lamp)' : '#0b1a20'}
+        d={`M${window % 2 ? 222 : 82} ${190 + Math.floor(window / 2) * 74}h116v54h-116z`}
+      />
+    ))}
+  </svg>
+);
+
+/** The generated tune. It needs no queue, since nothing else can be played yet. */
+function Sample(): VNode {
+  const isPlaying = useSignal(false);
+  return (
+    <div class="line wrap">
+      {isPlaying.value ? (
+        <audio src={urlOf('GET /api/sample')} controls autoplay />
+      ) : (
+        <Button icon="play" onClick={() => (isPlaying.value = true)}>
+          {words.sample}
+        </Button>
+      )}
+      <span class="soft small">{words.sampleMore}</span>
+    </div>
+  );
+}
+
+function PrivateNetwork(): VNode | null {
+  const nearby = status.value?.network.privateNearby ?? [];
+  if (nearby.length === 0 || computers.value.length > 1) return null;
+  return (
+    <div class="setting-note" role="status">
+      <p>
+        <strong>{words.privateFound(nearby.map(({ name }) => name).join(', '))}</strong> {words.privateMore}
+      </p>
+      {session.value?.owner && (
+        <Button icon="key" class="main" onClick={openJoin}>
+          {words.enterCode}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function NoSongs(): VNode | null {
+  const { value: folders = [] } = useAnswer('GET /api/folders', session.value?.machine ? {} : null, ['scan']).value;
+  const { ownSongs, scanning } = status.value?.catalog ?? {};
+  return folders.length > 0 && ownSongs === 0 && !scanning ? <p>{words.noSongs}</p> : null;
+}
+
+const playSomething = (): Promise<void> =>
+  playWhenHere(api('GET /api/songs', { query: { limit: 200 } }).then(({ songs }) => ({ songs, isShuffled: true })));
+
+function Listen({ songs }: { readonly songs: number }): VNode {
+  if (songs === 0) return <Sample />;
+  return (
+    <>
+      <span class="soft">{words.found(songs)}</span>
+      <Lamp onClick={() => void playSomething().catch(tellTrouble)}>{words.play}</Lamp>
+    </>
+  );
+}
+
+export function Welcome(): VNode {
+  const online = computers.value.filter(({ isOn }) => isOn).length;
+  const songs = status.value?.catalog.songs ?? 0;
+  const transfer = status.value?.replication.transfer;
+  const title = songs > 0 ? words.titleReady : online > 1 ? words.titleMany : words.title;
+  // Opening another page also ends the setup, once there is music.
+  useEffect(() => () => void (status.peek()?.catalog.songs && finishFirstRun()), []);
+  return (
+    <div class="first">
+      <div>
+        <h1>
+          {title[0]}
+          <br />
+          {title[1]}
+        </h1>
+        <p class="first-intro">{words.intro}</p>
+        <PrivateNetwork />
+        {transfer != null && <p role="status">{words.syncing(number(transfer.done), number(transfer.total))}</p>}
+        <ol class="first-steps">
+          <li>
+            <b>{words.folder}</b>
+            <span class="soft">
+              {words.folderMore} {session.value?.open && words.isOpen}
+            </span>
+            {session.value?.machine ? <FolderList /> : <HowToLogIn />}
+            <ScanProgress />
+            <NoSongs />
+          </li>
+          {session.value?.user == null && (
+            <li>
+              <b>{words.name}</b>
+              <span class="soft">{words.nameMore}</span>
+              <div class="line wrap">
+                {!hasName.value && <ProfileChips onChoose={beCalled} />}
+                <NameField onName={beCalled} savesOnBlur />
+                <span class="soft cut" role="status">
+                  {hasName.value && words.hello(profile.value)}
+                </span>
+              </div>
+            </li>
+          )}
+          <li>
+            <b>{words.listen}</b>
+            <Listen songs={songs} />
+          </li>
+          <li>
+            <b>{devices.phone}</b>
+            <AddPhone />
+          </li>
+          <li>
+            <b>{devices.computer}</b>
+            <AddComputer />
+          </li>
+        </ol>
+        {songs > 0 && (
+          <Button class="main" onClick={finishFirstRun}>
+            {words.done}
+          </Button>
+        )}
+      </div>
+      <DarkHouse lit={online} />
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+// The house from outside: a window for each computer, and wires between them.
+import type { Room, Wire } from '../../api/rooms.ts';
+import { status } from '../../api/status.ts';
+import { RoomWindow } from './window.tsx';
+import { rowsOf, Wires } from './wires.tsx';
+import type { Picture } from './rehearsal.ts';
+import { words } from '../../house-page/words.ts';
+
+/** From so many computers on, the windows are small. */
+const MANY = 9;
+
+const addressOfHouse = (): string | null => {
+  const name = status.value?.gatewayName;
+  return name == null ? null : `${name}:7700`;
+};
+
+const touches = (wire: Wire, id: string): boolean => wire.from === id || wire.to === id;
+
+export function Facade({
+  picture: { rooms, wires },
+  chosen,
+  onChoose,
+}: {
+  readonly picture: Picture;
+  readonly chosen: string;
+  readonly onChoose: (id: string) => void;
+}) {
+  const isMany = rooms.length >= MANY;
+  const most = Math.max(1, ...rooms.map(({ songs = 0 }) => songs));
+  // The wires of the chosen window are seen, whatever else is on its way.
+  const inOrder = [...wires].sort((a, b) => Number(touches(b, chosen)) - Number(touches(a, chosen)));
+  return (
+    <div class={`facade night ${isMany ? 'many' : ''}`} style={{ '--rows': rowsOf(rooms.length, isMany) }}>
+      <div class="roof">
+        <b dir="auto">{status.value?.network.name}</b>
+        <span class="small soft">{addressOfHouse()}</span>
+      </div>
+      <div class="floors" role="radiogroup" aria-label={words.rooms}>
+        {rooms.map((room: Room) => (
+          <RoomWindow
+            key={room.id}
+            room={room}
+            wires={wires.filter((wire) => touches(wire, room.id))}
+            share={(room.songs ?? 0) / most}
+            isChosen={room.id === chosen}
+            isSmall={isMany}
+            onChoose={() => onChoose(room.id)}
+          />
+        ))}
+        <Wires wires={inOrder} rooms={rooms} isMany={isMany} />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+// What the house would look like without one computer: the same picture with other facts. Nothing is switched off.
+import type { OffJson } from '../../../lib/api/house.ts';
+import type { Job, Room, Wire } from '../../api/rooms.ts';
+
+export interface Picture {
+  readonly rooms: readonly Room[];
+  readonly wires: readonly Wire[];
+}
+
+/** Who gets each job of the one that goes off. */
+export function jobsAfter({ coordinator, roles }: OffJson, room: Room): ReadonlyMap<Job, string | null> {
+  const jobs = new Map<Job, string | null>(roles.map(({ role, to }) => [role, to]));
+  if (room.jobs.includes('caretaker')) jobs.set('caretaker', coordinator);
+  return jobs;
+}
+
+export function without(leaving: Room, off: OffJson, { rooms, wires }: Picture): Picture {
+  const jobs = jobsAfter(off, leaving);
+  const sources = new Map(
+    off.listeners.flatMap(({ player, from: [first] }) => (first ? [[player, first] as const] : [])),
+  );
+  const changed = rooms.map((room): Room => {
+    if (room.id === leaving.id) return { ...room, isOn: false, jobs: [], listeners: [], heardAt: 0 };
+    const more = [...jobs].filter(([, to]) => to === room.id).map(([job]) => job);
+    return more.length === 0 ? room : { ...room, jobs: [...room.jobs, ...more] };
+  });
+  const moved = wires.flatMap((wire): Wire[] => {
+    if (wire.to === leaving.id) return [];
+    if (wire.from !== leaving.id) return [wire];
+    const there = rooms.find(({ id }) => id === wire.to);
+    const from = wire.isCopy ? undefined : there?.listeners.map(({ player }) => sources.get(player)).find(Boolean);
+    return from === undefined || from === wire.to ? [] : [{ ...wire, from }];
+  });
+  return { rooms: changed, wires: moved };
+}

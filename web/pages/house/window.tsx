@@ -1,0 +1,137 @@
+// One window of the house: a computer, what plays there, what it holds and what it does for the others.
+import type { Listener, Room, Wire } from '../../api/rooms.ts';
+import { sounds } from '../../api/rooms.ts';
+import { nameOf, status } from '../../api/status.ts';
+import { Cover } from '../../components/cover.tsx';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { Panes } from '../../components/panes.tsx';
+import { Person } from '../../components/person.tsx';
+import { common } from '../../i18n/common.ts';
+import { number, timeOfDay } from '../../i18n/language.ts';
+import { jobs as jobNames } from '../../i18n/jobs.ts';
+import { words } from '../../house-page/words.ts';
+
+export const JOB_ICONS = {
+  gateway: 'door',
+  caretaker: 'key',
+  music: 'copies',
+  users: 'book',
+  recommendations: 'spark',
+} as const satisfies Readonly<Record<Room['jobs'][number], IconName>>;
+
+function stateOf(room: Room): string {
+  if (room.isUnreachable) return words.unreachable;
+  if (!room.isOn) return room.heardAt > 0 ? words.offSince(timeOfDay(room.heardAt)) : words.off;
+  if (room.isHere) return words.here;
+  const member = status.value?.members.find(({ id }) => id === room.id);
+  if (member?.state === 'suspect') return words.noAnswer;
+  if (member?.leaving) return words.leaving;
+  return room.isRemote ? words.remote : '';
+}
+
+/** How fast music comes or goes, whichever is more, and where. */
+function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wire[] }) {
+  const sum = (some: readonly Wire[]): number => some.reduce((all, { bytesPerSecond }) => all + bytesPerSecond, 0);
+  const [goes, comes] = [wires.filter(({ from }) => from === id), wires.filter(({ to }) => to === id)];
+  const [first] = goes;
+  const [source] = comes;
+  if (first === undefined && source === undefined) return null;
+  const isSending = sum(goes) >= sum(comes);
+  const others = new Set(goes.map(({ to }) => to));
+  const where = isSending
+    ? others.size > 1
+      ? words.toMany(others.size)
+      : words.toOne(nameOf(first?.to ?? '') ?? '')
+    : (source?.isCopy ? words.copiesFrom : words.fromOne)(nameOf(source?.from ?? '') ?? '');
+  return (
+    <span class="window-rate number">
+      <b>{words.rate(isSending ? sum(goes) : sum(comes))}</b>
+      <span class="small">{where}</span>
+    </span>
+  );
+}
+
+const Song = ({ listener: { person, song } }: { readonly listener: Listener }) => (
+  <span class="window-song">
+    <Cover id={song.cover} name={song.album || song.title} pixels={96} />
+    <span>
+      <b class="cut" dir="auto">
+        {song.title || common.unknownTitle}
+      </b>
+      <span class="small cut" dir="auto">
+        {words.listens(person)}
+      </span>
+    </span>
+  </span>
+);
+
+const Shelf = ({ room: { songs, only, isOn }, share }: { readonly room: Room; readonly share: number }) => (
+  <span class="window-shelf" style={{ '--share': share }}>
+    <i />
+    <span class="small number">
+      {songs !== undefined && (isOn || only > 0 ? common.songs(songs) : words.elsewhereToo(common.songs(songs)))}
+    </span>
+  </span>
+);
+
+interface WindowProps {
+  readonly room: Room;
+  /** Those that end here. */
+  readonly wires: readonly Wire[];
+  /** Its songs beside those of the computer that has most: 0 to 1. */
+  readonly share: number;
+  readonly isChosen: boolean;
+  readonly isSmall: boolean;
+  readonly onChoose: () => void;
+}
+
+/** More do not fit beside the jobs. */
+const PEOPLE_SHOWN = 2;
+
+export function RoomWindow({ room, wires, share, isChosen, isSmall, onChoose }: WindowProps) {
+  const listener = room.listeners.find(({ here }) => here);
+  const light = !room.isOn ? 'off' : sounds(room) ? 'plays' : 'idle';
+  // A small window has no room for both a song and the version.
+  const version = room.version === undefined || (isSmall && listener !== undefined) ? '' : words.version(room.version);
+  const state = stateOf(room) || (isSmall && light === 'idle' ? words.quiet : '');
+  return (
+    <label class={`window ${light}`}>
+      <input class="unseen" type="radio" name="room" checked={isChosen} onChange={onChoose} />
+      <span class="window-sign">
+        <span>
+          <b class="window-name" dir="auto">
+            {room.name}
+          </b>
+          <span class="small">{[state, version].filter(Boolean).join(' · ')}</span>
+        </span>
+        {!isSmall && <Rate id={room.id} wires={wires} />}
+      </span>
+      {listener !== undefined ? <Song listener={listener} /> : !isSmall && <Shelf room={room} share={share} />}
+      {!isSmall && (
+        <span class="window-floor">
+          {room.listeners.slice(0, PEOPLE_SHOWN).map(({ player, person, here }) => (
+            <span key={player} class="window-person">
+              <Person name={person} isBig />
+              {!here && <Icon name="phone" />}
+            </span>
+          ))}
+          {room.listeners.length > PEOPLE_SHOWN && <b>+{number(room.listeners.length - PEOPLE_SHOWN)}</b>}
+          <span class="window-jobs">
+            {room.isOn && room.only > 0 && (
+              <span class="job only">
+                <Panes computers={1} />
+                {number(room.only)} {words.onlyHere}
+              </span>
+            )}
+            {room.jobs.map((job) => (
+              <span key={job} class="job" title={jobNames[job].join(': ')}>
+                <Icon name={JOB_ICONS[job]} />
+                <span class="job-name">{jobNames[job][0]}</span>
+              </span>
+            ))}
+          </span>
+        </span>
+      )}
+    </label>
+  );
+}

@@ -1,0 +1,133 @@
+// The page on which people drop the exports of other programs.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { ImportJson } from '../../../lib/api/imports.ts';
+import { hasName, isGuest, session } from '../../api/session.ts';
+import { Button } from '../../components/controls.tsx';
+import { chooseProfile } from '../../widgets/profiles/account-button.tsx';
+import { Meter } from '../../components/forms/meter.tsx';
+import '../../components/forms/forms.css';
+import './import-page.css';
+import { addFiles, addMusicFolders, apply, current, isBusy, problems, reading, startOver } from './session.ts';
+import { hasAnythingNew, Summary } from './summary.tsx';
+import { words } from '../../imports/words.ts';
+
+function DropZone(): VNode {
+  const picker = useRef<HTMLInputElement>(null);
+  const picked = (input: HTMLInputElement): void => {
+    const files = [...(input.files ?? [])];
+    input.value = '';
+    if (files.length > 0) void addFiles(files);
+  };
+  return (
+    <div class="import-drop">
+      <b>{words.drop}</b>
+      <p class="soft small">{words.formats}</p>
+      <div class="line wrap">
+        <Button class={current.value ? '' : 'main'} disabled={isBusy.value} onClick={() => picker.current?.click()}>
+          {words.choose}
+        </Button>
+        {session.value?.owner && (
+          <Button disabled={isBusy.value} onClick={() => void addMusicFolders()}>
+            {words.fromFolders}
+          </Button>
+        )}
+      </div>
+      <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => picked(currentTarget)} />
+    </div>
+  );
+}
+
+function Progress(): VNode {
+  const { state, done = 0, total = 0 } = current.value ?? {};
+  const step = state === 'writing' ? words.writing : words.matching;
+  const label = reading.value === undefined ? step : words.reading(reading.value);
+  return (
+    <div role="status">
+      <p>{label}</p>
+      {reading.value === undefined && <Meter label={label} value={done} max={total} />}
+    </div>
+  );
+}
+
+function Result({ state: { id, state, profile, files, summary } }: { readonly state: ImportJson }): VNode | null {
+  if (summary === null) return null;
+  const isDone = state === 'done';
+  const isNew = hasAnythingNew(summary);
+  return (
+    <section class="import-result">
+      <h2>{isDone ? words.done(profile) : isNew ? words.preview(profile) : words.nothingNew}</h2>
+      <ul class="soft small">
+        {files.map(({ name, formats }, i) => (
+          <li key={i} dir="auto">
+            {name}: {formats.join(', ') || words.nothingInFile}
+          </li>
+        ))}
+      </ul>
+      <Summary summary={summary} isDone={isDone} />
+      {!isDone && isNew && <p class="soft small">{words.noUndo}</p>}
+      <div class="line wrap">
+        {!isDone && isNew && (
+          <Button class="main" onClick={() => void apply(id)}>
+            {words.apply}
+          </Button>
+        )}
+        {isDone && summary.playlists.added > 0 && (
+          <a class="button" href="/playlists">
+            {words.toPlaylists}
+          </a>
+        )}
+        {!isDone && <Button onClick={startOver}>{isNew ? words.cancel : words.close}</Button>}
+      </div>
+    </section>
+  );
+}
+
+export function ImportPage(): VNode {
+  const isOver = useSignal(false);
+  const mayImport = hasName.value && !isGuest.value;
+  const drop = (event: DragEvent): void => {
+    event.preventDefault();
+    isOver.value = false;
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (mayImport && files.length > 0) void addFiles(files);
+  };
+  return (
+    <div
+      class={`import-page ${isOver.value ? 'is-over' : ''}`}
+      onDragOver={(event) => {
+        event.preventDefault();
+        isOver.value = true;
+      }}
+      onDragLeave={() => (isOver.value = false)}
+      onDrop={drop}
+    >
+      <h1>{words.title}</h1>
+      <p class="soft">{words.about}</p>
+      {isGuest.value && <p>{words.noGuests}</p>}
+      {!hasName.value && (
+        <p>
+          <Button class="main" onClick={chooseProfile}>
+            {words.chooseName}
+          </Button>
+        </p>
+      )}
+      {mayImport && <DropZone />}
+      {problems.value.map((problem) => (
+        <p key={problem} class="setting-fault" role="alert" dir="auto">
+          {problem}
+        </p>
+      ))}
+      {isBusy.value ? <Progress /> : current.value && <Result state={current.value} />}
+      <details>
+        <summary>{words.how}</summary>
+        <ul>
+          {words.steps.map((step) => (
+            <li key={step}>{step}</li>
+          ))}
+        </ul>
+      </details>
+    </div>
+  );
+}

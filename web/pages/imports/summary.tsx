@@ -1,0 +1,65 @@
+// What an import would add or has added, and the songs that the library doesn't have.
+import type { VNode } from 'preact';
+import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
+import { number } from '../../i18n/language.ts';
+import { words } from '../../imports/words.ts';
+
+const KINDS = ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays'] as const;
+
+/** Likes of missing songs are stored too, to take effect later. */
+export const hasAnythingNew = (summary: ImportSummaryJson): boolean =>
+  KINDS.some((kind) => summary[kind].added > 0) || summary.lateLikes > 0;
+
+function Missing({ summary: { missing, missingSongs } }: { readonly summary: ImportSummaryJson }): VNode {
+  return (
+    <details>
+      <summary>{words.missingSongs(missingSongs)}</summary>
+      <p class="soft small">{words.missingMore}</p>
+      <ul class="import-missing">
+        {missing.map(({ artist, title }) => (
+          <li key={`${artist}\n${title}`} dir="auto">
+            {title} <span class="soft">{artist}</span>
+          </li>
+        ))}
+      </ul>
+      {missing.length < missingSongs && (
+        <p class="soft small">{words.andMore(number(missingSongs - missing.length))}</p>
+      )}
+    </details>
+  );
+}
+
+export function Summary({ summary, isDone }: { readonly summary: ImportSummaryJson; readonly isDone: boolean }): VNode {
+  const kinds = KINDS.filter((kind) => Object.values(summary[kind]).some((count) => count > 0));
+  return (
+    <>
+      {kinds.length > 0 && (
+        <table class="import-table">
+          <thead>
+            <tr>
+              <td />
+              <th scope="col">{isDone ? words.added : words.toAdd}</th>
+              <th scope="col">{words.known}</th>
+              <th scope="col">{words.missing}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {kinds.map((kind) => (
+              <tr key={kind}>
+                <th scope="row">{words.kinds[kind]}</th>
+                <td class="number">{number(summary[kind].added)}</td>
+                <td class="number">{number(summary[kind].known)}</td>
+                <td class="number">{kind === 'playlists' ? '' : number(summary[kind].missing)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {summary.playlists.added > 0 && (
+        <p>{summary.arePlaylistsPrivate ? words.privatePlaylists : words.sharedPlaylists}</p>
+      )}
+      {summary.playsBeforeClear > 0 && <p>{words.beforeClear(number(summary.playsBeforeClear))}</p>}
+      {summary.missingSongs > 0 && <Missing summary={summary} />}
+    </>
+  );
+}

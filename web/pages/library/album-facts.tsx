@@ -1,0 +1,44 @@
+// Where an album is kept, who brought it, and how it sounds.
+import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
+import { computers, nameOf } from '../../api/status.ts';
+import { Panes } from '../../components/panes.tsx';
+import { day, number } from '../../i18n/language.ts';
+import { albumPage as words } from '../../library/words.ts';
+
+/** Names of the computers that are on and have every song. */
+const holdersOf = (tracks: readonly TrackJson[]): string[] =>
+  computers.value
+    .filter(({ id, isOn }) => isOn && tracks.every(({ providers }) => providers.includes(id)))
+    .map(({ name }) => name);
+
+const sizeOf = (bytes: number): string =>
+  bytes < 1e9 ? `${number(Math.max(1, Math.round(bytes / 1e6)))} MB` : `${number(Math.round(bytes / 1e8) / 10)} GB`;
+
+const soundOf = (tracks: readonly TrackJson[]): string => {
+  const formats = [...new Set(tracks.map(({ codec, sourceCodec = codec }) => sourceCodec.toUpperCase()))];
+  const rates = [...new Set(tracks.map(({ samplesPerSecond = 0 }) => samplesPerSecond))];
+  const [rate = 0] = rates;
+  return [...formats, rates.length === 1 && rate > 0 ? `${number(rate / 1000)} kHz` : undefined]
+    .filter(Boolean)
+    .join(', ');
+};
+
+export function AlbumFacts({ album, tracks }: AlbumPageJson) {
+  const holders = holdersOf(tracks);
+  const copies = Math.min(...tracks.map(({ machines = 0 }) => machines));
+  const from = album.addedBy === null ? undefined : nameOf(album.addedBy);
+  return (
+    <dl class="facts">
+      <dt>{words.kept}</dt>
+      <dd>
+        <Panes computers={copies} /> {holders.length > 0 ? words.keptOn(holders, copies) : words.keptInParts(copies)}
+      </dd>
+      <dt>{words.added}</dt>
+      <dd>{from === undefined ? day(album.addedAtMs) : words.addedFrom(day(album.addedAtMs), from)}</dd>
+      <dt>{words.sound}</dt>
+      <dd>
+        {soundOf(tracks)}, {sizeOf(album.sizeBytes)}
+      </dd>
+    </dl>
+  );
+}

@@ -1,0 +1,204 @@
+// One album: its cover, what is known about it, and its songs.
+import { useEffect } from 'preact/hooks';
+import { useLocation, useRoute } from 'preact-iso';
+import type { AlbumJson, AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { api, isGone } from '../../api/client.ts';
+import { isGuest } from '../../api/session.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { Missing } from '../../components/nothing.tsx';
+import { Tiles } from '../../components/lists/tile.tsx';
+import { resumeChapter, resumeSeconds } from '../../state/player/bookmarks.ts';
+import { playSongs } from '../../state/player/player.ts';
+import { common } from '../../i18n/common.ts';
+import { AlbumFacts } from './album-facts.tsx';
+import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
+import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import './album.css';
+import { LoveButton } from '../../widgets/library/love-button.tsx';
+import { withoutHidden } from '../../state/library/marks.ts';
+import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { addToPlaylist, addToQueue } from '../../widgets/song-list/song-menu.ts';
+import { albumPage as words, songMenu } from '../../library/words.ts';
+import { usePinItems } from '../../state/library/pins.ts';
+import { ArtistLinks } from '../../widgets/song-list/links.tsx';
+
+function Actions({ album, tracks }: AlbumPageJson) {
+  const pinItems = usePinItems({ kind: 'album', id: album.id });
+  const source = sourceOf(album);
+  const play = (isShuffled: boolean): void => {
+    const songs = withoutHidden(tracks);
+    playSongs(songs, { source, isShuffled, ...(!isShuffled && resumeChapter(songs)) });
+  };
+  return (
+    <div class="line wrap actions">
+      <PlayButtons source={source} play={play} />
+      <LoveButton kind="albums" id={album.id} label={words.love} />
+      <IconButton
+        icon="queue"
+        label={songMenu.addToQueue}
+        class="wide"
+        onClick={() => addToQueue(withoutHidden(tracks))}
+      />
+      {!isGuest.value && (
+        <IconButton
+          icon="list"
+          label={songMenu.addToPlaylist}
+          class="wide"
+          onClick={() => void addToPlaylist(tracks)}
+        />
+      )}
+      <IconButton
+        icon="more"
+        label={songMenu.moreAbout(album.name)}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(event, album.name, [...albumMenuOf(album, tracks), ...pinItems])}
+      />
+    </div>
+  );
+}
+
+const discOf = (track: TrackJson | undefined): number => Math.max(track?.disc ?? 1, 1);
+
+function TimeLeft({ song }: { readonly song: TrackJson }) {
+  const heardMs = resumeSeconds(song) * 1000;
+  if (heardMs === 0 || heardMs >= song.durationMs) return null;
+  return <span class="soft small">{words.minutesLeft(Math.ceil((song.durationMs - heardMs) / 60_000))}</span>;
+}
+
+function Songs({ album, tracks }: AlbumPageJson) {
+  const hasDiscs = tracks.some((track) => discOf(track) !== discOf(tracks[0]));
+  const heading = (track: TrackJson, index: number): string | undefined =>
+    index === 0 || discOf(tracks[index - 1]) !== discOf(track) ? words.disc(discOf(track)) : undefined;
+  return (
+    <SongList
+      songs={tracks}
+      source={sourceOf(album)}
+      detail={(song) => song.artist !== album.artist && <ArtistLinks song={song} />}
+      more={(song) => <TimeLeft song={song} />}
+      {...(hasDiscs && { heading })}
+      isNumbered
+    />
+  );
+}
+
+const By = ({ album }: { readonly album: AlbumJson }) => (
+  <p class="by">
+    {album.artists.length === 0 && <b dir="auto">{album.artist || common.unknownArtist}</b>}
+    {album.artists.map(({ id, name }, i) => (
+      <span key={id}>
+        {i > 0 && ', '}
+        <a href={`/artists/${id}`} dir="auto">
+          <b>{name}</b>
+        </a>
+      </span>
+    ))}{' '}
+    <span class="soft">
+      {[album.year || undefined, common.songs(album.songs), common.length(album.durationMs)].filter(Boolean).join(', ')}
+    </span>
+  </p>
+);
+
+/** Other albums to show: two rows on most screens. */
+const OTHERS = 12;
+
+function OtherAlbums({ album }: { readonly album: AlbumJson }) {
+  const [artist] = album.artists;
+  const others =
+    useAnswer(
+      'GET /api/albums',
+      artist === undefined ? null : { query: { artist: artist.id, order: 'year', limit: OTHERS + 1 } },
+    ).value.value?.albums.filter(({ id }) => id !== album.id) ?? [];
+  if (artist === undefined || others.length === 0) return null;
+  return (
+    <section>
+      <div class="heading">
+        <h2>{words.moreBy(artist.name)}</h2>
+        <a href={`/artists/${artist.id}`}>{words.everything}</a>
+      </div>
+      <Tiles>
+        {others.slice(0, OTHERS).map((other) => (
+          <AlbumTile
+            key={other.id}
+            album={other}
+            detail={other.year > 0 ? String(other.year) : common.songs(other.songs)}
+          />
+        ))}
+      </Tiles>
+    </section>
+  );
+}
+
+const Waiting = () => (
+  <section class="album" aria-busy="true" aria-label={words.waiting}>
+    <div class="sleeve">
+      <span class="cover waiting" />
+    </div>
+    <div>
+      <h1 class="huge">
+        <span class="waiting">Name of it</span>
+      </h1>
+      <p class="by">
+        <span class="waiting">Who made it, and when</span>
+      </p>
+      <div class="actions" />
+      {Array.from({ length: 8 }, (_, i) => (
+        <p key={i} class="waiting-song">
+          <span class="waiting">A song that is on its way</span>
+        </p>
+      ))}
+    </div>
+  </section>
+);
+
+/** An album that may have got another id, since its tags were corrected. Old ids lead to it too. */
+function useAlbum(id: string): { readonly page?: AlbumPageJson | undefined; readonly error?: Error | undefined } {
+  const { route } = useLocation();
+  const { value: page, error } = useAnswer('GET /api/albums/:id', { params: { id } }, ['catalog', 'members']).value;
+  const now = page?.album.id;
+  useEffect(() => {
+    const path = `/albums/${now}`;
+    if (now !== undefined && location.pathname !== path) history.replaceState(history.state, '', path);
+  }, [now, id]);
+  // Somebody took a correction back while the album was open: its songs know where they are now.
+  const song = isGone(error) ? page?.tracks[0]?.id : undefined;
+  useEffect(() => {
+    if (song === undefined) return;
+    api('GET /api/songs/:id', { params: { id: song } }).then(
+      ({ albumId }) => albumId != null && route(`/albums/${albumId}`, true),
+      console.warn,
+    );
+  }, [song]);
+  return { page, error };
+}
+
+export function Album() {
+  const { id = '' } = useRoute().params;
+  const { page, error } = useAlbum(id);
+  if (error !== undefined && (page === undefined || isGone(error)))
+    return <Missing error={error} title={words.gone} text={words.goneMore} href="/albums" others={words.allAlbums} />;
+  if (page === undefined) return <Waiting />;
+  const { album, tracks } = page;
+  return (
+    <>
+      <section class="album">
+        <div class="sleeve">
+          <Cover id={album.cover} name={album.name} pixels={800} />
+          <AlbumFacts {...page} />
+        </div>
+        <div>
+          <h1 class="huge" dir="auto">
+            {album.name}
+          </h1>
+          <By album={album} />
+          <Actions {...page} />
+          <Songs album={album} tracks={tracks} />
+        </div>
+      </section>
+      <OtherAlbums album={album} />
+    </>
+  );
+}

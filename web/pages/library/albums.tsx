@@ -1,0 +1,51 @@
+// All albums of the house.
+import { Nothing } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import { type Choice, useChoice, useChosen } from './choice.ts';
+import { ListPage } from './list-page.tsx';
+import { NoneWith } from '../../components/no-matches.tsx';
+import { lists as words } from '../../library/words.ts';
+
+const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
+
+function Order({ order, choose }: { readonly order: string; readonly choose: (change: Choice) => void }) {
+  return (
+    <select
+      class="button"
+      aria-label={words.order}
+      value={order}
+      onChange={({ currentTarget }) => choose({ order: ORDERS[currentTarget.selectedIndex] })}
+    >
+      {ORDERS.map((one) => (
+        <option key={one} value={one}>
+          {words.albumOrders[one]}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+const NoAlbums = ({ q, only, order }: Choice) => {
+  if (q) return <NoneWith text={q} />;
+  if (only === 'loved') return <Nothing title={words.noLovedAlbums} text={words.noLovedMore} />;
+  if (order === 'played') return <Nothing title={words.nonePlayed} text={words.nonePlayedMore} />;
+  return <Nothing title={words.noAlbums} text={words.noAlbumsMore} />;
+};
+
+export function Albums() {
+  const [{ order = 'newest', ...choice }, choose] = useChoice();
+  const chosen = useChosen('GET /api/albums', { q: choice.q, order }, ({ albums }) => albums, choice.only);
+  return (
+    <ListPage
+      {...chosen}
+      title={common.albumsPage}
+      heading={words.albumOrders[order as 'newest'] ?? common.albumsPage}
+      filter={words.filterAlbums}
+      tile={(album) => <AlbumTile album={album} />}
+      nothing={<NoAlbums {...choice} order={order} />}
+    >
+      <Order order={order} choose={choose} />
+    </ListPage>
+  );
+}

@@ -1,0 +1,14 @@
+// An artist as a tile: people are doors.
+import type { ArtistJson } from '../../../lib/api/library.ts';
+import { Tile } from '../../components/lists/tile.tsx';
+import { common } from '../../i18n/common.ts';
+
+export const ArtistTile = ({ artist: { id, name, albums, songs, cover } }: { readonly artist: ArtistJson }) => (
+  <Tile
+    href={`/artists/${id}`}
+    name={name}
+    detail={albums > 0 ? common.albums(albums) : common.songs(songs)}
+    cover={cover}
+    isPerson
+  />
+);

@@ -1,0 +1,157 @@
+// One artist: the albums by year, the songs, and albums of others.
+import { useSignal } from '@preact/signals';
+import { useRef } from 'preact/hooks';
+import { useRoute } from 'preact-iso';
+import type { AlbumJson, ArtistJson, ArtistPageJson, TrackJson } from '../../../lib/api/library.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { isGone } from '../../api/client.ts';
+import { CloseArtists } from '../../widgets/recommendations/close-artists.tsx';
+import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
+import { Button } from '../../components/controls.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Missing } from '../../components/nothing.tsx';
+import { useRowKeys } from '../../components/lists/row-keys.ts';
+import { Tiles } from '../../components/lists/tile.tsx';
+import { playSongs } from '../../state/player/player.ts';
+import type { Source } from '../../state/player/queue.ts';
+import { common } from '../../i18n/common.ts';
+import { AlbumTile } from '../../widgets/library/album-tile.tsx';
+import './artist.css';
+import { LoveButton } from '../../widgets/library/love-button.tsx';
+import { isLoved, recordingOf, withoutHidden } from '../../state/library/marks.ts';
+import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { artistPage as words } from '../../library/words.ts';
+import { AlbumLink } from '../../widgets/song-list/links.tsx';
+
+/** The most that one answer holds. */
+const SONGS = 1_000;
+/** Songs to show before somebody asks for all. */
+const FIRST_SONGS = 10;
+
+function Actions({
+  artist,
+  songs,
+  source,
+}: {
+  readonly artist: ArtistJson;
+  readonly songs: readonly TrackJson[];
+  readonly source: Source;
+}) {
+  const play = (isShuffled: boolean): void => playSongs(withoutHidden(songs), { source, isShuffled });
+  return (
+    <div class="line wrap actions">
+      <PlayButtons source={source} disabled={songs.length === 0} play={play} />
+      <RadioButton from={[artist.id]} name={artist.name} />
+      <LoveButton kind="artists" id={artist.id} label={words.love} />
+      <span class="soft">{words.has(artist.albums, artist.songs)}</span>
+    </div>
+  );
+}
+
+/** Line below an album: its other artists, or the number of songs. */
+function detailOf({ artists, songs }: AlbumJson, { id }: ArtistJson): string {
+  const others = artists.filter((one) => one.id !== id).map(({ name }) => name);
+  return others.length > 0 ? words.with(others.join(', ')) : common.songs(songs);
+}
+
+function ByYear({ artist, albums }: ArtistPageJson) {
+  const list = useRef<HTMLOListElement>(null);
+  useRowKeys(list, true);
+  return (
+    <section>
+      <h2>{common.albumsPage}</h2>
+      <ol class="years" ref={list}>
+        {albums.map((album) => (
+          <li key={album.id}>
+            <b class="number">{album.year || words.noYear}</b>
+            <AlbumTile album={album} detail={detailOf(album, artist)} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Songs({ songs, source }: { readonly songs: readonly TrackJson[]; readonly source: Source }) {
+  const isLovedOnly = useSignal(false);
+  const areAll = useSignal(false);
+  const loved = songs.filter((song) => isLoved(recordingOf(song)));
+  const wanted = isLovedOnly.value && loved.length > 0 ? loved : songs;
+  const shown = areAll.value ? wanted : wanted.slice(0, FIRST_SONGS);
+  return (
+    <section>
+      <div class="line heading-line">
+        <h2>{common.songsPage}</h2>
+        {loved.length > 0 && (
+          <button
+            type="button"
+            class="chip push"
+            aria-pressed={isLovedOnly.value}
+            onClick={() => (isLovedOnly.value = !isLovedOnly.value)}
+          >
+            <Icon name="heart" />
+            {words.loved(loved.length)}
+          </button>
+        )}
+      </div>
+      <SongList songs={shown} queue={wanted} source={source} detail={(song) => <AlbumLink song={song} />} />
+      {shown.length < wanted.length && (
+        <Button class="all-songs" onClick={() => (areAll.value = true)}>
+          {words.allSongs(wanted.length)}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+const AppearsOn = ({ albums }: { readonly albums: readonly AlbumJson[] }) => (
+  <section>
+    <h2>{words.appearsOn}</h2>
+    <Tiles>
+      {albums.map((album) => (
+        <AlbumTile key={album.id} album={album} />
+      ))}
+    </Tiles>
+  </section>
+);
+
+const Waiting = () => (
+  <section aria-busy="true" aria-label={words.waiting}>
+    <h1 class="huge">
+      <span class="waiting">Who it is</span>
+    </h1>
+    <p class="line actions">
+      <span class="waiting">How much there is of it</span>
+    </p>
+  </section>
+);
+
+export function Artist() {
+  const { id = '' } = useRoute().params;
+  const { value: page, error } = useAnswer('GET /api/artists/:id', { params: { id } }).value;
+  const { value: tracks } = useAnswer('GET /api/artists/:id/songs', { params: { id }, query: { limit: SONGS } }, [
+    'catalog',
+    'members',
+  ]).value;
+  if (error !== undefined && (page === undefined || isGone(error)))
+    return <Missing error={error} title={words.gone} text={words.goneMore} href="/artists" others={words.allArtists} />;
+  if (page === undefined) return <Waiting />;
+  const { artist, albums, appearsOn } = page;
+  const source = { name: artist.name, href: `/artists/${id}` };
+  const songs = tracks?.songs ?? [];
+  return (
+    <>
+      <section>
+        <h1 class="huge" dir="auto">
+          {artist.name}
+        </h1>
+        <Actions artist={artist} songs={songs} source={source} />
+      </section>
+      {albums.length > 0 && <ByYear {...page} />}
+      {songs.length > 0 && <Songs key={id} songs={songs} source={source} />}
+      {songs[0] !== undefined && <CloseArtists artist={artist} song={songs[0].id} />}
+      {appearsOn.length > 0 && <AppearsOn albums={appearsOn} />}
+    </>
+  );
+}

@@ -1,0 +1,30 @@
+// All artists of the house, by name.
+import { Nothing } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import { ArtistTile } from './artist-tile.tsx';
+import { type Choice, useChoice, useChosen } from './choice.ts';
+import { ListPage } from './list-page.tsx';
+import { NoneWith } from '../../components/no-matches.tsx';
+import { lists as words } from '../../library/words.ts';
+
+const NoArtists = ({ q, only }: Choice) => {
+  if (q) return <NoneWith text={q} />;
+  if (only === 'loved') return <Nothing title={words.noLovedArtists} text={words.noLovedMore} />;
+  return <Nothing title={words.noArtists} text={words.noArtistsMore} />;
+};
+
+export function Artists() {
+  const [{ q, only }] = useChoice();
+  const chosen = useChosen('GET /api/artists', { q }, ({ artists }) => artists, only);
+  return (
+    <ListPage
+      {...chosen}
+      title={common.artistsPage}
+      heading={words.albumOrders.name}
+      filter={words.filterArtists}
+      arePeople
+      tile={(artist) => <ArtistTile artist={artist} />}
+      nothing={<NoArtists q={q} only={only} />}
+    />
+  );
+}

@@ -1,0 +1,61 @@
+// Order and filters of a long list. The address of the page keeps them, so that "back" finds them again.
+import { useLocation } from 'preact-iso';
+import type { Input, Output } from '../../../lib/api/request.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { api, type QueryOf, type RequestOptions, urlOf } from '../../api/client.ts';
+import { allOf, type Items } from '../../components/lists/long-tiles.tsx';
+import { withQuery } from '../../components/navigate.ts';
+import { usePages } from '../../components/lists/use-pages.ts';
+import { isLoved } from '../../state/library/marks.ts';
+
+export interface Choice {
+  /** Words that names have to contain. */
+  readonly q?: string | undefined;
+  readonly order?: QueryOf<'GET /api/albums'>['order'];
+  /** 'loved', or nothing for all. */
+  readonly only?: string | undefined;
+}
+
+/** The choice on this page, and a way to choose otherwise. */
+export function useChoice(): readonly [Choice, (change: Choice) => void] {
+  const { path, query, route } = useLocation();
+  const choice = query as Choice;
+  const choose = (change: Choice): void => {
+    const { q, order, only } = { ...choice, ...change };
+    route(withQuery(path, { q: q || undefined, order, only }), true);
+  };
+  return [choice, choose];
+}
+
+export interface Chosen<T> {
+  readonly items: Items<T>;
+  /** Why nothing came. */
+  readonly error?: Error | undefined;
+}
+
+/** The most that one answer holds. */
+const ALL = 10_000;
+const WAITING: Items<never> = { total: { value: 0 }, isWaiting: true, at: () => undefined, want: () => undefined };
+
+/** Albums or artists as they were chosen. The house can not tell the loved ones apart yet, so the page does.
+ *  @param itemsOf finds the items in an answer */
+export function useChosen<Name extends 'GET /api/albums' | 'GET /api/artists', T extends { readonly id: string }>(
+  name: Name,
+  query: QueryOf<Name>,
+  itemsOf: (answer: Output<Name>) => readonly T[],
+  only: Choice['only'],
+): Chosen<T> {
+  const isLovedOnly = only === 'loved';
+  // Both routes support paging, but the compiler can't see that while the route is generic.
+  const inputOf = (page?: Pick<QueryOf<'GET /api/albums' | 'GET /api/artists'>, 'limit' | 'offset'>) =>
+    ({ query: { ...query, ...page } }) as Input<Name> & RequestOptions;
+  const pages = usePages(urlOf(name, inputOf()), async (offset, limit) => {
+    const answer = await api(name, inputOf({ offset, limit }));
+    return { total: answer.total, items: itemsOf(answer) };
+  });
+  const { value, error } = useAnswer(name, isLovedOnly ? inputOf({ limit: ALL }) : null).value;
+  if (!isLovedOnly) return { items: pages, error: pages.isWaiting ? pages.error.value : undefined };
+  return value === undefined
+    ? { items: WAITING, error }
+    : { items: allOf(itemsOf(value).filter(({ id }) => isLoved(id))) };
+}

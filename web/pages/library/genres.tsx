@@ -1,0 +1,101 @@
+// All genres, on shelves. The wider a shelf is, the more songs stand on it.
+import { useSignal } from '@preact/signals';
+import type { GenreJson } from '../../../lib/api/library.ts';
+import { Shelves } from '../../widgets/layout/side.tsx';
+import { useAnswer } from '../../api/use-query.ts';
+import { Cover } from '../../components/cover.tsx';
+import { hueOf } from '../../components/hue.ts';
+import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import './shelf.css';
+import { genrePages as words } from '../../library/words.ts';
+
+/** The most that one answer holds. */
+const ALL = 10_000;
+/** Genres with a shelf of their own. */
+const LARGE = 16;
+/** Names of small genres to show before somebody asks for all. */
+const FIRST_SMALL = 24;
+/** Albums to look through for one with a cover. */
+const COVERS = 5;
+
+/** @param most songs of the largest genre */
+function Shelf({ genre: { id, name, songs }, most }: { readonly genre: GenreJson; readonly most: number }) {
+  const albums = useAnswer('GET /api/albums', { query: { genre: id, order: 'year', limit: COVERS } }, []).value.value
+    ?.albums;
+  const cover = albums?.find((album) => album.cover !== null)?.cover;
+  return (
+    <a class="shelf" href={`/genres/${id}`} style={{ '--share': Math.sqrt(songs / most), '--hue': hueOf(name) }}>
+      <span class="spines">
+        <Cover id={cover} name={name} />
+      </span>
+      <b class="cut" dir="auto">
+        {name}
+      </b>
+      <span class="soft small number">{common.songs(songs)}</span>
+    </a>
+  );
+}
+
+function SmallOnes({ genres }: { readonly genres: readonly GenreJson[] }) {
+  const areAll = useSignal(false);
+  const most = Math.max(...genres.map(({ songs }) => songs));
+  const shown = areAll.value ? genres : genres.slice(0, FIRST_SMALL);
+  return (
+    <section>
+      <h2>{words.small(genres.length)}</h2>
+      <p class="soft">{words.smallMore(most)}</p>
+      <div class="line wrap genre-names">
+        {shown.map(({ id, name }) => (
+          <a key={id} class="chip" href={`/genres/${id}`} dir="auto">
+            {name}
+          </a>
+        ))}
+        {shown.length < genres.length && (
+          <button type="button" class="link small" onClick={() => (areAll.value = true)}>
+            {words.all(genres.length)}
+          </button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+const Waiting = () => (
+  <div class="shelf-board" aria-busy="true">
+    {[1, 0.9, 0.8, 0.7, 0.6, 0.5].map((share) => (
+      <span key={share} class="shelf" style={{ '--share': share }}>
+        <span class="spines">
+          <span class="waiting" />
+        </span>
+        <b>
+          <span class="waiting">Genre</span>
+        </b>
+        <span class="small">&nbsp;</span>
+      </span>
+    ))}
+  </div>
+);
+
+export function Genres() {
+  const { value, error } = useAnswer('GET /api/genres', { query: { limit: ALL } }).value;
+  const genres = [...(value?.genres ?? [])].sort((a, b) => b.songs - a.songs);
+  const [large, small] = [genres.slice(0, LARGE), genres.slice(LARGE)];
+  return (
+    <>
+      <Shelves />
+      <div class="genres-title">
+        <h1>{common.genresPage}</h1>
+        {large.length > 0 && <p class="soft">{words.wide}</p>}
+      </div>
+      {value === undefined && (error === undefined ? <Waiting /> : <Trouble error={error} />)}
+      {value !== undefined && large.length === 0 && <Nothing title={words.none} text={words.noneMore} />}
+      <div class="shelf-board">
+        {large.map((genre) => (
+          <Shelf key={genre.id} genre={genre} most={large[0]?.songs ?? 1} />
+        ))}
+      </div>
+      {small.length > 0 && <SmallOnes genres={small} />}
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+// A page of albums or artists: its name, how many there are, what to leave out, and a tile for each.
+import type { ComponentChildren, VNode } from 'preact';
+import { Shelves } from '../../widgets/layout/side.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { LongTiles } from '../../components/lists/long-tiles.tsx';
+import { Trouble } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import { number } from '../../i18n/language.ts';
+import { type Chosen, useChoice } from './choice.ts';
+import './list-page.css';
+import { lists as words } from '../../library/words.ts';
+
+interface ListPageProps<T> extends Chosen<T> {
+  readonly title: string;
+  /** Name of the order, for those who listen to the page. */
+  readonly heading: string;
+  /** Name of the field that looks for words. */
+  readonly filter: string;
+  readonly arePeople?: boolean;
+  readonly tile: (item: T) => VNode;
+  /** Text that replaces an empty list. */
+  readonly nothing: VNode;
+  /** More controls at the end of the first line. */
+  readonly children?: ComponentChildren;
+}
+
+export function ListPage<T>({
+  title,
+  heading,
+  filter,
+  items,
+  error,
+  arePeople = false,
+  tile,
+  nothing,
+  children,
+}: ListPageProps<T>) {
+  const [{ q = '', only }, choose] = useChoice();
+  const { isWaiting, total } = items;
+  return (
+    <>
+      <Shelves />
+      <div class="list-title">
+        <h1>{title}</h1>
+        <span class="soft number" role="status">
+          {!isWaiting && number(total.value)}
+        </span>
+        {children}
+      </div>
+      <div class="list-filters">
+        <label class="field">
+          <Icon name="search" />
+          <input
+            type="search"
+            placeholder={filter}
+            aria-label={filter}
+            value={q}
+            onInput={({ currentTarget }) => choose({ q: currentTarget.value })}
+          />
+        </label>
+        <button
+          type="button"
+          class="chip"
+          aria-pressed={only === undefined}
+          onClick={() => choose({ only: undefined })}
+        >
+          {words.all}
+        </button>
+        <button type="button" class="chip" aria-pressed={only === 'loved'} onClick={() => choose({ only: 'loved' })}>
+          <Icon name="heart" />
+          {common.loved}
+        </button>
+      </div>
+      <h2 class="unseen">{heading}</h2>
+      {error !== undefined ? (
+        <Trouble error={error} />
+      ) : !isWaiting && total.value === 0 ? (
+        nothing
+      ) : (
+        <LongTiles items={items} label={heading} arePeople={arePeople} tile={tile} />
+      )}
+    </>
+  );
+}

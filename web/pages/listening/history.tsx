@@ -1,0 +1,56 @@
+// The current person's listening history: the songs they played last, and their most played music.
+import { useLocation } from 'preact-iso';
+import type { RecentJson } from '../../../lib/api/plays.ts';
+import { profile } from '../../api/session.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import { day, timeOfDay } from '../../i18n/language.ts';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
+import './history.css';
+import { MostPlayed } from './most-played.tsx';
+import { history as words } from '../../listening/words.ts';
+
+const RECENT_SONGS = 100;
+
+const whenOf = (atMs: number): string =>
+  new Date(atMs).toDateString() === new Date().toDateString() ? timeOfDay(atMs) : day(atMs);
+
+const Recent = ({ songs }: Pick<RecentJson, 'songs'>) => (
+  <section>
+    <h2 class="unseen">{words.recent}</h2>
+    <SongList
+      songs={songs.map(({ song, playedAtMs }) => ({ ...song, playedAtMs }))}
+      source={{ name: words.recent, href: '/history' }}
+      more={({ playedAtMs }) => <span class="history-note soft small number">{whenOf(playedAtMs)}</span>}
+    />
+    {songs.length === RECENT_SONGS && <p class="history-end soft small">{words.latest(RECENT_SONGS)}</p>}
+  </section>
+);
+
+function Content({ isTop }: { readonly isTop: boolean }) {
+  // The top lists only need the time of the first play.
+  const query = { profile: profile.value, limit: isTop ? 1 : RECENT_SONGS };
+  const { value, error } = useAnswer('GET /api/history/recent', { query }, ['catalog', 'ownPlays']).value;
+  if (value === undefined) return error === undefined ? <div aria-busy="true" /> : <Trouble error={error} />;
+  if (value.firstPlayedAtMs === null) return <Nothing title={words.none} text={words.noneMore} />;
+  return isTop ? <MostPlayed since={value.firstPlayedAtMs} /> : <Recent songs={value.songs} />;
+}
+
+export function History() {
+  const isTop = useLocation().path === '/history/top';
+  return (
+    <div class="history">
+      <h1>{common.historyPage}</h1>
+      <nav class="line wrap" aria-label={common.historyPage}>
+        <a class="chip" href="/history" aria-current={isTop ? undefined : 'page'}>
+          {words.recent}
+        </a>
+        <a class="chip" href="/history/top" aria-current={isTop ? 'page' : undefined}>
+          {words.top}
+        </a>
+      </nav>
+      <Content isTop={isTop} />
+    </div>
+  );
+}

@@ -1,0 +1,60 @@
+// Liked Songs, most recently liked first.
+import { Nothing, Trouble } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import { Shelves } from '../../widgets/layout/side.tsx';
+import { withoutHidden } from '../../state/library/marks.ts';
+import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { playSongs } from '../../state/player/player.ts';
+import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
+import '../../widgets/playlists/playlist.css';
+import { Waiting } from '../../widgets/playlists/states.tsx';
+import { useLikedSongs } from './use-liked-songs.ts';
+import { liked as words } from '../../listening/words.ts';
+
+const source = { name: common.likedPage, href: '/liked' };
+
+function Content() {
+  const { value, error } = useLikedSongs();
+  if (value === undefined) return error === undefined ? <Waiting /> : <Trouble error={error} />;
+  const { songs, missing } = value;
+  const durationMs = songs.reduce((sum, song) => sum + song.durationMs, 0);
+  return (
+    <>
+      <section class="playlist-head">
+        <ArchedWindow covers={[]} name={source.href} icon="heart" />
+        <div>
+          <h1>{common.likedPage}</h1>
+          <p class="soft">
+            {common.songs(songs.length)}
+            {songs.length > 0 && `, ${common.length(durationMs)}`}
+          </p>
+          {missing > 0 && <p class="soft small">{words.missing(missing)}</p>}
+          <div class="line wrap actions">
+            <PlayButtons
+              source={source}
+              disabled={songs.length === 0}
+              play={(isShuffled) => playSongs(withoutHidden(songs), { source, isShuffled })}
+            />
+          </div>
+        </div>
+      </section>
+      {songs.length > 0 ? (
+        <SongList songs={songs} source={source} />
+      ) : (
+        <Nothing title={words.none} text={words.noneMore}>
+          <a class="button" href="/songs">
+            {words.browse}
+          </a>
+        </Nothing>
+      )}
+    </>
+  );
+}
+
+export const Liked = () => (
+  <>
+    <Shelves />
+    <Content />
+  </>
+);

@@ -1,0 +1,23 @@
+// The button that ends a party, and who gets to see it.
+import { computed } from '@preact/signals';
+import { api } from '../../api/client.ts';
+import { profile, session } from '../../api/session.ts';
+import { Button } from '../../components/controls.tsx';
+import { isSameName } from '../../state/player/shared-queue.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { mayChange, party } from '../../state/player/party.ts';
+import { party as words } from '../../party/words.ts';
+
+/** An open network has no accounts to tell guests from members, so the button is reserved for the person who started the
+ *  party for as long as they are online. This only prevents accidents, because anyone there can use any name. */
+const mayEnd = computed(() => {
+  const { startedBy } = party.value;
+  if (!mayChange.value) return false;
+  if (!session.value?.open || session.value.owner) return true;
+  return !startedBy?.isOnline || isSameName(startedBy.name, profile.value);
+});
+
+const askToEnd = (): void =>
+  askFirst({ title: words.endAsk, text: words.endMore, action: words.end, act: () => api('POST /api/party/end') });
+
+export const EndParty = () => (mayEnd.value ? <Button onClick={askToEnd}>{words.end}</Button> : null);

@@ -1,0 +1,71 @@
+// The party for guests without an account. A link and a name let them in.
+import { signal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import { api, Refusal } from '../../api/client.ts';
+import { beCalled, lookAround, profile } from '../../api/session.ts';
+import { Nothing } from '../../components/nothing.tsx';
+import { Mark } from '../../widgets/layout/mark.tsx';
+import { PartyPage } from './party-page.tsx';
+import { party } from '../../state/player/party.ts';
+import { Porch } from './porch.tsx';
+import { party as words } from '../../party/words.ts';
+
+/** Guests hear no news of the house, so their page asks. */
+const LOOK_MS = 2_000;
+
+const isLetIn = signal<boolean | undefined>(undefined);
+
+async function look(): Promise<void> {
+  try {
+    const now = await api('GET /api/party');
+    if (now.you !== null && now.you !== profile.peek()) beCalled(now.you);
+    party.value = now;
+    isLetIn.value = true;
+  } catch (error) {
+    if (error instanceof Refusal) isLetIn.value = false;
+  }
+}
+
+/** Finds out whether this browser has been let in. */
+async function knock(): Promise<void> {
+  await look();
+  if (isLetIn.value) await lookAround();
+}
+
+async function enter(name: string, key: string): Promise<void> {
+  await api('POST /api/party/enter', { body: { name, key } });
+  await knock();
+}
+
+function GuestView() {
+  useEffect(() => {
+    void knock();
+    const timer = setInterval(() => {
+      if (isLetIn.peek() && !document.hidden) void look();
+    }, LOOK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const wasIn = useRef(false);
+  wasIn.current ||= isLetIn.value === true;
+  const link = location.hash.slice(1);
+  if (isLetIn.value === undefined) return null;
+  if (isLetIn.value) return <PartyPage />;
+  if (link !== '' && !wasIn.current) return <Porch onEnter={(name) => enter(name, link)} />;
+  return (
+    <Nothing isPage title={words.isOver} text={words.isOverMore}>
+      <a class="button" href="/">
+        {words.logIn}
+      </a>
+    </Nothing>
+  );
+}
+
+export const GuestParty = () => (
+  <div class="party-guest-page">
+    <div class="brand">
+      <Mark />
+      <span>spotify-peer</span>
+    </div>
+    <GuestView />
+  </div>
+);

@@ -1,0 +1,18 @@
+// The QR code that leads phones to the party. On a private network, its link admits guests to the party and nothing else.
+import { originForPhones } from '../../state/app-login.ts';
+import { QrCode } from '../../components/forms/qr-code.tsx';
+import { mayChange, party } from '../../state/player/party.ts';
+import { party as words } from '../../party/words.ts';
+
+export function Invitation() {
+  if (!mayChange.value) return null;
+  const origin = originForPhones.value;
+  if (origin === undefined) return <p class="party-invitation soft small">{words.inviteNobody}</p>;
+  const { link } = party.value;
+  return (
+    <figure class="party-invitation">
+      <QrCode text={`${origin}/party${link === null ? '' : `#${link}`}`} label={words.inviteCode} />
+      <figcaption>{words.invite}</figcaption>
+    </figure>
+  );
+}

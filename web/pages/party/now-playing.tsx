@@ -1,0 +1,47 @@
+// The party's current song, and whether it is playing or paused.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { Button } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { canSync } from '../../state/player/devices.ts';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { listenAlong } from '../../state/player/play-there.ts';
+import { control } from '../../state/player/shared-queue.ts';
+import { act } from './act.ts';
+import { isAtParty, mayChange, party, partyQueue } from '../../state/player/party.ts';
+import { Resume } from './resume.tsx';
+import { party as words } from '../../party/words.ts';
+
+function Follow() {
+  const queue = partyQueue.value;
+  if (queue === undefined || isAtParty.value || !mayChange.value) return null;
+  return (
+    <div class="party-follow line wrap">
+      {canSync(queue.devices) && (
+        <Button icon="speaker" onClick={() => act(listenAlong(queue))}>
+          {words.listenAlong}
+        </Button>
+      )}
+      <Button onClick={() => act(control(queue))}>{words.control}</Button>
+    </div>
+  );
+}
+
+export function NowPlaying({ song }: { readonly song: SongJson }) {
+  const { isPaused } = party.value;
+  const state = isPaused ? words.paused : words.plays;
+  return (
+    <section class={`party-playing night ${isPaused ? 'paused' : ''}`} aria-label={state}>
+      <Cover id={song.cover} name={song.album || song.title} pixels={320} />
+      <div class="party-playing-names">
+        <p class="party-state" role="status">
+          {state}
+        </p>
+        <h2 dir="auto">{titleOf(song)}</h2>
+        <p class="soft cut" dir="auto">
+          {artistOf(song)}
+        </p>
+      </div>
+      {isPaused ? <Resume /> : <Follow />}
+    </section>
+  );
+}

@@ -1,0 +1,72 @@
+// The party page: the invitation, the current song, and the upcoming songs with their votes.
+import { useSignal, useSignalEffect } from '@preact/signals';
+import { beCalled, hasName } from '../../api/session.ts';
+import { Person } from '../../components/person.tsx';
+import { control } from '../../state/player/shared-queue.ts';
+import { act } from './act.ts';
+import { AddSong } from './add-song.tsx';
+import { EndParty } from './end-party.tsx';
+import { Guests } from './guests.tsx';
+import { Invitation } from './invitation.tsx';
+import { NowPlaying } from './now-playing.tsx';
+import { hasJoined, mayChange, party, partyQueue } from '../../state/player/party.ts';
+import './party.css';
+import { Porch } from './porch.tsx';
+import { StartParty } from './start-party.tsx';
+import { Upcoming } from './upcoming.tsx';
+import { party as words } from '../../party/words.ts';
+
+function Header() {
+  const { startedBy, people } = party.value;
+  return (
+    <header class="party-header">
+      <div>
+        {startedBy && <p class="soft">{words.startedBy(startedBy.name)}</p>}
+        <h1 class="huge">{words.title}</h1>
+      </div>
+      <span class="party-people" role="group" aria-label={words.people}>
+        {people.map((name) => (
+          <Person key={name} name={name} />
+        ))}
+      </span>
+      {mayChange.value && (
+        <div class="line wrap">
+          <a class="button" href="/party/screen">
+            {words.screen}
+          </a>
+          <EndParty />
+        </div>
+      )}
+    </header>
+  );
+}
+
+export function PartyPage() {
+  // The player of whoever starts a party switches to the party's queue as soon as that queue arrives.
+  const hasJustStarted = useSignal(false);
+  useSignalEffect(() => {
+    const queue = hasJustStarted.value ? partyQueue.value : undefined;
+    if (!queue?.playing) return;
+    hasJustStarted.value = false;
+    act(control(queue));
+  });
+  useSignalEffect(() => {
+    if (party.value.queue !== null) hasJoined.value = true;
+  });
+  const { queue, playing } = party.value;
+  if (queue === null) return <StartParty onStarted={() => (hasJustStarted.value = true)} />;
+  // Without names, everybody's votes would count as one.
+  if (!hasName.value) return <Porch onEnter={async (name) => beCalled(name)} />;
+  return (
+    <section class="party">
+      <Header />
+      <Invitation />
+      <div class="party-main">
+        {playing && <NowPlaying song={playing} />}
+        <AddSong />
+        <Upcoming />
+      </div>
+      {mayChange.value && <Guests />}
+    </section>
+  );
+}

@@ -1,0 +1,45 @@
+// Asks for a name, so that requests and votes can be told apart.
+import { useSignal } from '@preact/signals';
+import { reasonOf } from '../../components/error-message.ts';
+import { party as words } from '../../party/words.ts';
+
+interface PorchProps {
+  /** Takes the name, and throws if somebody else has it. */
+  readonly onEnter: (name: string) => Promise<void>;
+}
+
+export function NameForm({ action, onEnter }: PorchProps & { readonly action: string }) {
+  const trouble = useSignal('');
+  const enter = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    const name = String(new FormData(event.currentTarget as HTMLFormElement).get('name'));
+    await onEnter(name).catch((error: unknown) => (trouble.value = reasonOf(error)));
+  };
+  return (
+    <>
+      <form class="line" onSubmit={(event) => void enter(event)}>
+        <label class="field">
+          <input
+            type="text"
+            name="name"
+            required
+            autofocus
+            autocomplete="given-name"
+            aria-label={words.yourName}
+            placeholder={words.yourName}
+          />
+        </label>
+        <button class="button main">{action}</button>
+      </form>
+      {trouble.value !== '' && <p role="alert">{trouble.value}</p>}
+    </>
+  );
+}
+
+export const Porch = ({ onEnter }: PorchProps) => (
+  <section class="party-intro">
+    <h1 class="huge">{words.enterTitle}</h1>
+    <p class="soft">{words.enterMore}</p>
+    <NameForm action={words.enter} onEnter={onEnter} />
+  </section>
+);

@@ -1,0 +1,60 @@
+// Buttons that resume a paused party. If it has lost its devices, they offer each speaker and this device.
+import type { DeviceJson, QueueJson } from '../../../lib/api/playback.ts';
+import { profile } from '../../api/session.ts';
+import { device } from '../../api/this-device.ts';
+import { Button, Lamp } from '../../components/controls.tsx';
+import { devices, nameOfDevice } from '../../state/player/devices.ts';
+import { isPlaying } from '../../state/player/now.ts';
+import { soundOn, toggle } from '../../state/player/player.ts';
+import { control, isSameName, queues } from '../../state/player/shared-queue.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { act } from './act.ts';
+import { mayChange, partyQueue } from '../../state/player/party.ts';
+import { party as words } from '../../party/words.ts';
+
+/** @param on the device to play on. Default: the party's current devices */
+async function resume(queue: QueueJson, on?: string): Promise<void> {
+  await control(queue);
+  if (on !== undefined) soundOn([on]);
+  if (!isPlaying.peek()) toggle();
+}
+
+function resumeOnSpeaker(queue: QueueJson, speaker: DeviceJson): void {
+  const other = queues.peek().find((one) => one.playing && one.devices.includes(speaker.id));
+  if (other === undefined || isSameName(other.person, profile.peek())) return act(resume(queue, speaker.id));
+  askFirst({
+    title: words.takeOverAsk(nameOfDevice(speaker)),
+    text: words.takeOverMore(other.person),
+    action: words.resume,
+    isHarmless: true,
+    act: () => resume(queue, speaker.id),
+  });
+}
+
+export function Resume() {
+  const queue = partyQueue.value;
+  if (queue === undefined || !mayChange.value) return null;
+  if (queue.devices.length > 0) {
+    return (
+      <div class="party-resume">
+        <Lamp onClick={() => act(resume(queue))}>{words.resume}</Lamp>
+      </div>
+    );
+  }
+  const speakers = devices.value.filter(({ type }) => type === 'speaker');
+  return (
+    <div class="party-resume">
+      <p class="soft">{words.pausedNoDevice}</p>
+      <div class="line wrap">
+        {speakers.map((speaker) => (
+          <Button key={speaker.id} icon="speaker" onClick={() => resumeOnSpeaker(queue, speaker)}>
+            {words.resumeOn(nameOfDevice(speaker))}
+          </Button>
+        ))}
+        <Button icon="play" onClick={() => act(resume(queue, device))}>
+          {words.resumeHere}
+        </Button>
+      </div>
+    </div>
+  );
+}

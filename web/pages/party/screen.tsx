@@ -1,0 +1,66 @@
+// The party on a big screen: the cover, synced lyrics, the upcoming songs and the QR code.
+import { useEffect } from 'preact/hooks';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Cover } from '../../components/cover.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { Words } from '../../widgets/player/lyrics.tsx';
+import { control } from '../../state/player/shared-queue.ts';
+import { act } from './act.ts';
+import { Invitation } from './invitation.tsx';
+import { PartyPage } from './party-page.tsx';
+import { isAtParty, party, partyQueue } from '../../state/player/party.ts';
+import { Resume } from './resume.tsx';
+import './screen.css';
+import { EntryNames } from './upcoming.tsx';
+import { party as words } from '../../party/words.ts';
+
+const NEXT_SHOWN = 4;
+
+/** Draws nothing for a song without lyrics, because a room full of guests doesn't need to be told that. */
+function Lyrics({ song }: { readonly song: SongJson }) {
+  const { value: lyrics } = useAnswer('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
+  return lyrics === undefined ? null : <Words song={song} />;
+}
+
+export function PartyScreen() {
+  const { playing, isPaused, songs } = party.value;
+  const queue = partyQueue.value;
+  // The lyrics follow this page's player, so it has to show the party's queue.
+  useEffect(() => {
+    if (queue !== undefined && !isAtParty.peek()) act(control(queue));
+  }, [queue === undefined]);
+  if (playing === null) return <PartyPage />;
+  return (
+    <section class={`party-screen night ${isPaused ? 'paused' : ''}`}>
+      <a class="icon-button" href="/party" aria-label={words.closeScreen} title={words.closeScreen}>
+        <Icon name="close" />
+      </a>
+      <Cover id={playing.cover} name={playing.album || playing.title} pixels={800} />
+      <div class="party-screen-song">
+        <p class="party-state" role="status">
+          {isPaused ? words.paused : words.plays}
+        </p>
+        <h1 class="huge" dir="auto">
+          {titleOf(playing)}
+        </h1>
+        <p class="soft" dir="auto">
+          {artistOf(playing)}
+        </p>
+        {isPaused ? <Resume /> : <Lyrics song={playing} />}
+      </div>
+      <aside>
+        <Invitation />
+        {songs.length > 0 && <h2>{words.comesNext}</h2>}
+        <ol>
+          {songs.slice(0, NEXT_SHOWN).map((entry) => (
+            <li key={entry.id}>
+              <EntryNames entry={entry} />
+            </li>
+          ))}
+        </ol>
+      </aside>
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+// The party page while no party is running.
+import { api } from '../../api/client.ts';
+import { beCalled, hasName, profile } from '../../api/session.ts';
+import { device } from '../../api/this-device.ts';
+import { Lamp } from '../../components/controls.tsx';
+import { titleOf } from '../../components/names.ts';
+import { current, engine, queue } from '../../state/player/now.ts';
+import { sounding } from '../../state/player/shared-queue.ts';
+import { act } from './act.ts';
+import { mayChange } from '../../state/player/party.ts';
+import { NameForm } from './porch.tsx';
+import { party as words } from '../../party/words.ts';
+
+/** How many songs of the current queue a new party starts with. */
+const STARTING_SONGS_MAX = 50;
+
+export function StartParty({ onStarted }: { readonly onStarted: () => void }) {
+  const start = async (name: string): Promise<void> => {
+    const { entries, index } = queue.peek();
+    const songs = entries.slice(index, index + STARTING_SONGS_MAX).map(({ song }) => song.id);
+    await api('POST /api/party', {
+      body: {
+        profile: name,
+        songs: [...new Set(songs)],
+        positionMs: Math.max(0, Math.round(engine.position * 1_000)),
+        devices: sounding.peek().length > 0 ? sounding.peek() : [device],
+      },
+    });
+    if (!hasName.peek()) beCalled(name);
+    onStarted();
+  };
+  const song = current.value;
+  return (
+    <section class="party-intro">
+      <h1 class="huge">{words.title}</h1>
+      <p>{words.off}</p>
+      <p class="soft">{song === undefined ? words.beginMore : words.beginWith(titleOf(song))}</p>
+      {song === undefined && (
+        <a class="button" href="/albums">
+          {words.browse}
+        </a>
+      )}
+      {song !== undefined &&
+        mayChange.value &&
+        (hasName.value ? (
+          <Lamp icon="spark" onClick={() => act(start(profile.peek()))}>
+            {words.begin}
+          </Lamp>
+        ) : (
+          <NameForm action={words.begin} onEnter={start} />
+        ))}
+    </section>
+  );
+}

@@ -1,0 +1,152 @@
+// The song that plays, in large: its cover, its words, and the songs that follow.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { openDevices } from '../../widgets/devices/devices-sheet.tsx';
+import { devices } from '../../devices/words.ts';
+import { machines } from '../../api/machines.ts';
+import { computers, nameOf } from '../../api/status.ts';
+import { isGuest } from '../../api/session.ts';
+import { LoveButton } from '../../widgets/library/love-button.tsx';
+import { recordingOf } from '../../state/library/marks.ts';
+import { songMenuOf } from '../../widgets/song-list/song-menu.ts';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { songMenu } from '../../library/words.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { goBack } from '../../components/navigate.ts';
+import { common } from '../../i18n/common.ts';
+import { clock, number } from '../../i18n/language.ts';
+import { lightOf } from './cover-light.ts';
+import { Words } from '../../widgets/player/lyrics.tsx';
+import './playing.css';
+import { Controls } from '../../widgets/player/player-controls.tsx';
+import { conversion, current, queue } from '../../state/player/now.ts';
+import { QueueList } from '../../widgets/player/queue-list.tsx';
+import { Elapsed, SeekLine } from '../../widgets/player/seek-line.tsx';
+import { SleepButton } from '../../widgets/player/sleep-button.tsx';
+import { player as words } from '../../player/words.ts';
+import { elsewhere } from '../../state/player/devices.ts';
+import { isHere } from '../../state/player/shared-queue.ts';
+import { formatOf } from '../../widgets/song-details/formats.tsx';
+import { Rating } from '../../widgets/song-details/rating.tsx';
+
+/** The queue is below the words on a phone. */
+const showQueue = (): void => document.querySelector('.queue')?.scrollIntoView({ behavior: 'smooth' });
+
+/** Which other computers could go on with the song. */
+function Safety({ song }: { readonly song: SongJson }) {
+  const [serving] = machines.value;
+  const isOn = (id: string): boolean => computers.value.some((computer) => computer.id === id && computer.isOn);
+  const others = song.providers.filter((id) => isOn(id) && nameOf(id) !== serving?.name).map(nameOf);
+  return (
+    <p class="line soft small">
+      <span class="lit-window" />
+      <span>
+        {others[0] === undefined ? words.onlyFrom(serving?.name ?? '') : words.alsoFrom(serving?.name ?? '', others[0])}
+      </span>
+    </p>
+  );
+}
+
+function heardFormat(song: SongJson): string {
+  const { codec, kbps = 0 } = conversion.value ?? {};
+  return formatOf(codec === undefined ? song : { codec, bitrate: kbps * 1_000 });
+}
+
+const Song = ({ song }: { readonly song: SongJson }) => (
+  <section class="playing-disc">
+    <Cover id={song.cover} name={song.album || song.title} pixels={800} />
+    <div class="line">
+      <div class="playing-names">
+        <h1 dir="auto">{titleOf(song)}</h1>
+        {(song.artists?.length ?? 0) > 0 ? (
+          song.artists?.map(({ id, name }, i) => (
+            <span key={id}>
+              {i > 0 && ', '}
+              <a class="soft" href={`/artists/${id}`} dir="auto">
+                {name}
+              </a>
+            </span>
+          ))
+        ) : (
+          <span class="soft">{artistOf(song)}</span>
+        )}
+      </div>
+      <span class="line push">
+        {!isGuest.value && <LoveButton kind="songs" id={recordingOf(song)} label={words.loveSong} />}
+        <IconButton
+          icon="more"
+          label={songMenu.moreAbout(titleOf(song))}
+          aria-haspopup="menu"
+          onClick={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}
+        />
+      </span>
+    </div>
+    <div class="line playing-facts">
+      {!isGuest.value && <Rating key={song.id} song={song.id} />}
+      <span class="soft small push">{heardFormat(song)}</span>
+    </div>
+    <div class="playing-deck slim">
+      <SeekLine />
+      <div class="line number small soft">
+        <span>
+          <Elapsed />
+        </span>
+        <span class="push">{clock(song.durationMs / 1000)}</span>
+      </div>
+      <Controls />
+    </div>
+    {isHere.value ? (
+      <Safety song={song} />
+    ) : (
+      elsewhere.value && <p class="soft small">{words.playingWhere(elsewhere.value)}</p>
+    )}
+  </section>
+);
+
+export function Playing() {
+  const song = current.value;
+  const { source, index, entries, before, after } = queue.value;
+  if (song === undefined) {
+    return (
+      <section>
+        <h1>{words.nothing}</h1>
+        <p class="soft">
+          <a href="/albums">{words.nothingMore}</a>
+        </p>
+      </section>
+    );
+  }
+  const light = lightOf(song);
+  const isOfSource = entries[index]?.isAdded === false;
+  return (
+    <div class="playing-page" style={{ '--light': light }}>
+      <div class="line playing-top">
+        <IconButton icon="down" label={common.close} onClick={goBack} />
+        <span class="soft small cut">
+          {source.name !== '' && isOfSource && (
+            <>
+              {words.fromSource} <a href={source.href || undefined}>{source.name}</a>,{' '}
+            </>
+          )}
+          {words.songOf(number(before + index + 1), number(before + entries.length + after))}
+        </span>
+        <span class="line push slim">
+          <IconButton
+            icon="speaker"
+            label={devices.title}
+            aria-pressed={elsewhere.value !== undefined}
+            onClick={openDevices}
+          />
+          <IconButton icon="queue" label={words.queue} onClick={showQueue} />
+          <SleepButton />
+        </span>
+      </div>
+      <Song song={song} />
+      <section aria-label={words.lyrics}>
+        <Words song={song} />
+      </section>
+      <QueueList />
+    </div>
+  );
+}

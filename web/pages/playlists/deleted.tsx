@@ -1,0 +1,49 @@
+// Playlists that were deleted in the last 30 days.
+import type { VNode } from 'preact';
+import { PLAYLIST_TOPICS } from '../../api/live.ts';
+import { isGuest } from '../../api/session.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import { date } from '../../i18n/language.ts';
+import '../../components/forms/forms.css';
+import { restorePlaylist } from '../../state/playlists/making.ts';
+import { playlists as words } from '../../playlists/words.ts';
+
+export function DeletedPlaylists(): VNode | null {
+  const deleted = useAnswer('GET /api/playlists/deleted', isGuest.value ? null : {}, PLAYLIST_TOPICS).value.value ?? [];
+  if (deleted.length === 0) return null;
+  return (
+    <section>
+      <div class="heading playlists-heading">
+        <h2>{words.recentlyDeleted}</h2>
+        <span class="soft small">{words.recentlyDeletedMore}</span>
+      </div>
+      <ul>
+        {deleted.map(({ id, name, owner, songs, deletedAtMs, deletedBy, restorable }) => (
+          <li key={id} class="setting">
+            <span class="setting-text" dir="auto">
+              <b>{name}</b>
+              <span class="small soft">
+                {[
+                  owner,
+                  songs === null ? words.smart : common.songs(songs),
+                  words.deletedBy(date(deletedAtMs), deletedBy),
+                ].join(' · ')}
+              </span>
+            </span>
+            {restorable && (
+              <Button
+                aria-label={`${words.restore} ${name}`}
+                onClick={() => void restorePlaylist(id).catch(tellTrouble)}
+              >
+                {words.restore}
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,81 @@
+// The dialog that finds songs for a playlist. It stays open, so that several can be added.
+import { useSignal } from '@preact/signals';
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { SongNames } from '../../components/song-names.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { addTo, use } from '../../state/playlists/last-used.ts';
+import { addSongs, takeOut } from '../../state/playlists/making.ts';
+import '../../widgets/playlists/sheets.css';
+import { playlists as words } from '../../playlists/words.ts';
+
+const SHOWN = 30;
+
+export function FindSheet({ playlist: { id, name } }: { readonly playlist: PlaylistJson }) {
+  const typed = useSignal('');
+  /** Items that were added here, by their songs. Another press takes a song out again. */
+  const added = useSignal<ReadonlyMap<string, readonly string[]>>(new Map());
+  const asked = typed.value.trim();
+  const { value: found } = useAnswer(
+    'GET /api/search',
+    asked === '' ? null : { query: { q: asked, limit: SHOWN } },
+    [],
+  ).value;
+
+  const toggle = async ({ id: song }: SongJson): Promise<void> => {
+    const items = added.value.get(song);
+    // Still on its way.
+    if (items?.length === 0) return;
+    const now = new Map(added.value);
+    if (items !== undefined) {
+      now.delete(song);
+      added.value = now;
+      await takeOut(id, items);
+    } else {
+      added.value = now.set(song, []);
+      const made = await addSongs(id, [song]).catch((error: unknown) => {
+        added.value = new Map([...added.value].filter(([one]) => one !== song));
+        throw error;
+      });
+      added.value = new Map(added.value).set(song, made);
+      use({ id, name });
+    }
+  };
+  return (
+    <Sheet title={addTo(name)} onClose={closeSheet}>
+      <label class="field">
+        <Icon name="search" />
+        <input
+          type="search"
+          autofocus
+          aria-label={words.findSongs}
+          placeholder={words.findSongs}
+          value={typed.value}
+          onInput={(event) => (typed.value = event.currentTarget.value)}
+        />
+      </label>
+      {found?.songs.length === 0 && <p class="soft">{words.noSong(asked)}</p>}
+      {asked === '' && <p class="soft">{words.findMore}</p>}
+      <ul class="found-songs" aria-label={words.foundSongs}>
+        {found?.songs.map((song) => (
+          <li key={song.id}>
+            <button
+              type="button"
+              class="choice"
+              aria-pressed={added.value.has(song.id)}
+              onClick={() => void toggle(song).catch(tellTrouble)}
+            >
+              <Icon name={added.value.has(song.id) ? 'check' : 'plus'} />
+              <SongNames song={song} />
+              <Cover id={song.cover} name={song.album || song.title} pixels={96} />
+            </button>
+          </li>
+        ))}
+      </ul>
+    </Sheet>
+  );
+}

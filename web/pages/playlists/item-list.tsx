@@ -1,0 +1,82 @@
+// The songs of a playlist.
+import type { VNode } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
+import { Person } from '../../components/person.tsx';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import { titleOf } from '../../components/names.ts';
+import { AlbumCell } from '../../widgets/song-list/links.tsx';
+import type { List, LongItems, Move } from '../../widgets/song-list/list.ts';
+import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
+import './item-list.css';
+import type { OpenPlaylist } from './opened.ts';
+import { playPlaylist } from './play.ts';
+import { playlists as words } from '../../playlists/words.ts';
+
+/** Moves in quick succession are undone together. */
+const MOVES_MS = 6_000;
+let recent: { moves: readonly Move<ItemJson>[]; atMs: number } = { moves: [], atMs: 0 };
+
+const nameOf = ({ song, missing, called = missing }: ItemJson): string =>
+  song ? titleOf(song) : called?.title || common.unknownTitle;
+
+const describe = ([first, ...others]: readonly ItemJson[]): string =>
+  first && others.length === 0 ? nameOf(first) : common.songs(others.length + 1);
+
+function move(playlist: OpenPlaylist, moves: readonly Move<ItemJson>[]): void {
+  if (moves.length === 0) return;
+  const isRepeat = recent.moves.at(-1)?.item.id === moves.at(-1)?.item.id && performance.now() - recent.atMs < MOVES_MS;
+  const all = [...(isRepeat ? recent.moves : []), ...moves];
+  recent = { moves: all, atMs: performance.now() };
+  for (const { item, to } of moves) playlist.move(item.id, to).catch(tellTrouble);
+  const undo = async (): Promise<void> => {
+    recent = { moves: [], atMs: 0 };
+    await Promise.all([...all].reverse().map(({ item, from }) => playlist.move(item.id, from)));
+  };
+  const place = Math.min(...moves.map(({ to }) => to)) + 1;
+  tell(words.moved(describe(moves.map(({ item }) => item)), place), undo);
+}
+
+function remove(playlist: OpenPlaylist, items: readonly ItemJson[]): void {
+  const { saved, undo } = playlist.takeOut(items);
+  tell(words.tookOut(describe(items)), undo);
+  saved.catch(tellTrouble);
+}
+
+const itemsOf = (playlist: OpenPlaylist): LongItems<ItemJson> => ({
+  total: playlist.total,
+  version: playlist.version,
+  at: (index) => playlist.at(index),
+  want: (first, last) => playlist.want(first, last),
+  between: (first, last) => playlist.slice(first, last),
+  indexOf: (key) => playlist.indexOf(key),
+});
+
+interface ItemListProps {
+  readonly playlist: OpenPlaylist;
+  readonly about: PlaylistJson;
+  readonly canEdit: boolean;
+}
+
+export function ItemList({ playlist, about, canEdit }: ItemListProps): VNode {
+  const isShared = (about.editors ?? []).length > 0;
+  const list: List<ItemJson> = {
+    items: useMemo(() => itemsOf(playlist), [playlist]),
+    label: words.songsInOrder,
+    keyOf: ({ id }) => id,
+    songOf: ({ song }) => song,
+    missing: ({ missing, called = missing }) => ({
+      title: called?.title ?? '',
+      detail: words.nobodyHas(called?.artist),
+      durationMs: called?.durationMs ?? 0,
+    }),
+    columns: ({ song }) => <AlbumCell song={song} />,
+    more: ({ addedBy }) => isShared && addedBy != null && <Person name={addedBy} />,
+    classOf: ({ id }) => (playlist.fresh.value.has(id) ? 'item fresh' : 'item'),
+    onPlay: (_item, at) => void playPlaylist(about, { at }).catch(tellTrouble),
+    onMove: canEdit && playlist.isReorderable.value ? (moves) => move(playlist, moves) : undefined,
+    remove: canEdit ? { label: words.takeOut, act: (items) => remove(playlist, items) } : undefined,
+  };
+  return <SongGrid list={list} class="item-list with-albums" />;
+}

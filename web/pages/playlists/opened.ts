@@ -1,0 +1,287 @@
+// An open playlist: the items that somebody looked at, in an order that changes at once when they are moved. Changes of
+// others come in without moving the reader's place.
+import { computed, signal } from '@preact/signals';
+import { useEffect, useMemo } from 'preact/hooks';
+import type { ItemJson, PlaylistPageJson } from '../../../lib/api/playlists.ts';
+import { api, Refusal } from '../../api/client.ts';
+import { changes, changesOfPlaylist } from '../../api/live.ts';
+import { profile } from '../../api/session.ts';
+import { tell } from '../../components/toast.tsx';
+import { addable, addSongs, takeOut } from '../../state/playlists/making.ts';
+import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
+import { playlists as words } from '../../playlists/words.ts';
+
+/** Items that are asked for together, and kept beyond both edges of the screen. */
+const BLOCK = 100;
+
+/** How long somebody else's song stands out. */
+const FRESH_MS = 2_000;
+
+/** Where the reader is. */
+interface Place {
+  readonly first: number;
+  readonly last: number;
+}
+
+export class OpenPlaylist {
+  readonly id: string;
+  readonly about = signal<ViewedPlaylist | undefined>(undefined);
+  /** The sort order and filter that were chosen. `about.view` is the one that the loaded items are in. */
+  readonly view = signal<View>({});
+  /** False while the playlist is sorted or filtered, because a row's index is not its place in the playlist then. */
+  readonly isReorderable = computed(() => isDefault(this.view.value) && isDefault(this.about.value?.view ?? {}));
+  readonly error = signal<Error | undefined>(undefined);
+  readonly total = signal(0);
+  /** Grows with each change of the items. */
+  readonly version = signal(0);
+  /** Grows when own changes are saved, and the house should be asked again. */
+  readonly saved = signal(0);
+  /** Items that somebody else has just put in. */
+  readonly fresh = signal<ReadonlySet<string>>(new Set());
+  /** Rows that are drawn. */
+  readonly seen = signal<Place>({ first: 0, last: 0 });
+  /** Holes stand for items that have not come yet. */
+  #items: (ItemJson | undefined)[] = [];
+  #asked = new Map<number, Promise<void>>();
+  /** Grows when answers to older questions no longer count. */
+  #turn = 0;
+  #saving = 0;
+  /** Settles when the newest change is saved. Each waits for the one before, so that the house hears them in order. */
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(id: string) {
+    this.id = id;
+    this.view.value = savedView(id);
+  }
+
+  /** Sorts or filters the playlist. The old rows stay until the new ones have arrived. */
+  show(view: View): void {
+    this.view.value = view;
+    saveView(this.id, view);
+  }
+
+  at(index: number): ItemJson | undefined {
+    return this.#items[index];
+  }
+
+  indexOf(item: string): number {
+    return this.#items.findIndex((one) => one?.id === item);
+  }
+
+  /** Asks for the items that are missing between two places. */
+  want(first: number, last: number): void {
+    const { seen } = this;
+    if (seen.peek().first !== first || seen.peek().last !== last) seen.value = { first, last };
+    if (this.about.peek() === undefined) return;
+    for (let block = Math.floor(first / BLOCK); block * BLOCK <= last; block += 1) void this.#ask(block);
+  }
+
+  /** Items between two places, also those that nobody has looked at yet. */
+  async slice(first: number, last: number): Promise<readonly ItemJson[]> {
+    for (let block = Math.floor(first / BLOCK); block * BLOCK <= last; block += 1) await this.#ask(block);
+    return this.#items.slice(first, last + 1).filter((item) => item !== undefined);
+  }
+
+  /** Looks at the playlist again.
+   *  @param top index of the row at the upper edge of the screen
+   *  @returns how many rows further down its item stands now */
+  async refresh(top: number): Promise<number> {
+    if (this.#saving > 0) return 0;
+    const turn = ++this.#turn;
+    const offset = Math.max(0, this.seen.peek().first - BLOCK);
+    const view = this.view.peek();
+    try {
+      const page = await this.#read(view, offset, this.seen.peek().last + BLOCK - offset);
+      if (turn !== this.#turn) return 0;
+      const isSameView = view === this.about.peek()?.view;
+      const isSame =
+        isSameView &&
+        (page.matching ?? page.songs) === this.total.peek() &&
+        page.items.every(({ id }, i) => this.#items[offset + i]?.id === id);
+      const before = isSameView ? this.#items : [];
+      if (!isSame) this.#items = [];
+      this.#asked = new Map();
+      this.#put(page, offset, view);
+      if (!isSame) this.#welcome(before);
+      return isSame || top === 0 ? 0 : this.#shiftOf(before.slice(top, this.seen.peek().last), top);
+    } catch (error) {
+      if (turn !== this.#turn) return 0;
+      const isUnsupported = !isDefault(view) && error instanceof Refusal && error.code === 'BAD_USAGE';
+      if (isUnsupported) {
+        this.view.value = {};
+        tell(words.cannotSort);
+      } else this.error.value = error as Error;
+      return 0;
+    }
+  }
+
+  /** Moves an item to another index. */
+  move(item: string, to: number): Promise<void> {
+    return this.#change(
+      (items) => items.splice(to, 0, ...this.#cut(item)),
+      () => api('POST /api/playlists/:id/move', { params: { id: this.id }, body: { item, to } }),
+    );
+  }
+
+  /** Takes items out.
+   *  @returns `undo` puts them back where they were; undefined if nobody could find their songs again */
+  takeOut(items: readonly ItemJson[]): {
+    readonly saved: Promise<void>;
+    readonly undo: (() => Promise<void>) | undefined;
+  } {
+    const removed = items.map((item) => ({ item, place: this.#placeOf(item) })).sort((a, b) => a.place - b.place);
+    const saved = this.#change(
+      () => {
+        for (const { id } of items) this.#cut(id);
+        this.#closeGaps(removed.map(({ place }) => place));
+      },
+      () =>
+        takeOut(
+          this.id,
+          items.map(({ id }) => id),
+        ),
+    );
+    const putBack = async (): Promise<void> => {
+      await saved;
+      // Neighbours go back together, if one person added them.
+      for (let i = 0, end = 0; i < removed.length; i = end) {
+        const { item: first, place: at } = removed[i] as (typeof removed)[number];
+        do end += 1;
+        while (removed[end]?.place === at + end - i && removed[end]?.item.addedBy === first.addedBy);
+        const some = removed.slice(i, end).flatMap(({ item }) => (addable([item]).length > 0 ? item : []));
+        // Computers with an older version send no index, and refuse the times.
+        const times = first.index === undefined ? undefined : some.map(({ addedAtMs }) => addedAtMs);
+        await addSongs(this.id, addable(some), { at, by: first.addedBy, times });
+      }
+    };
+    return { saved, undo: addable(items).length === 0 ? undefined : () => this.#change(() => undefined, putBack) };
+  }
+
+  /** An item's index in the playlist's own order. */
+  #placeOf({ id, index = 0 }: ItemJson): number {
+    const row = this.indexOf(id);
+    return isDefault(this.about.peek()?.view ?? {}) && row >= 0 ? row : (this.#items[row]?.index ?? index);
+  }
+
+  /** Keeps the items' indexes right for a second removal that comes before the next refresh. */
+  #closeGaps(places: readonly number[]): void {
+    for (const [row, item] of this.#items.entries()) {
+      if (item?.index === undefined) continue;
+      const { index } = item;
+      const gaps = places.findIndex((place) => place > index);
+      this.#items[row] = { ...item, index: index - (gaps < 0 ? places.length : gaps) };
+    }
+  }
+
+  #cut(item: string): (ItemJson | undefined)[] {
+    const at = this.indexOf(item);
+    return at < 0 ? [] : this.#items.splice(at, 1);
+  }
+
+  /** Shows a change at once, and saves it. */
+  async #change(show: (items: (ItemJson | undefined)[]) => unknown, save: () => Promise<unknown>): Promise<void> {
+    this.#turn += 1;
+    this.#saving += 1;
+    show(this.#items);
+    this.total.value = this.#items.length;
+    this.version.value += 1;
+    const saved = this.#last.then(save);
+    this.#last = saved.catch(() => undefined);
+    try {
+      await saved;
+    } finally {
+      this.#saving -= 1;
+      this.saved.value += 1;
+    }
+  }
+
+  #ask(block: number): Promise<void> {
+    const asked = this.#asked.get(block) ?? this.#fetch(block);
+    this.#asked.set(block, asked);
+    return asked;
+  }
+
+  async #fetch(block: number): Promise<void> {
+    const turn = this.#turn;
+    const view = this.about.peek()?.view ?? this.view.peek();
+    try {
+      const page = await this.#read(view, block * BLOCK, BLOCK);
+      if (turn === this.#turn && view === this.about.peek()?.view) this.#put(page, block * BLOCK, view);
+    } catch {
+      // Asked again when somebody scrolls there.
+      this.#asked.delete(block);
+    }
+  }
+
+  #read(view: View, offset: number, limit: number): Promise<PlaylistPageJson> {
+    return api('GET /api/playlists/:id', { params: { id: this.id }, query: { ...view, offset, limit } });
+  }
+
+  #put({ items, ...about }: PlaylistPageJson, offset: number, view: View): void {
+    const total = about.matching ?? about.songs;
+    for (const [i, item] of items.entries()) this.#items[offset + i] = item;
+    this.#items.length = total;
+    const end = offset + items.length;
+    // A block that came in part is asked for again.
+    const whole = end === total ? Math.ceil(end / BLOCK) : Math.floor(end / BLOCK);
+    for (let block = Math.ceil(offset / BLOCK); block < whole; block += 1) this.#asked.set(block, Promise.resolve());
+    this.about.value = { ...about, view };
+    this.error.value = undefined;
+    this.total.value = total;
+    this.version.value += 1;
+  }
+
+  /** Marks what came between rows that were on the screen before. */
+  #welcome(before: readonly (ItemJson | undefined)[]): void {
+    const { first, last } = this.seen.peek();
+    const known = new Set(before.map((item) => item?.id));
+    const arrived = this.#items
+      .slice(first, last + 1)
+      .filter((item) => item && !known.has(item.id) && item.addedBy !== profile.peek());
+    if (arrived.length === 0 || before.length === 0 || arrived.length > last - first) return;
+    this.fresh.value = new Set(arrived.map((item) => item?.id as string));
+    setTimeout(() => (this.fresh.value = new Set()), FRESH_MS);
+  }
+
+  /** The first item that is still there tells how far all moved. */
+  #shiftOf(items: readonly (ItemJson | undefined)[], top: number): number {
+    for (const [i, item] of items.entries()) {
+      const now = item === undefined ? -1 : this.indexOf(item.id);
+      if (now >= 0) return now - top - i;
+    }
+    return 0;
+  }
+}
+
+/** Playlists that were looked at last, to show at once when somebody goes back. */
+const kept = new Map<string, OpenPlaylist>();
+const KEPT_MAX = 5;
+
+function openPlaylist(id: string): OpenPlaylist {
+  const playlist = kept.get(id) ?? new OpenPlaylist(id);
+  kept.delete(id);
+  kept.set(id, playlist);
+  const [oldest] = kept.keys();
+  if (kept.size > KEPT_MAX && oldest !== undefined) kept.delete(oldest);
+  return playlist;
+}
+
+/** Height of a row in the list of songs. */
+export const ROW_PIXELS = 56;
+
+/** Index of the row at the upper edge of the screen. */
+const topRow = (): number =>
+  Math.max(0, Math.ceil(-(document.querySelector('.item-list')?.getBoundingClientRect().top ?? 0) / ROW_PIXELS));
+
+/** A playlist that is asked for again whenever somebody may have changed it. The reader keeps the place. */
+export function usePlaylist(id: string): OpenPlaylist {
+  const playlist = useMemo(() => openPlaylist(id), [id]);
+  const version = changesOfPlaylist(id).value + changes.catalog.value + playlist.saved.value;
+  useEffect(() => {
+    void playlist.refresh(topRow()).then((rows) => {
+      // The list has its new height by then.
+      if (rows !== 0) requestAnimationFrame(() => scrollBy({ top: rows * ROW_PIXELS, behavior: 'instant' }));
+    });
+  }, [playlist, version, playlist.view.value]);
+  return playlist;
+}

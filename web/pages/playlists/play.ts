@@ -1,0 +1,63 @@
+// Plays a playlist of any length: the first songs at once, and the others as they come.
+import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { shuffle } from '../../../lib/music/queue-edits.ts';
+import { api } from '../../api/client.ts';
+import { withoutHidden } from '../../state/library/marks.ts';
+import { playWhenHere, type Wish } from '../../state/player/player.ts';
+import type { Source } from '../../state/player/queue.ts';
+import type { View, ViewedPlaylist } from './view.ts';
+
+type Playable = Pick<ViewedPlaylist, 'id' | 'name' | 'songs' | 'view' | 'matching'>;
+
+/** The most that one answer holds. */
+const PAGE = 1_000;
+
+const itemsFrom = async (id: string, offset: number, view?: View): Promise<readonly ItemJson[]> =>
+  (await api('GET /api/playlists/:id', { params: { id }, query: { ...view, offset, limit: PAGE } })).items;
+
+/** All items of a playlist, or of its view if it has one. */
+export async function allItems({ id, songs, view, matching = songs }: Omit<Playable, 'name'>): Promise<ItemJson[]> {
+  const items: ItemJson[] = [];
+  for (let offset = 0; offset < matching; offset += PAGE) items.push(...(await itemsFrom(id, offset, view)));
+  return items;
+}
+
+const songsOf = (items: readonly ItemJson[]): SongJson[] => items.flatMap(({ song }) => song ?? []);
+
+export const sourceOf = ({ id, name }: Pick<PlaylistJson, 'id' | 'name'>): Source => ({
+  name,
+  href: `/playlists/${id}`,
+});
+
+/** The songs of one page, from the chosen one on. It plays although it may be hidden. */
+function wishOf(items: readonly ItemJson[], chosen?: ItemJson): Omit<Wish, 'source'> {
+  const wanted = new Set(withoutHidden(songsOf(items)));
+  const playable = items.flatMap((item) => (item.song && (item === chosen || wanted.has(item.song)) ? item : []));
+  const songs = songsOf(playable);
+  return chosen?.song ? { songs, at: playable.indexOf(chosen) } : { songs };
+}
+
+/** @param at index of the item to begin with, in the playlist's view */
+export async function playPlaylist(
+  { id, name, songs, view, matching = songs }: Playable,
+  { at, isShuffled = false }: { readonly at?: number; readonly isShuffled?: boolean },
+): Promise<void> {
+  const source = sourceOf({ id, name });
+  const offsets = Array.from({ length: Math.ceil(matching / PAGE) }, (_, i) => i * PAGE);
+  // The page with the chosen song comes first, then what follows it. A mixed list may begin anywhere.
+  const [first = 0, ...others] = isShuffled ? shuffle(offsets) : offsets.slice(Math.floor((at ?? 0) / PAGE));
+  const rest = async (): Promise<string[]> => {
+    const ids: string[] = [];
+    for (const offset of others)
+      ids.push(...withoutHidden(songsOf(await itemsFrom(id, offset, view))).map((song) => song.id));
+    return ids;
+  };
+  await playWhenHere(
+    itemsFrom(id, first, view).then((items) => ({
+      ...(at === undefined ? { ...wishOf(items), isShuffled } : wishOf(items, items[at - first])),
+      source,
+      rest,
+    })),
+  );
+}

@@ -1,0 +1,76 @@
+// Actions for a whole playlist.
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import { api } from '../../api/client.ts';
+import { withoutHidden } from '../../state/library/marks.ts';
+import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
+import { startRadio } from '../../state/player/radio.ts';
+import { radio } from '../../recommendations/words.ts';
+import type { MenuItem } from '../../components/menu.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { openSheet } from '../../components/sheet.tsx';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
+import { lastUsed, use } from '../../state/playlists/last-used.ts';
+import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/making.ts';
+import { editName } from './name.tsx';
+import { allItems } from './play.ts';
+import { saveFile } from './save-file.ts';
+import { playlists as words } from '../../playlists/words.ts';
+import { comparable } from '../../../lib/typed-names.ts';
+import { profile } from '../../api/session.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+
+export async function rename({ id, name }: PlaylistJson, wanted: string): Promise<void> {
+  const save = (text: string): Promise<unknown> =>
+    api('POST /api/playlists/:id/rename', { params: { id }, body: { name: text } });
+  try {
+    await save(wanted);
+    if (lastUsed.peek()?.id === id) use({ id, name: wanted });
+    tell(words.renamed(wanted), () => save(name));
+  } catch (error) {
+    tellTrouble(error);
+  }
+}
+
+async function remove({ id, name }: PlaylistJson): Promise<void> {
+  // The page must not look for a playlist that is gone.
+  navigate('/playlists');
+  await removePlaylist(id);
+  tell(words.deleted(name), () => restorePlaylist(id));
+}
+
+function askToRemove(playlist: PlaylistJson): Promise<void> | void {
+  const { name, owner } = playlist;
+  if (comparable(owner) === comparable(profile.value)) return remove(playlist);
+  askFirst({
+    title: words.deleteTitle(name),
+    text: words.deleteMore(owner),
+    action: words.delete,
+    act: () => remove(playlist),
+  });
+}
+
+export function playlistMenu(playlist: PlaylistJson, pinItems: readonly MenuItem[]): MenuItem[] {
+  const songs = async () => withoutHidden((await allItems(playlist)).flatMap(({ song }) => song ?? []));
+  const own: MenuItem[] = [
+    { icon: 'pen', text: words.rename, act: editName },
+    { icon: 'info', text: words.editDetails, act: () => openSheet(detailsSheet(playlist)) },
+    { icon: 'close', text: words.delete, act: () => askToRemove(playlist) },
+  ];
+  return [
+    ...(playlist.songs === 0
+      ? []
+      : ([
+          { icon: 'queue', text: words.playNext, act: async () => playNext(await songs()) },
+          { icon: 'plus', text: words.addToQueue, act: async () => addToQueue(await songs()) },
+          {
+            icon: 'radio',
+            text: radio.fromIt,
+            act: () => startRadio({ from: [`pl-${playlist.id}`], name: playlist.name }),
+          },
+          { icon: 'folder', text: words.saveFile, act: () => saveFile(playlist) },
+        ] satisfies MenuItem[])),
+    ...pinItems,
+    ...(canEdit(playlist) ? own : []),
+  ];
+}

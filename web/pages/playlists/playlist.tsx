@@ -1,0 +1,155 @@
+// One playlist: what it is called, what can be done with it, and its songs.
+import { lazy, useLocation, useRoute } from 'preact-iso';
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import { isGone } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { NoneWith } from '../../components/no-matches.tsx';
+import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
+import { Button, IconButton } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { later } from '../../components/later.ts';
+import { openMenu } from '../../components/menu.tsx';
+import { Nothing } from '../../components/nothing.tsx';
+import { openSheet } from '../../components/sheet.tsx';
+import { common } from '../../i18n/common.ts';
+import { ExposingComputers } from '../../widgets/accounts/privacy.tsx';
+import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
+import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
+import { FindSheet } from './find-sheet.tsx';
+import { ItemList } from './item-list.tsx';
+import { canEdit } from '../../state/playlists/making.ts';
+import { Name } from './name.tsx';
+import { usePlaylist } from './opened.ts';
+import { playPlaylist, sourceOf } from './play.ts';
+import { playlistMenu, rename } from './playlist-menu.ts';
+import '../../widgets/playlists/playlist.css';
+import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
+import { inWords } from './rule-words.tsx';
+import type { ViewedPlaylist } from './view.ts';
+import { ViewBar } from './view-bar.tsx';
+import { playlists as words } from '../../playlists/words.ts';
+import { usePinItems } from '../../state/library/pins.ts';
+
+const editor = later(() => import('./smart-editor.tsx'));
+const SmartEditor = lazy(() => editor().then((module) => module.SmartEditor));
+
+/** Also the way to the editor of smart playlists: at /playlists/smart for a new one. */
+export function Playlist() {
+  const { id = '' } = useRoute().params;
+  const { query } = useLocation();
+  if (id === 'smart') return <SmartEditor />;
+  return query['rules'] === undefined ? <OnePlaylist key={id} id={id} /> : <SmartEditor key={id} id={id} />;
+}
+
+function OnePlaylist({ id }: { readonly id: string }) {
+  const playlist = usePlaylist(id);
+  const about = playlist.about.value;
+  const error = playlist.error.value;
+  if (error !== undefined && (about === undefined || isGone(error))) return <NoPlaylist error={error} />;
+  if (about === undefined) return <Waiting />;
+  const canEditSongs = canEdit(about) && about.rules === undefined;
+  return (
+    <>
+      <Head about={about} />
+      {about.songs > 0 && <ViewBar playlist={playlist} isSmart={about.rules !== undefined} />}
+      {about.songs === 0 ? (
+        <Empty about={about} />
+      ) : about.matching === 0 ? (
+        <NoneWith text={about.view?.q ?? ''} />
+      ) : (
+        <ItemList playlist={playlist} about={about} canEdit={canEditSongs} />
+      )}
+    </>
+  );
+}
+
+function Head({ about }: { readonly about: ViewedPlaylist }) {
+  const pinItems = usePinItems({ kind: 'playlist', id: about.id });
+  const { id, name, owner, rules, songs, durationMs, comment, visibility = 'collaborative' } = about;
+  const isMine = owner === profile.value;
+  const isSmart = rules !== undefined;
+  const access = canEdit(about) && !(isSmart && visibility === 'collaborative') && words.access[visibility];
+  const editDetails = (): void => openSheet(detailsSheet(about));
+  const picture =
+    about.cover === undefined ? (
+      <ArchedWindow covers={about.covers ?? []} name={name} />
+    ) : (
+      <Cover id={about.cover} name={name} pixels={800} />
+    );
+  return (
+    <section class="playlist-head">
+      {canEdit(about) ? (
+        <button
+          type="button"
+          class="edit-cover"
+          aria-label={words.chooseCover}
+          title={words.chooseCover}
+          onClick={editDetails}
+        >
+          {picture}
+        </button>
+      ) : (
+        picture
+      )}
+      <div>
+        <p class="soft">
+          {isSmart ? words.smartOf(isMine ? null : owner) : words.playlistOf(isMine ? null : owner)}
+          {access && ` · ${access}`}
+        </p>
+        <h1>
+          <Name name={name} canEdit={canEdit(about)} onRename={(typed) => rename(about, typed)} />
+        </h1>
+        {comment && <p dir="auto">{comment}</p>}
+        {!comment && canEdit(about) && (
+          <button type="button" class="soft add-description" onClick={editDetails}>
+            {words.addDescription}
+          </button>
+        )}
+        {visibility === 'private' && <ExposingComputers />}
+        {isSmart && <p class="in-words">{inWords(rules, isMine ? null : owner)}</p>}
+        <p class="soft">{[common.songs(songs), ...(durationMs ? [common.length(durationMs)] : [])].join(', ')}</p>
+        <div class="line wrap actions">
+          <PlayButtons
+            source={sourceOf(about)}
+            disabled={(about.matching ?? songs) === 0}
+            play={(isShuffled) => playPlaylist(about, { isShuffled })}
+          />
+          {canEdit(about) && !isSmart && (
+            <Button icon="plus" onClick={() => openSheet(<FindSheet playlist={about} />)}>
+              {words.addSongs}
+            </Button>
+          )}
+          {canEdit(about) && isSmart && (
+            <a class="button" href={`/playlists/${id}?rules`}>
+              <Icon name="pen" />
+              {words.changeRules}
+            </a>
+          )}
+          <IconButton
+            icon="more"
+            label={words.moreAbout(name)}
+            aria-haspopup="menu"
+            onClick={(event) => openMenu(event, name, playlistMenu(about, pinItems))}
+          />
+        </div>
+      </div>
+    </section>
+  );
+}
+
+const Empty = ({ about }: { readonly about: PlaylistJson }) =>
+  about.rules === undefined ? (
+    <Nothing
+      title={words.empty}
+      text={(about.visibility ?? 'collaborative') === 'collaborative' ? words.emptyMore : words.emptyRestricted}
+    >
+      {canEdit(about) && (
+        <Button icon="search" class="main" onClick={() => openSheet(<FindSheet playlist={about} />)}>
+          {words.findSongs}
+        </Button>
+      )}
+    </Nothing>
+  ) : (
+    <Nothing title={words.emptySmart} text={words.emptySmartMore} />
+  );

@@ -1,0 +1,233 @@
+// One condition of a smart playlist, and groups of them.
+import { PLAYLIST_TOPICS } from '../../api/live.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button, IconButton } from '../../components/controls.tsx';
+import { number } from '../../i18n/language.ts';
+import { ruleWords } from './rule-words.tsx';
+import {
+  type Condition,
+  conditionFor,
+  type FieldName,
+  firstValue,
+  type Group,
+  isCondition,
+  type Joint,
+  jointOf,
+  KINDS,
+  OFFERED,
+  type Operator,
+  OPERATORS,
+  type Rule,
+  rulesIn,
+} from './rules.ts';
+import { smart as words } from '../../playlists/words.ts';
+
+/** How many songs are left after each condition, and how many there are. */
+export interface Counts {
+  readonly left: ReadonlyMap<Condition, number>;
+  readonly library: number;
+}
+
+type Value = string | number | boolean;
+
+interface InputProps {
+  readonly condition: Condition;
+  readonly value: Value;
+  readonly label: string;
+  readonly onChange: (value: Value) => void;
+}
+
+/** The field for one value: a number, a day, a choice or a text. */
+function Input({ condition: { field, op }, value, label, onChange }: InputProps) {
+  const kind = KINDS[field];
+  if (typeof value === 'boolean') {
+    return (
+      <select
+        class="button"
+        aria-label={label}
+        value={String(value)}
+        onChange={(event) => onChange(event.currentTarget.value === 'true')}
+      >
+        <option value="true">{words.yes}</option>
+        <option value="false">{words.no}</option>
+      </select>
+    );
+  }
+  if (kind === 'playlist') return <PlaylistChoice value={String(value)} label={label} onChange={onChange} />;
+  const isNumber = kind === 'number' || op === 'inTheLast' || op === 'notInTheLast';
+  return (
+    <span class={`field ${isNumber ? 'short' : ''}`}>
+      <input
+        type={isNumber ? 'number' : kind === 'date' ? 'date' : 'text'}
+        step="any"
+        required
+        aria-label={label}
+        value={Number.isNaN(value) ? '' : String(value)}
+        list={field === 'genre' ? 'genres' : undefined}
+        onInput={({ currentTarget }) => onChange(isNumber ? currentTarget.valueAsNumber : currentTarget.value)}
+      />
+    </span>
+  );
+}
+
+function PlaylistChoice({ value, label, onChange }: Omit<InputProps, 'condition'>) {
+  const { value: all = [] } = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value;
+  const names = new Set(all.filter(({ rules }) => rules === undefined).map(({ name }) => name));
+  return (
+    <select
+      class="button"
+      required
+      aria-label={label}
+      value={String(value)}
+      onChange={(event) => onChange(event.currentTarget.value)}
+    >
+      <option value="">{words.choose}</option>
+      {[...names.add(String(value))].map((name) => name !== '' && <option key={name}>{name}</option>)}
+    </select>
+  );
+}
+
+/** Genres of the house, which the browser suggests. */
+export function GenreNames() {
+  const { value } = useAnswer('GET /api/genres', {}).value;
+  return (
+    <datalist id="genres">
+      {value?.genres.map(({ name }) => (
+        <option key={name} value={name} />
+      ))}
+    </datalist>
+  );
+}
+
+interface ConditionRowProps {
+  readonly condition: Condition;
+  readonly counts: Counts | undefined;
+  readonly onChange: (condition: Condition) => void;
+  readonly onRemove: (() => void) | undefined;
+}
+
+function ConditionRow({ condition, counts, onChange, onRemove }: ConditionRowProps) {
+  const { field, op, value } = condition;
+  const { fields, operators, units, days } = ruleWords;
+  const known = OPERATORS[KINDS[field]];
+  const left = counts?.left.get(condition);
+  const values = [value].flat() as Value[];
+  const unit = op === 'inTheLast' || op === 'notInTheLast' ? days : units[field];
+  const change = (at: number) => (typed: Value) =>
+    onChange({ ...condition, value: Array.isArray(value) ? values.map((one, i) => (i === at ? typed : one)) : typed });
+  return (
+    <li
+      class="rule"
+      style={{ '--share': `${left === undefined ? 0 : (left * 100) / Math.max(1, counts?.library ?? 1)}%` }}
+    >
+      <span class="line wrap">
+        <select
+          class="button"
+          aria-label={words.what}
+          value={field}
+          onChange={(event) => onChange(conditionFor(event.currentTarget.value as FieldName))}
+        >
+          {[...new Set([...OFFERED, field])].map((name) => (
+            <option key={name} value={name}>
+              {fields[name]}
+            </option>
+          ))}
+        </select>
+        {known.length > 1 && (
+          <select
+            class="button"
+            aria-label={words.how}
+            value={op}
+            onChange={({ currentTarget }) => {
+              const wanted = currentTarget.value as Operator;
+              const fresh = firstValue(field, wanted);
+              const fits = typeof fresh === typeof value && Array.isArray(fresh) === Array.isArray(value);
+              onChange({ field, op: wanted, value: fits ? value : fresh });
+            }}
+          >
+            {[...new Set([...known, op])].map((name) => (
+              <option key={name} value={name}>
+                {operators[name]}
+              </option>
+            ))}
+          </select>
+        )}
+        {values.map((one, i) => (
+          <>
+            {i > 0 && <span>{words.and}</span>}
+            <Input
+              condition={condition}
+              value={one}
+              label={values.length === 1 ? fields[field] : i === 0 ? words.from : words.to}
+              onChange={change(i)}
+            />
+          </>
+        ))}
+        {unit !== undefined && <span>{unit}</span>}
+      </span>
+      <span class="number small soft">{left !== undefined && words.left(number(left))}</span>
+      {onRemove ? <IconButton icon="close" label={words.removeRule} onClick={onRemove} /> : <span />}
+    </li>
+  );
+}
+
+interface RuleListProps {
+  readonly group: Group;
+  readonly counts: Counts | undefined;
+  readonly onChange: (rules: readonly Rule[]) => void;
+  /** Replacement for the last rule when it is taken out; missing: the last rule stays. */
+  readonly onEmpty?: () => void;
+}
+
+/** The rules of a group, and of the groups in it. */
+export function RuleList({ group, counts, onChange, onEmpty }: RuleListProps) {
+  const rules = rulesIn(group);
+  const replace = (at: number) => (rule: Rule) => onChange(rules.map((one, i) => (i === at ? rule : one)));
+  const remove = (at: number) => (rules.length > 1 ? () => onChange(rules.filter((_, i) => i !== at)) : onEmpty);
+  return (
+    <ol class="rules" aria-label={words.rules}>
+      {rules.map((rule, i) => {
+        if (isCondition(rule))
+          return <ConditionRow key={i} condition={rule} counts={counts} onChange={replace(i)} onRemove={remove(i)} />;
+        const joint = jointOf(rule);
+        return (
+          <li key={i} class="rule-group">
+            <JointChoice
+              joint={joint}
+              label={words.andFit}
+              onChange={(wanted) => replace(i)({ [wanted]: rulesIn(rule) })}
+            />
+            <RuleList
+              group={rule}
+              counts={counts}
+              onChange={(some) => replace(i)({ [joint]: some })}
+              onEmpty={remove(i) ?? (() => replace(i)(conditionFor('genre')))}
+            />
+            <Button icon="plus" onClick={() => replace(i)({ [joint]: [...rulesIn(rule), conditionFor('artist')] })}>
+              {words.anotherRule}
+            </Button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+interface JointChoiceProps {
+  readonly joint: Joint;
+  readonly label: string;
+  readonly onChange: (joint: Joint) => void;
+}
+
+export const JointChoice = ({ joint, label, onChange }: JointChoiceProps) => (
+  <div class="line wrap" role="group" aria-label={label}>
+    <span>{label}</span>
+    <span class="line joints">
+      {(['all', 'any'] as const).map((one) => (
+        <button key={one} type="button" class="chip" aria-pressed={joint === one} onClick={() => onChange(one)}>
+          {words[one]}
+        </button>
+      ))}
+    </span>
+  </div>
+);

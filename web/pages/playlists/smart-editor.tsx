@@ -1,0 +1,277 @@
+// The editor of smart playlists. It shows at once what the rules would find.
+import { useSignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
+import type { PlaylistPageJson, PreviewJson } from '../../../lib/api/playlists.ts';
+import type { Input } from '../../../lib/api/request.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { api, Refusal } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
+import { Button, Lamp } from '../../components/controls.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { playWhenHere } from '../../state/player/player.ts';
+import { common } from '../../i18n/common.ts';
+import { number } from '../../i18n/language.ts';
+import { makePlaylist } from '../../state/playlists/making.ts';
+import { editName, Name } from './name.tsx';
+import { rename } from './playlist-menu.ts';
+import { type Counts, GenreNames, JointChoice, RuleList } from './rule-row.tsx';
+import { inWords, ruleWords } from './rule-words.tsx';
+import {
+  conditionFor,
+  conditionsOf,
+  type Group,
+  jointOf,
+  type OrderName,
+  orderName,
+  ORDERS,
+  type Rules,
+  rulesIn,
+  whole,
+} from './rules.ts';
+import './smart-editor.css';
+import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
+import { smart as words } from '../../playlists/words.ts';
+
+/** Rules to begin with. */
+const FIRST: Rules = {
+  all: [conditionFor('starred'), conditionFor('heard')],
+  order: [ORDERS.heardLongAgo],
+  limit: { songs: 50 },
+};
+
+/** @param id playlist to change; missing: a new one */
+export function SmartEditor({ id }: { readonly id?: string }) {
+  const input: Input<'GET /api/playlists/:id'> | null =
+    id === undefined ? null : { params: { id }, query: { limit: 1 } };
+  const { value: known, error } = useAnswer('GET /api/playlists/:id', input, ['playlists']).value;
+  if (id === undefined) return <Editor />;
+  if (known?.rules !== undefined) return <Editor known={known} />;
+  if (known === undefined && error === undefined) return <Waiting />;
+  return <NoPlaylist error={error ?? new Refusal(400, 'NO_RULES', 'not a smart playlist')} />;
+}
+
+function Editor({ known }: { readonly known?: PlaylistPageJson }) {
+  const rules = useSignal<Rules>((known?.rules as Rules | undefined) ?? FIRST);
+  const { query, route } = useLocation();
+  const name = useSignal(known?.name ?? (query['name'] || words.newName));
+  const owner = known?.owner ?? profile.value;
+  const draft = rules.value;
+  const found = usePreview(draft, owner);
+  const change = (part: Partial<Rules>): void => void (rules.value = { ...rules.value, ...part });
+  const regroup = (group: Group): void => {
+    const { order, limit } = rules.value;
+    rules.value = { ...group, ...(order && { order }), ...(limit && { limit }) };
+  };
+  const joint = jointOf(draft);
+  const put = (some: Group['all'] = []): void => regroup({ [joint]: some });
+  const home = known === undefined ? '/playlists' : `/playlists/${known.id}`;
+
+  useEffect(() => {
+    if (known === undefined) editName();
+  }, []);
+
+  const save = async (): Promise<void> => {
+    // The way back leads past the editor.
+    if (known === undefined) return route(`/playlists/${await makePlaylist({ name: name.value, rules: draft })}`, true);
+    const write = (wanted: object): Promise<unknown> =>
+      api('POST /api/playlists/:id/rules', { params: { id: known.id }, body: { rules: wanted } });
+    await write(draft);
+    navigate(home);
+    tell(words.saved(name.value), () => write(known.rules ?? FIRST));
+  };
+  const sentence = whole(draft);
+  return (
+    <form
+      class="smart-editor"
+      onSubmit={(event) => {
+        event.preventDefault();
+        save().catch(tellTrouble);
+      }}
+    >
+      <div>
+        <p class="soft">{words.smart}</p>
+        <h1>
+          <Name
+            name={name.value}
+            canEdit
+            onRename={(typed) => {
+              name.value = typed;
+              if (known) void rename(known, typed);
+            }}
+          />
+        </h1>
+        {sentence && <p class="in-words">{inWords(sentence, owner === profile.value ? null : owner)}</p>}
+        <JointChoice joint={joint} label={words.fit} onChange={(wanted) => regroup({ [wanted]: rulesIn(draft) })} />
+        <RuleList group={draft} counts={found.value?.counts} onChange={put} />
+        <div class="line wrap">
+          <Button icon="plus" onClick={() => put([...rulesIn(draft), conditionFor('genre')])}>
+            {words.anotherRule}
+          </Button>
+          <Button
+            icon="plus"
+            onClick={() =>
+              put([
+                ...rulesIn(draft),
+                { [joint === 'all' ? 'any' : 'all']: [conditionFor('year'), conditionFor('artist')] },
+              ])
+            }
+          >
+            {words.group}
+          </Button>
+        </div>
+        <Most rules={draft} onChange={change} />
+        <div class="line editor-foot">
+          <Button type="submit" class="main">
+            {words.save}
+          </Button>
+          <a class="button" href={home}>
+            {words.cancel}
+          </a>
+          <span class="soft" role="status">
+            {found.value && words.fitting(number(found.value.preview.fitting), number(found.value.preview.library))}
+          </span>
+        </div>
+      </div>
+      <Found preview={found.value?.preview} rules={sentence} name={name.value} href={home} owner={owner} />
+      <GenreNames />
+    </form>
+  );
+}
+
+/** How many songs at most, and which come first. */
+function Most({
+  rules: { order, limit },
+  onChange,
+}: {
+  readonly rules: Rules;
+  readonly onChange: (part: Partial<Rules>) => void;
+}) {
+  const unit = limit != null && 'percent' in limit ? 'percent' : 'songs';
+  const most = limit == null ? '' : 'percent' in limit ? limit.percent : limit.songs;
+  const name = orderName(order);
+  return (
+    <div class="line wrap">
+      <label class="line" for="most">
+        {words.atMost}
+      </label>
+      <span class="field short">
+        <input
+          id="most"
+          type="number"
+          min={1}
+          max={unit === 'percent' ? 100 : undefined}
+          placeholder={words.everything}
+          value={most}
+          onInput={({ currentTarget: { valueAsNumber: typed } }) => {
+            const count = Math.floor(typed);
+            onChange({ limit: count >= 1 ? (unit === 'percent' ? { percent: count } : { songs: count }) : null });
+          }}
+        />
+      </span>
+      {unit === 'percent' && <span>%</span>}
+      <select
+        class="button"
+        aria-label={words.order}
+        value={name ?? ''}
+        onChange={(event) => onChange({ order: [ORDERS[event.currentTarget.value as OrderName]] })}
+      >
+        {name === undefined && <option value="">{words.ownOrder}</option>}
+        {(Object.keys(ORDERS) as OrderName[]).map((one) => (
+          <option key={one} value={one}>
+            {ruleWords.orders[one]}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+interface FoundProps {
+  readonly preview: PreviewJson | undefined;
+  readonly rules: Rules | undefined;
+  readonly name: string;
+  readonly href: string;
+  readonly owner: string;
+}
+
+const SHOWN = 6;
+/** Songs of one answer. */
+const TRIED = 1_000;
+
+function Found({ preview, rules, name, href, owner }: FoundProps) {
+  if (preview === undefined) return <div class="preview" aria-busy="true" />;
+  const songs = preview.songs.filter((song) => song !== null);
+  const play = (at: number): Promise<void> => {
+    // The last preview stays on screen while the rules are incomplete. The server then rejects this request.
+    const coming = api('POST /api/playlists/preview', {
+      body: { profile: owner, rules: rules as Rules, limit: TRIED },
+    });
+    const source = { name, href };
+    return playWhenHere(coming.then((all) => ({ songs: all.songs.filter((song) => song !== null), at, source })));
+  };
+  return (
+    <div class="preview">
+      <p class="preview-count">
+        <b class="number">{number(preview.total)}</b> {words.songsNow(preview.total)}
+      </p>
+      <div class="line">
+        <Lamp disabled={songs.length === 0} onClick={() => void play(0).catch(tellTrouble)}>
+          {words.tryIt}
+        </Lamp>
+        {songs.length > 0 && <span class="soft">{common.length(preview.durationMs)}</span>}
+      </div>
+      {songs.length === 0 && <p class="soft">{words.nothingFits}</p>}
+      <SongGrid
+        list={{
+          items: songs,
+          label: words.firstSongs,
+          keyOf: ({ id }) => id,
+          songOf: (song) => song,
+          onPlay: (_song, index) => void play(index).catch(tellTrouble),
+        }}
+      />
+    </div>
+  );
+}
+
+interface Finding {
+  readonly preview: PreviewJson;
+  readonly counts: Counts;
+}
+
+/** Pause after the last change, so that the house is not asked for each letter. */
+const PAUSE_MS = 250;
+
+/** Songs that the rules would find now. There is one question at a time, since each goes through the whole library. */
+function usePreview(rules: Rules, owner: string) {
+  const found = useSignal<Finding | undefined>(undefined);
+  const latest = useRef(rules);
+  const asking = useRef(false);
+  latest.current = rules;
+  const ask = async (): Promise<void> => {
+    const asked = latest.current;
+    const wanted = whole(asked);
+    if (asking.current || wanted === undefined) return;
+    asking.current = true;
+    try {
+      const preview = await api('POST /api/playlists/preview', {
+        body: { profile: owner, rules: wanted, limit: SHOWN },
+      });
+      const left = new Map(conditionsOf(asked).map((condition, i) => [condition, preview.left[i] ?? 0]));
+      found.value = { preview, counts: { left, library: preview.library } };
+    } catch (error) {
+      tellTrouble(error);
+    } finally {
+      asking.current = false;
+    }
+    if (latest.current !== asked) await ask();
+  };
+  useEffect(() => {
+    const timer = setTimeout(() => void ask(), PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [rules]);
+  return found;
+}

@@ -1,0 +1,26 @@
+// How a playlist is sorted and filtered on its page. The server applies the view, so long playlists stay paged.
+import type { PlaylistJson, PlaylistSort } from '../../../lib/api/playlists.ts';
+import { store, storedJson } from '../../api/stored.ts';
+
+/** The default view is empty, because computers with an older version refuse these parameters. */
+export interface View {
+  readonly sort?: PlaylistSort | undefined;
+  readonly descending?: true | undefined;
+  readonly q?: string | undefined;
+}
+
+/** A playlist as its page shows it. Playback follows `view`, which has `matching` items if it filters. */
+export interface ViewedPlaylist extends PlaylistJson {
+  readonly view?: View;
+  readonly matching?: number;
+}
+
+export const isDefault = ({ sort, q }: View): boolean => sort === undefined && q === undefined;
+
+const keyOf = (playlist: string): string => `playlist-sort ${playlist}`;
+
+/** The browser remembers each playlist's sort order, but not its filter. */
+export const saveView = (playlist: string, { sort, descending }: View): void =>
+  store(keyOf(playlist), JSON.stringify({ sort, descending }));
+
+export const savedView = (playlist: string): View => storedJson<View>(keyOf(playlist)) ?? {};

@@ -1,0 +1,96 @@
+// One mix of the day: its songs with their reasons, and what it was made from.
+import { useRoute } from 'preact-iso';
+import type { MixJson } from '../../../lib/api/recommendations.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { isGone } from '../../api/client.ts';
+import { hasName, isGuest, profile } from '../../api/session.ts';
+import { withoutHidden } from '../../state/library/marks.ts';
+import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
+import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
+import { songMenu } from '../../library/words.ts';
+import { Button, IconButton } from '../../components/controls.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { Missing } from '../../components/nothing.tsx';
+import { playSongs } from '../../state/player/player.ts';
+import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
+import '../../widgets/playlists/playlist.css';
+import { Waiting } from '../../widgets/playlists/states.tsx';
+import { common } from '../../i18n/common.ts';
+import { Because } from './because.tsx';
+import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
+import { keep } from '../../state/playlists/keep.ts';
+import './mix.css';
+import { iconOf, nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
+import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
+import { mixes as words, radio } from '../../recommendations/words.ts';
+
+const Basis = ({ mix, described }: MixJson) => (
+  <section class="basis">
+    <h2>{words.basis}</h2>
+    <p>
+      {words.from[mix.kind](mix.name, mix.times)}{' '}
+      {(mix.kind === 'artist' || mix.kind === 'new') && words.compared(described)} {words.inside}
+    </p>
+    <HistoryChoice />
+  </section>
+);
+
+export function Mix() {
+  const { id = '' } = useRoute().params;
+  // Songs keep their places while somebody listens, so other changes are left for the next visit.
+  const { value: page, error } = useAnswer(
+    'GET /api/mixes/:id',
+    { params: { id }, query: { profile: profile.value } },
+    [],
+  ).value;
+  if (error !== undefined && (page === undefined || isGone(error)))
+    return <Missing error={error} title={words.gone} text={words.goneMore} href="/" others={common.home} />;
+  if (page === undefined) return <Waiting />;
+  const { mix, day, suggestions } = page;
+  const name = nameOf(mix);
+  const songs = suggestions.map(({ song }) => song);
+  const source = { name, href: `/mixes/${id}?${day}` };
+  const menu = [
+    { icon: 'queue', text: songMenu.playNext, act: () => playNext(withoutHidden(songs)) },
+    { icon: 'plus', text: songMenu.addToQueue, act: () => addToQueue(withoutHidden(songs)) },
+  ] as const;
+  return (
+    <>
+      <section class="playlist-head">
+        <ArchedWindow covers={mix.covers} name={name} icon={iconOf(mix)} />
+        <div>
+          <p class="soft">{words.madeFor(hasName.value ? profile.value : null)}</p>
+          <h1 dir="auto">{name}</h1>
+          <p class="soft">
+            {common.songs(mix.songs)}, {common.length(mix.durationMs)}
+          </p>
+          <div class="line wrap actions">
+            <PlayLamp source={source} play={() => playSongs(withoutHidden(songs), { source, isShuffled: false })} />
+            {!isGuest.value && (
+              <Button
+                icon="plus"
+                onClick={() =>
+                  void keep(
+                    name,
+                    songs.map((song) => song.id),
+                  )
+                }
+              >
+                {words.keep}
+              </Button>
+            )}
+            <RadioButton from={songs.map((song) => song.id)} name={name} text={radio.fromIt} />
+            <IconButton
+              icon="more"
+              label={songMenu.moreAbout(name)}
+              aria-haspopup="menu"
+              onClick={(event) => openMenu(event, name, menu)}
+            />
+          </div>
+        </div>
+      </section>
+      <Because suggestions={suggestions} source={source} />
+      <Basis {...page} />
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+// Songs like one song, each with its reason.
+import { useRoute } from 'preact-iso';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { api, isGone } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
+import { playNext } from '../../widgets/song-list/song-menu.ts';
+import { Button } from '../../components/controls.tsx';
+import { Missing, Nothing } from '../../components/nothing.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { current } from '../../state/player/now.ts';
+import { playSongs } from '../../state/player/player.ts';
+import { common } from '../../i18n/common.ts';
+import { Because } from './because.tsx';
+import { startSongRadio } from '../../state/player/radio.ts';
+import { near as words, radio } from '../../recommendations/words.ts';
+
+const SONGS = 30;
+/** Songs of a path, both ends included. */
+const STEPS = 7;
+
+/** Plays songs next that lead from the current one to another, each a little closer to it. */
+async function leadTo(song: SongJson): Promise<void> {
+  const from = current.peek();
+  if (from === undefined) return;
+  const path = await api('GET /api/songs/:id/path', {
+    params: { id: from.id },
+    query: { to: song.id, limit: STEPS, profile: profile.peek() },
+  });
+  playNext(path.slice(1).map((step) => step.song));
+}
+
+const Waiting = () => (
+  <section aria-busy="true">
+    <p class="soft">{words.like}</p>
+    <h1 class="huge">
+      <span class="waiting">Name of it</span>
+    </h1>
+    <p class="actions" />
+  </section>
+);
+
+export function Similar() {
+  const { id = '' } = useRoute().params;
+  const { value: song, error } = useAnswer('GET /api/songs/:id', { params: { id } }, []).value;
+  const found = useAnswer(
+    'GET /api/songs/:id/similar',
+    { params: { id }, query: { limit: SONGS, profile: profile.value } },
+    [],
+  ).value.value;
+  if (error !== undefined && (song === undefined || isGone(error)))
+    return <Missing error={error} title={words.gone} text={words.goneMore} href="/songs" others={common.songsPage} />;
+  if (song === undefined) return <Waiting />;
+  const source = { name: words.likeOf(titleOf(song)), href: `/like/${id}` };
+  const songs = found?.map((one) => one.song) ?? [];
+  return (
+    <>
+      <section>
+        <p class="soft">{words.like}</p>
+        <h1 class="huge" dir="auto">
+          {titleOf(song)}
+        </h1>
+        <div class="line wrap actions">
+          <PlayLamp
+            source={source}
+            disabled={songs.length === 0}
+            play={() => playSongs(songs, { source, isShuffled: false })}
+          />
+          <Button icon="radio" onClick={() => startSongRadio(song)}>
+            {radio.fromIt}
+          </Button>
+          {current.value !== undefined && current.value.id !== id && (
+            <Button icon="next" onClick={() => void leadTo(song).catch(tellTrouble)}>
+              {words.lead}
+            </Button>
+          )}
+          <span class="soft" dir="auto">
+            {artistOf(song)}
+          </span>
+        </div>
+      </section>
+      {found?.length === 0 ? (
+        <Nothing title={words.none} text={words.noneMore} />
+      ) : (
+        <Because suggestions={found ?? []} source={source} />
+      )}
+    </>
+  );
+}

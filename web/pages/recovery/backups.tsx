@@ -1,0 +1,76 @@
+// Downloading a backup, and restoring one from a file or from the automatic backups.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { AddedJson, MergedJson } from '../../../lib/api/recovery.ts';
+import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
+import { apiHere, uploadHere, urlOf } from '../../api/client.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { tell } from '../../components/toast.tsx';
+import { date, number, size } from '../../i18n/language.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { words } from '../../recovery/words.ts';
+
+function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged: MergedJson }): VNode {
+  const kinds = (Object.keys(words.added) as (keyof AddedJson)[]).filter((kind) => added[kind] > 0);
+  return (
+    <div class="setting-note" role="status">
+      <b>{kinds.length > 0 ? words.merged : words.nothingNew}</b>
+      {kinds.length > 0 && <p>{kinds.map((kind) => `${words.added[kind]}: ${number(added[kind])}`).join(' · ')}</p>}
+      {unknownSongs > 0 && <p>{words.unknown(unknownSongs)}</p>}
+      {exposed && <p class="setting-fault">{words.exposed}</p>}
+    </div>
+  );
+}
+
+export function Backups(): VNode {
+  const automatic = useAnswer('GET /api/backups', {}, []).value.value;
+  const merged = useSignal<MergedJson | undefined>(undefined);
+  const picker = useRef<HTMLInputElement>(null);
+  const restore = (merge: () => Promise<MergedJson>): void =>
+    askFirst({
+      title: words.mergeTitle,
+      text: words.mergeMore,
+      action: words.restore,
+      isHarmless: true,
+      act: async () => (merged.value = await merge()),
+    });
+  const picked = (input: HTMLInputElement): void => {
+    const file = input.files?.[0];
+    input.value = '';
+    if (file && file.size > BACKUP_BYTES_MAX) tell(words.tooLarge);
+    else if (file) restore(() => uploadHere('POST /api/backup/upload', {}, file));
+  };
+  return (
+    <Part id="backups" title={words.backups} about={words.backupsMore}>
+      <div class="line wrap">
+        <a class="button" href={urlOf('GET /api/backup')} download>
+          {words.download}
+        </a>
+        <Button onClick={() => picker.current?.click()}>{words.upload}</Button>
+        <input ref={picker} type="file" hidden onChange={(event) => picked(event.currentTarget)} />
+      </div>
+      {merged.value && <Merged merged={merged.value} />}
+      <h3>{words.automatic}</h3>
+      {automatic?.length === 0 && <p class="soft">{words.noAutomatic}</p>}
+      <ul>
+        {automatic?.map(({ name, createdAtMs, bytes }) => (
+          <li key={name} class="setting">
+            <span class="setting-text">
+              <b>{date(createdAtMs)}</b>
+              <span class="small soft">{size(bytes)}</span>
+            </span>
+            <Button
+              aria-label={words.restoreTitle(date(createdAtMs))}
+              onClick={() => restore(() => apiHere('POST /api/backup/restore', { body: { automatic: name } }))}
+            >
+              {words.restore}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </Part>
+  );
+}

@@ -1,0 +1,127 @@
+// Checking this computer's files for damage, and repairing them.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { VerifyJson } from '../../../lib/api/recovery.ts';
+import { command } from '../../../lib/command.ts';
+import { apiHere } from '../../api/client.ts';
+import { status } from '../../api/status.ts';
+import { Button } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { date } from '../../i18n/language.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { Meter } from '../../components/forms/meter.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { words } from '../../recovery/damage-words.ts';
+
+const POLL_MS = 500;
+const PROBLEMS_SHOWN = 20;
+
+function Result({ job }: { readonly job: VerifyJson }): VNode {
+  const { state, error, intact, replaced, repaired, damaged, unreadable, damagedFiles } = job;
+  const isClean = state === 'done' && intact > 0 && replaced + repaired + damaged + unreadable + job.accepted === 0;
+  const failures = damagedFiles.slice(0, PROBLEMS_SHOWN).flatMap(({ title, path, reason }) => {
+    const why = path === null ? words.damagedCopy : reason && words.failures[reason];
+    return why ? `${title}: ${why}` : [];
+  });
+  const lines = [
+    state === 'cancelled' && words.cancelled,
+    error !== null && words.failed(error),
+    isClean && words.intact(intact),
+    repaired > 0 && words.repaired(repaired),
+    replaced > 0 && words.replaced(replaced),
+    unreadable > 0 && words.unreadable(unreadable),
+    ...failures,
+  ];
+  return (
+    <div role="status">
+      {lines.filter(Boolean).map((line, i) => (
+        <p key={i} dir="auto">
+          {line}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Controls({ damaged }: { readonly damaged: number }): VNode {
+  const latest = useSignal<VerifyJson | null>(null);
+  const show = (job: VerifyJson | null): void => void (latest.value = job);
+  const job = latest.value;
+  const isRunning = job?.state === 'running';
+  useEffect(() => {
+    // The computer may be restarting, and the next poll tells.
+    const poll = (): void => void apiHere('GET /api/verify').then(show, console.warn);
+    poll();
+    const timer = isRunning ? setInterval(poll, POLL_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [isRunning]);
+
+  if (job && isRunning) {
+    return (
+      <>
+        <Meter label={words.running} value={job.done} max={Math.max(1, job.total)} />
+        <div class="line wrap">
+          <span>{words.progress(job.done, job.total)}</span>
+          <Button onClick={() => void apiHere('POST /api/verify/cancel').then(show, tellTrouble)}>
+            {words.cancel}
+          </Button>
+        </div>
+      </>
+    );
+  }
+  const repair = (): void =>
+    askFirst({
+      title: words.repairTitle(damaged),
+      text: words.repairMore,
+      action: words.repair,
+      act: () => apiHere('POST /api/verify/repair', { body: { knownOnly: true } }).then(show),
+    });
+  return (
+    <>
+      {job && <Result job={job} />}
+      <div class="line wrap">
+        {damaged > 0 && (
+          <Button class="main" onClick={repair}>
+            {words.repair}
+          </Button>
+        )}
+        <Button onClick={() => void apiHere('POST /api/verify', { body: {} }).then(show, tellTrouble)}>
+          {words.check}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+export function DamagedFiles({ hasLogin }: { readonly hasLogin: boolean }): VNode | null {
+  const { peer, verification } = status.value ?? {};
+  if (!peer || !verification) return null;
+  const { verifiedAtMs, damaged, damagedSongs } = verification;
+  const about = verifiedAtMs === null ? words.notChecked(peer.name) : words.checked(peer.name, date(verifiedAtMs));
+  return (
+    <Part id="damaged" title={words.title} about={about}>
+      {damaged > 0 && (
+        <>
+          <p class="setting-fault">{words.damaged(damaged)}</p>
+          <ul>
+            {damagedSongs.map(({ title, artist }, i) => (
+              <li key={i} dir="auto">
+                <b>{title}</b> <span class="soft">{artist}</span>
+              </li>
+            ))}
+            {damaged > damagedSongs.length && <li class="soft">{words.more(damaged - damagedSongs.length)}</li>}
+          </ul>
+        </>
+      )}
+      {hasLogin && <Controls damaged={damaged} />}
+      {damaged > 0 && (
+        <p class="soft small">
+          {words.deliberate}
+          <br />
+          <code>{command()} verify --accept --all</code>
+        </p>
+      )}
+    </Part>
+  );
+}

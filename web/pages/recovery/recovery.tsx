@@ -1,0 +1,98 @@
+// The Recovery page: recently deleted songs, damaged files, lost computers and backups.
+import type { VNode } from 'preact';
+import type { ComputerJson } from '../../../lib/api/machines.ts';
+import { command } from '../../../lib/command.ts';
+import { session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { common } from '../../i18n/common.ts';
+import { Part } from '../../components/forms/part.tsx';
+import '../../components/forms/forms.css';
+import { Backups } from './backups.tsx';
+import { DamagedFiles } from './damaged-files.tsx';
+import { DeletedSongs } from './deleted-songs.tsx';
+import './recovery.css';
+import { askWhereToRestore, RestoreProgress } from './restore.tsx';
+import { words } from '../../recovery/words.ts';
+
+function Computers({ computers }: { readonly computers: readonly ComputerJson[] }): VNode {
+  return (
+    <ul>
+      {computers.map(({ id, name, files }) => {
+        const shown = name || id.slice(0, 8);
+        return (
+          <li key={id} class="setting">
+            <span class="setting-text" dir="auto">
+              <b>{shown}</b>
+              <span class="small soft">{words.files(files)}</span>
+            </span>
+            <Button aria-label={words.restoreTitle(shown)} onClick={() => askWhereToRestore(shown, { machine: id })}>
+              {words.restore}
+            </Button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function CopyOnlySongs({ hasLogin }: { readonly hasLogin: boolean }): VNode | null {
+  const { songs = 0, leftBehind = 0 } = status.value?.copyOnly ?? {};
+  if (songs + leftBehind === 0) return null;
+  const restore = (): void => askWhereToRestore(common.songs(songs + leftBehind), { copyOnly: true });
+  return (
+    <Part id="copy-only" title={words.copyOnly} about={words.copyOnlyMore}>
+      {songs > 0 && <p>{words.fromDeparted(songs)}</p>}
+      {leftBehind > 0 && <p>{words.leftBehind(leftBehind)}</p>}
+      {hasLogin && (
+        <div class="line">
+          <Button onClick={restore}>{words.restoreAsFiles}</Button>
+        </div>
+      )}
+    </Part>
+  );
+}
+
+function LostComputers(): VNode {
+  const all = useAnswer('GET /api/computers', {}, ['members']).value.value?.filter(({ files }) => files > 0);
+  const online = all?.filter((computer) => computer.online) ?? [];
+  const offline = all?.filter((computer) => !computer.online);
+  return (
+    <Part id="computers" title={words.computers} about={words.computersMore}>
+      {offline?.length === 0 ? <p>{words.noComputers}</p> : <Computers computers={offline ?? []} />}
+      {online.length > 0 && (
+        <details>
+          <summary>{words.failedDisk}</summary>
+          <Computers computers={online} />
+        </details>
+      )}
+    </Part>
+  );
+}
+
+export function Recovery(): VNode {
+  const hasLogin = session.value?.machine === true;
+  return (
+    <>
+      <h1>{words.title}</h1>
+      <div class="settings recovery">
+        <div>
+          {hasLogin ? (
+            <RestoreProgress />
+          ) : (
+            <section class="setting-note">
+              <p>{words.needsLogin(status.value?.peer.name ?? '')}</p>
+              <code>{command()} login</code>
+            </section>
+          )}
+          <CopyOnlySongs hasLogin={hasLogin} />
+          <DeletedSongs />
+          <DamagedFiles hasLogin={hasLogin} />
+          {hasLogin && <LostComputers />}
+          {hasLogin && <Backups />}
+        </div>
+      </div>
+    </>
+  );
+}

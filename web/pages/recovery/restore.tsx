@@ -1,0 +1,134 @@
+// Starting a restore on the computer that serves this page, and following its progress.
+import { signal, useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { RestoreJson, RestoreProblemJson } from '../../../lib/api/recovery.ts';
+import { apiHere, type BodyOf } from '../../api/client.ts';
+import { status } from '../../api/status.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { size } from '../../i18n/language.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Meter } from '../../components/forms/meter.tsx';
+import { words } from '../../recovery/words.ts';
+
+const POLL_MS = 500;
+const PROBLEMS_SHOWN = 200;
+
+type Selection = Omit<BodyOf<'POST /api/restore'>, 'to'>;
+
+const latest = signal<RestoreJson | null>(null);
+
+function RestoreSheet({ name, selection }: { readonly name: string; readonly selection: Selection }): VNode {
+  const folders = useAnswer('GET /api/folders', {}, []).value.value ?? [];
+  const typed = useSignal<string | undefined>(undefined);
+  const { isBusy, attempt, fault } = useAttempt();
+  const to = typed.value ?? folders[0]?.path ?? '';
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    if (
+      !(await attempt(async () => (latest.value = await apiHere('POST /api/restore', { body: { ...selection, to } }))))
+    )
+      return;
+    closeSheet();
+    document.getElementById('main')?.scrollIntoView();
+  };
+  return (
+    <Sheet title={words.restoreTitle(name)} onClose={closeSheet}>
+      <form class="setting-form" onSubmit={(event) => void submit(event)}>
+        <label class="setting-field">
+          {words.folder(status.value?.peer.name ?? '')}
+          <span class="field">
+            <input
+              required
+              list="music-folders"
+              value={to}
+              onInput={(event) => (typed.value = event.currentTarget.value)}
+            />
+          </span>
+        </label>
+        <datalist id="music-folders">
+          {folders.map(({ path }) => (
+            <option key={path} value={path} />
+          ))}
+        </datalist>
+        <p class="soft small">{words.folderMore}</p>
+        {fault}
+        <Button type="submit" class="main" aria-disabled={isBusy}>
+          {words.restore}
+        </Button>
+      </form>
+    </Sheet>
+  );
+}
+
+export const askWhereToRestore = (name: string, selection: Selection): void =>
+  openSheet(<RestoreSheet name={name} selection={selection} />);
+
+function Problems({
+  reason,
+  all,
+}: {
+  readonly reason: RestoreProblemJson['reason'];
+  readonly all: readonly RestoreProblemJson[];
+}): VNode | null {
+  const problems = all.filter((problem) => problem.reason === reason);
+  if (problems.length === 0) return null;
+  const computers = [...new Set(problems.flatMap((problem) => problem.computers))].join(', ');
+  return (
+    <details>
+      <summary>
+        {words.files(problems.length)}: {words.problems[reason](computers)}
+      </summary>
+      <ul class="small">
+        {problems.slice(0, PROBLEMS_SHOWN).map(({ path }, i) => (
+          <li key={i} dir="auto">
+            {path}
+          </li>
+        ))}
+      </ul>
+      {problems.length > PROBLEMS_SHOWN && <p class="small soft">{words.others(problems.length - PROBLEMS_SHOWN)}</p>}
+    </details>
+  );
+}
+
+export function RestoreProgress(): VNode | null {
+  const restore = latest.value;
+  const isRunning = restore?.state === 'running';
+  useEffect(() => {
+    // The computer may be restarting, and the next poll tells.
+    const poll = (): void => void apiHere('GET /api/restore').then((now) => (latest.value = now), console.warn);
+    poll();
+    const timer = isRunning ? setInterval(poll, POLL_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [isRunning]);
+  if (restore === null) return null;
+  const { state, error, to, shared, songs, bytes, doneBytes, missing, problems } = restore;
+  const done = restore.restored + restore.existing;
+  const cancel = (): void => void apiHere('POST /api/restore/cancel').then((now) => (latest.value = now), tellTrouble);
+  return (
+    <section class="setting-note restore-progress" role="status">
+      {isRunning ? (
+        <>
+          <b>{words.running}</b>
+          <Meter label={words.running} value={doneBytes} max={bytes} />
+          <p>
+            {words.progress(done + missing, songs)}, {size(doneBytes)}. <span class="soft">{words.canClose}</span>
+          </p>
+          <Button onClick={cancel}>{words.cancel}</Button>
+        </>
+      ) : (
+        <>
+          <b>{words.done(done, songs, to)}</b>
+          {state !== 'done' && <p class="setting-fault">{error === null ? words.cancelled : words.failed(error)}</p>}
+          {!shared && done > 0 && <p>{words.notShared}</p>}
+          {(['offline', 'no-copy', 'other-tags'] as const).map((reason) => (
+            <Problems key={reason} reason={reason} all={problems} />
+          ))}
+        </>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,104 @@
+// Music folders of the computer that serves this page: how far they are read, and which files cannot be shared.
+import type { VNode } from 'preact';
+import type { StatusJson } from '../../../lib/api/status.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { Trouble } from '../../components/nothing.tsx';
+import { number } from '../../i18n/language.ts';
+import { apiHere } from '../../api/client.ts';
+import { Button } from '../../components/controls.tsx';
+import { tell } from '../../components/toast.tsx';
+import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { folders as words } from '../../settings/words/folders.ts';
+import { command } from '../../../lib/command.ts';
+
+const SHOWN_MAX = 100;
+
+/** Files with the reasons why nobody else can play them. */
+function Problems({ count }: { readonly count: number }) {
+  const { value: files = [], error } = useAnswer('GET /api/files', {}, ['scan', 'catalog']).value;
+  if (error !== undefined) return <Trouble error={error} />;
+  return (
+    <details>
+      <summary>{words.problems(Math.max(count, files.length))}</summary>
+      <ul>
+        {files.slice(0, SHOWN_MAX).map(({ path, reason }) => (
+          <li key={path} class="setting">
+            <span class="setting-text">
+              <b dir="auto">{path}</b>
+              <span class="small setting-fault">{reason}</span>
+            </span>
+          </li>
+        ))}
+      </ul>
+      {files.length > SHOWN_MAX && (
+        <p>
+          {words.others(files.length - SHOWN_MAX)} <code>{command()} status --files</code>
+        </p>
+      )}
+    </details>
+  );
+}
+
+/** Progress of this computer with describing songs. */
+function Sounds({ sounds, songs }: { readonly sounds: NonNullable<StatusJson['sounds']>; readonly songs: number }) {
+  const { described, working, resting } = sounds;
+  if (!working || described >= songs) return null;
+  return (
+    <p class="soft">
+      {words.listened(number(described), number(songs))} {resting !== null && words.resting[resting]}
+    </p>
+  );
+}
+
+function Rescan(): VNode {
+  const { isBusy, attempt, fault } = useAttempt();
+  const rescan = async (): Promise<void> => {
+    await apiHere('POST /api/folders/rescan');
+    tell(words.rescanned);
+  };
+  return (
+    <>
+      <Button aria-disabled={isBusy} onClick={() => void attempt(rescan)}>
+        {words.rescan}
+      </Button>
+      {fault}
+    </>
+  );
+}
+
+export function Folders(): VNode | null {
+  if (status.value === undefined) return null;
+  const { peer, catalog, sounds } = status.value;
+  const { scanning, problems = 0, ownSongs } = catalog;
+  const { owner, machine } = session.value ?? {};
+  return (
+    <Part id="folders" title={words.title} about={words.more(peer.name)}>
+      <p>{words.shared(ownSongs)}</p>
+      <ScanProgress />
+      {machine && (
+        <FolderList>
+          <Rescan />
+        </FolderList>
+      )}
+      {owner && !machine && (
+        <>
+          <div class="line wrap">
+            <Rescan />
+          </div>
+          <HowToLogIn />
+        </>
+      )}
+      {sounds !== undefined && <Sounds sounds={sounds} songs={catalog.songs} />}
+      {owner &&
+        (problems > 0 ? (
+          <Problems count={problems} />
+        ) : (
+          !scanning && ownSongs > 0 && <p class="soft">{words.allFine}</p>
+        ))}
+    </Part>
+  );
+}

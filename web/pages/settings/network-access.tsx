@@ -1,0 +1,66 @@
+// The parts of the Network section that show who can reach it: trusted LANs, and computers that have yet to join.
+import type { VNode } from 'preact';
+import type { LanJson } from '../../../lib/api/network.ts';
+import { api } from '../../api/client.ts';
+import { status } from '../../api/status.ts';
+import { Button } from '../../components/controls.tsx';
+import { closeSheet, openSheet } from '../../components/sheet.tsx';
+import { access as words } from '../../layout/network-words.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { ChangeSheet } from '../../widgets/accounts/network-sheets.tsx';
+
+function LocalNetwork({ lan }: { readonly lan: LanJson }): VNode {
+  const { isBusy, attempt, fault } = useAttempt();
+  const body = { interface: lan.interface };
+  const trust = (): Promise<void> => api('POST /api/network/trust', { body }).then(closeSheet);
+  const untrust = (): void => void attempt(() => api('POST /api/network/untrust', { body }));
+  const askToTrust = (): void =>
+    openSheet(
+      <ChangeSheet title={words.trustTitle} action={words.trust} onSend={trust}>
+        <p>{words.trustMore}</p>
+      </ChangeSheet>,
+    );
+  return (
+    <div class="line wrap">
+      <span>
+        {lan.subnet} ({lan.interface}): <b>{lan.trusted ? words.trusted : words.notTrusted}</b>
+      </span>
+      <Button aria-disabled={isBusy} onClick={lan.trusted ? untrust : askToTrust}>
+        {lan.trusted ? words.untrust : words.trust}
+      </Button>
+      {fault}
+    </div>
+  );
+}
+
+export function LocalNetworks(): VNode | null {
+  const lans = status.value?.network.lans ?? [];
+  if (lans.length === 0) return null;
+  return (
+    <>
+      <h3>{words.localNetworks}</h3>
+      <p class="soft">{words.localNetworksMore}</p>
+      {lans.map((lan) => (
+        <LocalNetwork key={lan.interface} lan={lan} />
+      ))}
+    </>
+  );
+}
+
+export function JoinChecklist(): VNode | null {
+  const joining = status.value?.network.joining ?? [];
+  if (joining.length === 0) return null;
+  return (
+    <div class="setting-note" role="status">
+      <b>{words.stillOpen}</b>
+      <ul>
+        {joining.map(({ peer, name, state }) => (
+          <li key={peer}>
+            <b dir="auto">{name}</b>: {words.states[state]}
+          </li>
+        ))}
+      </ul>
+      <p>{words.joinEach}</p>
+    </div>
+  );
+}

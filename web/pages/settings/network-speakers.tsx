@@ -1,0 +1,50 @@
+// The settings for network speakers: the discovery switch, and the hidden speakers.
+import { api } from '../../api/client.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import '../../widgets/devices/devices.css';
+import { devices as words } from '../../devices/words.ts';
+
+const setDiscovery = (isOn: boolean): void =>
+  void api('POST /api/network-speakers', { body: { isOn } }).catch(tellTrouble);
+
+const unhide = (id: string): void =>
+  void api('POST /api/devices/:id', { params: { id }, body: { isHidden: false } }).catch(tellTrouble);
+
+export function NetworkSpeakers() {
+  const { isOn, hidden = [] } = useAnswer('GET /api/network-speakers', {}, ['playing', 'members']).value.value ?? {};
+  return (
+    <Part id="network-speakers" title={words.networkSpeakers} about={words.networkSpeakersMore}>
+      <label class="line">
+        <input
+          type="checkbox"
+          role="switch"
+          class="switch"
+          checked={isOn === true}
+          disabled={isOn === undefined}
+          onChange={({ currentTarget }) => setDiscovery(currentTarget.checked)}
+        />
+        {words.discovery}
+      </label>
+      {hidden.length > 0 && (
+        <>
+          <h3>{words.hiddenSpeakers}</h3>
+          <ul class="hidden-speakers">
+            {hidden.map(({ id, name }) => (
+              <li key={id} class="line">
+                <span class="cut" dir="auto">
+                  {name}
+                </span>
+                <Button aria-label={words.unhideIt(name)} onClick={() => unhide(id)}>
+                  {words.unhide}
+                </Button>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </Part>
+  );
+}

@@ -1,0 +1,125 @@
+// The network of this computer: open or closed, its code, and the way into another one.
+import { useAnswer } from '../../api/use-query.ts';
+import { api } from '../../api/client.ts';
+import { changes } from '../../api/live.ts';
+import { session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { Button } from '../../components/controls.tsx';
+import { Trouble } from '../../components/nothing.tsx';
+import { tell } from '../../components/toast.tsx';
+import { access } from '../../layout/network-words.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { CopyButton } from '../../components/forms/copy-button.tsx';
+import {
+  type Change,
+  change,
+  changed,
+  openClose,
+  openJoin,
+  openOpen,
+  others,
+} from '../../widgets/accounts/network-sheets.tsx';
+import { JoinChecklist, LocalNetworks } from './network-access.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { network as words } from '../../settings/words/network.ts';
+
+/** What the latest change left behind, and the ways to it. */
+function Changed({ how, network }: Change) {
+  const { isBusy, attempt, fault } = useAttempt();
+  const bring = async (): Promise<void> => {
+    await api('POST /api/network/join', { body: { bring: true } });
+    changed.value = null;
+    tell(words.brought);
+  };
+  const isEmpty = how === 'join' && others() === 0;
+  const hasLeft = network.stayed !== undefined;
+  if (!isEmpty && !hasLeft) return null;
+  return (
+    <div class="setting-note" role="status">
+      <p>
+        {words.nowIn(network.name)} {isEmpty && words.empty} {hasLeft && words.stayed}
+      </p>
+      {fault}
+      <div class="line wrap">
+        {hasLeft && (
+          <Button aria-disabled={isBusy} onClick={() => void attempt(bring)}>
+            {words.bring}
+          </Button>
+        )}
+        <Button aria-disabled={isBusy} onClick={() => void attempt(() => change('back'))}>
+          {words.back}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+/** Another network of the same name, which did not become one with this by itself. */
+function Apart({ id, name }: { readonly id: string; readonly name: string }) {
+  const { isBusy, attempt, fault } = useAttempt();
+  const unite = async (): Promise<void> => {
+    await api('POST /api/network/join', { body: { code: id } });
+    changes.network.value += 1;
+    tell(words.united);
+  };
+  return (
+    <div class="setting-note">
+      <p>{words.apart(name)}</p>
+      {fault}
+      <Button aria-disabled={isBusy} onClick={() => void attempt(unite)}>
+        {words.unite}
+      </Button>
+    </div>
+  );
+}
+
+/** For those who may manage this computer. */
+function Manage() {
+  const { value: network, error } = useAnswer('GET /api/network', {}, ['network', 'members']).value;
+  if (network === undefined) return error === undefined ? null : <Trouble error={error} />;
+  return (
+    <>
+      {network.code !== null && (
+        <>
+          <h3>{words.code}</h3>
+          <div class="line">
+            <code>{network.code}</code>
+            <CopyButton text={network.code} what={words.code} />
+          </div>
+          <p class="soft">
+            {words.codeMore} <code>{words.joinCommand()}</code>
+          </p>
+        </>
+      )}
+      <JoinChecklist />
+      {network.open && <LocalNetworks />}
+      {changed.value !== null && <Changed {...changed.value} />}
+      {network.apart.map(({ id, name }) => (
+        <Apart key={id} id={id} name={name} />
+      ))}
+      <div class="line wrap">
+        {network.open ? (
+          <Button icon="key" onClick={openClose}>
+            {words.close}
+          </Button>
+        ) : (
+          <Button icon="door" onClick={openOpen}>
+            {words.openIt}
+          </Button>
+        )}
+        <Button onClick={openJoin}>{words.join}</Button>
+      </div>
+    </>
+  );
+}
+
+function summary(): string {
+  if (status.value?.network.away) return `${access.away} ${access.awayMore}`;
+  return session.value?.open ? words.open : words.closed;
+}
+
+export const Network = () => (
+  <Part id="network" title={words.title} about={summary()}>
+    {session.value?.owner && <Manage />}
+  </Part>
+);

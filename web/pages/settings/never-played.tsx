@@ -1,0 +1,37 @@
+// Songs and artists that somebody never wants to hear, and the way back.
+import type { HiddenJson } from '../../../lib/api/hidden.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { api, type BodyOf } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { Button } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import { Part } from '../../components/forms/part.tsx';
+import { page as words } from '../../settings/words/page.ts';
+
+/** Draws nothing while nothing is hidden. */
+export function NeverPlayed() {
+  const things =
+    useAnswer('GET /api/hidden', { query: { profile: profile.value } }, ['ownHidden']).value.value?.hidden ?? [];
+  if (things.length === 0) return null;
+  const show = (what: HiddenJson['hidden'][number]['what'], id: string): Promise<unknown> => {
+    const kind: keyof BodyOf<'POST /api/hidden'> = `${what}s`;
+    return api('POST /api/hidden', { body: { profile: profile.value, [kind]: [id], hidden: false } }).catch(
+      tellTrouble,
+    );
+  };
+  return (
+    <Part id="never" title={words.never}>
+      <ul>
+        {things.map(({ what, id, name }) => (
+          <li key={id} class="setting">
+            <span class="setting-text" dir="auto">
+              {name || common.unknownTitle}
+            </span>
+            <Button onClick={() => void show(what, id)}>{words.playAgain}</Button>
+          </li>
+        ))}
+      </ul>
+    </Part>
+  );
+}

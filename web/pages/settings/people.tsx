@@ -1,0 +1,188 @@
+// People of a closed network. Owners see and manage everybody, and all others themselves.
+import { useSignal } from '@preact/signals';
+import type { UserJson } from '../../../lib/api/users.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { api } from '../../api/client.ts';
+import { isGuest, logOut, NOBODY, session } from '../../api/session.ts';
+import { Button, IconButton } from '../../components/controls.tsx';
+import { Trouble } from '../../components/nothing.tsx';
+import { Person } from '../../components/person.tsx';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import { date } from '../../i18n/language.ts';
+import { AppList } from './app-list.tsx';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
+import { useUsers } from '../../state/users.ts';
+import { people as words } from '../../settings/words/people.ts';
+
+const LogOut = ({ text }: { readonly text: string }) => (
+  <Button icon="door" onClick={() => void logOut().catch(tellTrouble)}>
+    {text}
+  </Button>
+);
+
+const rankOf = ({ rank, endsAtMs }: UserJson): string =>
+  `${words.ranks[rank]}${endsAtMs === null ? '' : ` ${words.until(date(endsAtMs))}`}`;
+
+const Me = ({ user }: { readonly user: UserJson }) => (
+  <li class="setting">
+    <Person name={user.name} isBig />
+    <span class="setting-text">
+      <span>
+        <b dir="auto">{user.name}</b> <span class="soft">{words.thatsYou}</span>
+      </span>
+      <span class="soft small">{rankOf(user)}</span>
+      {user.wanted !== undefined && <span class="soft small">{words.wanted(user.wanted)}</span>}
+    </span>
+    <span class="line wrap">
+      {!isGuest.value && <Button onClick={() => openPassword(user, true)}>{words.password}</Button>}
+      <LogOut text={words.logOut} />
+    </span>
+  </li>
+);
+
+const askToRemove = ({ id, name }: UserJson): void =>
+  askFirst({
+    title: words.removeAsk(name),
+    text: words.removeMore(name),
+    action: words.remove(name),
+    act: async () => {
+      await api('POST /api/users/remove', { body: { user: id } });
+      tell(words.removed(name));
+    },
+  });
+
+/** Somebody else, with what can be changed behind "More". */
+function Other({ user, isManager }: { readonly user: UserJson; readonly isManager: boolean }) {
+  const isOpen = useSignal(false);
+  const { name, apps = [], changeable = false, wanted } = user;
+  return (
+    <li>
+      <div class="setting">
+        <Person name={name} isBig />
+        <span class="setting-text">
+          <span>
+            <b dir="auto">{name}</b> <span class="soft">{rankOf(user)}</span>
+          </span>
+          <span class="soft small">{words.apps(apps.length)}</span>
+          {wanted !== undefined && <span class="soft small">{words.wanted(wanted)}</span>}
+        </span>
+        {changeable && (
+          <IconButton
+            icon="more"
+            label={`${common.more}: ${name}`}
+            aria-expanded={isOpen.value}
+            onClick={() => (isOpen.value = !isOpen.value)}
+          />
+        )}
+      </div>
+      {isOpen.value && changeable && (
+        <ul class="setting-more">
+          <AppList user={user} isChangeable />
+          <li class="setting line wrap">
+            <Button icon="key" onClick={() => openPassword(user, false)}>
+              {words.newPassword}
+            </Button>
+            <Button onClick={() => openNewApp(user)}>{words.appPassword}</Button>
+            {isManager && (
+              <Button class="bad" onClick={() => askToRemove(user)}>
+                {words.remove(name)}
+              </Button>
+            )}
+          </li>
+        </ul>
+      )}
+    </li>
+  );
+}
+
+const comparable = (name: string): string => name.normalize('NFKC').toLowerCase();
+
+/** Names without an account: from before the house was closed, or of people who were removed. */
+function Former({ all }: { readonly all: readonly UserJson[] }) {
+  const profiles = useAnswer('GET /api/profiles', {}, ['profiles', 'accounts']);
+  const known = new Set([NOBODY, ...all.map(({ name }) => name)].map(comparable));
+  const others = (profiles.value.value ?? []).filter(({ name }) => !known.has(comparable(name)));
+  if (others.length === 0) return null;
+  return (
+    <details>
+      <summary>{words.former(others.length)}</summary>
+      <ul>
+        {others.map(({ id, name }) => (
+          <li key={id} class="setting">
+            <Person name={name} isBig />
+            <span class="setting-text">
+              <b dir="auto">{name}</b>
+              <span class="soft small">{words.formerMore}</span>
+            </span>
+            <Button aria-label={`${words.givePassword}: ${name}`} onClick={() => openAdd({ name })}>
+              {words.givePassword}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** Buttons that let people in. The first person has to be an owner. */
+const Enter = ({ isEmpty, isManager }: { readonly isEmpty: boolean; readonly isManager: boolean }) => {
+  if (isEmpty)
+    return (
+      <>
+        <p>{words.first}</p>
+        <Button class="main" icon="key" onClick={openFirstOwner}>
+          {words.firstTitle}
+        </Button>
+      </>
+    );
+  if (!isManager)
+    return (
+      <>
+        <p>{words.notOwner}</p>
+        <LogOut text={words.logIn} />
+      </>
+    );
+  return (
+    <div class="line wrap">
+      <Button icon="plus" onClick={() => openAdd()}>
+        {words.add}
+      </Button>
+      <Button icon="door" onClick={() => openAdd({ rank: 'guest' })}>
+        {words.letGuestIn}
+      </Button>
+    </div>
+  );
+};
+
+export function People() {
+  const { all, me, isManager, error } = useUsers();
+  const isOwner = session.value?.owner === true;
+  if (all === undefined) return error === undefined ? null : <Trouble error={error} />;
+  return (
+    <Part id="people" title={isOwner ? words.title : words.you} about={isOwner ? words.more : words.youMore}>
+      <ul>
+        {me !== undefined && <Me user={me} />}
+        {isOwner &&
+          all.filter((user) => user !== me).map((user) => <Other key={user.id} user={user} isManager={isManager} />)}
+      </ul>
+      {isOwner && <Enter isEmpty={all.length === 0} isManager={isManager} />}
+      {isManager && all.length > 0 && <Former all={all} />}
+      {isManager && all.length > 0 && (
+        <details>
+          <summary>{words.may}</summary>
+          <dl class="setting-ranks">
+            <dt>{words.ranks.owner}</dt>
+            <dd>{words.mayOwner}</dd>
+            <dt>{words.ranks.member}</dt>
+            <dd>{words.mayMember}</dd>
+            <dt>{words.ranks.guest}</dt>
+            <dd>{words.mayGuest}</dd>
+          </dl>
+        </details>
+      )}
+    </Part>
+  );
+}

@@ -1,0 +1,46 @@
+// The albums and playlists that are kept on the computer that serves this page.
+import type { VNode } from 'preact';
+import { comparable } from '../../../lib/typed-names.ts';
+import { profile } from '../../api/session.ts';
+import { Button } from '../../components/controls.tsx';
+import { setPinned, usePins } from '../../state/library/pins.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { copies as words } from '../../settings/words/copies.ts';
+
+export function Pinned(): VNode | null {
+  const pins = usePins();
+  const { attempt, fault } = useAttempt();
+  if (pins === undefined) return null;
+  const likes = { kind: 'likes', id: comparable(profile.value) } as const;
+  return (
+    <>
+      <h3>{words.pinned}</h3>
+      <label class="line">
+        <input
+          type="checkbox"
+          role="switch"
+          class="switch"
+          checked={pins.some(({ kind, id }) => kind === likes.kind && id === likes.id)}
+          onChange={({ currentTarget: { checked } }) => void attempt(() => setPinned(likes, checked))}
+        />
+        {words.pinLikes}
+      </label>
+      {fault}
+      <ul>
+        {pins.map(({ kind, id, name, songs, downloaded, state }) => (
+          <li key={kind + id} class="setting">
+            <span class="setting-text" dir="auto">
+              <b>{kind === 'likes' ? words.likesOf(name) : name}</b>
+              <span class="small soft">{words.downloaded(downloaded, songs)}</span>
+              {state !== 'downloaded' && state !== 'downloading' && (
+                <span class="small setting-fault">{words.obstacles[state]}</span>
+              )}
+            </span>
+            <Button onClick={() => void attempt(() => setPinned({ kind, id }, false))}>{words.remove}</Button>
+          </li>
+        ))}
+      </ul>
+      <p class="soft small">{words.pinnedMore}</p>
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+// The playback settings of this browser.
+import { isLevelled, setLevelling } from '../../state/player/now.ts';
+import { Part } from '../../components/forms/part.tsx';
+import { page as words } from '../../settings/words/page.ts';
+import { StreamingQuality } from './streaming-quality.tsx';
+
+export const Playback = () => (
+  <Part id="playback" title={words.playback}>
+    <label class="line">
+      <input
+        type="checkbox"
+        role="switch"
+        class="switch"
+        aria-describedby="levelling-about"
+        checked={isLevelled.value}
+        onChange={({ currentTarget }) => setLevelling(currentTarget.checked)}
+      />
+      {words.levelling}
+    </label>
+    <p id="levelling-about" class="soft">
+      {words.levellingMore}
+    </p>
+    <StreamingQuality />
+  </Part>
+);

@@ -1,0 +1,94 @@
+// Settings of this browser, of the people, and of the computer that serves this page. Nobody sees a control that would
+// be refused.
+import { useRef } from 'preact/hooks';
+import { isGuest, session } from '../../api/session.ts';
+import { NetworkSpeakers } from './network-speakers.tsx';
+import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
+import { history } from '../../recommendations/words.ts';
+import { words as recovery } from '../../recovery/words.ts';
+import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
+import { notices } from '../../notices/words.ts';
+import { common } from '../../i18n/common.ts';
+import { Apps } from './apps.tsx';
+import { Copies } from './copies.tsx';
+import { Folders } from './folders.tsx';
+import { Jump } from './jump.tsx';
+import { LanguageSetting } from './language.tsx';
+import { Keys, Look } from './look.tsx';
+import { Network } from './network.tsx';
+import { NeverPlayed } from './never-played.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { People } from './people.tsx';
+import { Playback } from './playback.tsx';
+import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
+import '../../components/forms/forms.css';
+import { You } from './you.tsx';
+import { page as words } from '../../settings/words/page.ts';
+import { command } from '../../../lib/command.ts';
+import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
+import { ThisComputer } from './this-computer.tsx';
+import { devices } from '../../setup/words.ts';
+import { words as imports } from '../../imports/words.ts';
+
+/** Tells how to get the rights of an owner. */
+const HowToManage = () => (
+  <Part id="manage" title={words.manage} about={words.manageMore}>
+    <code>{command()} login</code>
+  </Part>
+);
+
+export function Settings() {
+  const parts = useRef<HTMLDivElement>(null);
+  return (
+    <>
+      <h1>{common.settingsPage}</h1>
+      <div class="settings">
+        <Jump box={() => parts.current} />
+        <div ref={parts}>
+          {session.value?.open ? <You /> : <People />}
+          <Part id="history" title={history.title} about={history.about}>
+            <HistoryChoice />
+            <PrivateListening />
+          </Part>
+          <NeverPlayed />
+          {!isGuest.value && (
+            <>
+              <Apps />
+              <Part id="add" title={devices.title}>
+                <AddPhone />
+                <h3>{devices.computer}</h3>
+                <AddComputer />
+              </Part>
+              {session.value?.owner ? <ThisComputer /> : <HowToManage />}
+              <NetworkSpeakers />
+              <Folders />
+              <Copies />
+              <Part id="import" title={imports.title} about={imports.about}>
+                <p>
+                  <a class="button" href="/import">
+                    {imports.open}
+                  </a>
+                </p>
+              </Part>
+              <Part id="recovery" title={recovery.title} about={recovery.about}>
+                <p>
+                  <a class="button" href="/recovery">
+                    {recovery.open}
+                  </a>
+                </p>
+              </Part>
+              <Network />
+            </>
+          )}
+          <Part id="notices" title={notices.title} about={notices.about}>
+            <NoticeChoices />
+          </Part>
+          <Playback />
+          <Look />
+          <LanguageSetting />
+          <Keys />
+        </div>
+      </div>
+    </>
+  );
+}

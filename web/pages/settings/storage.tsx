@@ -1,0 +1,104 @@
+// Where the computer that serves this page stores its copies, and how much space they may take.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { StorageJson } from '../../../lib/api/copies.ts';
+import { apiHere, type BodyOf } from '../../api/client.ts';
+import { session } from '../../api/session.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { size } from '../../i18n/language.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { LimitForm } from './limit-form.tsx';
+import { Offsite } from './offsite.tsx';
+import { copies as words } from '../../settings/words/copies.ts';
+
+const GIGABYTE = 1e9;
+
+function LocationSheet(): VNode {
+  const folder = useSignal('');
+  const { isBusy, attempt, fault } = useAttempt();
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    const body = { folder: folder.value.trim() || null };
+    if (await attempt(() => apiHere('POST /api/storage/folder', { body }))) closeSheet();
+  };
+  return (
+    <Sheet title={words.locationTitle} onClose={closeSheet}>
+      <form class="setting-form" onSubmit={(event) => void submit(event)}>
+        <label class="setting-field">
+          {words.folder}
+          <span class="field">
+            <input value={folder.value} onInput={(event) => (folder.value = event.currentTarget.value)} />
+          </span>
+        </label>
+        <p class="soft small">{words.folderMore}</p>
+        {fault}
+        <Button type="submit" class="main" aria-disabled={isBusy}>
+          {isBusy ? words.moving : words.move}
+        </Button>
+      </form>
+    </Sheet>
+  );
+}
+
+/** Asks first if the new limit could evict recently deleted songs. */
+async function save(storage: StorageJson, body: BodyOf<'POST /api/storage'>): Promise<void> {
+  const act = (): Promise<unknown> => apiHere('POST /api/storage', { body });
+  const isLowered = !(body.fullCopy ?? storage.fullCopy) && (body.cacheBytes ?? storage.cacheBytes) < storage.usedBytes;
+  if (isLowered && storage.trashBytes > 0)
+    askFirst({ title: words.lowerTitle, text: words.lowerMore, action: words.lower, act });
+  else await act();
+}
+
+const Limit = ({ storage }: { readonly storage: StorageJson }): VNode => (
+  <LimitForm
+    label={words.limit}
+    value={Number((storage.cacheBytes / GIGABYTE).toFixed(3))}
+    min={0}
+    save={(gigabytes) => save(storage, { cacheBytes: Math.round(gigabytes * GIGABYTE) })}
+  />
+);
+
+function fullCopyText({ fullCopy, songsHere, songsElsewhere, bytesElsewhere, freeBytes }: StorageJson): string {
+  if (songsElsewhere === 0) return fullCopy && songsHere > 0 ? words.fullCopyDone : '';
+  if (!fullCopy) return words.fullCopyMore(size(bytesElsewhere), size(freeBytes));
+  const progress = words.fullCopyProgress(songsHere, songsHere + songsElsewhere, size(bytesElsewhere));
+  return bytesElsewhere > freeBytes ? `${progress} ${words.fullCopyNoSpace}` : progress;
+}
+
+export function Storage(): VNode | null {
+  const storage = useAnswer('GET /api/storage', {}, ['cache', 'catalog', 'members', 'network']).value.value;
+  const { attempt, fault } = useAttempt();
+  if (storage === undefined) return null;
+  const setFullCopy = (fullCopy: boolean): void => void attempt(() => save(storage, { fullCopy }));
+  return (
+    <>
+      {!storage.fullCopy && <Limit storage={storage} />}
+      <div>
+        <label class="line">
+          <input
+            type="checkbox"
+            role="switch"
+            class="switch"
+            checked={storage.fullCopy}
+            onChange={({ currentTarget }) => setFullCopy(currentTarget.checked)}
+          />
+          {words.fullCopy}
+        </label>
+        <p class="soft small">{fullCopyText(storage)}</p>
+        {fault}
+      </div>
+      {storage.offsite && <Offsite offsite={storage.offsite} />}
+      <div class="setting">
+        <span class="setting-text">
+          <b>{words.location}</b>
+          <span class="small soft">{storage.folder}</span>
+          {storage.isFolderMissing && <span class="small setting-fault">{words.folderMissing}</span>}
+        </span>
+        {session.value?.machine && <Button onClick={() => openSheet(<LocationSheet />)}>{words.change}</Button>}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,27 @@
+// The name of this browser on an open network, where nobody logs in.
+import { beCalled, profile } from '../../api/session.ts';
+import { NameField } from '../../widgets/profiles/name-field.tsx';
+import { Person } from '../../components/person.tsx';
+import { tell } from '../../components/toast.tsx';
+import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
+import { Part } from '../../components/forms/part.tsx';
+import { people as words } from '../../settings/words/people.ts';
+
+/** Takes one of the names that the house knows, or a new one. */
+export function You() {
+  const take = (name: string): void => {
+    beCalled(name);
+    tell(words.nameIs(name));
+  };
+  return (
+    <Part id="people" title={words.you} about={words.youMore}>
+      <div class="line">
+        <Person name={profile.value} isBig />
+        <div class="line wrap">
+          <ProfileChips onChoose={take} />
+          <NameField key={profile.value} onName={take} />
+        </div>
+      </div>
+    </Part>
+  );
+}

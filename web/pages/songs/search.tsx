@@ -1,0 +1,233 @@
+// Results as somebody types: songs, artists, albums, genres and playlists.
+import { useEffect, useRef } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
+import type { AlbumJson, ArtistJson } from '../../../lib/api/library.ts';
+import type { Output } from '../../../lib/api/request.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { SongList } from '../../widgets/song-list/song-list.tsx';
+import { Lamp } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { Marked } from '../../components/marked.tsx';
+import { Trouble } from '../../components/nothing.tsx';
+import { Person } from '../../components/person.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { playAlbum } from '../../widgets/library/album-play.ts';
+import { playArtist } from '../../state/library/artist-play.ts';
+import { common } from '../../i18n/common.ts';
+import { number } from '../../i18n/language.ts';
+import { SearchField } from '../../widgets/layout/search-field.tsx';
+import { isFirstWanted, readAddress, searched } from '../../widgets/layout/searched.ts';
+import './search.css';
+import { search as words } from '../../songs/words.ts';
+
+const SONGS = 8;
+const ALBUMS = 6;
+
+type Found = Output<'GET /api/search'>;
+
+/** The artist or album that somebody most likely means: one whose name begins with the words. */
+function bestOf(
+  { artists = [], albums = [] }: Found,
+  query: string,
+): { readonly artist: ArtistJson } | { readonly album: AlbumJson } | undefined {
+  const begins = ({ name }: { readonly name: string }): boolean => name.toLowerCase().startsWith(query.toLowerCase());
+  const artist = artists.find(begins);
+  const album = albums.find(begins);
+  if (artist !== undefined) return { artist };
+  return album === undefined ? undefined : { album };
+}
+
+const Best = ({ best, query }: { readonly best: NonNullable<ReturnType<typeof bestOf>>; readonly query: string }) => {
+  const isArtist = 'artist' in best;
+  const { id, name, cover } = isArtist ? best.artist : best.album;
+  const play = isArtist ? playArtist : playAlbum;
+  return (
+    <div class={`best ${isArtist ? 'best-artist' : ''}`}>
+      <a href={`/${isArtist ? 'artists' : 'albums'}/${id}`}>
+        <Cover id={cover} name={name} />
+        <span>
+          <span class="soft small">{isArtist ? words.artist : words.album}</span>
+          <b dir="auto">
+            <Marked text={name} words={query} />
+          </b>
+          <span class="soft" dir="auto">
+            {isArtist ? common.songs(best.artist.songs) : best.album.artist}
+          </span>
+        </span>
+      </a>
+      <Lamp aria-label={`${common.play}: ${name}`} onClick={() => void play({ id, name }).catch(tellTrouble)} />
+    </div>
+  );
+};
+
+/** Arrows go on from one list to the next, and up to the field. */
+function step(event: KeyboardEvent): void {
+  const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (way === undefined || event.altKey || event.ctrlKey || event.shiftKey) return;
+  const placeOf = (control: Element | null): Element | null | undefined => control?.closest('li, .best, .song');
+  const here = placeOf(event.target as Element);
+  const controls = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('a, button, .song')];
+  const stops = controls.filter((control) => control.tabIndex >= 0 || placeOf(control) === here);
+  const others = stops.filter((control) => placeOf(control) !== here || control === event.target);
+  const next = others[others.indexOf(event.target as HTMLElement) + way];
+  event.preventDefault();
+  event.stopPropagation();
+  if (next !== undefined) next.focus();
+  else if (way < 0) fieldHere()?.focus();
+}
+
+/** The field at the side, or that of the page on a small screen. */
+function fieldHere(): HTMLElement | null {
+  const [side, page] = ['.side input[type=search]', '.search-page-field input'].map((one) =>
+    document.querySelector<HTMLElement>(one),
+  );
+  return (side?.offsetParent == null ? page : side) ?? null;
+}
+
+function Results({ found, query }: { readonly found: Found; readonly query: string }) {
+  const best = bestOf(found, query);
+  const { songs, albums = [], artists = [], genres = [], playlists = [], total } = found;
+  const source = { name: words.results(query), href: `/search?${new URLSearchParams({ q: query })}` };
+  const others = artists.filter(({ id }) => best === undefined || !('artist' in best) || best.artist.id !== id);
+  const results = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // The words that stand in the field now may find something else.
+    if (!isFirstWanted.value || searched.peek().trim() !== query) return;
+    isFirstWanted.value = false;
+    results.current?.querySelector<HTMLElement>('.lamp, .song-play')?.click();
+  }, [found, isFirstWanted.value]);
+  return (
+    <div class="search-results" ref={results} onKeyDown={step}>
+      {(best !== undefined || others.length > 0 || genres.length > 0) && (
+        <section>
+          {best !== undefined && <Best best={best} query={query} />}
+          {genres.length > 0 && (
+            <>
+              <h2>{common.genresPage}</h2>
+              <div class="line wrap found-genres">
+                {genres.map((genre) => (
+                  <a key={genre.id} class="button" href={`/genres/${genre.id}`}>
+                    <span dir="auto">
+                      <Marked text={genre.name} words={query} />
+                    </span>
+                    <span class="soft small">{common.songs(genre.songs)}</span>
+                  </a>
+                ))}
+              </div>
+            </>
+          )}
+          {others.length > 0 && (
+            <>
+              <h2>{common.artistsPage}</h2>
+              <ul class="found-artists">
+                {others.map(({ id, name, cover }) => (
+                  <li key={id}>
+                    <a class="line" href={`/artists/${id}`}>
+                      <Cover id={cover} name={name} pixels={96} />
+                      <b class="cut" dir="auto">
+                        <Marked text={name} words={query} />
+                      </b>
+                    </a>
+                  </li>
+                ))}
+              </ul>
+            </>
+          )}
+        </section>
+      )}
+      {songs.length > 0 && (
+        <section>
+          <div class="heading">
+            <h2>{common.songsPage}</h2>
+            {total !== null && total > songs.length && (
+              <a href={`/songs?${new URLSearchParams({ q: query })}`}>{words.allOf(number(total))}</a>
+            )}
+          </div>
+          <SongList songs={songs} source={source} marked={query} />
+        </section>
+      )}
+      {albums.length > 0 && (
+        <section class="found-albums">
+          <h2>{common.albumsPage}</h2>
+          <ul>
+            {albums.slice(0, ALBUMS).map(({ id, name, artist, cover }) => (
+              <li key={id}>
+                <a href={`/albums/${id}`}>
+                  <Cover id={cover} name={name} />
+                  <b dir="auto">
+                    <Marked text={name} words={query} />
+                  </b>
+                  <span class="soft small cut" dir="auto">
+                    {artist}
+                  </span>
+                </a>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {playlists.length > 0 && (
+        <section class="found-playlists">
+          <h2>{words.playlists}</h2>
+          <div class="line wrap">
+            {playlists.map(({ id, name, owner }) => (
+              <a key={id} class="button" href={`/playlists/${id}`}>
+                <Person name={owner} />
+                <span dir="auto">
+                  <Marked text={name} words={query} />
+                </span>
+              </a>
+            ))}
+          </div>
+        </section>
+      )}
+    </div>
+  );
+}
+
+export function Search() {
+  const query = searched.value.trim();
+  const { value, error } = useAnswer(
+    'GET /api/search',
+    query === '' ? null : { query: { q: query, limit: SONGS, groups: true } },
+  ).value;
+  // While somebody types, what was found last stays until there is more.
+  const last = useRef<{ readonly found: Found; readonly of: string } | null>(null);
+  if (value !== undefined) last.current = { found: value, of: query };
+  else if (query === '' || error !== undefined) last.current = null;
+  const { found, of = query } = last.current ?? {};
+  const { url } = useLocation();
+  useEffect(readAddress, [url]);
+  // On a phone the keyboard would cover the results that somebody comes back to.
+  useEffect(() => {
+    if (query === '' || matchMedia('(pointer: fine)').matches) fieldHere()?.focus({ preventScroll: true });
+  }, []);
+  const isEmpty =
+    found !== undefined &&
+    [found.songs, found.albums, found.artists, found.genres, found.playlists].every((group = []) => group.length === 0);
+  return (
+    <>
+      <h1 class="unseen">{common.search}</h1>
+      <SearchField class="search-page-field" />
+      {query === '' && (
+        <section class="soft">
+          <h2>{words.type}</h2>
+          <p>{words.typeMore}</p>
+        </section>
+      )}
+      {found === undefined && error !== undefined && <Trouble error={error} />}
+      {query !== '' && isEmpty && (
+        <section role="status">
+          <h2 dir="auto">{words.none(of)}</h2>
+          <p class="soft">{words.noneMore}</p>
+        </section>
+      )}
+      {query !== '' && found !== undefined && !isEmpty && (
+        <>
+          <p class="soft small wide">{words.hint}</p>
+          <Results found={found} query={of} />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,224 @@
+// All songs of the house, in a table that scrolls as fast as somebody wants.
+import { useSignal, useSignalEffect } from '@preact/signals';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useLocation } from 'preact-iso';
+import { Shelves } from '../../widgets/layout/side.tsx';
+import { changes } from '../../api/live.ts';
+import { hiddenCount } from '../../state/library/marks.ts';
+import { Lamp } from '../../components/controls.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Panes } from '../../components/panes.tsx';
+import { Trouble } from '../../components/nothing.tsx';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { hasMusic, shuffleLibrary } from '../../state/player/any-music.ts';
+import { playSongs, playWhenHere, type Wish } from '../../state/player/player.ts';
+import { common } from '../../i18n/common.ts';
+import { day, number } from '../../i18n/language.ts';
+import { LetterRail } from './letters.tsx';
+import {
+  lengthMs,
+  type ListedSong,
+  type Only,
+  only,
+  type Order,
+  order,
+  orderBy,
+  pages,
+  refreshSongs,
+  idsFrom,
+  words as filter,
+} from './list.ts';
+import './songs.css';
+import { AlbumCell, ArtistLinks } from '../../widgets/song-list/links.tsx';
+import type { List, LongItems } from '../../widgets/song-list/list.ts';
+import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
+import { songs as words } from '../../songs/words.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+
+const ROW_PIXELS = 34;
+const PHONE_ROW_PIXELS = 56;
+const TYPING_PAUSE_MS = 150;
+
+const COLUMNS: readonly (readonly [by: Order | null, name: string])[] = [
+  ['title', words.title],
+  ['artist', words.artist],
+  ['album', words.album],
+  ['added', words.added],
+  ['plays', words.plays],
+  [null, words.kept],
+  ['length', words.time],
+];
+
+const FILTERS: readonly (readonly [only: Only | null, name: string])[] = [
+  [null, words.all],
+  ['loved', words.loved],
+  ['unplayed', words.unplayed],
+  ['alone', words.alone],
+];
+
+const SOURCE = { name: words.fromList, href: '/songs' };
+
+async function queuedFrom(offset: number): Promise<readonly string[]> {
+  const { songs, total } = await idsFrom(offset);
+  if (offset + songs.length < total) tell(words.queuedSome(number(songs.length)));
+  return songs;
+}
+
+/** Starts the song at once, and adds the rest of the list when it has arrived. */
+function playFrom(index: number): void {
+  const song = pages.value.at(index);
+  if (song) playSongs([song], { at: 0, source: SOURCE, rest: () => queuedFrom(index + 1) });
+}
+
+async function shuffleAll(): Promise<void> {
+  if (only.value === null && filter.value.trim() === '') return shuffleLibrary();
+  const start = async (songs: readonly SongJson[]): Promise<Wish> => {
+    const rest = async (): Promise<readonly string[]> => (await queuedFrom(0)).filter((id) => id !== songs[0]?.id);
+    return { songs, source: SOURCE, isShuffled: true, rest };
+  };
+  await playWhenHere(pages.value.slice(Math.floor(Math.random() * pages.value.total.value), 1).then(start));
+}
+
+const ROWS: Omit<List<ListedSong>, 'items'> = {
+  label: common.songsPage,
+  keyOf: ({ id }) => id,
+  songOf: (song) => song,
+  onPlay: (_song, index) => playFrom(index),
+  classOf: () => 'table-row',
+  detail: (song) => <ArtistLinks song={song} />,
+  columns: (song) => (
+    <>
+      <AlbumCell song={song} />
+      <span role="gridcell" class="song-fact soft">
+        {song.addedAtMs ? day(song.addedAtMs) : ''}
+      </span>
+      <span role="gridcell" class="song-fact number">
+        {song.plays > 0 ? number(song.plays) : ''}
+      </span>
+    </>
+  ),
+  more: (song) => <Panes computers={song.machines ?? song.providers.length} />,
+};
+
+const Head = () => (
+  <div class="table-head" role="row">
+    <span role="columnheader">
+      <span class="unseen">{words.state}</span>
+    </span>
+    {COLUMNS.map(([by, name]) => {
+      const isOrder = by !== null && by === order.value.by;
+      const direction = order.value.isDescending ? 'descending' : 'ascending';
+      return (
+        <span key={name} role="columnheader" aria-sort={isOrder ? direction : undefined}>
+          {by === null ? (
+            name
+          ) : (
+            <button type="button" onClick={() => orderBy(by)}>
+              {name}
+              {isOrder && <Icon name="down" />}
+            </button>
+          )}
+        </span>
+      );
+    })}
+    <span role="columnheader">
+      <span class="unseen">{common.more}</span>
+    </span>
+  </div>
+);
+
+const Filters = () => {
+  const typing = useRef<ReturnType<typeof setTimeout>>(undefined);
+  return (
+    <div class="line song-filters">
+      <label class="field">
+        <Icon name="search" />
+        <input
+          type="search"
+          placeholder={words.filter}
+          aria-label={words.filter}
+          value={filter.value}
+          onInput={({ currentTarget }) => {
+            clearTimeout(typing.current);
+            typing.current = setTimeout(() => (filter.value = currentTarget.value), TYPING_PAUSE_MS);
+          }}
+        />
+      </label>
+      {FILTERS.map(([value, name]) => (
+        <button
+          key={name}
+          type="button"
+          class="chip"
+          aria-pressed={only.value === value}
+          onClick={() => (only.value = value)}
+        >
+          {value === 'loved' && <Icon name="heart" />}
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+};
+
+export function Songs() {
+  const top = useSignal(0);
+  const table = useRef<HTMLDivElement>(null);
+  const isPhone = matchMedia('(max-width: 700px)').matches;
+  const rowPixels = isPhone ? PHONE_ROW_PIXELS : ROW_PIXELS;
+  const list = pages.value;
+  const total = list.total.value;
+  const { query } = useLocation();
+  useEffect(() => {
+    if (query['q'] !== undefined) filter.value = query['q'];
+  }, [query['q']]);
+  useSignalEffect(() => {
+    void [changes.catalog.value, hiddenCount.value];
+    refreshSongs();
+  });
+  const items = useMemo(
+    (): LongItems<ListedSong> => ({
+      total: list.total,
+      version: list.version,
+      at: (index) => list.at(index),
+      want: (first, last) => list.want(first, last),
+      between: (first, last) => list.slice(first, last - first + 1),
+    }),
+    [list],
+  );
+  const jumpTo = (index: number): void => {
+    const place = table.current?.querySelector('.long-list')?.getBoundingClientRect().top ?? 0;
+    scrollTo({ top: scrollY + place + index * rowPixels - ROW_PIXELS });
+  };
+  return (
+    <>
+      <Shelves />
+      <div class="line songs-heading">
+        <h1>{common.songsPage}</h1>
+        <span class="soft number">
+          {number(total)}
+          {total > 0 && <span class="wide"> {words.playFor(common.length(lengthMs.value))}</span>}
+        </span>
+        <Lamp icon="shuffle" class="push" disabled={total === 0} onClick={() => void shuffleAll().catch(tellTrouble)}>
+          {words.shuffleAll}
+        </Lamp>
+      </div>
+      <Filters />
+      <div class="song-table" ref={table}>
+        <SongGrid
+          list={{ ...ROWS, items, ...(!isPhone && { numberOf: () => 0 }) }}
+          head={<Head />}
+          rowPixels={rowPixels}
+          top={top}
+        />
+      </div>
+      {list.isWaiting && list.error.value !== undefined && <Trouble error={list.error.value} />}
+      {total === 0 && !list.isWaiting && (
+        <section class="soft">
+          <h2>{words.none}</h2>
+          <p>{hasMusic() ? words.noneMore : words.noMusicMore}</p>
+        </section>
+      )}
+      <LetterRail top={top.value} onJump={jumpTo} />
+    </>
+  );
+}

@@ -1,0 +1,127 @@
+// Songs, albums and artists that this person loves, or never wants to hear again.
+import { computed, effect, signal } from '@preact/signals';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { api, type BodyOf, inGroups, isGone } from '../../api/client.ts';
+import { changes } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { isIn, profile } from '../../api/session.ts';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { marks as words } from '../../library/words.ts';
+
+const STARS_PAGE = 500;
+
+const loved = signal<ReadonlySet<string>>(new Set());
+const hidden = signal<ReadonlySet<string>>(new Set());
+
+/** Changes when songs are hidden, or shown again. */
+export const hiddenCount = computed(() => hidden.value.size);
+
+/** The id that a song's marks are listed under, on whichever album it is. Older computers know no recordings. */
+export const recordingOf = (song: SongJson): string => song.recordingId ?? song.id;
+
+/** Whether this person loves a recording, an album or an artist. */
+export const isLoved = (id: string): boolean => loved.value.has(id);
+
+/** Whether this person never wants to hear a song. */
+export const isHidden = (song: SongJson): boolean => isAmong(song, hidden.value);
+
+/** Hidden artists are listed by their tracks, which may not stand for their recordings. */
+const isAmong = (song: SongJson, ids: ReadonlySet<string>): boolean => ids.has(song.id) || ids.has(recordingOf(song));
+
+/** Songs that are left out whenever something is played that was not chosen one by one. */
+export const withoutHidden = (songs: readonly SongJson[]): SongJson[] =>
+  songs.filter((song) => !isAmong(song, hidden.peek()));
+
+async function lovedBy(name: string): Promise<ReadonlySet<string>> {
+  try {
+    const { songs, albums, artists } = await api('GET /api/stars/ids', { query: { profile: name } });
+    return new Set([...songs, ...albums, ...artists]);
+  } catch (error) {
+    if (isGone(error as Error)) return lovedOnOlderComputer(name);
+    throw error;
+  }
+}
+
+/** Older computers only list likes together with their songs. */
+async function lovedOnOlderComputer(name: string): Promise<ReadonlySet<string>> {
+  const ids = new Set<string>();
+  for (let offset = 0; ; offset += STARS_PAGE) {
+    const { total, stars, albums, artists } = await api('GET /api/stars', {
+      query: {
+        profile: name,
+        limit: STARS_PAGE,
+        offset,
+      },
+    });
+    // Songs in the queue keep the recording id that they had before a better file arrived.
+    for (const { songId, otherIds = [] } of stars) for (const id of [songId, ...otherIds]) ids.add(id);
+    for (const { id } of [...albums, ...artists]) ids.add(id);
+    if (offset + STARS_PAGE >= total) return ids;
+  }
+}
+
+let hidesArtists = false;
+
+const readHidden = oneAtATime(async () => {
+  const { songs, hidden: things } = await api('GET /api/hidden', { query: { profile: profile.peek() } });
+  hidesArtists = things.some(({ what }) => what === 'artist');
+  hidden.value = new Set(songs);
+});
+
+const readLoved = oneAtATime(async () => {
+  loved.value = await lovedBy(profile.peek());
+});
+
+effect(() => {
+  void [changes.ownHidden.value, profile.value];
+  if (isIn.value) readHidden();
+});
+
+// New music may include songs by a hidden artist.
+effect(() => {
+  void changes.catalog.value;
+  if (hidesArtists && isIn.peek()) readHidden();
+});
+
+effect(() => {
+  void [changes.ownStars.value, profile.value];
+  if (isIn.value) readLoved();
+});
+
+/** Kinds of things that can be loved, as the house names them. */
+export type Lovable = keyof Pick<BodyOf<'POST /api/stars'>, 'albums' | 'artists' | 'songs'>;
+
+/** Loves some things, or takes that back. The page shows it at once. */
+export async function love(kind: Lovable, ids: readonly string[], isWanted: boolean): Promise<void> {
+  const before = loved.value;
+  const now = new Set(before);
+  for (const id of ids)
+    if (isWanted) now.add(id);
+    else now.delete(id);
+  loved.value = now;
+  try {
+    for (const some of inGroups(ids))
+      await api('POST /api/stars', { body: { profile: profile.value, [kind]: some, starred: isWanted } });
+  } catch (error) {
+    loved.value = before;
+    tellTrouble(error);
+  }
+}
+
+export const toggleLove = (kind: Lovable, id: string): Promise<void> => love(kind, [id], !isLoved(id));
+
+async function saveHidden(songs: readonly SongJson[], areHidden: boolean): Promise<void> {
+  for (const some of inGroups(songs.map(({ id }) => id)))
+    await api('POST /api/hidden', { body: { profile: profile.value, songs: some, hidden: areHidden } });
+}
+
+/** Never plays some songs to this person again. */
+export async function hide(songs: readonly SongJson[]): Promise<void> {
+  await saveHidden(songs, true);
+  tell(words.hidden(songs.length), () => saveHidden(songs, false));
+}
+
+export async function unhide(songs: readonly SongJson[]): Promise<void> {
+  await saveHidden(songs, false);
+  tell(words.heardAgain(songs.length), () => saveHidden(songs, true));
+}

@@ -1,0 +1,43 @@
+// Where this person stopped listening to long recordings and audiobooks. The peers save the positions.
+import { effect, signal } from '@preact/signals';
+import type { BookmarkJson } from '../../../lib/api/plays.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { api, isGone } from '../../api/client.ts';
+import { changes } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { isIn, profile } from '../../api/session.ts';
+
+/** The latest first, under every id of each recording. */
+const bookmarks = signal<ReadonlyMap<string, BookmarkJson>>(new Map());
+
+/** Where a song starts for this person; 0 for ordinary songs. An effect that calls this follows the bookmarks. */
+export const resumeSeconds = (song: SongJson): number => (bookmarks.value.get(song.id)?.resumeMs ?? 0) / 1000;
+
+/** Where an audiobook continues: in the chapter that was heard last. Undefined for music, and for a book not yet begun. */
+export function resumeChapter(songs: readonly SongJson[]): { at: number; seconds: number } | undefined {
+  const ids = songs.map(({ id }) => id);
+  for (const [id, { audiobook, resumeMs }] of bookmarks.peek())
+    if (audiobook && ids.includes(id)) return { at: ids.indexOf(id), seconds: resumeMs / 1000 };
+  return undefined;
+}
+
+const read = oneAtATime(async () => {
+  try {
+    const { bookmarks: all } = await api('GET /api/bookmarks', { query: { profile: profile.peek() } });
+    bookmarks.value = new Map(all.flatMap((bookmark) => bookmark.songIds.map((id) => [id, bookmark] as const)));
+  } catch (error) {
+    // Older computers have no bookmarks.
+    if (!isGone(error as Error)) throw error;
+  }
+});
+
+effect(() => {
+  void [changes.ownBookmarks.value, profile.value];
+  if (isIn.value) read();
+});
+
+// A bookmarked recording may have got a better file, or another genre.
+effect(() => {
+  void changes.catalog.value;
+  if (bookmarks.peek().size > 0 && isIn.peek()) read();
+});

@@ -1,0 +1,126 @@
+// The devices of the house: what they are called, and how loud they are.
+import { computed, effect, signal } from '@preact/signals';
+import type { DeviceJson } from '../../../lib/api/playback.ts';
+import { api, type BodyOf } from '../../api/client.ts';
+import { changes, returns } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { isGuest, isIn } from '../../api/session.ts';
+import { device as here, lateMs } from '../../api/this-device.ts';
+import { nameOf } from '../../api/status.ts';
+import { tellTrouble } from '../../components/toast.tsx';
+import { volume } from './now.ts';
+import { isAtParty } from './party.ts';
+import { devicesOn, isHere, isMine, shown, sounding } from './shared-queue.ts';
+import { number } from '../../i18n/language.ts';
+import { devices as words } from '../../devices/words.ts';
+
+/** Devices that are on. */
+export const devices = signal<readonly DeviceJson[]>([]);
+
+export const deviceWith = (id: string): DeviceJson | undefined => devices.value.find((one) => one.id === id);
+
+/** Whether other devices can join these and play in sync. */
+export const canSync = (ids: readonly string[]): boolean => ids.every((id) => !deviceWith(id)?.isNetworkSpeaker);
+
+export function nameOfDevice({ id, name, person, type, machine }: DeviceJson): string {
+  if (name !== null) return name;
+  if (type === 'speaker') return nameOf(machine) ?? words.of.speaker;
+  return id === here ? words.thisOne : words.ofPerson(person, words.of[type]);
+}
+
+/** Names some devices in a few words. */
+export function namesOf(ids: readonly string[]): string {
+  const [first] = devices.value.filter(({ id }) => ids.includes(id));
+  if (first === undefined) return words.other;
+  return ids.length === 1 ? nameOfDevice(first) : words.andMore(nameOfDevice(first), number(ids.length - 1));
+}
+
+/** Names of the devices that sound; undefined while that is this one alone. */
+export const elsewhere = computed<string | undefined>(() => {
+  const others = sounding.value.filter((id) => id !== here);
+  if (others.length === 0) return undefined;
+  const where = isHere.value ? words.hereAndOn(namesOf(others)) : words.on(namesOf(others));
+  return isMine(shown.value) || isAtParty.value ? where : words.whose(shown.value.person, where);
+});
+
+export const askDevices = oneAtATime(async () => {
+  // A slider that is being dragged must not jump back to the level that the device had a moment ago.
+  devices.value = (await api('GET /api/devices')).map((one) => ({ ...one, ...untold.get(one.id) }));
+  devicesOn.value = devices.value.map(({ id }) => id);
+});
+
+/** Time after which all machines know a device that has just come. */
+const KNOWN_MS = 1_000;
+
+effect(() => {
+  if (!isIn.value) return undefined;
+  const ids = sounding.value;
+  const askAgain = (): void => {
+    if (!ids.every((id) => devicesOn.peek()?.includes(id))) askDevices();
+  };
+  const timer = setTimeout(askAgain, KNOWN_MS);
+  return () => clearTimeout(timer);
+});
+
+type Wish = Pick<BodyOf<'POST /api/devices/:id'>, 'lateMs' | 'volume'>;
+
+/** Wishes on their way to the house. A slider that moves tells its place when the last one has arrived. */
+const untold = new Map<string, Wish>();
+
+function change(device: string, wish: Wish): void {
+  devices.value = devices.value.map((one) => (one.id === device ? { ...one, ...wish } : one));
+  if (isGuest.peek()) return;
+  const isTelling = untold.has(device);
+  untold.set(device, { ...untold.get(device), ...wish });
+  if (!isTelling) void tell(device);
+}
+
+async function tell(device: string): Promise<void> {
+  const isNetworkSpeaker = deviceWith(device)?.isNetworkSpeaker;
+  for (let told: Wish | undefined; told !== untold.get(device);) {
+    told = untold.get(device);
+    await api('POST /api/devices/:id', { params: { id: device }, body: told }).catch(
+      isNetworkSpeaker ? tellTrouble : console.warn,
+    );
+  }
+  untold.delete(device);
+  if (isNetworkSpeaker) askDevices();
+}
+
+/** @param level 0 to 1 */
+export function setVolume(device: string, level: number): void {
+  if (device === here) volume.value = level;
+  change(device, { volume: Math.round(level * 100) });
+}
+
+/** Has a device play earlier, because its sound comes late. */
+export function setLate(device: string, late: number): void {
+  if (device === here) lateMs.value = late;
+  change(device, { lateMs: late });
+}
+
+/** @returns 0 to 1, or undefined if the device is offline or has no volume control */
+export function volumeOf(id: string): number | undefined {
+  if (id === here) return volume.value;
+  const device = deviceWith(id);
+  if (device === undefined || (device.isNetworkSpeaker && device.volume === null)) return undefined;
+  return (device.volume ?? 100) / 100;
+}
+
+/** The device whose volume the player shows. */
+export const loudest = computed(() => (isHere.value ? here : (sounding.value[0] ?? here)));
+
+/** Takes over the volume that somebody chose for this device elsewhere. */
+const follow = oneAtATime(async () => {
+  const { volume: wanted, lateMs: late } = await api('GET /api/devices/:id', { params: { id: here } });
+  if (untold.has(here)) return;
+  lateMs.value = late;
+  if (wanted !== null && Math.round(volume.peek() * 100) !== wanted) volume.value = wanted / 100;
+});
+
+effect(() => {
+  void [changes.playing.value, changes.members.value, returns.value];
+  if (!isIn.value) return;
+  askDevices();
+  follow();
+});

@@ -1,0 +1,53 @@
+// Has the house record what this page plays, and what its listener skips.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { HeardSong } from '../../../lib/music/play-rule.ts';
+import { Listened } from '../../../lib/music/listened.ts';
+import { api } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+
+/** Measures one song after the other by where it stands. */
+export class Heard {
+  #song: SongJson | undefined;
+  #heard = new HeardSong();
+  readonly #listened = new Listened();
+
+  /** A song begins. The one before was skipped if its listener left it early.
+   *  @param isLeft whether the listener chose to go on */
+  begin(song: SongJson | undefined, isLeft: boolean): void {
+    const skippedMs = isLeft && this.#song !== undefined ? this.#heard.leave(this.#song.durationMs) : 0;
+    if (skippedMs > 0) this.#record('skips', skippedMs);
+    this.#song = song;
+    this.#heard = new HeardSong();
+    this.goOn(0);
+  }
+
+  /** The sound goes on after a pause, a jump or a wait. @param position seconds */
+  goOn(position: number): void {
+    this.#listened.from(position, performance.now() / 1000);
+  }
+
+  /** Looks where the song stands. @param position seconds */
+  look(position: number): void {
+    const seconds = this.#listened.to(position, performance.now() / 1000);
+    if (this.#song === undefined || seconds === 0) return;
+    const playedMs = this.#heard.add(seconds * 1000, this.#song.durationMs);
+    if (playedMs > 0) this.#record('plays', playedMs);
+  }
+
+  /** The song is over. A page that was held up has not looked for a while. */
+  end(): void {
+    if (this.#song) this.look(this.#song.durationMs / 1000);
+  }
+
+  #record(kind: 'plays' | 'skips', listenedMs: number): void {
+    if (this.#song === undefined) return;
+    api(`POST /api/${kind}`, {
+      body: {
+        profile: profile.peek(),
+        song: this.#song.id,
+        listenedMs: Math.round(listenedMs),
+        at: Math.round(Date.now() - listenedMs),
+      },
+    }).catch(console.warn);
+  }
+}

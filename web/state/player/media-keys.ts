@@ -1,0 +1,71 @@
+// The keys of a keyboard or of headphones, the player on a locked screen, and the name of the browser's tab.
+import { effect } from '@preact/signals';
+import { urlOf } from '../../api/client.ts';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { AudioFocus } from '../engine/audio-focus.ts';
+import { current, isPlaying, jumps, position } from './now.ts';
+import { next, previous, seek, seekBy, toggle } from './player.ts';
+import { isHere } from './shared-queue.ts';
+
+const STEP_SECONDS = 10;
+/** The size of artwork in Android's media notification. */
+const ARTWORK_PIXELS = 512;
+
+/** Names the song in the title of the page, which browsers show on its tab. */
+export function nameSongInTitle(): void {
+  effect(() => {
+    const song = isPlaying.value ? current.value : undefined;
+    document.title = song === undefined ? 'spotify-peer' : `${titleOf(song)}, ${artistOf(song)}`;
+  });
+}
+
+/** A phone that only controls another device leaves the audio focus to other apps. */
+function holdAudioFocus(): void {
+  const focus = new AudioFocus((isWanted) => isWanted !== isPlaying.peek() && toggle());
+  effect(() =>
+    focus.set(current.value === undefined || !isHere.value ? 'none' : isPlaying.value ? 'playing' : 'paused'),
+  );
+}
+
+export function followMediaKeys(): void {
+  const { mediaSession } = navigator;
+  if (mediaSession === undefined) return;
+  if (navigator.userAgent.includes('Android')) holdAudioFocus();
+  const actions: readonly [MediaSessionAction, MediaSessionActionHandler][] = [
+    // Headphones that are switched off say "pause" to silence too.
+    ['play', () => isPlaying.value || toggle()],
+    ['pause', () => isPlaying.value && toggle()],
+    ['nexttrack', next],
+    ['previoustrack', previous],
+    ['seekbackward', ({ seekOffset = STEP_SECONDS }) => seekBy(-seekOffset)],
+    ['seekforward', ({ seekOffset = STEP_SECONDS }) => seekBy(seekOffset)],
+    ['seekto', ({ seekTime = 0 }) => seek(seekTime)],
+  ];
+  for (const [action, act] of actions) {
+    try {
+      mediaSession.setActionHandler(action, act);
+    } catch {
+      // The browser does not know the action.
+    }
+  }
+  effect(() => {
+    const song = current.value;
+    if (song === undefined) return void (mediaSession.metadata = null);
+    const path =
+      song.cover == null
+        ? null
+        : urlOf('GET /api/covers/:id', { params: { id: song.cover }, query: { size: ARTWORK_PIXELS } });
+    const artwork =
+      path === null ? [] : [{ src: location.origin + path, sizes: `${ARTWORK_PIXELS}x${ARTWORK_PIXELS}` }];
+    const names = { title: titleOf(song), artist: artistOf(song), album: song.album };
+    mediaSession.metadata = new MediaMetadata({ ...names, artwork });
+  });
+  effect(() => {
+    mediaSession.playbackState = current.value === undefined ? 'none' : isPlaying.value ? 'playing' : 'paused';
+    const duration = (current.value?.durationMs ?? 0) / 1000;
+    // The system counts on by itself from each song, pause and jump.
+    void jumps.value;
+    const at = Math.min(duration, position.peek());
+    if (duration > 0) mediaSession.setPositionState({ duration, position: at, playbackRate: 1 });
+  });
+}

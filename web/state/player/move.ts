@@ -1,0 +1,36 @@
+// Moves this page to another computer's address. A browser keeps its name, login and queue separately for each address,
+// so they are passed along.
+import { PROFILE_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { api } from '../../api/client.ts';
+import { beCalled, entered, hasName, profile, session } from '../../api/session.ts';
+import { device, tabsAsked } from '../../api/this-device.ts';
+import { current, keep } from './now.ts';
+import { soundOn } from './player.ts';
+import { control, isHere, shown } from './shared-queue.ts';
+
+/** @param url of the computer that is answering this page's requests */
+export async function moveTo(url: string): Promise<void> {
+  const isLoggedIn = session.peek()?.user != null;
+  const path = isLoggedIn ? (await api('POST /api/login-link/own')).url : location.pathname + location.search;
+  const passed = new URLSearchParams();
+  if (!isLoggedIn && hasName.peek()) passed.set('listener', profile.peek());
+  if (current.peek() && isHere.peek()) {
+    keep();
+    passed.set('queue', shown.peek().id);
+    passed.set('of', shown.peek().person);
+  }
+  location.assign(`${url}${path}#${passed}`);
+}
+
+/** Takes over what `moveTo` put in the address. */
+export async function arriveFromMove(): Promise<void> {
+  const passed = new URLSearchParams(location.hash.slice(1));
+  const [name, id, person] = ['listener', 'queue', 'of'].map((key) => passed.get(key));
+  if (!name && !id) return;
+  history.replaceState(null, '', location.pathname + location.search);
+  if (name) beCalled(name.slice(0, PROFILE_CHARACTERS_MAX));
+  if (!id || !person) return;
+  await Promise.all([entered(), tabsAsked]);
+  await control(await api('GET /api/queues/:person/:id', { params: { person, id } }));
+  soundOn([device]);
+}

@@ -1,0 +1,293 @@
+// Music of this page now: the queue, its song, and the engine that makes the sound. player.ts has what people press.
+import { batch, computed, effect, signal } from '@preact/signals';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { gainOf } from '../../../lib/music/loudness.ts';
+import { handover } from '../../api/machines.ts';
+import { needsLogin } from '../../api/session.ts';
+import { device } from '../../api/this-device.ts';
+import { store, stored } from '../../api/stored.ts';
+import { keepTime } from '../../api/time.ts';
+import { tell } from '../../components/toast.tsx';
+import { errorText } from '../../i18n/errors.ts';
+import { openEngine } from '../engine/engine.ts';
+import { QUALITIES, type Quality } from '../engine/quality.ts';
+import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';
+import { Heard } from './heard.ts';
+import { keepPlace, keptPlace } from './place.ts';
+import * as queues from './queue.ts';
+import type { Update } from './queue-updates.ts';
+import {
+  correctPlace,
+  type Followed,
+  followQueue,
+  isHere,
+  isTogether,
+  type Place,
+  SAME_SECONDS,
+  show,
+  shown,
+  sounding,
+  tellPlace,
+  type Told,
+  updateQueue,
+  wantedSecond,
+} from './shared-queue.ts';
+import { tellStep } from './tell-step.ts';
+
+export const queue = signal<queues.Queue>(queues.EMPTY);
+export const repeat = signal<queues.Repeat>('off');
+export const sleep = signal<QueueJson['sleep']>(null);
+export const state = signal<State>('idle');
+/** Seconds of the song that were heard, looked at four times a second. */
+export const position = signal(0);
+/** Grows with each jump, and with each song that begins. */
+export const jumps = signal(0);
+export const buffered = signal(0);
+export const volume = signal(Number(stored('volume') ?? 1));
+/** Whether this browser applies ReplayGain tags. */
+export const isLevelled = signal(stored('levelling') !== 'off');
+export const quality = signal<Quality>(QUALITIES.find((each) => each === stored('quality')) ?? 'automatic');
+/** The format that is heard, if it isn't the song's own. */
+export const conversion = signal<Conversion | undefined>(undefined);
+
+export const current = computed(() => queues.currentOf(queue.value)?.song);
+/** True if sound is wanted, also while it is on its way. */
+export const isPlaying = computed(
+  () => state.value === 'playing' || state.value === 'loading' || state.value === 'waiting',
+);
+
+export const engine = openEngine();
+engine.quality = quality.peek();
+export const heard = new Heard();
+const LOOK_MS = 250;
+/** Songs in a row that cannot be played, after which the music stops. A queue on repeat would never end. */
+const TROUBLES_MAX = 5;
+let troubles = 0;
+
+const playable = (song: SongJson, neighbour?: SongJson): Playable => ({
+  id: song.id,
+  codec: song.codec,
+  ...(song.suffix !== undefined && { suffix: song.suffix }),
+  ...(song.versions !== undefined && { versions: song.versions }),
+  bitrate: song.bitrate,
+  durationMs: song.durationMs,
+  gainDb: isLevelled.peek() ? gainOf(song, neighbour) : 0,
+});
+
+/** The song that follows by itself. */
+const upcoming = computed(() => {
+  if (sleep.value?.atMs === null) return undefined;
+  const at = queues.indexAfter(queue.value, repeat.value);
+  return at === undefined ? undefined : queue.value.entries[at]?.song;
+});
+
+export const standAt = (seconds: number): void =>
+  batch(() => {
+    // A song that follows another one is a little before its start.
+    position.value = Math.max(0, seconds);
+    jumps.value += 1;
+  });
+
+/** Plays the current song of the queue. */
+export function begin(atSeconds = 0, how: Pick<PlayOptions, 'isRunning' | 'paused'> = {}): void {
+  const song = current.value;
+  troubles = 0;
+  if (song === undefined) return engine.stop();
+  const next = upcoming.value;
+  engine.play(playable(song, next), { ...how, atSeconds, ...(next && { next: playable(next, song) }) });
+  standAt(atSeconds);
+}
+
+let isQuiet = false;
+
+/** Changes the player without reporting what the engine does on the way: the peer knows, or is told afterwards. */
+export function quietly(change: () => void): void {
+  isQuiet = true;
+  try {
+    change();
+  } finally {
+    isQuiet = false;
+  }
+}
+
+/** Turns volume levelling on or off, also for the song that is playing. */
+export function setLevelling(isOn: boolean): void {
+  isLevelled.value = isOn;
+  store('levelling', isOn ? 'on' : 'off');
+  reload();
+}
+
+/** Sets the streaming quality, also for the song that is playing. */
+export function setQuality(chosen: Quality): void {
+  engine.quality = quality.value = chosen;
+  store('quality', chosen);
+  reload();
+}
+
+function reload(): void {
+  if (state.peek() !== 'idle') quietly(() => begin(engine.position, { isRunning: true, paused: !isPlaying.peek() }));
+}
+
+function placeNow(): Place | undefined {
+  const entry = queues.currentOf(queue.peek());
+  // The engine has no position until a song is loaded.
+  return (
+    entry && {
+      entry,
+      seconds: state.peek() === 'idle' ? position.peek() : engine.position,
+      isPlaying: isPlaying.peek(),
+    }
+  );
+}
+
+const remember = (): void => keepPlace({ owner: shown.peek(), queue: queue.peek(), seconds: placeNow()?.seconds ?? 0 });
+
+/** Saves the place after something that a listener would want to find again, on any device.
+ *  @param start a new list, which the current entry belongs to */
+export function keep(how: Told = {}, start?: Update): void {
+  const place = placeNow();
+  if (isQuiet || place === undefined) return;
+  remember();
+  tellPlace(place, how, start);
+}
+
+/** Time that a device has to tell the house what happened by itself, before the next one does. */
+const TURN_MS = 2_000;
+
+/** Keeps the place after what happened by itself. One of several devices tells the house, mostly the first. */
+function keepByItself(how: Told = {}): void {
+  const turn = sounding.peek().indexOf(device);
+  if (!isHere.peek() || turn < 0) return;
+  if (turn === 0) return keep(how);
+  const song = current.peek();
+  setTimeout(() => {
+    if (current.peek() === song && isHere.peek() && engine.wanted() === undefined) keep(how);
+  }, turn * TURN_MS);
+}
+
+engine.on((event) => {
+  if (event.kind === 'state') {
+    const wasPlaying = isPlaying.value;
+    state.value = event.state;
+    if (event.state === 'playing') {
+      troubles = 0;
+      heard.goOn(engine.position);
+    }
+    // A browser that lets nothing sound before a press does not stop the other rooms.
+    if (isPlaying.value !== wasPlaying && event.state !== 'idle' && !isTogether.peek()) keepByItself();
+  } else if (event.kind === 'song') {
+    if (isHere.peek()) heard.end();
+    const index = queues.indexAfter(queue.value, repeat.value);
+    if (index !== undefined) queue.value = { ...queue.value, index };
+    heard.begin(current.value, false);
+    standAt(0);
+    keepByItself({ isNext: true });
+  } else if (event.kind === 'ended') {
+    if (isHere.peek()) heard.end();
+    standAt(0);
+    // The peer decides what follows: a song that was added at the last moment, or a pause.
+    const ended = queues.currentOf(queue.peek())?.id;
+    if (isHere.peek() && sounding.peek()[0] === device && ended !== undefined) void updateQueue({ ended });
+  } else {
+    troubles += 1;
+    // Nobody hears what is left of this song.
+    heard.goOn(Infinity);
+    // Other devices may be able to play it. This one waits for the song that they play next.
+    const waits = isHere.peek() && sounding.peek().indexOf(device) > 0;
+    if (waits || event.code === 'FORBIDDEN' || troubles === TROUBLES_MAX) {
+      engine.stop();
+      if (!isTogether.peek()) keepByItself();
+    }
+    tell(errorText(event));
+  }
+});
+
+// The page that asks for a login has no button to stop the music.
+needsLogin.subscribe((isOut) => isOut && engine.pause());
+
+effect(() => {
+  const [song, next] = [current.value, upcoming.value];
+  engine.next(next && playable(next, song));
+});
+
+effect(() => {
+  engine.volume = volume.value;
+  store('volume', String(volume.value));
+});
+
+setInterval(() => {
+  if (state.peek() === 'idle') {
+    conversion.value = undefined;
+    return;
+  }
+  if (state.peek() === 'playing' && isHere.peek()) {
+    heard.look(engine.position);
+    if (sounding.peek()[0] === device) correctPlace(engine.position);
+  }
+  tellStep(engine.keepStep());
+  if (document.hidden) return;
+  position.value = Math.max(0, engine.position);
+  buffered.value = engine.buffered;
+  const [format, before] = [engine.conversion, conversion.peek()];
+  if (format?.codec !== before?.codec || format?.kbps !== before?.kbps) conversion.value = format;
+}, LOOK_MS);
+
+// Somebody may open the page anew, from the machine that has taken over. It may not know the place yet.
+handover.subscribe((isNew) => isNew && keep());
+
+addEventListener('pagehide', remember);
+
+// --- what other devices ask for
+
+effect(() => {
+  engine.isSilent = !isHere.value;
+});
+
+// A device that plays alone needs no exact time. Other answers of the house tell it well enough.
+effect(() => keepTime(isTogether.value && isPlaying.value));
+
+engine.wanted = () => wantedSecond(queues.currentOf(queue.peek())?.id);
+
+/** Beginning of a song, which nobody wants to miss because it was late. */
+const BEGINNING_SECONDS = 1;
+
+function obey({ page, seconds, isKnownPlace }: Followed): void {
+  const was = current.peek()?.id;
+  const isWanted = page.playing;
+  queue.value = queues.queueOf(page, queue.peek());
+  repeat.value = page.repeat;
+  sleep.value = page.sleep;
+  const isOther = current.value?.id !== was || state.peek() === 'idle';
+  if (isOther) heard.begin(current.value, true);
+  // A press begins here. Until then nothing has to be loaded.
+  if (!isWanted && state.peek() === 'idle') return standAt(seconds);
+  // A pause takes its time too. All devices then wait at the same place.
+  const isNear = isKnownPlace || Math.abs(engine.position - seconds) < SAME_SECONDS;
+  const isSame = isWanted && !engine.isSilent && isNear;
+  if (isOther || !isSame) {
+    const isBeginning = isWanted && !engine.isSilent && seconds < BEGINNING_SECONDS;
+    return begin(isBeginning ? 0 : seconds, { isRunning: !isBeginning, paused: !isWanted });
+  }
+  if (!isPlaying.peek()) engine.resume();
+}
+
+followQueue({
+  place: placeNow,
+  follow: (followed) =>
+    quietly(() => {
+      if (followed) return obey(followed);
+      queue.value = queues.EMPTY;
+      engine.stop();
+    }),
+});
+
+/** Gets ready to resume where this browser stopped. */
+export function restorePlace(): void {
+  const kept = keptPlace();
+  if (kept === undefined || current.peek() !== undefined) return;
+  show(kept.owner);
+  queue.value = kept.queue;
+  heard.begin(current.value, false);
+  begin(kept.seconds, { paused: true });
+}

@@ -1,0 +1,85 @@
+// The party of the house, as this page knows it. Its queue is shown and played like any other one. Votes decide what
+// comes next in it, so songs are added here, and not put into the queue.
+import { computed, effect, signal } from '@preact/signals';
+import type { PartyJson } from '../../../lib/api/party.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { api } from '../../api/client.ts';
+import { changes, returns } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { isGuest, isIn, profile } from '../../api/session.ts';
+import { tell, tellTrouble } from '../../components/toast.tsx';
+import { isSame, isSameName, queues, showOwn, shown } from './shared-queue.ts';
+import { party as words } from '../../party/words.ts';
+
+const NONE: PartyJson = {
+  queue: null,
+  playing: null,
+  isPaused: false,
+  startedBy: null,
+  songs: [],
+  people: [],
+  guests: [],
+  link: null,
+  you: null,
+};
+export const party = signal<PartyJson>(NONE);
+
+/** True if this person may begin a party, end it, and take songs out. */
+export const mayChange = computed(() => isIn.value && !isGuest.value);
+
+export const askParty = oneAtATime(async () => {
+  const before = party.peek().queue;
+  party.value = await api('GET /api/party');
+  if (party.value.queue === null) hasJoined.value = false;
+  // Songs that somebody adds after the end belong to their own queue, and begin no party.
+  if (before && party.value.queue === null && isSame(before, shown.peek())) showOwn();
+});
+
+effect(() => {
+  void [changes.playing.value, returns.value, profile.value];
+  if (isIn.value) askParty();
+});
+
+/** True if the player shows the party's queue. */
+export const isAtParty = computed(() => party.value.queue !== null && isSame(party.value.queue, shown.value));
+
+/** Whether the listener has opened the page of the party that is running. */
+export const hasJoined = signal(false);
+
+/** Whether the songs that the listener picks may be meant for the party. */
+export const isInParty = (): boolean =>
+  party.peek().queue !== null &&
+  (hasJoined.peek() || isAtParty.peek() || party.peek().people.some((name) => isSameName(name, profile.peek())));
+
+/** The party's queue, once this page has loaded it. Guests without an account never get it. */
+export const partyQueue = computed(() => {
+  const owner = party.value.queue;
+  return owner === null ? undefined : queues.value.find((one) => isSame(one, owner));
+});
+
+const idsOf = (songs: readonly SongJson[]): string[] => songs.map(({ id }) => id);
+
+export async function addToParty(songs: readonly SongJson[]): Promise<void> {
+  await api('POST /api/party/songs', { body: { profile: profile.peek(), songs: idsOf(songs) } });
+  askParty();
+  tell(words.isAdded(songs.length));
+}
+
+export async function vote(song: string, isFor: boolean): Promise<void> {
+  await api('POST /api/party/votes', { body: { profile: profile.peek(), song, isFor } });
+  askParty();
+}
+
+export const takeOut = (songs: readonly string[]): Promise<unknown> =>
+  api('POST /api/party/remove', { body: { songs } });
+
+/** Does for the party what somebody wanted to do with its queue. */
+export function changeParty(before: readonly SongJson[], wanted: readonly SongJson[]): void {
+  const [old, now] = [before, wanted].map((songs) => new Set(idsOf(songs))) as [Set<string>, Set<string>];
+  const added = wanted.filter(({ id }) => !old.has(id));
+  // Whoever clears a queue, or begins a radio, does not mean the songs of everybody.
+  const removed = wanted.length === 0 && before.length > 1 ? [] : idsOf(before).filter((id) => !now.has(id));
+  const work = [...(added.length > 0 ? [addToParty(added)] : []), ...(removed.length > 0 ? [takeOut(removed)] : [])];
+  if (work.length === 0) tell(words.votesDecide);
+  Promise.all(work).catch(tellTrouble);
+}

@@ -1,0 +1,195 @@
+// Buttons of the player. Pages call these functions, and show the signals of now.ts.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { QUEUE_SOURCE_HREF_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { type EntryId, indexOfEntry, newEntryId, started } from '../../../lib/music/queue-edits.ts';
+import { device, soundInThisTab } from '../../api/this-device.ts';
+import { tellTrouble } from '../../components/toast.tsx';
+import { resumeSeconds } from './bookmarks.ts';
+import {
+  begin,
+  current,
+  engine,
+  heard,
+  isPlaying,
+  keep,
+  position,
+  queue,
+  quietly,
+  repeat,
+  sleep,
+  standAt,
+  state,
+} from './now.ts';
+import * as queues from './queue.ts';
+import type { Update } from './queue-updates.ts';
+import { devicesOn, followShown, isMine, ownDevices, showOwn, shown, sounding, updateQueue } from './shared-queue.ts';
+import { unlessInUse } from './takeover.ts';
+
+function jumpTo(index: number | undefined): void {
+  if (index === undefined) return;
+  queue.value = { ...queue.value, index };
+  heard.begin(current.value, true);
+  begin(current.value && resumeSeconds(current.value));
+  keep({ isJump: true });
+}
+
+/** Music that somebody begins sounds where the player says so. If nothing is on there, that is here. */
+function soundWhereShown(): void {
+  const isOn = (id: string): boolean => id === device || devicesOn.peek()?.includes(id) !== false;
+  if (!sounding.peek().some(isOn)) sounding.value = [device];
+  if (sounding.peek().includes(device)) soundInThisTab();
+}
+
+/** Counts what people chose to play. */
+let choices = 0;
+
+export interface Start {
+  /** Index of the first song to play. Default: the first one, or any one if the list is shuffled. */
+  readonly at?: number;
+  readonly source?: queues.Source | undefined;
+  /** Default: as the last list. */
+  readonly isShuffled?: boolean;
+  /** Where to begin in that song. Default: at the listener's bookmark. */
+  readonly seconds?: number;
+  /** Fetches the ids of the songs that follow, for a list that is too long to wait for. */
+  readonly rest?: () => Promise<readonly string[]>;
+}
+
+export type SourceUpdate = NonNullable<Update['source']>;
+
+export const fitted = (source: SourceUpdate): SourceUpdate => ({
+  ...source,
+  href: source.href.length > QUEUE_SOURCE_HREF_CHARACTERS_MAX ? source.href.replace(/\?.*/, '') : source.href,
+});
+
+/** Plays a list from one of its songs on. */
+export function playSongs(songs: readonly SongJson[], start: Start & { readonly source?: SourceUpdate } = {}): void {
+  if (songs.length === 0) return;
+  const choice = (choices += 1);
+  const requested = start.at === undefined ? songs : songs.slice(start.at, start.at + 1);
+  unlessInUse({ devices: ownDevices(), requested }, () => {
+    const firstEntry = startList(songs, start);
+    start.rest?.().then((rest) => {
+      if (choice !== choices || rest.length === 0) return;
+      void updateQueue({
+        insert: { songs: rest, firstEntry: firstEntry + songs.length, place: 'end', isAdded: false },
+      });
+    }, tellTrouble);
+  });
+}
+
+/** @returns the id of the first song's entry */
+function startList(songs: readonly SongJson[], start: Start): EntryId {
+  const before = isMine(shown.peek()) ? queue.peek() : queues.EMPTY;
+  const { isShuffled = before.source.isShuffled, source } = start;
+  const { at: index = start.isShuffled ? Math.floor(Math.random() * songs.length) : 0 } = start;
+  const firstEntry = newEntryId();
+  const entries = queues.entriesOf(songs, firstEntry, false);
+  // The peer does the shuffling. Until it has answered, only the first song is known.
+  const list = isShuffled ? { entries: entries.slice(index, index + 1), index: 0 } : { entries, index };
+  const { name = '', href = '' } = source ?? {};
+  queue.value = {
+    ...queues.EMPTY,
+    ...started(before, list),
+    source: { ...queues.EMPTY.source, name, href, isShuffled },
+  };
+  heard.begin(current.value, true);
+  quietly(() => {
+    showOwn();
+    soundWhereShown();
+    begin(start.seconds ?? (current.value && resumeSeconds(current.value)));
+  });
+  const ids = songs.map(({ id }) => id);
+  const update = { songs: ids, firstEntry, index, keepAdded: true, shuffle: isShuffled, repeat: repeat.peek() };
+  keep({ devices: sounding.value, isJump: true }, { ...update, ...(source && { source: fitted(source) }) });
+  return firstEntry;
+}
+
+/** Starts a radio, or a shuffle of the whole library. The peer chooses the songs.
+ *  @param onStarted called once it is playing */
+export function playEndless(source: SourceUpdate, onStarted?: () => void): void {
+  const choice = (choices += 1);
+  const start = async (): Promise<void> => {
+    showOwn();
+    soundWhereShown();
+    await updateQueue({ songs: [], keepAdded: true, source: fitted(source), playing: true, devices: sounding.peek() });
+    await followShown();
+    if (choice === choices && queue.peek().source.name !== '') onStarted?.();
+  };
+  unlessInUse({ devices: ownDevices() }, () => void start().catch(tellTrouble));
+}
+
+export interface Wish extends Start {
+  readonly songs: readonly SongJson[];
+}
+
+/** Plays a list that has to come first. Whoever chooses something else meanwhile hears only that. */
+export async function playWhenHere(coming: Promise<Wish>): Promise<void> {
+  const choice = (choices += 1);
+  const { songs, ...start } = await coming;
+  if (choice === choices) playSongs(songs, start);
+}
+
+export function toggle(): void {
+  if (current.value === undefined) return;
+  if (isPlaying.value) {
+    engine.pause();
+    return keep({ isToggle: true });
+  }
+  soundWhereShown();
+  if (state.value === 'idle') begin(position.value);
+  else engine.resume();
+  keep({ devices: sounding.value, isJump: true, isToggle: true });
+  // All devices begin together.
+  if (engine.wanted() !== undefined) engine.seek(engine.position);
+}
+
+export const next = (): void => jumpTo(queues.indexAfter(queue.value, repeat.value, true));
+
+/** Seconds after which "back" means the start of this song. */
+const RESTART_SECONDS = 3;
+
+export function previous(): void {
+  if (engine.position > RESTART_SECONDS || queue.value.index === 0) seek(0);
+  else jumpTo(queue.value.index - 1);
+}
+
+export function seek(seconds: number): void {
+  const wanted = Math.min(Math.max(0, seconds), (current.value?.durationMs ?? 0) / 1000);
+  engine.seek(wanted);
+  standAt(wanted);
+  keep({ isJump: true });
+}
+
+export const seekBy = (seconds: number): void => seek(engine.position + seconds);
+
+/** Plays an entry of the queue. */
+export function jump(id: EntryId): void {
+  const index = indexOfEntry(queue.value.entries, id);
+  if (index >= 0) jumpTo(index);
+}
+
+export function setShuffled(isShuffled: boolean): void {
+  queue.value = { ...queue.value, source: { ...queue.value.source, isShuffled } };
+  void updateQueue({ shuffle: isShuffled });
+}
+
+export function setRepeat(wanted: queues.Repeat): void {
+  repeat.value = wanted;
+  void updateQueue({ repeat: wanted });
+}
+
+/** @param timer an empty one turns it off */
+export function setSleep(timer: NonNullable<Update['sleep']>): void {
+  // The song may be about to end, and the next one must not begin.
+  if (timer.afterSong) sleep.value = { atMs: null };
+  void updateQueue({ sleep: timer });
+}
+
+/** Moves the music to other devices. It continues there at the same second. */
+export function soundOn(devices: readonly string[]): void {
+  if (devices.includes(device)) soundInThisTab();
+  // With nothing playing yet, this chooses where the next music will play.
+  if (current.peek() === undefined) sounding.value = devices;
+  keep({ devices });
+}

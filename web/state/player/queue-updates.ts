@@ -1,0 +1,81 @@
+// Sends this page's changes of a queue to the peers, in the order in which they were made.
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import { api, type BodyOf, Refusal } from '../../api/client.ts';
+import { reasonOf } from '../../components/error-message.ts';
+import { machines, passOver } from '../../api/machines.ts';
+import { tell } from '../../components/toast.tsx';
+
+/** A person and the device that started the queue. Together they name it. */
+export type Owner = Pick<QueueJson, 'id' | 'person'>;
+export type Update = BodyOf<'POST /api/queues/:person/:id'>;
+
+export const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
+export const isSame = (a: Owner, b: Owner): boolean => a.id === b.id && isSameName(a.person, b.person);
+
+/** Updates with only these fields can be merged, since each replaces the one before. */
+const PLACE_FIELDS = ['entry', 'song', 'positionMs', 'placeAtMs', 'playing', 'devices'];
+const isPlace = (update: Update): boolean => Object.keys(update).every((field) => PLACE_FIELDS.includes(field));
+
+/** After a failover the page may be talking to an older version, which doesn't know the edits. */
+const isOlderPeer = (error: unknown): boolean =>
+  error instanceof Refusal && error.message.startsWith('unknown parameter');
+
+export interface QueueUpdatesOptions {
+  /** Whether this page plays the music. If so, it carries on while no peer answers, and sends its changes later. A press
+   *  on a remote control counts now or never. */
+  readonly isPlayer: () => boolean;
+  /** Called when nothing is left to send. */
+  readonly onSent: (hasDropped: boolean) => void;
+}
+
+export class QueueUpdates {
+  /** Grows with each update. A response to a request from before that is out of date. */
+  count = 0;
+  readonly #waiting: { readonly owner: Owner; readonly update: Update }[] = [];
+  readonly #options: QueueUpdatesOptions;
+  #sending: Promise<void> | undefined;
+
+  constructor(options: QueueUpdatesOptions) {
+    this.#options = options;
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.length === 0;
+  }
+
+  /** Resolves when everything was sent, or has failed for now. */
+  add(owner: Owner, update: Update): Promise<void> {
+    this.count += 1;
+    const last = this.#waiting.at(-1);
+    const merges = last !== undefined && isSame(last.owner, owner) && isPlace(last.update) && isPlace(update);
+    if (merges) this.#waiting.pop();
+    this.#waiting.push({ owner, update: merges ? { ...last.update, ...update } : update });
+    return this.send();
+  }
+
+  send(): Promise<void> {
+    this.#sending ??= this.#sendAll();
+    return this.#sending;
+  }
+
+  async #sendAll(): Promise<void> {
+    // One press may add several updates.
+    await Promise.resolve();
+    let hasDropped = false;
+    for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
+      try {
+        await api('POST /api/queues/:person/:id', { params: first.owner, body: first.update });
+      } catch (error) {
+        if (isOlderPeer(error)) passOver(machines.peek()[0]?.url ?? '');
+        const mayPass = !(error instanceof Refusal) || error.status >= 429 || isOlderPeer(error);
+        // A radio that could not be started must not surprise the listener later.
+        if (mayPass && this.#options.isPlayer() && first.update.songs?.length !== 0) break;
+        tell(reasonOf(error));
+        hasDropped = true;
+      }
+      if (this.#waiting[0] === first) this.#waiting.shift();
+    }
+    this.#sending = undefined;
+    if (this.isEmpty) this.#options.onSent(hasDropped);
+  }
+}

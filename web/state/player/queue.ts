@@ -1,0 +1,67 @@
+// The part of the queue that this page shows: the songs around the current one. The whole queue is on the peers.
+import type { QueueJson, QueuePageJson, QueueSourceJson } from '../../../lib/api/playback.ts';
+import type { ReasonJson } from '../../../lib/api/recommendations.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import type { EntryId, EntryList, Listed } from '../../../lib/music/queue-edits.ts';
+
+export interface Entry extends Listed {
+  readonly song: SongJson;
+  readonly reason?: ReasonJson | undefined;
+}
+
+/** Where the songs came from, to name it and to link back to it. */
+export type Source = Pick<QueueSourceJson, 'href' | 'name'>;
+
+export type Repeat = QueueJson['repeat'];
+
+export interface Queue extends EntryList<Entry> {
+  readonly source: QueueSourceJson;
+  /** Numbers of songs before and after `entries`. */
+  readonly before: number;
+  readonly after: number;
+}
+
+export const EMPTY: Queue = {
+  entries: [],
+  index: 0,
+  source: { name: '', href: '', isShuffled: false, isLibrary: false, radio: null },
+  before: 0,
+  after: 0,
+};
+
+export const currentOf = ({ entries, index }: Queue): Entry | undefined => entries[index];
+
+export const entriesOf = (songs: readonly SongJson[], first: EntryId, isAdded: boolean): Entry[] =>
+  songs.map((song, i) => ({ id: first + i, song, isAdded }));
+
+/** Leaves out songs that are no longer in the library.
+ *  @param shown its songs are reused, so that the player sees no change where there is none */
+export function queueOf(page: Required<QueuePageJson>, shown: Queue): Queue {
+  const { entries: listed, next, offset, length, source } = page;
+  const known = new Map(shown.entries.map(({ id, song }) => [id, song]));
+  // On repeat, the first song of a long queue follows the last one.
+  const wrapped = next && !listed.some(({ id }) => id === next.id) ? [next] : [];
+  const entries = [...listed, ...wrapped].flatMap(({ song, ...entry }) =>
+    song ? [{ ...entry, song: known.get(entry.id)?.id === song.id ? (known.get(entry.id) as SongJson) : song }] : [],
+  );
+  const played = listed.slice(0, page.index - offset).filter(({ song }) => song !== null).length;
+  const index = Math.max(0, Math.min(played, entries.length - 1));
+  return { entries, index, source, before: offset, after: length - offset - listed.length };
+}
+
+/** Index of the song after the current one; undefined at the end.
+ *  @param isAsked whether the listener pressed Next, which also leaves a song that is on repeat */
+export function indexAfter(
+  { entries, index, before, after }: Queue,
+  repeat: Repeat,
+  isAsked = false,
+): number | undefined {
+  if (entries.length === 0) return undefined;
+  if (repeat === 'one' && !isAsked) return index;
+  if (index + 1 < entries.length) return index + 1;
+  return repeat === 'off' || before + after > 0 ? undefined : 0;
+}
+
+/** The upcoming songs that autoplay has chosen. */
+export const autoplayed = ({ entries, index, source }: Queue): readonly Entry[] =>
+  source.radio ? [] : entries.slice(index + 1).filter(({ reason }) => reason !== undefined);

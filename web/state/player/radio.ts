@@ -1,0 +1,51 @@
+// Starts a radio and passes on the listener's feedback. The peers choose its songs (peer/playback/more-songs.ts).
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { QUEUE_RADIO_SEEDS_MAX } from '../../../lib/limits.ts';
+import { navigate } from '../../components/navigate.ts';
+import { tell } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import { removeEntries } from './edit-queue.ts';
+import { current, isPlaying, queue } from './now.ts';
+import { fitted, next, playEndless, type SourceUpdate, toggle } from './player.ts';
+import { currentOf, type Entry } from './queue.ts';
+import { followShown, isMine, shown, updateQueue } from './shared-queue.ts';
+import { radio as words } from '../../recommendations/words.ts';
+
+export interface Beginning {
+  /** Ids of songs, albums, artists and genres, or "pl-" with the id of a playlist. */
+  readonly from: readonly string[];
+  readonly name: string;
+}
+
+/** The address has the name too, for those who come back when other music is playing. */
+const hrefOf = ({ from: [id], name }: Beginning): string => `/radio/${id}?${new URLSearchParams({ name })}`;
+
+const sourceOf = (beginning: Beginning): SourceUpdate => ({
+  name: words.radioOf(beginning.name),
+  href: hrefOf(beginning),
+  radio: beginning.from.slice(0, QUEUE_RADIO_SEEDS_MAX),
+});
+
+/** Plays an endless mix of songs that go with something, and shows the page about it. */
+export const startRadio = (beginning: Beginning): void =>
+  playEndless(sourceOf(beginning), () => navigate(hrefOf(beginning)));
+
+/** If the song is already playing, it plays on. */
+export async function startSongRadio(song: SongJson): Promise<void> {
+  const beginning = { from: [song.id], name: song.title || common.unknownTitle };
+  if (current.peek()?.id !== song.id || !isMine(shown.peek())) return startRadio(beginning);
+  if (!isPlaying.peek()) toggle();
+  await updateQueue({ clear: true, source: fitted(sourceOf(beginning)) });
+  await followShown();
+  navigate(hrefOf(beginning));
+}
+
+/** Has the upcoming songs chosen again, for example after a like. @param far from 0, close to the seeds, to 100 */
+export const chooseAgain = (far?: number): void => void updateQueue({ radio: { far } });
+
+/** Plays fewer songs like this one, and not this one. */
+export function playLessLike({ id, song }: Entry): void {
+  if (currentOf(queue.peek())?.id === id) next();
+  else if (removeEntries([id])) tell(words.lessLike(song.title || common.unknownTitle));
+  void updateQueue({ radio: { skip: song.id } });
+}

@@ -1,0 +1,35 @@
+// Watches the network speaker that this page's music is on, and reports its problems.
+import { computed, effect, signal } from '@preact/signals';
+import { tell } from '../../components/toast.tsx';
+import { sounding } from './shared-queue.ts';
+import { askDevices, devices, nameOfDevice } from './devices.ts';
+import { devices as words } from '../../devices/words.ts';
+
+/** Only the computers that see a speaker send an event when its volume or its problem changes. */
+const POLL_MS = 3_000;
+
+/** A speaker that fails may be taken out of the queue before its problem is known here. */
+const lastSounding = signal(sounding.peek());
+effect(() => {
+  if (sounding.value.length > 0) lastSounding.value = sounding.value;
+});
+
+const speaker = computed(() =>
+  devices.value.find(({ id, isNetworkSpeaker }) => isNetworkSpeaker && lastSounding.value.includes(id)),
+);
+const isWatching = computed(() => speaker.value !== undefined);
+
+export const speakerProblem = computed(() => {
+  const device = speaker.value;
+  return device?.problem ? words.problemOn(nameOfDevice(device), device.problem) : undefined;
+});
+
+effect(() => {
+  if (!isWatching.value) return;
+  const timer = setInterval(() => document.hidden || askDevices(), POLL_MS);
+  return () => clearInterval(timer);
+});
+
+effect(() => {
+  if (speakerProblem.value !== undefined) tell(speakerProblem.value);
+});

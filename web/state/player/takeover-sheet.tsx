@@ -1,0 +1,80 @@
+// The dialog that takeover.ts opens.
+import type { VNode } from 'preact';
+import type { QueueJson } from '../../../lib/api/playback.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { Button } from '../../components/controls.tsx';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { namesOf } from './devices.ts';
+import { inLanguage } from '../../i18n/language.ts';
+import { addToParty, party } from './party.ts';
+import { isSame } from './queue-updates.ts';
+
+const en = {
+  inUse: (device: string): string => `${device} is in use`,
+  pausesPerson: (person: string, device: string): string =>
+    `${person} is listening on ${device}. If you continue, their music will stop there.`,
+  pausesParty: (device: string): string => `The party is playing on ${device}. Playing now will stop it there.`,
+  partyTitle: 'Add to party, or play now?',
+  partyGoesOn: 'If you play it now, only you will hear it.',
+  add: 'Add to party',
+  playNow: 'Play now',
+  playAnyway: 'Play anyway',
+  cancel: 'Cancel',
+};
+const words = inLanguage({
+  en,
+  es: {
+    inUse: (device) => `${device} está en uso`,
+    pausesPerson: (person, device) =>
+      `${person} está escuchando en ${device}. Si continúas, su música dejará de sonar allí.`,
+    pausesParty: (device) => `La fiesta suena en ${device}. Si reproduces ahora, dejará de sonar allí.`,
+    partyTitle: '¿Añadir a la fiesta o reproducir ahora?',
+    partyGoesOn: 'Si reproduces ahora, solo lo oirás tú.',
+    add: 'Añadir a la fiesta',
+    playNow: 'Reproducir ahora',
+    playAnyway: 'Reproducir de todos modos',
+    cancel: 'Cancelar',
+  } satisfies typeof en,
+});
+
+interface Question {
+  /** The queue that would lose `devices`. */
+  readonly queue: QueueJson | undefined;
+  readonly devices: readonly string[];
+  /** Undefined unless the listener is at a party. */
+  readonly requested: readonly SongJson[] | undefined;
+  readonly play: () => void;
+}
+
+function consequence({ queue, devices }: Question): string {
+  if (queue === undefined) return words.partyGoesOn;
+  const partyQueue = party.peek().queue;
+  if (partyQueue && isSame(partyQueue, queue)) return words.pausesParty(namesOf(devices));
+  return words.pausesPerson(queue.person, namesOf(devices));
+}
+
+const closing = (act: () => void) => (): void => {
+  closeSheet();
+  act();
+};
+
+export function takeoverSheet(question: Question): VNode {
+  const { devices, requested, play } = question;
+  return (
+    <Sheet title={requested ? words.partyTitle : words.inUse(namesOf(devices))} onClose={closeSheet}>
+      <p>{consequence(question)}</p>
+      <div class="line wrap">
+        {requested && (
+          <Button class="main" onClick={closing(() => void addToParty(requested).catch(tellTrouble))}>
+            {words.add}
+          </Button>
+        )}
+        <Button class={requested ? '' : 'main'} onClick={closing(play)}>
+          {requested ? words.playNow : words.playAnyway}
+        </Button>
+        <Button onClick={closeSheet}>{words.cancel}</Button>
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,27 @@
+// Says in a line what others did with the music of this page.
+import { effect } from '@preact/signals';
+import { tell } from '../../components/toast.tsx';
+import { isPlaying } from './now.ts';
+import { isHere, isMine, isSame, queues, shown, sounding } from './shared-queue.ts';
+import { namesOf } from './devices.ts';
+import { devices as words } from '../../devices/words.ts';
+
+let before = sounding.peek();
+/** The devices that the music on this page has lost, until it is known who took them. */
+let lost: readonly string[] = [];
+
+effect(() => {
+  const now = sounding.value;
+  if (now.length > 0 || before.length > 0) lost = now.length > 0 ? [] : before;
+  before = now;
+  const other = queues.value.find(({ playing, devices }) => playing && devices.some((id) => lost.includes(id)));
+  if (other === undefined || isSame(other, shown.peek())) return;
+  if (!isMine(other)) tell(words.taken(other.person, namesOf(lost)));
+  lost = [];
+});
+
+/** Somebody plays music on this page, and nobody has pressed anything here yet. */
+effect(() => {
+  const isBlocked = navigator.userActivation?.hasBeenActive === false;
+  if (isPlaying.value && isHere.value && isBlocked) tell(words.pressPlay(shown.peek().person));
+});

@@ -1,0 +1,132 @@
+// Making playlists, filling them, and taking that back.
+import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
+import { api, type BodyOf, inGroups, isGone, SONGS_MAX } from '../../api/client.ts';
+import { isGuest, profile } from '../../api/session.ts';
+import { navigate } from '../../components/navigate.ts';
+import { tell } from '../../components/toast.tsx';
+import { askAboutDuplicates } from './duplicates-sheet.tsx';
+import { lastUsed, use } from './last-used.ts';
+import { playlists as words } from '../../playlists/words.ts';
+
+/** Computers with an older version don't send `editable`. */
+export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;
+
+/** People who own or changed a playlist, its owner first. */
+export const peopleOf = ({ owner, editors = [] }: PlaylistJson): readonly string[] => [...new Set([owner, ...editors])];
+
+/** Whether only this person made a playlist. */
+export const isOwn = (playlist: PlaylistJson): boolean => peopleOf(playlist).every((name) => name === profile.value);
+
+/** A song by its id, or by its names if nobody has it yet. */
+export type Addable = string | NonNullable<ItemJson['called']>;
+
+/** Songs that can be put into a playlist again. A song without names that left the house is lost. */
+export const addable = (items: readonly ItemJson[]): Addable[] =>
+  items.flatMap(({ songId, song, called, missing }) => called ?? (song === null ? (missing ?? []) : songId));
+
+/** Songs of one request that are known by their names only. */
+const NAMES_MAX = 25;
+
+/** Requests of which each holds either ids or names. */
+function* requestsOf(songs: readonly Addable[]): Generator<BodyOf<'POST /api/playlists/:id/add'>> {
+  for (let i = 0; i < songs.length;) {
+    const kind = typeof songs[i];
+    const some = songs.slice(i, i + (kind === 'string' ? SONGS_MAX : NAMES_MAX));
+    const end = some.findIndex((song) => typeof song !== kind);
+    if (end > 0) some.length = end;
+    i += some.length;
+    yield kind === 'string' ? { songs: some as string[] } : { called: some as object[] };
+  }
+}
+
+interface Adding {
+  /** Index of the first song. Default: the end. */
+  readonly at?: number | undefined;
+  /** Profile that adds them. Default: the listener of this browser. */
+  readonly by?: string | null | undefined;
+  /** When each song was first added, if this undoes a removal. */
+  readonly times?: readonly number[] | undefined;
+}
+
+/** Puts songs into a playlist.
+ *  @returns ids of the new items */
+export async function addSongs(
+  playlist: string,
+  songs: readonly Addable[],
+  { at, by, times }: Adding = {},
+): Promise<readonly string[]> {
+  const added: string[] = [];
+  for (const request of requestsOf(songs)) {
+    const addedAtMs = times?.slice(added.length, added.length + (request.songs ?? request.called ?? []).length);
+    const { items } = await api('POST /api/playlists/:id/add', {
+      params: { id: playlist },
+      body: {
+        ...request,
+        addedAtMs,
+        at: at === undefined ? undefined : at + added.length,
+        profile: by ?? profile.value,
+      },
+    });
+    added.push(...items);
+  }
+  return added;
+}
+
+export async function takeOut(playlist: string, items: readonly string[]): Promise<void> {
+  for (const some of inGroups(items))
+    await api('POST /api/playlists/:id/remove', { params: { id: playlist }, body: { items: some } });
+}
+
+interface NewPlaylist extends Pick<PlaylistJson, 'visibility'> {
+  readonly name: string;
+  readonly songs?: readonly Addable[];
+  readonly rules?: object;
+}
+
+/** @returns the id of the new playlist */
+export async function makePlaylist({ name, songs = [], rules, visibility }: NewPlaylist): Promise<string> {
+  // Computers with an older version refuse fields that they don't know, so defaults are left out.
+  const details = { visibility: visibility === 'collaborative' ? undefined : visibility };
+  const { id } = await api('POST /api/playlists', { body: { profile: profile.value, name, rules, ...details } });
+  await addSongs(id, songs);
+  return id;
+}
+
+export const removePlaylist = (id: string): Promise<unknown> =>
+  api('POST /api/playlists/:id/delete', { params: { id }, body: { profile: profile.value } });
+
+/** Restores a deleted playlist, and opens it. */
+export async function restorePlaylist(id: string): Promise<void> {
+  navigate(`/playlists/${(await api('POST /api/playlists/:id/restore', { params: { id } })).id}`);
+}
+
+async function duplicatesIn(id: string, songs: readonly string[]): Promise<ReadonlySet<string>> {
+  const found: string[] = [];
+  try {
+    for (const some of inGroups(songs))
+      found.push(...(await api('POST /api/playlists/:id/duplicates', { params: { id }, body: { songs: some } })).songs);
+  } catch (error) {
+    // Computers with an older version lack this route. If the playlist itself is gone, adding reports that.
+    if (!isGone(error as Error)) throw error;
+  }
+  return new Set(found);
+}
+
+/** Adds songs that somebody chose. If the playlist already has some of them, opens a dialog that asks what to do. */
+export async function addChosen(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
+  const duplicates = await duplicatesIn(playlist.id, songs);
+  if (duplicates.size === 0) return addWithUndo(playlist, songs);
+  const others = songs.filter((song) => !duplicates.has(song));
+  askAboutDuplicates({ name: playlist.name, songs, others, add: (chosen) => addWithUndo(playlist, chosen) });
+}
+
+async function addWithUndo(playlist: Pick<PlaylistJson, 'id' | 'name'>, songs: readonly string[]): Promise<void> {
+  const { id, name } = playlist;
+  const items = await addSongs(id, songs).catch((error: Error) => {
+    // Nobody can use a playlist that is gone.
+    if (isGone(error) && lastUsed.peek()?.id === id) use(null);
+    throw error;
+  });
+  use(playlist);
+  tell(words.added(songs.length, name), () => takeOut(id, items));
+}

@@ -1,0 +1,58 @@
+// The switch for private listening, and the notices about the limits of anything private.
+import type { PrivacyJson } from '../../../lib/api/plays.ts';
+import { api } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { tellTrouble } from '../../components/toast.tsx';
+import './privacy.css';
+import { privacy as words } from '../../settings/words/privacy.ts';
+
+export const usePrivacy = (): PrivacyJson | undefined =>
+  useAnswer('GET /api/privacy', { query: { profile: profile.value } }, ['privacy', 'accounts', 'members', 'network'])
+    .value.value;
+
+export const Warning = ({ text }: { readonly text: string }) => (
+  <p class="privacy-warning small" role="alert">
+    {text}
+  </p>
+);
+
+const namesOf = (computers: PrivacyJson['olderComputers']): string =>
+  computers.map(({ id, name }) => name || id.slice(0, 8)).join(', ');
+
+/** Names the computers that still show private data to everyone. */
+export function ExposingComputers() {
+  const { olderComputers = [], openComputers = [] } = usePrivacy() ?? {};
+  return (
+    <>
+      {olderComputers.length > 0 && <Warning text={words.older(namesOf(olderComputers))} />}
+      {openComputers.length > 0 && <Warning text={words.stillOpen(namesOf(openComputers))} />}
+    </>
+  );
+}
+
+export function PrivateListening() {
+  const privacy = usePrivacy();
+  if (privacy === undefined) return null;
+  if (!privacy.available) return <p class="private-listening soft small">{words.needsAccounts}</p>;
+  const save = (privateListening: boolean): void =>
+    void api('POST /api/privacy', { body: { profile: profile.value, privateListening } }).catch(tellTrouble);
+  return (
+    <div class="private-listening">
+      <label class="line">
+        <input
+          type="checkbox"
+          role="switch"
+          class="switch"
+          checked={privacy.privateListening}
+          onChange={({ currentTarget }) => save(currentTarget.checked)}
+        />
+        {words.privateListening}
+      </label>
+      <p class="soft small">
+        {words.privateListeningMore} {words.stillStored}
+      </p>
+      <ExposingComputers />
+    </div>
+  );
+}

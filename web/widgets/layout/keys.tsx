@@ -1,0 +1,133 @@
+// Keys that work on every page, unless somebody types. "?" shows them all.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { isGuest } from '../../api/session.ts';
+import { recordingOf, toggleLove } from '../../state/library/marks.ts';
+import { addToPlaylist } from '../song-list/song-menu.ts';
+import { navigate } from '../../components/navigate.ts';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { undoTold } from '../../components/toast.tsx';
+import { toggleLarge, toggleQueue } from '../player/queue-panel.tsx';
+import { pressPlay } from '../../state/player/any-music.ts';
+import { current } from '../../state/player/now.ts';
+import { next, previous, seekBy } from '../../state/player/player.ts';
+import './keys.css';
+import { frame as words } from '../../layout/words.ts';
+
+const STEP_SECONDS = 5;
+
+const KEYS: readonly (readonly [keys: string, what: string])[] = [
+  ['Space', words.keys.play],
+  ['← →', words.keys.seek],
+  ['Shift ← →', words.keys.songs],
+  ['↑ ↓', words.keys.choose],
+  ['Shift ↑ ↓', words.keys.several],
+  ['Ctrl A', words.keys.selectAll],
+  ['Alt ↑ ↓', words.keys.move],
+  ['Enter', words.keys.enter],
+  ['/', words.keys.search],
+  ['L', words.keys.love],
+  ['N', words.keys.next],
+  ['A', words.keys.add],
+  ['E', words.keys.correct],
+  ['Q', words.keys.queue],
+  ['W', words.keys.nowPlaying],
+  ['H', words.keys.house],
+  ['Ctrl Z', words.keys.undo],
+  ['?', words.keys.all],
+];
+
+const KeysSheet = () => (
+  <Sheet title={words.keys.title} isWide onClose={closeSheet}>
+    <dl class="keys">
+      {KEYS.map(([keys, what]) => (
+        <div key={keys}>
+          <dt>
+            <kbd>{keys}</kbd>
+          </dt>
+          <dd>{what}</dd>
+        </div>
+      ))}
+    </dl>
+  </Sheet>
+);
+
+export const showKeys = (): void => openSheet(<KeysSheet />);
+
+const goToSearch = (): void => {
+  const field = document.querySelector<HTMLInputElement>('input[type=search]');
+  if (field === null || field.offsetParent === null) navigate('/search');
+  else field.focus();
+};
+
+/** Keys that act on the song that plays. A song that is chosen in a list takes them first. Guests change nothing. */
+const onCurrent = (act: (song: SongJson) => unknown) => (): void =>
+  void (current.value !== undefined && !isGuest.value && act(current.value));
+
+const ACTIONS: Readonly<Record<string, () => void>> = {
+  ' ': pressPlay,
+  ArrowLeft: () => seekBy(-STEP_SECONDS),
+  ArrowRight: () => seekBy(STEP_SECONDS),
+  'Shift ArrowLeft': previous,
+  'Shift ArrowRight': next,
+  '/': goToSearch,
+  l: onCurrent((song) => toggleLove('songs', recordingOf(song))),
+  a: onCurrent((song) => addToPlaylist([song])),
+  q: toggleQueue,
+  w: toggleLarge,
+  h: () => navigate('/house'),
+  '?': showKeys,
+  Escape: () => location.pathname === '/playing' && toggleLarge(),
+  'Ctrl z': undoTold,
+};
+
+/** Whether keys belong to a field. Space and arrows choose in boxes and round buttons too. */
+const isTyping = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement &&
+  (target.isContentEditable || target.matches('input:not([type=range]), textarea, select'));
+
+/** Whether the focus was last moved by a click or a tap. Space then pauses, instead of pressing that button again. */
+let isFocusByPointer = false;
+
+/** Whether a control does something with a key itself: Space presses a button, and arrows move a slider. */
+function hasOwnUse(target: EventTarget | null, key: string): boolean {
+  if (!(target instanceof HTMLElement)) return false;
+  if (key === ' ') return !isFocusByPointer && target.matches('button, summary');
+  return key.startsWith('Arrow') && target.matches('input');
+}
+
+const SONGS = '.song[tabindex], .radio-play';
+
+/** First song on the screen: the arrow down begins there. */
+const firstSong = (): HTMLElement | undefined =>
+  [...document.querySelectorAll<HTMLElement>(`main :is(${SONGS})`)].find((song) => {
+    const { top, bottom } = song.getBoundingClientRect();
+    return top >= 0 && bottom < innerHeight;
+  });
+
+export function followKeys(): void {
+  addEventListener('pointerdown', () => (isFocusByPointer = true), { capture: true });
+  addEventListener('keydown', ({ key }) => /^(Tab|ArrowUp|ArrowDown)$/.test(key) && (isFocusByPointer = false), {
+    capture: true,
+  });
+  // Firefox presses a button when Space is released, whatever happened when it went down.
+  addEventListener('keyup', (event) => {
+    const { key, target } = event;
+    const isOnPage = target instanceof HTMLButtonElement && target.closest('dialog, .menu') === null;
+    if (key === ' ' && isFocusByPointer && isOnPage) event.preventDefault();
+  });
+  addEventListener('keydown', (event) => {
+    const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
+    if (isTyping(target) || altKey || event.defaultPrevented) return;
+    if (hasOwnUse(target, key)) return;
+    if (key === 'ArrowDown' && (target === document.body || target === document.getElementById('main'))) {
+      const song = firstSong();
+      if (song !== undefined) event.preventDefault();
+      return song?.focus();
+    }
+    const name = ctrlKey || metaKey ? `Ctrl ${key}` : shiftKey && key.startsWith('Arrow') ? `Shift ${key}` : key;
+    const act = ACTIONS[name.length === 1 ? name.toLowerCase() : name];
+    if (act === undefined) return;
+    event.preventDefault();
+    act();
+  });
+}

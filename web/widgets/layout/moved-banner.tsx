@@ -1,0 +1,52 @@
+// The page survives the computer that served it, but a reload doesn't. This offers an address that works.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { isConnected } from '../../api/live.ts';
+import { handover, machines } from '../../api/machines.ts';
+import { tellTrouble } from '../../components/toast.tsx';
+import { inLanguage } from '../../i18n/language.ts';
+import { moveTo } from '../../state/player/move.ts';
+
+const CHECK_MS = 5_000;
+
+const en = {
+  title: 'The computer at this address is offline.',
+  more: 'You can keep listening, but the page can’t be reloaded here.',
+  move: (name: string): string => `Open it on ${name}`,
+};
+const words = inLanguage({
+  en,
+  es: {
+    title: 'El ordenador de esta dirección está sin conexión.',
+    more: 'Puedes seguir escuchando, pero no podrás recargar la página aquí.',
+    move: (name) => `Abrirla en ${name}`,
+  } satisfies typeof en,
+});
+
+export function MovedBanner(): VNode | null {
+  const [current] = machines.value;
+  const hasMoved = handover.value !== null && current !== undefined && current.url !== location.origin;
+  const isOffline = useSignal(false);
+  useEffect(() => {
+    if (!hasMoved) return undefined;
+    // The computer may come back, and spotify-peer.local moves to another one by itself.
+    const check = (): void =>
+      void fetch('/healthz', { signal: AbortSignal.timeout(CHECK_MS) }).then(
+        () => (isOffline.value = false),
+        () => (isOffline.value = true),
+      );
+    check();
+    const timer = setInterval(check, CHECK_MS);
+    return () => clearInterval(timer);
+  }, [hasMoved]);
+  if (!hasMoved || !isOffline.value || !isConnected.value) return null;
+  return (
+    <div class="network-banner progress-banner" role="status">
+      <strong>{words.title}</strong> {words.more}
+      <button type="button" onClick={() => void moveTo(current.url).catch(tellTrouble)}>
+        {words.move(current.name)}
+      </button>
+    </div>
+  );
+}

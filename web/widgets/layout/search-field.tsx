@@ -1,0 +1,49 @@
+// The field that searches everything, as somebody types.
+import { api } from '../../api/client.ts';
+import { common } from '../../i18n/common.ts';
+import { Icon } from '../../components/icon.tsx';
+import { goBack } from '../../components/navigate.ts';
+import { isFirstWanted, searched, searchFor } from './searched.ts';
+import { search as words } from '../../songs/words.ts';
+
+let isWarm = false;
+
+/** Has the machine make its lists of names before the first key is pressed. With 100,000 songs they take it half a
+ *  second. */
+function warmUp(): void {
+  if (isWarm) return;
+  isWarm = true;
+  api('GET /api/search', { query: { q: 'a', limit: 1, groups: true } }).catch(() => (isWarm = false));
+}
+
+const press = (event: KeyboardEvent): void => {
+  if (event.key === 'Escape') {
+    searchFor('');
+    (event.currentTarget as HTMLElement).blur();
+    goBack();
+  } else if (event.key === 'ArrowDown') {
+    event.preventDefault();
+    document.querySelector<HTMLElement>('.search-results :is(a, button, .song)')?.focus();
+  } else if (event.key === 'Enter') {
+    event.preventDefault();
+    isFirstWanted.value = true;
+  }
+};
+
+export const SearchField = ({ class: more = '' }: { readonly class?: string }) => (
+  <label class={`field ${more}`}>
+    <Icon name="search" />
+    <input
+      type="search"
+      placeholder={common.search}
+      aria-label={words.everything}
+      value={searched.value}
+      autocomplete="off"
+      spellcheck={false}
+      onInput={({ currentTarget }) => searchFor(currentTarget.value)}
+      onFocus={warmUp}
+      onKeyDown={press}
+    />
+    <kbd>{searched.value === '' ? '/' : 'Esc'}</kbd>
+  </label>
+);

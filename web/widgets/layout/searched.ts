@@ -1,0 +1,28 @@
+// The words that somebody searches for. The field at the side and the one on the page show the same.
+import { signal } from '@preact/signals';
+import { navigate } from '../../components/navigate.ts';
+
+/** Whether to play what is found first, as soon as it is there. */
+export const isFirstWanted = signal(false);
+
+const inAddress = (): string =>
+  location.pathname === '/search' ? (new URLSearchParams(location.search).get('q') ?? '') : '';
+
+export const searched = signal(inAddress());
+
+/** Follows what is typed. The address keeps the words, for a link and for the way back. */
+export function searchFor(words: string): void {
+  searched.value = words;
+  isFirstWanted.value = false;
+  const address = `/search?${new URLSearchParams({ q: words })}`;
+  if (location.pathname === '/search') history.replaceState(null, '', address);
+  else if (words !== '') navigate(address);
+}
+
+/** Takes the words of a link, or of the page before. */
+export function readAddress(): void {
+  if (inAddress() !== searched.peek()) isFirstWanted.value = false;
+  searched.value = inAddress();
+}
+
+addEventListener('popstate', readAddress);

@@ -1,0 +1,164 @@
+// The way through the app: at the side of a large screen, and at the foot of a phone.
+import { useLocation } from 'preact-iso';
+import { PLAYLIST_TOPICS } from '../../api/live.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { profile, isGuest } from '../../api/session.ts';
+import { computers } from '../../api/status.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { later } from '../../components/later.ts';
+import { openSheet } from '../../components/sheet.tsx';
+import { party } from '../../state/player/party.ts';
+import { party as partyWords } from '../../party/words.ts';
+import { Person } from '../../components/person.tsx';
+import { AccountButton } from '../profiles/account-button.tsx';
+import { SearchField } from './search-field.tsx';
+import { common } from '../../i18n/common.ts';
+import { Mark } from './mark.tsx';
+import './side.css';
+import { SmallHouse } from './small-house.tsx';
+import { frame as words } from '../../layout/words.ts';
+
+type Place = readonly [path: string, icon: IconName, name: string];
+
+const LIBRARY: readonly Place[] = [
+  ['/albums', 'album', common.albumsPage],
+  ['/artists', 'artist', common.artistsPage],
+  ['/songs', 'song', common.songsPage],
+  ['/genres', 'genre', common.genresPage],
+];
+const HOME: Place = ['/', 'home', common.home];
+const SEARCH: Place = ['/search', 'search', common.search];
+const PLAYLISTS: Place = ['/playlists', 'list', common.playlistsPage];
+const LIKED: Place = ['/liked', 'heart', common.likedPage];
+const HISTORY: Place = ['/history', 'clock', common.historyPage];
+
+/** Guests can't like songs. */
+const liked = (): readonly Place[] => (isGuest.value ? [] : [LIKED]);
+
+const isAt = (path: string, place: string): boolean =>
+  place === '/' ? path === '/' : path === place || path.startsWith(`${place}/`);
+/** The party has its place here while it is on. */
+const places = (): readonly Place[] => [
+  HOME,
+  SEARCH,
+  ...LIBRARY,
+  PLAYLISTS,
+  ...liked(),
+  HISTORY,
+  ...(party.value.queue === null ? [] : [['/party', 'spark', partyWords.title] as const]),
+];
+const mark = (isHere: boolean): { 'aria-current'?: 'page' } => (isHere ? { 'aria-current': 'page' } : {});
+
+const sheets = later(() => import('../playlists/new-sheet.tsx'));
+const newPlaylist = async (): Promise<void> => {
+  const { newSheet } = await sheets();
+  openSheet(newSheet());
+};
+
+function Playlists({ path }: { readonly path: string }) {
+  const lists = useAnswer('GET /api/playlists', {}, PLAYLIST_TOPICS).value.value;
+  return (
+    <nav class="side-lists" aria-label={common.playlistsPage}>
+      <h2>
+        <a href="/playlists">{common.playlistsPage}</a>
+        {!isGuest.value && <IconButton icon="plus" label={words.newPlaylist} onClick={() => void newPlaylist()} />}
+      </h2>
+      {lists?.length === 0 && <p class="soft small">{words.noPlaylists}</p>}
+      {lists?.map(({ id, name, owner }) => (
+        <a key={id} href={`/playlists/${id}`} {...mark(isAt(path, `/playlists/${id}`))}>
+          <span class="cut" dir="auto">
+            {name}
+          </span>
+          {owner !== profile.value && <Person name={owner} />}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+const countOn = (): string => words.on(computers.value.filter(({ isOn }) => isOn).length, computers.value.length);
+
+export function Side() {
+  const { path } = useLocation();
+  return (
+    <>
+      <aside class="side wide">
+        <div class="brand">
+          <Mark />
+          <span>spotify-peer</span>
+          <AccountButton />
+        </div>
+        <SearchField />
+        <nav class="side-nav" aria-label={words.library}>
+          {places().map(([place, icon, name]) => (
+            <a
+              key={place}
+              class={place === '/search' || place === '/playlists' ? 'rail-only' : ''}
+              href={place}
+              {...mark(isAt(path, place))}
+            >
+              <Icon name={icon} />
+              {name}
+            </a>
+          ))}
+        </nav>
+        <Playlists path={path} />
+        <a
+          class="side-house"
+          href="/house"
+          {...mark(isAt(path, '/house'))}
+          aria-label={`${common.housePage}, ${countOn()}`}
+        >
+          <span>
+            {common.housePage} <span class="soft">{countOn()}</span>
+          </span>
+          <SmallHouse />
+        </a>
+      </aside>
+      <header class="top slim">
+        <Mark />
+        <AccountButton />
+      </header>
+    </>
+  );
+}
+
+export function Tabs() {
+  const { path } = useLocation();
+  const isLibrary = [...LIBRARY, PLAYLISTS, LIKED].some(([place]) => isAt(path, place));
+  return (
+    <nav class="tabs night slim" aria-label={words.pages}>
+      <a href="/" {...mark(path === '/')}>
+        <Icon name="home" />
+        {common.home}
+      </a>
+      <a href="/search" {...mark(isAt(path, '/search'))}>
+        <Icon name="search" />
+        {common.search}
+      </a>
+      <a href="/albums" {...mark(isLibrary)}>
+        <Icon name="album" />
+        {words.library}
+      </a>
+      <a href="/house" {...mark(isAt(path, '/house'))}>
+        <SmallHouse />
+        {words.house}
+      </a>
+    </nav>
+  );
+}
+
+/** On a phone, the ways to the other parts of the library. */
+export function Shelves() {
+  const { path } = useLocation();
+  return (
+    <nav class="shelves slim" aria-label={words.library}>
+      {[PLAYLISTS, ...liked(), ...LIBRARY].map(([place, , name]) => (
+        <a key={place} class="chip" href={place} {...mark(isAt(path, place))}>
+          {name}
+        </a>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,97 @@
+// A notice above every page when songs are at risk, or when this computer can't save changes.
+import { signal, useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useLocation } from 'preact-iso';
+import { isGuest } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { store, stored } from '../../api/stored.ts';
+import { common } from '../../i18n/common.ts';
+import { date, inLanguage } from '../../i18n/language.ts';
+
+const en = {
+  deleted: (songs: number, when: string): string => `${common.songs(songs)} disappeared from your library on ${when}.`,
+  deletedMore: 'Their files were deleted or moved out of the music folders.',
+  copyOnly: (songs: number): string => `There’s no original file for ${common.songs(songs)}, only copies.`,
+  damaged: (computer: string): string => `Some music files on ${computer} are damaged.`,
+  wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
+  review: 'Review and restore',
+  dismiss: 'Dismiss',
+  full: (computer: string): string => `The disk on ${computer} is full.`,
+  failing: (computer: string): string => `${computer} can’t write to its disk.`,
+  diskMore: 'Music keeps playing, but changes can’t be saved until this is fixed.',
+};
+const words = inLanguage<typeof en>({
+  en,
+  es: {
+    deleted: (songs, when) => `El ${when} desaparecieron ${common.songs(songs)} de tu biblioteca.`,
+    deletedMore: 'Sus archivos se eliminaron o se sacaron de las carpetas de música.',
+    copyOnly: (songs) => `No hay archivo original de ${common.songs(songs)}, solo copias.`,
+    damaged: (computer) => `Hay archivos de música dañados en ${computer}.`,
+    wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,
+    review: 'Revisar y restaurar',
+    dismiss: 'Descartar',
+    full: (computer) => `El disco de ${computer} está lleno.`,
+    failing: (computer) => `${computer} no puede escribir en su disco.`,
+    diskMore: 'La música sigue sonando, pero no se guardarán cambios hasta que se solucione.',
+  },
+});
+
+const STORED = 'dismissed-deletion';
+const dismissedAtMs = signal(Number(stored(STORED)));
+
+function dismiss(atMs: number): void {
+  store(STORED, String(atMs));
+  dismissedAtMs.value = atMs;
+}
+
+const SNOOZE_MS = 7 * 86_400_000;
+
+/** Warns of a risk that lasts until someone acts, so it comes back a week after it was dismissed. */
+function LastingNotice({ name, text }: { readonly name: string; readonly text: string }): VNode | null {
+  const snoozedAtMs = useSignal(Number(stored(`snoozed-${name}`)));
+  if (Date.now() - snoozedAtMs.value < SNOOZE_MS) return null;
+  const snooze = (): void => {
+    snoozedAtMs.value = Date.now();
+    store(`snoozed-${name}`, String(snoozedAtMs.value));
+  };
+  return (
+    <div class="network-banner" role="status">
+      <strong>{text}</strong> <a href="/recovery">{words.review}</a>{' '}
+      <button type="button" onClick={snooze}>
+        {words.dismiss}
+      </button>
+    </div>
+  );
+}
+
+export function StorageBanner(): VNode | null {
+  const { path } = useLocation();
+  if (status.value === undefined || isGuest.value) return null;
+  const { peer, disk = 'ok', trash, copyOnly, verification } = status.value;
+  const risks = {
+    'copy-only': copyOnly?.songs ? words.copyOnly(copyOnly.songs) : undefined,
+    damaged: verification?.damaged ? words.damaged(peer.name) : undefined,
+    'wiped-tags': trash?.wipedTags ? words.wipedTags(trash.wipedTags) : undefined,
+  };
+  const deletion = path === '/recovery' ? null : trash?.massDeletion;
+  return (
+    <>
+      {disk !== 'ok' && (
+        <div class="network-banner" role="status">
+          <strong>{words[disk](peer.name)}</strong> {words.diskMore}
+        </div>
+      )}
+      {path !== '/recovery' &&
+        Object.entries(risks).map(([name, text]) => text && <LastingNotice key={name} name={name} text={text} />)}
+      {deletion && deletion.atMs > dismissedAtMs.value && (
+        <div class="network-banner" role="status">
+          <strong>{words.deleted(deletion.songs, date(deletion.atMs))}</strong> {words.deletedMore}{' '}
+          <a href="/recovery">{words.review}</a>{' '}
+          <button type="button" onClick={() => dismiss(deletion.atMs)}>
+            {words.dismiss}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+// Actions for a whole album.
+import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
+import { api } from '../../api/client.ts';
+import { isGuest } from '../../api/session.ts';
+import { startRadio } from '../../state/player/radio.ts';
+import { radio } from '../../recommendations/words.ts';
+import type { MenuItem } from '../../components/menu.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { resumeChapter } from '../../state/player/bookmarks.ts';
+import { playWhenHere } from '../../state/player/player.ts';
+import type { Source } from '../../state/player/queue.ts';
+import { common } from '../../i18n/common.ts';
+import { isLoved, toggleLove, withoutHidden } from '../../state/library/marks.ts';
+import { addToPlaylist, addToQueue, correct, playNext } from '../song-list/song-menu.ts';
+import { songMenu as words } from '../../library/words.ts';
+
+export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
+
+/** Plays an album of which only the cover is on the page. */
+export const playAlbum = (album: Pick<AlbumJson, 'id' | 'name'>): Promise<void> =>
+  playWhenHere(
+    api('GET /api/albums/:id', { params: { id: album.id } }).then(({ tracks }) => {
+      const songs = withoutHidden(tracks);
+      return { songs, source: sourceOf(album), isShuffled: false, ...resumeChapter(songs) };
+    }),
+  );
+
+export function albumMenuOf(album: AlbumJson, tracks: readonly TrackJson[]): MenuItem[] {
+  const [artist] = album.artists;
+  const everywhere: MenuItem[] = [
+    { icon: 'queue', text: words.playNext, act: () => playNext(withoutHidden(tracks)) },
+    { icon: 'plus', text: words.addToQueue, act: () => addToQueue(withoutHidden(tracks)) },
+    { icon: 'radio', text: radio.fromIt, act: () => startRadio({ from: [album.id], name: album.name }) },
+  ];
+  if (artist !== undefined)
+    everywhere.push({ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) });
+  if (isGuest.value) return everywhere;
+  return [
+    ...everywhere,
+    {
+      icon: 'heart',
+      text: isLoved(album.id) ? words.loveNoMore : common.love,
+      act: () => toggleLove('albums', album.id),
+    },
+    { icon: 'list', text: words.addToPlaylist, act: () => addToPlaylist(tracks) },
+    { icon: 'pen', text: words.correct, act: () => correct(tracks) },
+  ];
+}

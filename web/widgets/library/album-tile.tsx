@@ -1,0 +1,22 @@
+// An album as a tile, with a way to play it on its cover.
+import type { AlbumJson } from '../../../lib/api/library.ts';
+import { Tile } from '../../components/lists/tile.tsx';
+import { common } from '../../i18n/common.ts';
+import { playAlbum, sourceOf } from './album-play.ts';
+import { PlayLamp } from './play-lamp.tsx';
+
+/** @param detail what stands below the name. Default: the artist. */
+export function AlbumTile({
+  album,
+  detail = album.artist || common.unknownArtist,
+}: {
+  readonly album: AlbumJson;
+  readonly detail?: string;
+}) {
+  const source = sourceOf(album);
+  return (
+    <Tile href={source.href} name={album.name} detail={detail} cover={album.cover}>
+      <PlayLamp isOnCover source={source} play={() => playAlbum(album)} />
+    </Tile>
+  );
+}

@@ -1,0 +1,55 @@
+// The yellow button of an album, an artist, a genre or a playlist. While their songs play, it pauses them.
+import { Button, Lamp } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { isPlaying, queue } from '../../state/player/now.ts';
+import { toggle } from '../../state/player/player.ts';
+import type { Source } from '../../state/player/queue.ts';
+import { common } from '../../i18n/common.ts';
+import { songMenu as words } from '../../library/words.ts';
+
+/** Does what may fail, and tells it then. */
+const attempt = async (work: () => unknown): Promise<void> => {
+  try {
+    await work();
+  } catch (error) {
+    tellTrouble(error);
+  }
+};
+
+interface PlayLampProps {
+  readonly source: Source;
+  readonly disabled?: boolean;
+  /** Whether it lies on a cover, without words. */
+  readonly isOnCover?: boolean;
+  readonly play: () => unknown;
+}
+
+export function PlayLamp({ source, disabled = false, isOnCover = false, play }: PlayLampProps) {
+  const isHere = queue.value.source.href === source.href;
+  const sounds = isHere && isPlaying.value;
+  const press = (): unknown => (isHere ? toggle() : attempt(play));
+  if (!isOnCover)
+    return (
+      <Lamp isPlaying={sounds} disabled={disabled} onClick={press}>
+        {sounds ? common.pause : common.play}
+      </Lamp>
+    );
+  const label = sounds ? common.pause : words.playNow(source.name);
+  return <Lamp class={sounds ? 'sounds' : ''} isPlaying={sounds} aria-label={label} onClick={press} />;
+}
+
+interface PlayButtonsProps {
+  readonly source: Source;
+  readonly disabled?: boolean;
+  readonly play: (isShuffled: boolean) => unknown;
+}
+
+/** The yellow button, and one that plays in a mixed order. */
+export const PlayButtons = ({ source, disabled = false, play }: PlayButtonsProps) => (
+  <>
+    <PlayLamp source={source} disabled={disabled} play={() => play(false)} />
+    <Button icon="shuffle" disabled={disabled} onClick={() => void attempt(() => play(true))}>
+      {common.shuffle}
+    </Button>
+  </>
+);

@@ -1,0 +1,34 @@
+// The latest of what happened, for the page of the house.
+import { useMemo } from 'preact/hooks';
+import { useAnswer } from '../../api/use-query.ts';
+import type { QueryOf } from '../../api/client.ts';
+import { EntryLine } from './entry.tsx';
+import { kindsOf } from './kinds.ts';
+import { entriesOf } from './tale.ts';
+import { log as words } from '../../log/words.ts';
+
+const SHOWN = 5;
+/** Many events may make one line. */
+const ASKED = 60;
+const QUERY: QueryOf<'GET /api/log'> = { names: true, kinds: kindsOf(), last: ASKED };
+
+export function LatestEvents() {
+  const { value } = useAnswer('GET /api/log', { query: QUERY }, ['userData', 'members']).value;
+  const entries = useMemo(() => entriesOf([...(value?.events ?? [])].reverse()).slice(0, SHOWN), [value]);
+  if (entries.length === 0) return null;
+  return (
+    <section class="latest-events">
+      <div class="heading">
+        <h2>{words.title}</h2>
+        <a href="/log">{words.everything}</a>
+      </div>
+      <ol>
+        {entries.map((entry) => (
+          <li key={entry.place} class="entry">
+            <EntryLine entry={entry} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

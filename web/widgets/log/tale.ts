@@ -1,0 +1,81 @@
+// Makes the lines of the log. Events that belong together are told in one: six songs that somebody put into a playlist,
+// or the jobs that moved when a computer went off.
+import type { EventJson } from '../../../lib/api/log.ts';
+import { placeOf } from './place.ts';
+import type { Group, Read, Sentence } from './sentence.ts';
+import { type Telling, TELLINGS } from './tellings.ts';
+
+export interface Entry {
+  /** Place of its first event, which stays the same when more happens. */
+  readonly place: string;
+  /** The latest first. */
+  readonly events: readonly EventJson[];
+  readonly icon: Telling['icon'];
+  /** Person who did it; undefined for what computers do, and where only the computer is known. */
+  readonly person: string | undefined;
+  readonly sentence: Sentence;
+  /** Time by the clock of a machine, for people to read; undefined if nothing tells it. */
+  readonly atMs: number | undefined;
+}
+
+/** Logical times between the birth of a playlist and its first event: what others wrote meanwhile. */
+const BIRTH_MAX = 100;
+/** Events of one command carry times that differ by less. */
+const COMMAND_MS = 2_000;
+
+const timeOf = ({ at }: EventJson): number => (at === null ? 0 : Date.parse(at));
+
+/** Finds out what was there before. A playlist and its songs keep the time of their making for ever. So an event of them
+ *  is an edit if its machine had told of later times already.
+ *  @param events the latest first */
+export function readAll(
+  events: readonly EventJson[],
+  former: ReadonlyMap<string, EventJson> = new Map(),
+): readonly Read[] {
+  const last = new Map(former);
+  const clocks = new Map<string, number>();
+  const read = [...events].reverse().map((event): Read => {
+    const known = last.get(event.key);
+    const before = known?.deleted ? undefined : known;
+    const clock = clocks.get(event.origin) ?? 0;
+    const isOld = timeOf(event) + COMMAND_MS < clock || event.lamport > Number(event['born']) + BIRTH_MAX;
+    last.set(event.key, event);
+    clocks.set(event.origin, Math.max(clock, timeOf(event)));
+    return { event, before, isEdit: isMade(event) && (before !== undefined || isOld) };
+  });
+  return read.reverse();
+}
+
+const isMade = ({ kind, deleted }: EventJson): boolean => (kind === 'item' || kind === 'playlist') && !deleted;
+
+/** @param events the latest first
+ *  @param former what the page knows of events that others have replaced, by their keys */
+export function entriesOf(events: readonly EventJson[], former?: ReadonlyMap<string, EventJson>): readonly Entry[] {
+  const groups: { readonly together: string; readonly group: [Read, ...Read[]] }[] = [];
+  for (const read of readAll(events, former)) {
+    const { kind } = read.event;
+    const values = Object.hasOwn(TELLINGS, kind) ? TELLINGS[kind]?.together(read) : undefined;
+    if (values === undefined) continue;
+    const together = JSON.stringify(values);
+    const last = groups.at(-1);
+    if (last?.together === together) last.group.push(read);
+    else groups.push({ together, group: [read] });
+  }
+  return groups.map(({ group }) => entryOf(group));
+}
+
+function entryOf(group: Group): Entry {
+  const [{ event, isEdit }] = group;
+  const { icon, sentence: tell } = TELLINGS[event.kind] as Telling;
+  const sentence = tell(group);
+  const who = sentence.parts['who'];
+  const events = group.map((read) => read.event);
+  return {
+    place: placeOf(events.at(-1) ?? event),
+    events,
+    icon,
+    person: who !== undefined && 'name' in who ? who.name : undefined,
+    sentence,
+    atMs: isEdit || event.at === null ? undefined : timeOf(event),
+  };
+}

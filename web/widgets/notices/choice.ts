@@ -1,0 +1,19 @@
+// Which notices somebody wants, in this browser.
+import { signal } from '@preact/signals';
+import { profile } from '../../api/session.ts';
+import { store, storedJson } from '../../api/stored.ts';
+
+export type Notice = 'alone' | 'folder' | 'mixes' | 'music';
+
+const STORED = 'notices off';
+
+/** For each person, what is switched off. */
+const off = signal<Readonly<Record<string, readonly Notice[]>>>(storedJson(STORED) ?? {});
+
+export const isWanted = (notice: Notice): boolean => !(off.value[profile.value] ?? []).includes(notice);
+
+export function want(notice: Notice, isOn: boolean): void {
+  const others = (off.value[profile.value] ?? []).filter((one) => one !== notice);
+  off.value = { ...off.value, [profile.value]: isOn ? others : [...others, notice] };
+  store(STORED, JSON.stringify(off.value));
+}

@@ -1,0 +1,33 @@
+// Tells of the new mixes, once a day for each person in this browser.
+import { effect } from '@preact/signals';
+import { api } from '../../api/client.ts';
+import { returns } from '../../api/live.ts';
+import { oneAtATime } from '../../api/one-at-a-time.ts';
+import { isIn, profile } from '../../api/session.ts';
+import { store, storedJson } from '../../api/stored.ts';
+import { nameOf } from '../recommendations/mixes-shelf.tsx';
+import { tellLater } from '../../components/toast.tsx';
+import { isWanted } from './choice.ts';
+import { notices as words } from '../../notices/words.ts';
+
+const STORED = 'mixes told';
+/** Often enough for a page that is open all night. The house changes the day at four in the morning. */
+const LOOK_MS = 30 * 60_000;
+
+const look = oneAtATime(async () => {
+  const person = profile.peek();
+  if (document.hidden || !isIn.peek()) return;
+  const { day, mixes } = await api('GET /api/mixes', { query: { profile: person } });
+  const told = storedJson<Readonly<Record<string, string>>>(STORED) ?? {};
+  if (told[person] === day || mixes.length === 0) return;
+  store(STORED, JSON.stringify({ ...told, [person]: day }));
+  // On the first visit everything is new.
+  if (told[person] !== undefined && isWanted('mixes')) tellLater(words.mixes(mixes.map(nameOf)));
+});
+
+setInterval(look, LOOK_MS);
+
+effect(() => {
+  void [returns.value, profile.value];
+  if (isIn.value) look();
+});

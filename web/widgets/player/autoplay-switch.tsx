@@ -1,0 +1,33 @@
+// Whether similar songs follow when this person's queue ends, on any device.
+import type { VNode } from 'preact';
+import { api } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { tellTrouble } from '../../components/toast.tsx';
+import { removeEntries } from '../../state/player/edit-queue.ts';
+import { queue } from '../../state/player/now.ts';
+import { autoplayed } from '../../state/player/queue.ts';
+import { player as words } from '../../player/words.ts';
+
+export function AutoplaySwitch(): VNode {
+  const query = { profile: profile.value };
+  const setting = useAnswer('GET /api/autoplay', { query }, ['playing']).value.value;
+  const change = (isOn: boolean): void => {
+    api('POST /api/autoplay', { body: { ...query, isOn } })
+      .then(() => isOn || removeEntries(autoplayed(queue.peek()).map(({ id }) => id)))
+      .catch(tellTrouble);
+  };
+  return (
+    <label class="line">
+      <input
+        type="checkbox"
+        role="switch"
+        class="switch"
+        checked={setting?.isOn ?? false}
+        disabled={setting === undefined}
+        onChange={({ currentTarget }) => change(currentTarget.checked)}
+      />
+      {words.autoplay}
+    </label>
+  );
+}

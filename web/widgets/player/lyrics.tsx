@@ -1,0 +1,86 @@
+// The words of a song. With times they follow the music, and a press on a line goes there.
+import { useComputed } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { LyricsJson } from '../../../lib/api/artwork.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { type Answer, useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { useRowKeys } from '../../components/lists/row-keys.ts';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { titleOf } from '../../components/names.ts';
+import './lyrics.css';
+import { current, position } from '../../state/player/now.ts';
+import { seek } from '../../state/player/player.ts';
+import { player as words } from '../../player/words.ts';
+
+function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
+  const at = useComputed(() =>
+    lines.findLastIndex(({ startMs }) => (startMs ?? Infinity) <= position.value * 1000),
+  ).value;
+  const box = useRef<HTMLOListElement>(null);
+  useRowKeys(box);
+  useEffect(() => {
+    const [list, line] = [box.current, box.current?.children[at]];
+    if (list === null || !(line instanceof HTMLElement)) return;
+    // Only the top of a phone's preview may be on screen, so the current line comes first there.
+    const above = getComputedStyle(list).overflowY === 'hidden' ? 0 : list.clientHeight / 3;
+    list.scrollTo({ top: line.offsetTop - list.offsetTop - above, behavior: 'smooth' });
+  }, [at]);
+  return (
+    <ol class="lyrics" ref={box}>
+      {lines.map(({ startMs, text }, i) => (
+        <li key={i}>
+          <button
+            type="button"
+            dir="auto"
+            aria-current={i === at ? 'true' : undefined}
+            onClick={() => seek((startMs ?? 0) / 1000)}
+          >
+            {text || '♪'}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function useLyrics(song: SongJson): Answer<LyricsJson> {
+  return useAnswer('GET /api/songs/:id/lyrics', { params: { id: song.id } }, []).value;
+}
+
+function Lyrics({ value: lyrics, error }: Answer<LyricsJson>): VNode {
+  if (lyrics === undefined) return error === undefined ? <div /> : <p class="soft">{words.noLyrics}</p>;
+  if (lyrics.synced) return <TimedLines lines={lyrics.lines} />;
+  return (
+    <div class="lyrics plain" tabIndex={0} dir="auto">
+      {lyrics.lines.map(({ text }) => text).join('\n')}
+    </div>
+  );
+}
+
+const LyricsOf = ({ song }: { readonly song: SongJson }): VNode => <Lyrics {...useLyrics(song)} />;
+
+/** Fills a phone's screen, and stays open when the next song starts. */
+function LyricsSheet(): VNode {
+  const song = current.value;
+  return (
+    <Sheet title={song === undefined ? words.lyrics : titleOf(song)} onClose={closeSheet}>
+      <div class="full-lyrics">{song && <LyricsOf key={song.id} song={song} />}</div>
+    </Sheet>
+  );
+}
+
+export function Words({ song }: { readonly song: SongJson }): VNode {
+  const answer = useLyrics(song);
+  return (
+    <>
+      {answer.value !== undefined && (
+        <Button icon="words" class="show-lyrics" onClick={() => openSheet(<LyricsSheet />)}>
+          {words.showLyrics}
+        </Button>
+      )}
+      <Lyrics {...answer} />
+    </>
+  );
+}

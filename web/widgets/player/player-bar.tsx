@@ -1,0 +1,95 @@
+// The player at the foot of every page.
+import { useLocation } from 'preact-iso';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { elsewhere, loudest } from '../../state/player/devices.ts';
+import { openDevices } from '../devices/devices-sheet.tsx';
+import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
+import { devices } from '../../devices/words.ts';
+import { isGuest } from '../../api/session.ts';
+import { LoveButton } from '../library/love-button.tsx';
+import { recordingOf } from '../../state/library/marks.ts';
+import { addToPlaylist, songMenuOf } from '../song-list/song-menu.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { AlbumLink, ArtistLinks } from '../song-list/links.tsx';
+import { titleOf } from '../../components/names.ts';
+import { hasMusic } from '../../state/player/any-music.ts';
+import './player-bar.css';
+import { Controls } from './player-controls.tsx';
+import { current } from '../../state/player/now.ts';
+import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
+import { SeekLine } from './seek-line.tsx';
+import { SleepButton } from './sleep-button.tsx';
+import { NewSource, SaidSource, Source } from './source.tsx';
+import { player as words } from '../../player/words.ts';
+
+const Playing = ({ song }: { readonly song: SongJson }) => (
+  <div class="playing-song" onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}>
+    <a href="/playing" aria-label={words.open}>
+      <Cover id={song.cover} name={song.album || song.title} pixels={96} />
+    </a>
+    {/* Beside its links, this opens Now playing too. Screen readers have the link above for that. */}
+    <div class="cut" onClick={({ target }) => target instanceof HTMLAnchorElement || toggleLarge()}>
+      <strong class="cut" dir="auto">
+        <AlbumLink song={song} text={titleOf(song)} />
+      </strong>
+      <span class="soft small cut" dir="auto">
+        <ArtistLinks song={song} />
+      </span>
+      <NewSource />
+    </div>
+    {!isGuest.value && (
+      <span class="line wide">
+        <LoveButton kind="songs" id={recordingOf(song)} label={words.loveSong} />
+        <IconButton icon="list" label={words.addToPlaylist} onClick={() => void addToPlaylist([song])} />
+      </span>
+    )}
+  </div>
+);
+
+const Nothing = () => (
+  <div class="playing-song">
+    <span class="cover" />
+    <div class="cut">
+      <strong class="cut">{words.nothing}</strong>
+      <span class="soft small cut">{hasMusic() ? words.anyMusic : words.noMusic}</span>
+    </div>
+  </div>
+);
+
+export function PlayerBar() {
+  const song = current.value;
+  const isEmpty = song === undefined;
+  const { path } = useLocation();
+  const isLarge = path === '/playing';
+  return (
+    <footer class="player night" aria-label={words.player}>
+      <SeekLine />
+      {isEmpty ? <Nothing /> : <Playing song={song} />}
+      <SaidSource />
+      <IconButton
+        icon="speaker"
+        class="slim"
+        label={devices.title}
+        aria-pressed={elsewhere.value !== undefined}
+        onClick={openDevices}
+      />
+      <Controls />
+      <div class="player-more wide">
+        {!isEmpty && <Source />}
+        <IconButton
+          icon="speaker"
+          label={devices.title}
+          aria-pressed={elsewhere.value !== undefined}
+          onClick={openDevices}
+        />
+        <IconButton icon="words" label={words.lyrics} aria-pressed={isLarge} disabled={isEmpty} onClick={toggleLarge} />
+        <IconButton icon="queue" label={words.queue} aria-pressed={isQueueShown(path)} onClick={toggleQueue} />
+        <SleepButton />
+        <MuteButton device={loudest.value} label={words.mute} />
+        <VolumeSlider device={loudest.value} label={words.volume} />
+      </div>
+    </footer>
+  );
+}

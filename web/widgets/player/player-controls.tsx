@@ -1,0 +1,55 @@
+// Play, back, next, shuffle and repeat.
+import { IconButton, Lamp } from '../../components/controls.tsx';
+import { common } from '../../i18n/common.ts';
+import { clock } from '../../i18n/language.ts';
+import { isAtParty } from '../../state/player/party.ts';
+import { hasMusic, pressPlay } from '../../state/player/any-music.ts';
+import './player-controls.css';
+import { current, isPlaying, queue, repeat, state } from '../../state/player/now.ts';
+import { next, previous, setRepeat, setShuffled } from '../../state/player/player.ts';
+import type { Repeat } from '../../state/player/queue.ts';
+import { Elapsed } from './seek-line.tsx';
+import { player as words } from '../../player/words.ts';
+
+const REPEATS: Readonly<Record<Repeat, { readonly next: Repeat; readonly label: string }>> = {
+  off: { next: 'all', label: words.repeatOff },
+  all: { next: 'one', label: words.repeatAll },
+  one: { next: 'off', label: words.repeatOne },
+};
+
+export function Controls() {
+  const song = current.value;
+  const isEmpty = song === undefined;
+  const { isShuffled, isLibrary, radio } = queue.value.source;
+  const isComing = state.value === 'loading' || state.value === 'waiting';
+  return (
+    <div class="player-controls">
+      <span class="number soft small wide">{!isEmpty && <Elapsed />}</span>
+      <IconButton
+        icon="shuffle"
+        class="more-control"
+        label={common.shuffle}
+        aria-pressed={isShuffled || isLibrary}
+        disabled={isEmpty || isLibrary || radio !== null || isAtParty.value}
+        onClick={() => setShuffled(!isShuffled)}
+      />
+      <IconButton icon="prev" class="more-control" label={words.back} disabled={isEmpty} onClick={previous} />
+      <Lamp
+        isPlaying={isPlaying.value}
+        class={isComing ? 'loading' : ''}
+        disabled={isEmpty && !hasMusic()}
+        onClick={pressPlay}
+      />
+      <IconButton icon="next" label={words.next} disabled={isEmpty} onClick={next} />
+      <IconButton
+        icon="repeat"
+        class={`more-control ${repeat.value === 'one' ? 'once' : ''}`}
+        label={REPEATS[repeat.value].label}
+        aria-pressed={repeat.value !== 'off'}
+        disabled={isEmpty}
+        onClick={() => setRepeat(REPEATS[repeat.value].next)}
+      />
+      <span class="number soft small wide">{isEmpty ? '' : clock(song.durationMs / 1000)}</span>
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+// The queue: what has played, what is playing, and what comes next.
+import type { ComponentChildren, VNode } from 'preact';
+import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
+import { api } from '../../api/client.ts';
+import { isGuest } from '../../api/session.ts';
+import { IconButton } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { date, number, timeOfDay } from '../../i18n/language.ts';
+import { titleOf } from '../../components/names.ts';
+import { isAtParty } from '../../state/player/party.ts';
+import { keep } from '../../state/playlists/keep.ts';
+import type { List } from '../song-list/list.ts';
+import { SongGrid } from '../song-list/song-grid.tsx';
+import { AutoplaySwitch } from './autoplay-switch.tsx';
+import { clearQueue, moveEntry, removeWithUndo } from '../../state/player/edit-queue.ts';
+import { queue } from '../../state/player/now.ts';
+import { jump } from '../../state/player/player.ts';
+import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
+import './queue-list.css';
+import { isMine, shown } from '../../state/player/shared-queue.ts';
+import { player as words } from '../../player/words.ts';
+
+/** Upcoming songs that are listed. The rest are only counted. */
+const SHOWN = 100;
+
+const listOf = (items: readonly Entry[], label: string): List<Entry> => ({
+  items,
+  label,
+  keyOf: ({ id }) => String(id),
+  songOf: ({ song }) => song,
+  isCurrent: ({ id }) => id === currentOf(queue.value)?.id,
+  onPlay: ({ id }) => jump(id),
+});
+
+function remove(entries: readonly Entry[]): void {
+  const [first, second] = entries;
+  if (first)
+    removeWithUndo(entries, second ? words.takenSeveral(number(entries.length)) : words.taken(titleOf(first.song)));
+}
+
+async function saveAsPlaylist(): Promise<void> {
+  const { songs } = await api('GET /api/queues/:person/:id', { params: shown.peek() });
+  await keep(words.savedQueue(`${date(Date.now())}, ${timeOfDay(Date.now())}`), songs.slice(0, PLAYLIST_ITEMS_MAX));
+}
+
+function UpNext(): VNode {
+  const { entries, index, after } = queue.value;
+  const upcoming = entries.slice(index + 1, index + 1 + SHOWN);
+  const more = Math.max(0, entries.length - index - 1 - SHOWN) + after;
+  const [firstAutoplayed] = autoplayed(queue.value);
+  const list: List<Entry> = {
+    ...listOf(upcoming, words.comesNext),
+    heading: (entry) => (entry === firstAutoplayed ? words.autoplayed : undefined),
+    more: (entry) => (
+      <IconButton icon="close" label={words.takeOut(titleOf(entry.song))} onClick={() => remove([entry])} />
+    ),
+    remove: { label: words.removeFromQueue, act: remove },
+    onMove(moves) {
+      for (const { item, to } of moves) moveEntry(item.id, queue.peek().index + 1 + to);
+    },
+  };
+  return (
+    <>
+      <div class="heading">
+        <h3>{words.comesNext}</h3>
+        {upcoming.length > 0 && !isAtParty.value && (
+          <button
+            type="button"
+            class="link small push"
+            onClick={() => void clearQueue(words.isCleared).catch(tellTrouble)}
+          >
+            {words.clear}
+          </button>
+        )}
+      </div>
+      {upcoming.length === 0 && <p class="soft">{words.nothingNext}</p>}
+      <SongGrid list={list} class="queue-next" />
+      {more > 0 && <p class="soft small">{words.andMore(number(more))}</p>}
+    </>
+  );
+}
+
+/** @param children more buttons beside the title */
+export function QueueList({ children }: { readonly children?: ComponentChildren }): VNode {
+  const { entries, index } = queue.value;
+  return (
+    <section class="queue" aria-label={words.queue}>
+      <div class="line">
+        <h2>{words.queue}</h2>
+        <span class="line push">
+          {entries.length > 0 && !isGuest.value && (
+            <button type="button" class="link small" onClick={() => void saveAsPlaylist().catch(tellTrouble)}>
+              {words.saveAsPlaylist}
+            </button>
+          )}
+          {children}
+        </span>
+      </div>
+      {index > 0 && (
+        <details>
+          <summary>{words.history}</summary>
+          <SongGrid list={listOf(entries.slice(0, index), words.history)} />
+        </details>
+      )}
+      {entries.length > 0 && <h3>{words.nowPlaying}</h3>}
+      <SongGrid list={listOf(entries.slice(index, index + 1), words.nowPlaying)} />
+      <UpNext />
+      {isMine(shown.value) && <AutoplaySwitch />}
+    </section>
+  );
+}

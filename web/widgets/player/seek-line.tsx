@@ -1,0 +1,36 @@
+// The line of the song: what was heard, what is ready, and the rest. In the player it runs out of the house.
+import { useSignal } from '@preact/signals';
+import { clock } from '../../i18n/language.ts';
+import { buffered, current, position } from '../../state/player/now.ts';
+import { seek } from '../../state/player/player.ts';
+import './seek-line.css';
+import { player as words } from '../../player/words.ts';
+
+/** Heard part of the song. Only this line is drawn again four times a second, and nothing around it. */
+export const Elapsed = () => <>{clock(position.value)}</>;
+
+export function SeekLine() {
+  /** Where a hand holds the knob. The song jumps there when it lets go. */
+  const held = useSignal<number | null>(null);
+  const seconds = (current.value?.durationMs ?? 0) / 1000;
+  const at = held.value ?? position.value;
+  const share = (value: number): string => `${seconds > 0 ? Math.min(100, (value / seconds) * 100) : 0}%`;
+  return (
+    <div class="seek" style={{ '--at': share(at), '--buffered': share(buffered.value) }}>
+      <input
+        type="range"
+        min={0}
+        max={Math.max(1, Math.floor(seconds))}
+        value={Math.floor(at)}
+        disabled={current.value === undefined}
+        aria-label={words.position}
+        aria-valuetext={words.positionOf(clock(at), clock(seconds))}
+        onInput={(event) => (held.value = event.currentTarget.valueAsNumber)}
+        onChange={(event) => {
+          seek(event.currentTarget.valueAsNumber);
+          held.value = null;
+        }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+// The moon: stops the music later.
+import { IconButton } from '../../components/controls.tsx';
+import { type MenuItem, openMenu } from '../../components/menu.tsx';
+import { tell } from '../../components/toast.tsx';
+import { number, timeOfDay } from '../../i18n/language.ts';
+import { current, sleep } from '../../state/player/now.ts';
+import { setSleep } from '../../state/player/player.ts';
+import { player as words } from '../../player/words.ts';
+import { houseNow } from '../../api/time.ts';
+
+const MINUTES = [15, 30, 60];
+
+const stayAwake = (): void => setSleep({});
+
+function stopIn(minutes: number): void {
+  // Undo could not bring back an earlier timer.
+  const undo = sleep.peek() === null ? stayAwake : undefined;
+  setSleep({ afterMs: minutes * 60_000 });
+  tell(words.stopsAt(timeOfDay(Date.now() + minutes * 60_000)), undo);
+}
+
+const offLabel = (atMs: number | null): string =>
+  atMs === null ? words.noSleep : words.noSleepLeft(number(Math.max(1, Math.round((atMs - houseNow()) / 60_000))));
+
+const itemsOf = (): MenuItem[] => [
+  ...(sleep.value === null ? [] : [{ icon: 'close', text: offLabel(sleep.value.atMs), act: stayAwake } as const]),
+  { icon: 'song', text: words.afterSong, act: () => setSleep({ afterSong: true }) },
+  ...MINUTES.map((minutes): MenuItem => ({
+    icon: 'sleep',
+    text: minutes === 60 ? words.anHour : words.afterMinutes(number(minutes)),
+    act: () => stopIn(minutes),
+  })),
+];
+
+export function SleepButton() {
+  const isOn = sleep.value !== null;
+  return (
+    <IconButton
+      icon="sleep"
+      label={words.sleep}
+      aria-pressed={isOn}
+      disabled={current.value === undefined}
+      aria-haspopup="menu"
+      onClick={(event) => openMenu(event, words.sleep, itemsOf())}
+    />
+  );
+}

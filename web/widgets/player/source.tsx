@@ -1,0 +1,74 @@
+// The computer from which the music comes. When another one takes over, this place tells it for some seconds.
+import { effect, signal } from '@preact/signals';
+import { elsewhere } from '../../state/player/devices.ts';
+import { openDevices } from '../devices/devices-sheet.tsx';
+import { speakerProblem } from '../../state/player/speaker-problem.ts';
+import { devices } from '../../devices/words.ts';
+import { Icon } from '../../components/icon.tsx';
+import { type Handover, handover, machines } from '../../api/machines.ts';
+import './source.css';
+import { player as words } from '../../player/words.ts';
+
+const TOLD_MS = 6_000;
+
+const told = signal<Handover | null>(null);
+
+effect(() => {
+  told.value = handover.value;
+  const timer = setTimeout(() => (told.value = null), TOLD_MS);
+  return () => clearTimeout(timer);
+});
+
+/** Other devices that make the sound, if there are any. */
+const Elsewhere = () => (
+  <button type="button" class="source elsewhere cut" onClick={openDevices}>
+    <span class="lit-window" />
+    <b class="cut" dir="auto">
+      {elsewhere.value}
+    </b>
+  </button>
+);
+
+const Problem = () => (
+  <button type="button" class="source elsewhere has-problem cut" title={speakerProblem.value} onClick={openDevices}>
+    <Icon name="warn" />
+    <b class="cut">{devices.hasProblem}</b>
+  </button>
+);
+
+/** The place on a large screen. */
+export function Source() {
+  if (speakerProblem.value !== undefined) return <Problem />;
+  return elsewhere.value === undefined ? <Machine /> : <Elsewhere />;
+}
+
+const Machine = () => (
+  <a class={`source cut ${told.value === null ? '' : 'is-new'}`} href="/house">
+    <span class="lit-window" />
+    <span class="cut">
+      {told.value === null ? words.from : `${words.wentOff(told.value.from.name)}, ${words.nowFrom}`}{' '}
+      <b dir="auto">{machines.value[0]?.name}</b>
+    </span>
+  </a>
+);
+
+/** On a phone, the line under the title tells it instead of the artist. */
+export const NewSource = () =>
+  speakerProblem.value !== undefined ? (
+    <span class="new-source has-problem small cut slim">{speakerProblem.value}</span>
+  ) : elsewhere.value !== undefined ? (
+    <span class="new-source small cut slim">{elsewhere.value}</span>
+  ) : (
+    told.value && (
+      <span class="new-source small cut slim">
+        {words.nowFrom} {told.value.to.name}: {words.wentOff(told.value.from.name)}
+      </span>
+    )
+  );
+
+/** Tells it to those who listen to the page. */
+export const SaidSource = () => (
+  <span class="unseen" role="status">
+    {told.value && `${words.wentOff(told.value.from.name)}, ${words.nowFrom} ${told.value.to.name}`}
+  </span>
+);

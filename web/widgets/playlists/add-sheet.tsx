@@ -1,0 +1,140 @@
+// The dialog that adds songs to a playlist.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { PlaylistJson } from '../../../lib/api/playlists.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { PLAYLIST_TOPICS } from '../../api/live.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { reasonOf } from '../../components/error-message.ts';
+import { profile } from '../../api/session.ts';
+import { Cover } from '../../components/cover.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Person } from '../../components/person.tsx';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import { plain } from '../../i18n/found.ts';
+import { artistOf, titleOf } from '../../components/names.ts';
+import { lastUsed } from '../../state/playlists/last-used.ts';
+import { addChosen, canEdit, makePlaylist, isOwn, peopleOf } from '../../state/playlists/making.ts';
+import './sheets.css';
+import { playlists as words } from '../../playlists/words.ts';
+
+export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
+
+/** On a phone the keyboard would hide the playlists. */
+const hasKeyboard = matchMedia('(pointer: fine)').matches;
+
+const What = ({ songs: [song, ...others] }: { readonly songs: readonly SongJson[] }) =>
+  song === undefined ? null : (
+    <div class="line chosen-songs">
+      <Cover id={song.cover} name={song.album || song.title} pixels={96} />
+      <div class="cut">
+        <b class="cut" dir="auto">
+          {others.length === 0 ? titleOf(song) : common.songs(others.length + 1)}
+        </b>
+        <span class="soft small cut" dir="auto">
+          {others.length === 0 ? artistOf(song) : words.andOthers(titleOf(song))}
+        </span>
+      </div>
+    </div>
+  );
+
+function Choice({ playlist, onChoose }: { readonly playlist: PlaylistJson; readonly onChoose: () => void }) {
+  const { id, name, songs, has = false } = playlist;
+  return (
+    <li>
+      <button type="button" class="choice" onClick={onChoose}>
+        <Icon name={has ? 'check' : 'plus'} />
+        <span class="cut">
+          <b class="cut" dir="auto">
+            {name}
+          </b>
+          <span class="soft small">
+            {has ? words.hasIt : id === lastUsed.value?.id ? words.usedLast : common.songs(songs)}
+          </span>
+        </span>
+        {!isOwn(playlist) && (
+          <span class="people">
+            {peopleOf(playlist).map((person) => (
+              <Person key={person} name={person} />
+            ))}
+          </span>
+        )}
+      </button>
+    </li>
+  );
+}
+
+function AddSheet({ songs }: { readonly songs: readonly SongJson[] }) {
+  const typed = useSignal('');
+  const ids = songs.map(({ id }) => id);
+  const { value: all, error } = useAnswer(
+    'GET /api/playlists',
+    { query: { song: ids.length === 1 ? ids[0] : undefined } },
+    PLAYLIST_TOPICS,
+  ).value;
+  const name = typed.value.trim();
+  const found = (all ?? [])
+    .filter((one) => one.rules === undefined && canEdit(one) && plain(one.name).includes(plain(name)))
+    .sort((a, b) => Number(b.id === lastUsed.value?.id) - Number(a.id === lastUsed.value?.id));
+  const isTaken = found.some((one) => one.owner === profile.value && plain(one.name) === plain(name));
+
+  const add = async (playlist: Pick<PlaylistJson, 'id' | 'name'>): Promise<void> => {
+    closeSheet();
+    await addChosen(playlist, ids);
+  };
+  const make = async (): Promise<void> => add({ id: await makePlaylist({ name }), name });
+  const groups = [
+    { title: words.ofTheHouse, some: found.filter((one) => !isOwn(one)) },
+    { title: words.yours, some: found.filter(isOwn) },
+  ].sort((a, b) => Number(b.some[0]?.id === lastUsed.value?.id) - Number(a.some[0]?.id === lastUsed.value?.id));
+  const enter = (event: Event): void => {
+    event.preventDefault();
+    const [first] = groups.flatMap(({ some }) => some);
+    if (name !== '') (first === undefined ? make() : add(first)).catch(tellTrouble);
+  };
+  return (
+    <Sheet title={words.addTitle} onClose={closeSheet}>
+      <What songs={songs} />
+      <form onSubmit={enter}>
+        <label class="field">
+          <Icon name="search" />
+          <input
+            type="text"
+            autofocus={hasKeyboard}
+            aria-label={words.findOrMake}
+            placeholder={words.findOrMake}
+            value={typed.value}
+            onInput={(event) => (typed.value = event.currentTarget.value)}
+          />
+        </label>
+      </form>
+      {groups.map(
+        ({ title, some }) =>
+          some.length > 0 && (
+            <section key={title} class="choices">
+              <h3>{title}</h3>
+              <ul>
+                {some.map((playlist) => (
+                  <Choice
+                    key={playlist.id}
+                    playlist={playlist}
+                    onChoose={() => void add(playlist).catch(tellTrouble)}
+                  />
+                ))}
+              </ul>
+            </section>
+          ),
+      )}
+      {name !== '' && !isTaken && (
+        <button type="button" class="choice" onClick={() => void make().catch(tellTrouble)}>
+          <Icon name="plus" />
+          <b class="cut">{words.makeNamed(name)}</b>
+        </button>
+      )}
+      {all !== undefined && found.length === 0 && name === '' && <p class="soft">{words.typeName}</p>}
+      {all === undefined && error !== undefined && <p role="alert">{reasonOf(error)}</p>}
+    </Sheet>
+  );
+}

@@ -1,0 +1,106 @@
+// The dialog that edits a playlist's cover and description, and who can see and edit the playlist.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { PlaylistJson, Visibility } from '../../../lib/api/playlists.ts';
+import { PLAYLIST_COMMENT_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import { api, base64Of } from '../../api/client.ts';
+import { profile } from '../../api/session.ts';
+import { Button } from '../../components/controls.tsx';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
+import { isSameName } from '../../state/player/shared-queue.ts';
+import { useAttempt } from '../../components/forms/attempt.tsx';
+import { ExposingComputers, usePrivacy } from '../accounts/privacy.tsx';
+import { privacy } from '../../settings/words/privacy.ts';
+import { type CoverChange, CoverChoice } from './cover-choice.tsx';
+import './sheets.css';
+import { playlists as words } from '../../playlists/words.ts';
+
+export const detailsSheet = (playlist: PlaylistJson): VNode => <DetailsSheet playlist={playlist} />;
+
+const CHOICES: readonly Visibility[] = ['private', 'visible', 'collaborative'];
+
+interface VisibilityProps {
+  readonly value: Visibility;
+  readonly onChange: (visibility: Visibility) => void;
+}
+
+/** Shows nothing on a network without accounts. */
+export function VisibilityField({ value, onChange }: VisibilityProps) {
+  if (!usePrivacy()?.available) return null;
+  return (
+    <div class="visibility">
+      <label class="setting-field">
+        {words.visibility}
+        <select
+          class="button"
+          value={value}
+          onChange={({ currentTarget }) => onChange(currentTarget.value as Visibility)}
+        >
+          {CHOICES.map((one) => (
+            <option key={one} value={one}>
+              {words.visibilities[one]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {value === 'private' && <p class="soft small">{privacy.stillStored}</p>}
+      {value !== 'collaborative' && <ExposingComputers />}
+    </div>
+  );
+}
+
+function DetailsSheet({ playlist }: { readonly playlist: PlaylistJson }) {
+  const { id, owner, comment: oldComment = '', visibility: oldVisibility = 'collaborative' } = playlist;
+  const comment = useSignal(oldComment);
+  const visibility = useSignal(oldVisibility);
+  const cover = useSignal<CoverChange>(undefined);
+  const { isBusy, attempt, fault } = useAttempt();
+  const save = async (): Promise<void> => {
+    const params = { id };
+    if (visibility.value !== oldVisibility)
+      await api('POST /api/playlists/:id/visibility', {
+        params,
+        body: { profile: profile.value, visibility: visibility.value },
+      });
+    if (cover.value !== undefined)
+      await api('POST /api/playlists/:id/cover', {
+        params,
+        body: { cover: cover.value && (await base64Of(cover.value)) },
+      });
+    if (comment.value !== oldComment)
+      await api('POST /api/playlists/:id/comment', { params, body: { comment: comment.value } });
+    closeSheet();
+  };
+  return (
+    <Sheet title={words.editDetails} onClose={closeSheet}>
+      <form
+        class="setting-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void attempt(save);
+        }}
+      >
+        <CoverChoice playlist={playlist} change={cover.value} onChange={(change) => (cover.value = change)} />
+        <label class="setting-field">
+          {words.description}
+          <span class="field">
+            <input
+              type="text"
+              dir="auto"
+              maxLength={PLAYLIST_COMMENT_CHARACTERS_MAX}
+              value={comment.value}
+              onInput={(event) => (comment.value = event.currentTarget.value)}
+            />
+          </span>
+        </label>
+        {isSameName(owner, profile.value) && (
+          <VisibilityField value={visibility.value} onChange={(chosen) => (visibility.value = chosen)} />
+        )}
+        {fault}
+        <Button type="submit" class="main" aria-disabled={isBusy}>
+          {words.saveDetails}
+        </Button>
+      </form>
+    </Sheet>
+  );
+}

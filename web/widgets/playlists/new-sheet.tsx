@@ -1,0 +1,154 @@
+// The dialog that makes a playlist: empty, smart, or from a file of another program.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import type { ImportedJson } from '../../../lib/api/imports.ts';
+import type { Visibility } from '../../../lib/api/playlists.ts';
+import { api, base64Of } from '../../api/client.ts';
+import { reasonOf } from '../../components/error-message.ts';
+import { profile } from '../../api/session.ts';
+import { Button } from '../../components/controls.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
+import { VisibilityField } from './details-sheet.tsx';
+import { makePlaylist } from '../../state/playlists/making.ts';
+import './sheets.css';
+import { playlists as words } from '../../playlists/words.ts';
+
+export const newSheet = (): VNode => <NewSheet />;
+
+const FORMATS = '.m3u,.m3u8,.pls,.xspf,.wpl,.zpl,.nsp';
+
+const open = (id: string): void => {
+  closeSheet();
+  navigate(`/playlists/${id}`);
+};
+
+function NewSheet() {
+  const name = useSignal('');
+  const visibility = useSignal<Visibility>('collaborative');
+  const isBusy = useSignal(false);
+  const imported = useSignal<ImportedJson | null>(null);
+  const trouble = useSignal('');
+
+  /** Does one thing at a time. What goes wrong is told in the dialog, where it can be mended. */
+  const attempt = async (work: () => Promise<void>): Promise<void> => {
+    if (isBusy.value) return;
+    isBusy.value = true;
+    trouble.value = '';
+    await work().catch((error: unknown) => (trouble.value = reasonOf(error)));
+    isBusy.value = false;
+  };
+  const isRestricted = visibility.value !== 'collaborative';
+  const make = async (): Promise<void> => open(await makePlaylist({ name: name.value, visibility: visibility.value }));
+  const read = async (file: File): Promise<void> => {
+    const wanted = name.value.trim();
+    const answer = await api('POST /api/playlists/import', {
+      body: {
+        profile: profile.value,
+        path: file.name,
+        content: await base64Of(file),
+        ...(wanted !== '' && { name: wanted }),
+      },
+    });
+    if (answer.missing.length + answer.streams === 0) open(answer.id);
+    else imported.value = answer;
+  };
+  if (imported.value !== null) return <Report imported={imported.value} />;
+  return (
+    <Sheet title={words.newPlaylist} onClose={closeSheet}>
+      <form
+        class="line new-name"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void attempt(make);
+        }}
+      >
+        <label class="field">
+          <input
+            type="text"
+            autofocus
+            required
+            maxLength={128}
+            aria-label={words.nameOfPlaylist}
+            placeholder={words.nameOfPlaylist}
+            value={name.value}
+            onInput={(event) => (name.value = event.currentTarget.value)}
+          />
+        </label>
+        <Button type="submit" class="main" disabled={isBusy.value}>
+          {words.make}
+        </Button>
+      </form>
+      <VisibilityField value={visibility.value} onChange={(chosen) => (visibility.value = chosen)} />
+      {trouble.value !== '' && (
+        <p class="refused" role="alert">
+          {trouble.value}
+        </p>
+      )}
+      {/* Smart and imported playlists start out collaborative, whatever is chosen above. */}
+      {!isRestricted && (
+        <ul>
+          <li>
+            <a
+              class="choice"
+              href={`/playlists/smart?${new URLSearchParams({ name: name.value.trim() })}`}
+              onClick={closeSheet}
+            >
+              <Icon name="spark" />
+              <span>
+                <b>{words.smartOne}</b>
+                <span class="soft small">{words.smartOneMore}</span>
+              </span>
+            </a>
+          </li>
+          <li>
+            <label class="choice">
+              <Icon name="folder" />
+              <span>
+                <b>{words.fromFile}</b>
+                <span class="soft small">{isBusy.value ? words.reading : words.fromFileMore}</span>
+              </span>
+              <input
+                class="unseen"
+                type="file"
+                accept={FORMATS}
+                disabled={isBusy.value}
+                onChange={({ currentTarget }) => {
+                  const [file] = currentTarget.files ?? [];
+                  // The same file can be chosen again.
+                  currentTarget.value = '';
+                  if (file) void attempt(() => read(file));
+                }}
+              />
+            </label>
+          </li>
+        </ul>
+      )}
+    </Sheet>
+  );
+}
+
+/** Songs that a file names and the house does not have. */
+const Report = ({ imported: { id, name, songs, missing, streams } }: { readonly imported: ImportedJson }) => (
+  <Sheet title={name} onClose={closeSheet}>
+    {missing.length > 0 && (
+      <>
+        <p>
+          <b>{words.missing(missing.length, songs)}</b> {words.missingMore}
+        </p>
+        <ul class="missing-songs soft small">
+          {missing.map((song, i) => (
+            <li key={i} dir="auto">
+              {song}
+            </li>
+          ))}
+        </ul>
+      </>
+    )}
+    {streams > 0 && <p class="soft">{words.streams(streams)}</p>}
+    <Button class="main" onClick={() => open(id)}>
+      {words.openIt}
+    </Button>
+  </Sheet>
+);

@@ -1,0 +1,25 @@
+// Page of a playlist that is on its way, or cannot come.
+import { Missing } from '../../components/nothing.tsx';
+import { common } from '../../i18n/common.ts';
+import { ArchedWindow } from './arched-window.tsx';
+import './playlist.css';
+import './states.css';
+import { playlists as words } from '../../playlists/words.ts';
+
+export const NoPlaylist = ({ error }: { readonly error: Error }) => (
+  <Missing error={error} title={words.gone} text={words.goneMore} href="/playlists" others={words.allPlaylists} />
+);
+
+export const Waiting = () => (
+  <section class="playlist-head later" aria-busy="true">
+    <ArchedWindow covers={[]} isWaiting />
+    <div>
+      <h1>
+        <span class="waiting">{common.playlistsPage}</span>
+      </h1>
+      <p>
+        <span class="waiting">{common.songs(10)}</span>
+      </p>
+    </div>
+  </section>
+);

@@ -1,0 +1,33 @@
+// The dialog for switching to another person, or entering a new name.
+import type { VNode } from 'preact';
+import { guestActivity } from '../../api/guest-activity.ts';
+import { beCalled, hasName } from '../../api/session.ts';
+import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
+import { tell } from '../../components/toast.tsx';
+import { NameField } from './name-field.tsx';
+import { people } from '../../settings/words/people.ts';
+import { ProfileChips } from './profile-chips.tsx';
+import { profiles as words } from '../../profiles/words.ts';
+
+function choose(name: string): void {
+  closeSheet();
+  beCalled(name);
+  tell(people.nameIs(name));
+}
+
+const ProfileSheet = (): VNode => (
+  <Sheet title={words.title} onClose={closeSheet}>
+    <p class="soft">{!hasName.value && guestActivity().actions.length > 0 ? words.willMove : words.why}</p>
+    <div class="line wrap">
+      <ProfileChips onChoose={choose} />
+    </div>
+    <NameField onName={choose} isNew hasFocus={!hasName.value} />
+    <p>
+      <a class="chip" href="/settings" onClick={closeSheet}>
+        {words.settings}
+      </a>
+    </p>
+  </Sheet>
+);
+
+export const openProfileSheet = (): void => openSheet(<ProfileSheet />);

@@ -1,0 +1,36 @@
+// Explains how to add a phone or another computer.
+import type { VNode } from 'preact';
+import { session } from '../../api/session.ts';
+import { status } from '../../api/status.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { isOverTunnel, isRemote, numbers, server } from '../../state/app-login.ts';
+import { QrCode } from '../../components/forms/qr-code.tsx';
+import './setup.css';
+import { devices as words } from '../../setup/words.ts';
+
+export function AddPhone(): VNode | null {
+  const { value: addresses, error } = useAnswer('GET /api/addresses', {}, ['network']).value;
+  if (addresses === undefined && error === undefined) return null;
+  const url = isRemote.value ? location.origin : (addresses?.[0]?.url ?? numbers.value);
+  if (url === undefined || status.value?.network.away) return <p class="soft">{words.noAddress}</p>;
+  return (
+    <div class="add-phone">
+      <QrCode text={url} label={words.qrCode} />
+      <div>
+        {!session.value?.open && !session.value?.user && <span>{words.needsAccount}</span>}
+        <span class="soft">{isOverTunnel.value ? words.phoneVpn : words.phoneMore}</span>
+        <code>{url}</code>
+        {status.value?.gatewayName && server.value !== url && (
+          <>
+            <span class="soft">{words.orName}</span>
+            <code>{server.value}</code>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+export const AddComputer = (): VNode => (
+  <p class="soft">{session.value?.open ? words.computerMore : words.computerPrivate}</p>
+);

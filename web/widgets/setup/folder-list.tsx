@@ -1,0 +1,72 @@
+// The music folders of the computer that serves this page, with buttons to add and remove them.
+import type { ComponentChildren, VNode } from 'preact';
+import type { FolderJson } from '../../../lib/api/computer.ts';
+import { command } from '../../../lib/command.ts';
+import { apiHere } from '../../api/client.ts';
+import { status } from '../../api/status.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { number } from '../../i18n/language.ts';
+import { askFirst } from '../../components/forms/ask-sheet.tsx';
+import { Meter } from '../../components/forms/meter.tsx';
+import { folders as words } from '../../settings/words/folders.ts';
+import { openFolderPicker } from './folder-picker.tsx';
+
+const remove = ({ path, label }: FolderJson): void =>
+  askFirst({
+    title: words.removeTitle,
+    text: words.removeMore(label),
+    action: words.remove,
+    act: () => apiHere('POST /api/folders/remove', { body: { path } }),
+  });
+
+/** Needs the computer's own login. @param children more buttons */
+export function FolderList({ children }: { readonly children?: ComponentChildren }): VNode {
+  const { value: folders = [] } = useAnswer('GET /api/folders', {}, ['scan', 'catalog']).value;
+  return (
+    <>
+      {folders.length > 0 && (
+        <ul class="folder-list">
+          {folders.map((folder) => (
+            <li key={folder.path} class="setting">
+              <Icon name="folder" />
+              <span class="setting-text">
+                <b dir="auto">{folder.label}</b>
+                {folder.problem !== null && (
+                  <span class="small setting-fault">{words.unavailable(folder.problem)}</span>
+                )}
+              </span>
+              <Button aria-label={words.removeOne(folder.label)} onClick={() => remove(folder)}>
+                {words.remove}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+      <div class="line wrap">
+        <Button icon="plus" class={folders.length === 0 ? 'main' : ''} onClick={openFolderPicker}>
+          {words.add}
+        </Button>
+        {children}
+      </div>
+    </>
+  );
+}
+
+export const HowToLogIn = (): VNode => (
+  <p class="soft">
+    {words.logIn(status.value?.peer.name ?? '')} <code>{command()} login</code>
+  </p>
+);
+
+export function ScanProgress(): VNode | null {
+  const { scan, scanning } = status.value?.catalog ?? {};
+  if (!scan?.total) return scanning ? <p>{words.looking}</p> : null;
+  return (
+    <div class="folder-list">
+      <p>{words.reading(number(scan.done), number(scan.total))}</p>
+      <Meter label={words.progress} value={scan.done} max={scan.total} />
+    </div>
+  );
+}

@@ -1,0 +1,37 @@
+// How many songs are protected, how much space the others need, and where to grant it.
+import type { VNode } from 'preact';
+import type { ShortfallJson } from '../../lib/api/copies.ts';
+import type { StatusJson } from '../../lib/api/status.ts';
+import { size } from '../i18n/language.ts';
+import { copies as words } from '../settings/words/copies.ts';
+
+const COMPUTERS_SHOWN = 3;
+
+type Copies = NonNullable<StatusJson['copies']>;
+
+/** The copies that are still to come. Those that lack space are not. */
+export const pendingCopies = ({ toDo, shortfall }: Copies): number => Math.max(0, toDo - (shortfall?.songs ?? 0));
+
+function remedy({ id, name, bytes, suggestedCacheBytes, isDiskTooSmall }: ShortfallJson['computers'][number]): string {
+  const computer = name || id.slice(0, 8);
+  if (suggestedCacheBytes === null) return words.restartOlder(computer);
+  return isDiskTooSmall
+    ? words.largerDisk(computer, size(bytes))
+    : words.raiseLimit(computer, size(suggestedCacheBytes));
+}
+
+export function Protection({ copies }: { readonly copies: Copies }): VNode {
+  const { songs, missing, shortfall } = copies;
+  const total = Object.values(songs).reduce((sum, count) => sum + count, missing);
+  return (
+    <>
+      {copies.protected !== undefined && total > 0 && <p>{words.protected(copies.protected, total)}</p>}
+      {shortfall && (
+        <p>
+          <strong>{words.shortfall(shortfall.songs, size(shortfall.bytes))}</strong>{' '}
+          {shortfall.computers.slice(0, COMPUTERS_SHOWN).map(remedy).join(' ')} {words.priority}
+        </p>
+      )}
+    </>
+  );
+}

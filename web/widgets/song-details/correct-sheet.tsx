@@ -1,0 +1,251 @@
+// The dialog that puts tags right for the whole house. Files stay as they are.
+import { useSignal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { TrackJson } from '../../../lib/api/library.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { base64Of, Refusal } from '../../api/client.ts';
+import { reasonOf } from '../../components/error-message.ts';
+import { Button } from '../../components/controls.tsx';
+import { closeSheet, Sheet } from '../../components/sheet.tsx';
+import { tell } from '../../components/toast.tsx';
+import { common } from '../../i18n/common.ts';
+import './correct-sheet.css';
+import { CorrectedBefore } from './corrected-before.tsx';
+import {
+  type Correction,
+  correctAgain,
+  correctTags,
+  idsOf,
+  restore,
+  type Tags,
+  takeBack,
+} from '../../state/library/corrections.ts';
+import { CoverField } from './cover-field.tsx';
+import { correctPage as words } from '../../library/words.ts';
+
+type Field = Exclude<keyof Tags, 'cover' | 'genre'>;
+/** Texts that somebody typed, by field. */
+type Typed = Readonly<Partial<Record<Field, string>>>;
+
+const NUMBERS: readonly Field[] = ['track', 'year'];
+const FOR_ONE: readonly Field[] = ['title', 'artist', 'album', 'track', 'year'];
+const FOR_SEVERAL: readonly Field[] = ['album', 'artist', 'year'];
+
+const shown = (song: SongJson, field: Field): string => String(song[field] || '');
+
+/** The value that all songs share; undefined if they differ. */
+function sharedBy(songs: readonly SongJson[], field: Field): string | undefined {
+  const values = new Set(songs.map((song) => shown(song, field)));
+  return values.size === 1 ? [...values][0] : undefined;
+}
+
+/** Typed texts as tags, without those that are as before. */
+const changesOf = (typed: Typed, before: (field: Field) => string | undefined): Tags =>
+  Object.fromEntries(
+    Object.entries(typed)
+      .filter(([field, text]) => text.trim() !== (before(field as Field) ?? ''))
+      .map(([field, text]) => [field, NUMBERS.includes(field as Field) ? Number(text) : text.trim()]),
+  );
+
+interface TagFieldProps {
+  readonly field: Field;
+  readonly label: string;
+  /** Undefined: the songs differ. */
+  readonly before: string | undefined;
+  readonly typed: string | undefined;
+  readonly onType: (text: string) => void;
+}
+
+function TagField({ field, label, before, typed, onType }: TagFieldProps) {
+  const isChanged = typed !== undefined && typed.trim() !== (before ?? '');
+  return (
+    <span class={`field ${isChanged ? 'changed' : ''}`}>
+      <input
+        aria-label={label}
+        dir="auto"
+        autofocus={field === 'title'}
+        value={typed ?? before ?? ''}
+        placeholder={before === undefined ? words.different : ''}
+        required={field === 'title' && before !== ''}
+        maxLength={512}
+        {...(NUMBERS.includes(field) && { inputMode: 'numeric', pattern: '[0-9]{0,4}', title: words.numberOnly })}
+        onInput={({ currentTarget }) => onType(currentTarget.value)}
+      />
+    </span>
+  );
+}
+
+function troubleOf(error: unknown): string {
+  return error instanceof Refusal && error.code === 'BAD_FILE' ? words.noPicture : reasonOf(error);
+}
+
+interface FormProps {
+  readonly songs: readonly (SongJson | TrackJson)[];
+  readonly earlier: readonly Correction[];
+}
+
+/** Fields for these songs. Nothing is saved but what somebody changed. */
+function CorrectForm({ songs, earlier }: FormProps) {
+  const [first] = songs;
+  const typed = useSignal<Typed>({});
+  const typedOf = useSignal<Readonly<Record<string, Typed>>>({});
+  const picture = useSignal<File | undefined>(undefined);
+  const trouble = useSignal<string | undefined>(undefined);
+  const isSaving = useSignal(false);
+  const form = useRef<HTMLFormElement>(null);
+  if (first === undefined) return null;
+  const ids = idsOf(songs);
+  const shared = changesOf(typed.value, (field) => sharedBy(songs, field));
+  const own = songs
+    .map((song) => ({ song, tags: changesOf(typedOf.value[song.id] ?? {}, (field) => shown(song, field)) }))
+    .filter(({ tags }) => Object.keys(tags).length > 0);
+  const isChanged = Object.keys(shared).length > 0 || own.length > 0 || picture.value !== undefined;
+  const close = (): void => form.current?.closest('dialog')?.close();
+
+  const attempt = async (change: () => Promise<void>): Promise<void> => {
+    isSaving.value = true;
+    trouble.value = undefined;
+    try {
+      await change();
+    } catch (error) {
+      trouble.value = troubleOf(error);
+    }
+    isSaving.value = false;
+  };
+  const save = (): Promise<void> =>
+    attempt(async () => {
+      const cover = picture.value && (await base64Of(picture.value));
+      if (Object.keys(shared).length > 0 || cover !== undefined)
+        await correctTags(ids, { ...shared, ...(cover !== undefined && { cover }) });
+      for (const { song, tags } of own) await correctTags(idsOf([song]), tags);
+      close();
+      tell(words.saved(songs.length), () => restore(ids, earlier));
+    });
+  const undo = (of: readonly string[]): Promise<void> =>
+    attempt(async () => {
+      await takeBack(of);
+      close();
+      tell(words.takenBack, () => correctAgain(earlier.filter(({ songId }) => of.includes(songId))));
+    });
+
+  return (
+    <form
+      ref={form}
+      class="correct-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void save();
+      }}
+    >
+      <CoverField song={first} picture={picture.value} onChoose={(file) => (picture.value = file)} />
+      <div>
+        {(songs.length === 1 ? FOR_ONE : FOR_SEVERAL).map((field) => {
+          const before = sharedBy(songs, field);
+          const text = typed.value[field];
+          return (
+            <div key={field} class="correct-field">
+              <span class="soft small" aria-hidden="true">
+                {words.fields[field]}
+              </span>
+              <TagField
+                field={field}
+                label={words.fields[field]}
+                before={before}
+                typed={text}
+                onType={(now) => (typed.value = { ...typed.value, [field]: now })}
+              />
+              {text !== undefined && text.trim() !== (before ?? '') && before && (
+                <span class="soft small was">
+                  {words.was} <s dir="auto">{before}</s>
+                </span>
+              )}
+            </div>
+          );
+        })}
+        {songs.length > 1 && (
+          <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
+            <summary>{words.titles(songs.length)}</summary>
+            <ol>
+              {songs.map((song) => {
+                const put = (field: Field) => (text: string) =>
+                  (typedOf.value = { ...typedOf.value, [song.id]: { ...typedOf.value[song.id], [field]: text } });
+                return (
+                  <li key={song.id} class="correct-title">
+                    {(['track', 'title'] as const).map((field) => (
+                      <TagField
+                        key={field}
+                        field={field}
+                        label={words.fieldOf(field, song.title)}
+                        before={shown(song, field)}
+                        typed={typedOf.value[song.id]?.[field]}
+                        onType={put(field)}
+                      />
+                    ))}
+                  </li>
+                );
+              })}
+            </ol>
+          </details>
+        )}
+      </div>
+      <div class="correct-end">
+        {trouble.value !== undefined && (
+          <p class="correct-trouble" role="alert">
+            {trouble.value}
+          </p>
+        )}
+        <div class="line wrap">
+          <Button type="submit" icon="check" class="main" disabled={!isChanged || isSaving.value}>
+            {words.save(songs.length)}
+          </Button>
+          <Button onClick={close}>{words.cancel}</Button>
+        </div>
+        {earlier.length > 0 && <CorrectedBefore corrections={earlier} onUndo={(of) => void undo(of)} />}
+      </div>
+    </form>
+  );
+}
+
+function CorrectSheet({ songs }: { readonly songs: readonly (SongJson | TrackJson)[] }) {
+  const single = songs.length === 1 ? songs[0] : undefined;
+  const isWhole = useSignal(false);
+  const album = useAnswer('GET /api/albums/:id', single?.albumId == null ? null : { params: { id: single.albumId } })
+    .value.value;
+  const corrections = useAnswer('GET /api/corrections', {}, ['corrections', 'catalog']).value.value?.corrections ?? [];
+  // A track knows the other encodings of its song.
+  const track = album?.tracks.find(({ id, versions }) => id === single?.id || versions.includes(single?.id ?? ''));
+  const wanted = isWhole.value && album !== undefined ? album.tracks : track !== undefined ? [track] : songs;
+  const ids = new Set(idsOf(wanted));
+  return (
+    <Sheet title={words.title} isWide onClose={closeSheet}>
+      <p class="soft">{words.about}</p>
+      {single !== undefined && album !== undefined && album.tracks.length > 1 && (
+        <div class="line wrap correct-what" role="radiogroup" aria-label={words.what}>
+          {[false, true].map((whole) => (
+            <label key={String(whole)} class="chip">
+              <input
+                type="radio"
+                name="correct-what"
+                checked={isWhole.value === whole}
+                onChange={() => (isWhole.value = whole)}
+              />
+              <span dir="auto">
+                {whole ? words.wholeAlbum(album.tracks.length) : words.onlySong(single.title || common.unknownTitle)}
+              </span>
+            </label>
+          ))}
+        </div>
+      )}
+      <CorrectForm
+        key={String(isWhole.value)}
+        songs={wanted}
+        earlier={corrections.filter(({ songId }) => ids.has(songId))}
+      />
+    </Sheet>
+  );
+}
+
+/** The dialog for one song, or for several of an album. */
+export const correctSheet = (songs: readonly (SongJson | TrackJson)[]): VNode => <CorrectSheet songs={songs} />;

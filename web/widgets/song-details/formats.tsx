@@ -1,0 +1,68 @@
+// The encodings of a song, and the computers that have each of them.
+import type { ComputerJson } from '../../../lib/api/machines.ts';
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { useAnswer } from '../../api/use-query.ts';
+import { Button } from '../../components/controls.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { number, size } from '../../i18n/language.ts';
+import { songMenu } from '../../library/words.ts';
+import { download } from './download.ts';
+import { details as words } from '../../song-details/words.ts';
+
+/** A track of a cue sheet is streamed as WAV, so its bit rate and size are not those of its source. */
+const qualityOf = ({ sourceCodec, bitrate, samplesPerSecond, bitsPerSample, channels, sizeBytes }: SongJson): string =>
+  [
+    !sourceCodec && bitrate > 0 && `${number(Math.round(bitrate / 1_000))} kbps`,
+    samplesPerSecond && `${number(samplesPerSecond / 1_000)} kHz`,
+    bitsPerSample && words.bits(bitsPerSample),
+    channels && words.channels(channels),
+    !sourceCodec && size(sizeBytes),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
+function Format({ song, computers }: { readonly song: SongJson; readonly computers: readonly ComputerJson[] }) {
+  const codec = song.sourceCodec ?? song.codec;
+  const names = computers
+    .filter(({ id }) => song.providers.includes(id))
+    .map(({ id, name, online }) => (online ? name || id.slice(0, 8) : words.offline(name || id.slice(0, 8))));
+  return (
+    <li class="line">
+      <div>
+        <b>{(codec || song.suffix)?.toUpperCase()}</b>
+        <p class="soft small">{qualityOf(song)}</p>
+        {names.length > 0 && <p class="small">{words.storedOn(names.join(', '))}</p>}
+      </div>
+      <Button icon="download" class="push" onClick={() => void download(song).catch(tellTrouble)}>
+        {songMenu.download}
+      </Button>
+    </li>
+  );
+}
+
+function OtherFormat({ id, computers }: { readonly id: string; readonly computers: readonly ComputerJson[] }) {
+  const { value: song } = useAnswer('GET /api/songs/:id', { params: { id } }).value;
+  return song === undefined ? null : <Format song={song} computers={computers} />;
+}
+
+export function Formats({ song }: { readonly song: SongJson }) {
+  const { value: computers = [] } = useAnswer('GET /api/computers', {}, ['members']).value;
+  return (
+    <ul class="song-formats">
+      <Format song={song} computers={computers} />
+      {song.versions?.map((id) => (
+        <OtherFormat key={id} id={id} computers={computers} />
+      ))}
+    </ul>
+  );
+}
+
+/** Such as "MP3 · 320 kbps". */
+export const formatOf = ({
+  codec,
+  sourceCodec,
+  bitrate,
+}: Pick<SongJson, 'codec' | 'sourceCodec' | 'bitrate'>): string =>
+  [(sourceCodec ?? codec).toUpperCase(), !sourceCodec && bitrate > 0 && `${number(Math.round(bitrate / 1_000))} kbps`]
+    .filter(Boolean)
+    .join(' · ');

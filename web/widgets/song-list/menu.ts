@@ -1,0 +1,15 @@
+// The menu of one or several rows of a song list.
+import type { MenuItem } from '../../components/menu.tsx';
+import { songMenuOf } from './song-menu.ts';
+import { type List, movesInto, type Picked, songsOf } from './list.ts';
+import { words } from '../../song-list/words.ts';
+
+export function menuOf<T>(list: List<T>, picked: readonly Picked<T>[]): MenuItem[] {
+  const { remove, onMove } = list;
+  const toTop = movesInto(picked, 0);
+  const own: MenuItem[] = [];
+  if (remove)
+    own.push({ icon: 'less', text: remove.label, key: 'Del', act: () => remove.act(picked.map(({ item }) => item)) });
+  if (onMove && toTop.length > 0) own.push({ icon: 'queue', text: words.toTop, act: () => onMove(toTop) });
+  return [...own, ...songMenuOf(songsOf(list, picked))];
+}

@@ -1,0 +1,71 @@
+// How a row reacts to a mouse and to a finger. A click selects and a double-click plays. A tap plays and a long press
+// selects.
+import type { HTMLAttributes } from 'preact';
+import { openMenu } from '../../components/menu.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { drag } from './drag.ts';
+import { type List, movesInto, type Picked, songsOf } from './list.ts';
+import { menuOf } from './menu.ts';
+import type { Selection } from './selection.ts';
+
+/** iOS sends no contextmenu event, so the long press is timed here. */
+const LONG_PRESS_MS = 450;
+
+let press = { isTouch: false, isLong: false };
+
+const isOnControl = ({ target }: Event, controls = 'a, button'): boolean =>
+  (target as Element).closest(controls) !== null;
+
+/** Scrolling cancels the pointer, and with it the long press. */
+function afterLongPress(act: () => void): void {
+  const listening = new AbortController();
+  const timer = setTimeout(act, LONG_PRESS_MS);
+  const end = (): void => {
+    clearTimeout(timer);
+    listening.abort();
+  };
+  for (const type of ['pointerup', 'pointercancel']) addEventListener(type, end, { signal: listening.signal });
+}
+
+export function pointerHandlers<T>(
+  row: Picked<T>,
+  { list, selection, title, play }: { list: List<T>; selection: Selection<T>; title: string; play: () => void },
+): HTMLAttributes<HTMLDivElement> {
+  const selectByTouch = (): void => {
+    if (press.isLong) return;
+    press.isLong = true;
+    selection.isByTouch.value = true;
+    selection.toggle(list, row);
+  };
+  return {
+    onPointerDown(event) {
+      press = { isTouch: event.pointerType === 'touch', isLong: false };
+      const isGrip = isOnControl(event, '.grip');
+      if (event.button !== 0 || (!isGrip && isOnControl(event, 'button'))) return;
+      if (press.isTouch && !isGrip) return afterLongPress(selectByTouch);
+      const grid = event.currentTarget.closest('.song-grid') as HTMLElement;
+      drag(event, () => {
+        const picked = selection.around(list, row);
+        const { onMove } = list;
+        return { songs: songsOf(list, picked), grid, onGap: onMove && ((gap) => onMove(movesInto(picked, gap))) };
+      });
+    },
+    onClick(event) {
+      if (press.isLong || isOnControl(event)) return;
+      if (event.shiftKey) selection.range(list, row.index).catch(tellTrouble);
+      else if (event.ctrlKey || event.metaKey || selection.isByTouch.peek()) selection.toggle(list, row);
+      else if (!press.isTouch) selection.only(list, row);
+      else if (event.detail < 2) play();
+    },
+    onDblClick(event) {
+      if (!press.isTouch && !isOnControl(event) && !event.ctrlKey && !event.metaKey && !event.shiftKey) play();
+    },
+    onContextMenu(event) {
+      event.preventDefault();
+      if (press.isTouch) return isOnControl(event) ? undefined : selectByTouch();
+      const picked = selection.around(list, row);
+      if (picked.length === 1) selection.only(list, row);
+      openMenu(event, title, menuOf(list, picked));
+    },
+  };
+}

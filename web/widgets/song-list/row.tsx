@@ -1,0 +1,139 @@
+// One row of a song list. The line under it is as long as the song, so that an album shows its shape.
+import type { VNode } from 'preact';
+import { IconButton } from '../../components/controls.tsx';
+import { Cover } from '../../components/cover.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Marked } from '../../components/marked.tsx';
+import { openMenu } from '../../components/menu.tsx';
+import { common } from '../../i18n/common.ts';
+import { clock } from '../../i18n/language.ts';
+import { isHidden, isLoved, recordingOf } from '../../state/library/marks.ts';
+import { titleOf } from '../../components/names.ts';
+import { songMenu } from '../../library/words.ts';
+import { current, isPlaying, position } from '../../state/player/now.ts';
+import { toggle } from '../../state/player/player.ts';
+import { type Keyboard, pressKey } from './keyboard.ts';
+import { ArtistLinks } from './links.tsx';
+import type { Picked } from './list.ts';
+import { menuOf } from './menu.ts';
+import { pointerHandlers } from './pointer.ts';
+import './row.css';
+import { words } from '../../song-list/words.ts';
+
+/** Songs of this length and longer have a whole line. */
+const LONGEST_MS = 7 * 60_000;
+
+const lineOf = (durationMs: number, isCurrent: boolean): Record<string, string | number> => ({
+  '--length': Math.min(1, durationMs / LONGEST_MS),
+  '--played': `${isCurrent ? (position.value * 100_000) / Math.max(durationMs, 1) : 0}%`,
+});
+
+const Bars = (): VNode => (
+  <span class={`bars ${isPlaying.value ? '' : 'still'}`} aria-hidden="true">
+    <i />
+    <i />
+    <i />
+  </span>
+);
+
+export function Row<T>({
+  item,
+  index,
+  isStop,
+  ...keyboard
+}: Picked<T> & Keyboard<T> & { readonly isStop: boolean }): VNode {
+  const { list, selection } = keyboard;
+  const row = { item, index };
+  const song = list.songOf(item);
+  const missing = song ? undefined : list.missing?.(item);
+  const title = song ? titleOf(song) : missing?.title || common.unknownTitle;
+  const durationMs = song?.durationMs ?? missing?.durationMs ?? 0;
+  const isCurrent = list.isCurrent?.(item) ?? (song !== null && current.value?.id === song.id);
+  const isSounding = isCurrent && isPlaying.value;
+  const number = list.numberOf?.(item);
+  const detail =
+    missing?.detail ?? list.detail?.(item) ?? (song && number === undefined && <ArtistLinks song={song} />);
+  const isAway = song === null || song.machines === 0 || isHidden(song);
+  const play = (): void => {
+    if (song) list.onPlay(item, index);
+  };
+  const pressButton = (): void => {
+    if (selection.isByTouch.peek()) selection.toggle(list, row);
+    else if (isCurrent) toggle();
+    else play();
+  };
+  return (
+    <div
+      role="row"
+      class={`song ${number === undefined ? 'with-cover' : ''} ${isAway ? 'away' : ''} ${list.classOf?.(item) ?? ''}`}
+      tabIndex={isStop ? 0 : -1}
+      data-index={index}
+      aria-rowindex={index + 1}
+      aria-current={isCurrent ? 'true' : undefined}
+      aria-selected={selection.rows.value.has(list.keyOf(item))}
+      style={lineOf(durationMs, isCurrent)}
+      onFocusIn={() => (selection.focused.value = index)}
+      onKeyDown={(event) => pressKey(event, row, keyboard)}
+      {...pointerHandlers(row, { list, selection, title, play })}
+    >
+      <span role="gridcell">
+        <button
+          type="button"
+          class="song-play"
+          disabled={song === null}
+          aria-label={isSounding ? common.pause : songMenu.playNow(title)}
+          // The second click of a double-click would pause again.
+          onClick={({ detail: clicks }) => clicks < 2 && pressButton()}
+        >
+          {isCurrent ? (
+            <Bars />
+          ) : number === undefined ? (
+            <Cover id={song?.cover} name={song?.album || title} pixels={96} />
+          ) : (
+            <span class="number" data-number={number || ''} />
+          )}
+          {song && <Icon name={isSounding ? 'pause' : 'play'} />}
+        </button>
+      </span>
+      <div class="song-names cut">
+        <span role="gridcell" class="song-title" dir="auto">
+          {list.marked === undefined ? title : <Marked text={title} words={list.marked} />}
+        </span>
+        {detail && (
+          <span role="gridcell" class="song-detail soft small cut" dir="auto">
+            {detail}
+          </span>
+        )}
+      </div>
+      {list.columns?.(item)}
+      <span role="gridcell" class="line">
+        {song && isLoved(recordingOf(song)) && (
+          <span class="song-loved" role="img" aria-label={common.loved}>
+            <Icon name="heart" />
+          </span>
+        )}
+        {list.more?.(item)}
+      </span>
+      <span role="gridcell" class="song-time number soft small">
+        {durationMs > 0 ? clock(durationMs / 1000) : ''}
+      </span>
+      <span role="gridcell" class="song-actions">
+        <IconButton
+          icon="more"
+          label={songMenu.moreAbout(title)}
+          aria-haspopup="menu"
+          onClick={(event) => openMenu(event, title, menuOf(list, selection.around(list, row)))}
+        />
+        {list.onMove && <IconButton icon="grip" class="grip" label={words.move(title)} title={words.moveHow} />}
+      </span>
+    </div>
+  );
+}
+
+/** A row whose song has not arrived yet. */
+export const WaitingRow = ({ index }: { readonly index: number }): VNode => (
+  <div role="row" class="song with-cover" aria-rowindex={index + 1} aria-busy="true">
+    <span role="gridcell" />
+    <span role="gridcell" class="waiting later" style={{ width: `${30 + ((index * 17) % 40)}%` }} />
+  </div>
+);

@@ -1,0 +1,125 @@
+// Actions for songs, in the menu of each song and of a selection.
+import type { SongJson } from '../../../lib/api/songs.ts';
+import { isGuest } from '../../api/session.ts';
+import { startSongRadio } from '../../state/player/radio.ts';
+import { near, radio } from '../../recommendations/words.ts';
+import { later } from '../../components/later.ts';
+import type { MenuItem } from '../../components/menu.tsx';
+import { navigate } from '../../components/navigate.ts';
+import { openSheet } from '../../components/sheet.tsx';
+import { tellTrouble } from '../../components/toast.tsx';
+import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
+import { queue } from '../../state/player/now.ts';
+import { addTo, lastUsed } from '../../state/playlists/last-used.ts';
+import { common } from '../../i18n/common.ts';
+import { hide, isHidden, isLoved, love, recordingOf, unhide } from '../../state/library/marks.ts';
+import { songMenu as words } from '../../library/words.ts';
+
+export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'next', words.isNext(songs.length));
+export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
+
+const adding = later(() => import('../playlists/add-sheet.tsx'));
+const making = later(() => import('../../state/playlists/making.ts'));
+const correcting = later(() => import('../song-details/correct-sheet.tsx'));
+const details = later(() => import('../song-details/details-sheet.tsx'));
+const downloading = later(() => import('../song-details/download.ts'));
+
+/** A phone's menu would get too long with Download, so it is only in the details dialog there. */
+const phone = matchMedia('(max-width: 700px)');
+
+function detailItems(song: SongJson): MenuItem[] {
+  const show: MenuItem = {
+    icon: 'info',
+    text: isGuest.value ? words.details : words.detailsAndRating,
+    act: async () => openSheet((await details()).songDetailsSheet(song)),
+  };
+  if (phone.matches) return [show];
+  return [show, { icon: 'download', text: words.download, act: async () => (await downloading()).download(song) }];
+}
+
+/** Opens the dialog that adds songs to a playlist. */
+export async function addToPlaylist(songs: readonly SongJson[]): Promise<void> {
+  const { addSheet } = await adding();
+  openSheet(addSheet(songs));
+}
+
+/** Adds songs to the playlist that was used last. */
+async function addToLast(songs: readonly SongJson[]): Promise<void> {
+  const { addChosen } = await making();
+  if (lastUsed.value !== null)
+    await addChosen(
+      lastUsed.value,
+      songs.map(({ id }) => id),
+    );
+}
+
+/** Opens the dialog that puts tags right for the whole house. */
+export async function correct(songs: readonly SongJson[]): Promise<void> {
+  const { correctSheet } = await correcting();
+  openSheet(correctSheet(songs));
+}
+
+/** Hides songs, also from what is playing. */
+async function neverPlay(songs: readonly SongJson[]): Promise<void> {
+  await hide(songs);
+  const hidden = new Set(songs.map(recordingOf));
+  removeEntries(queue.peek().entries.flatMap(({ id, song }) => (hidden.has(recordingOf(song)) ? [id] : [])));
+}
+
+/** Menu items for one song or several. Guests get those that change nothing. */
+export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
+  const [song] = songs;
+  if (song === undefined) return [];
+  const ids = songs.map(recordingOf);
+  const areLoved = ids.every(isLoved);
+  const artist = songs.length === 1 ? song.artists?.[0] : undefined;
+  return [
+    { icon: 'queue', text: words.playNext, key: 'N', act: () => playNext(songs) },
+    { icon: 'plus', text: words.addToQueue, act: () => addToQueue(songs) },
+    ...(songs.length === 1
+      ? ([
+          { icon: 'radio', text: radio.fromIt, act: () => startSongRadio(song) },
+          { icon: 'wave', text: near.likeIt, act: () => navigate(`/like/${song.id}`) },
+        ] satisfies MenuItem[])
+      : []),
+    ...(isGuest.value
+      ? []
+      : ([
+          {
+            icon: 'heart',
+            text: areLoved ? words.loveNoMore : common.love,
+            key: 'L',
+            act: () => love('songs', ids, !areLoved),
+          },
+          { icon: 'list', text: words.addToPlaylist, key: 'A', act: () => addToPlaylist(songs) },
+          ...(lastUsed.value === null
+            ? []
+            : [{ icon: 'list', text: addTo(lastUsed.value.name), act: () => addToLast(songs) } as const]),
+        ] satisfies MenuItem[])),
+    ...(songs.length === 1 && song.albumId != null
+      ? [{ icon: 'album', text: words.goToAlbum, act: () => navigate(`/albums/${song.albumId}`) } as const]
+      : []),
+    ...(artist === undefined
+      ? []
+      : [{ icon: 'artist', text: words.goToArtist, act: () => navigate(`/artists/${artist.id}`) } as const]),
+    ...(songs.length === 1 ? detailItems(song) : []),
+    ...(isGuest.value
+      ? []
+      : ([
+          { icon: 'pen', text: words.correct, key: 'E', act: () => correct(songs) },
+          songs.every(isHidden)
+            ? { icon: 'play', text: words.playAgain, act: () => unhide(songs) }
+            : { icon: 'close', text: words.never, act: () => neverPlay(songs) },
+        ] satisfies MenuItem[])),
+  ];
+}
+
+/** Does what a key of the menu says, for the songs that are chosen. */
+export function songKeys(event: KeyboardEvent, songs: readonly SongJson[]): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const item = songMenuOf(songs).find(({ key }) => key === event.key.toUpperCase());
+  if (item === undefined) return;
+  event.preventDefault();
+  event.stopPropagation();
+  Promise.resolve(item.act()).catch(tellTrouble);
+}

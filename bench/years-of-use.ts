@@ -19,7 +19,7 @@ import {
   randomId,
   type SongId,
 } from '../lib/ids.ts';
-import { songIdShown } from '../peer/http/subsonic/ids.ts';
+import { toSubsonicSongId } from '../peer/http/subsonic/ids.ts';
 import { encodePlay, playKey } from '../peer/user-data/play.ts';
 import { encodeProfile, profileKey, profileNamed } from '../peer/user-data/base/profile.ts';
 import { visit } from '../test/browser/app-parts/visitor.ts';
@@ -155,10 +155,10 @@ async function measure(program: string, data: string, songs: readonly string[]):
     if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
     return (await response.json()) as { readonly id: string };
   };
-  const shown = songs.map(songIdShown);
+  const shown = songs.map(toSubsonicSongId);
   const long = songs.slice(0, LONG_PLAYLIST);
   const { playlist } = await time('createPlaylist, 10,000 songs, with its response', () =>
-    anna('createPlaylist', { name: 'Long', songId: long.map(songIdShown) }),
+    anna('createPlaylist', { name: 'Long', songId: long.map(toSubsonicSongId) }),
   );
   const id = await time('the same in the web app, 400 at a time', async () => {
     const created = await post('/api/playlists', { profile: 'Anna', name: 'Also long' });

@@ -1,12 +1,12 @@
 // Builds the tree of commands. Files in command-groups/ declare the commands, and files in commands/ carry them out. A
 // command loads its file when it runs, which saves time.
 import { Command, Option } from 'commander';
-import { declareBegin } from './command-groups/begin.ts';
+import { declareGettingStarted } from './command-groups/begin.ts';
 import { declareDevices } from './command-groups/devices.ts';
-import { declareFindAndPlay } from './command-groups/find-and-play.ts';
-import { declareKeepSongsSafe } from './command-groups/keep-songs-safe.ts';
-import { declareLookInside } from './command-groups/look-inside.ts';
-import { declareMakeItYours } from './command-groups/make-it-yours.ts';
+import { declareBrowseAndPlay } from './command-groups/find-and-play.ts';
+import { declareCopiesAndRecovery } from './command-groups/keep-songs-safe.ts';
+import { declareTroubleshooting } from './command-groups/look-inside.ts';
+import { declareYourLibrary } from './command-groups/make-it-yours.ts';
 import { declareNetwork } from './command-groups/network.ts';
 import { declarePeople } from './command-groups/people.ts';
 import { declarePlaylists } from './command-groups/playlists.ts';
@@ -25,14 +25,14 @@ export function createCommandLine(): Command {
     .option('--debug', 'Show stack traces for errors')
     .addHelpText('after', examples('start ~/Music', 'search rain', 'play please hold'));
 
-  declareBegin(program);
+  declareGettingStarted(program);
   declareService(program);
-  declareFindAndPlay(program);
+  declareBrowseAndPlay(program);
   declareDevices(program);
   declarePlaylists(program);
-  declareMakeItYours(program);
-  declareKeepSongsSafe(program);
-  declareLookInside(program);
+  declareYourLibrary(program);
+  declareCopiesAndRecovery(program);
+  declareTroubleshooting(program);
   declareNetwork(program);
   declarePeople(program);
   program.commandsGroup('Help:').helpCommand('help [command]', 'Show help for a command');

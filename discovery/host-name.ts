@@ -8,7 +8,7 @@ import type { Millis } from '../lib/time.ts';
 import type { Interface } from './interfaces.ts';
 import { NAME_TTL_MS } from './lan-name.ts';
 import { onLinkOf } from './mdns-socket.ts';
-import { answerPlainly, linkOfSimple } from './plain-answer.ts';
+import { sendLegacyResponse, legacyResolverLink } from './plain-answer.ts';
 
 const TTL_SECONDS = NAME_TTL_MS / 1_000;
 /** Twice at least, a second apart at least, then at intervals that double at least (RFC 6762, 8.3): any of them may be lost. Not
@@ -85,10 +85,10 @@ export class HostName {
   #answer(query: QueryPacket, from: RemoteInfo): void {
     const asked = query.questions.filter(({ name }) => name.toLowerCase() === this.#name);
     const types = asked.map(({ type }) => String(type));
-    const link = linkOfSimple(from, this.#port, this.#interfaces);
+    const link = legacyResolverLink(from, this.#port, this.#interfaces);
     if (link !== undefined) {
       const answers: Records = asked.flatMap(({ name, type }) => (['A', 'ANY'].includes(type) ? [{ name, type: 'A', ttl: TTL_SECONDS, data: link.address }] : []));
-      if (asked.length > 0) answerPlainly(this.#mdns, query, answers, { ...from, link });
+      if (asked.length > 0) sendLegacyResponse(this.#mdns, query, answers, { ...from, link });
     } else if (types.includes('A') || types.includes('ANY')) void this.#send(TTL_SECONDS);
     else if (types.includes('AAAA')) void this.#send(TTL_SECONDS, { negativeOnly: true });
   }

@@ -9,14 +9,14 @@ const TTL_MAX_SECONDS = 10;
 
 /** The link on which a simple resolver waits for its answer. undefined for a full one, which asks from mDNS's own port and hears
  *  multicast. An address beyond our links is treated as a full one: nothing is sent where a forged question points. */
-export const linkOfSimple = (
+export const legacyResolverLink = (
   { address, port }: RemoteInfo,
   mdnsPort: number,
   interfaces: readonly Interface[],
 ): Interface | undefined => (port === mdnsPort ? undefined : interfaceTowards(interfaces, address));
 
 /** Without answers it says that the name has no such record, which spares the resolver its timeout. */
-export function answerPlainly(
+export function sendLegacyResponse(
   mdns: MulticastDNS,
   { id, questions }: QueryPacket,
   answers: ResponseOutgoingPacket['answers'],

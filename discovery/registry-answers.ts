@@ -5,7 +5,7 @@ import type { RemoteInfo } from 'node:dgram';
 import type { MulticastDNS, QueryPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import type { Interface } from './interfaces.ts';
 import { onLinkOf } from './mdns-socket.ts';
-import { answerPlainly, linkOfSimple } from './plain-answer.ts';
+import { sendLegacyResponse, legacyResolverLink } from './plain-answer.ts';
 
 type Records = ResponseOutgoingPacket['answers'];
 
@@ -54,7 +54,7 @@ export function answerFromRegistry({ server, port, interfaces }: RegistryAnswers
   };
 
   const answer = (query: QueryPacket, from: RemoteInfo): void => {
-    const link = linkOfSimple(from, port, interfaces());
+    const link = legacyResolverLink(from, port, interfaces());
     if (link === undefined) return server.respondToQuery(query);
     const known = query.questions.flatMap(({ name, type }) =>
       TYPES.flatMap((one) => server.recordsFor(name, one)).map((record) => ({
@@ -65,7 +65,7 @@ export function answerFromRegistry({ server, port, interfaces }: RegistryAnswers
     // the name of a type belongs to everybody, so nobody may say that it has no other record
     if (known.some(({ record, isAsked }) => isAsked || record.type !== 'PTR')) {
       const asked = known.flatMap(({ record, isAsked }) => (isAsked ? [record] : []));
-      answerPlainly(mdns, query, onLink(asked, link), { ...from, link });
+      sendLegacyResponse(mdns, query, onLink(asked, link), { ...from, link });
     }
   };
   mdns.removeAllListeners('query');

@@ -10,7 +10,7 @@ const FIRST = 0xef00;
 const UTF8_BYTES_MAX = 4;
 
 /** Whether Node's text of a name may not lead back to the file: the name has to be read as bytes. */
-export const isDoubtful = (name: string): boolean => /[\uef80-\uefff\ufffd]/.test(name);
+export const mayBeLossy = (name: string): boolean => /[\uef80-\uefff\ufffd]/.test(name);
 
 /** The text of a path or name, from the bytes that the disk has. */
 export function pathFromBytes(bytes: Buffer): string {
@@ -50,7 +50,7 @@ export const readWindows1252 = (bytes: Uint8Array): string =>
     .replace(/[\u0080-\u009f]/g, (control) => WINDOWS_1252[control.charCodeAt(0) - 0x80] as string);
 
 /** A path for people. Bytes that are no UTF-8 are read as Windows-1252, which most such names were written in. */
-export function pathShown(path: string): string {
+export function displayPath(path: string): string {
   return path.replace(BYTES, (character) =>
     readWindows1252(Buffer.of(character.charCodeAt(0) - FIRST)).replace(/[\u0080-\u009f]/, '\ufffd'),
   );

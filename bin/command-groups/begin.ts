@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { allOptions, examples, filePath } from './shared.ts';
 import { addStartOptions } from './start-options.ts';
 
-export function declareBegin(program: Command): void {
+export function declareGettingStarted(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Getting started:');
 

@@ -62,7 +62,7 @@ export function declareDevices(program: Command): void {
     .addHelpText('after', examples('control pause --on kitchen', 'control volume 40 --on kitchen'));
   const simple = [
     ['pause', 'Pause playback', 'pause'],
-    ['play', 'Resume playback', 'goOn'],
+    ['play', 'Resume playback', 'resume'],
     ['next', 'Skip to the next song', 'next'],
     ['previous', 'Go back to the previous song', 'previous'],
   ] as const;

@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import { allOptions, examples, filePath, PLAY_ON, PROFILE, TAKE_OVER } from './shared.ts';
 
-export function declareFindAndPlay(program: Command): void {
+export function declareBrowseAndPlay(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Browse and play:');
 

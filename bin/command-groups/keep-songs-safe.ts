@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { allOptions, examples, filePath, PROFILE } from './shared.ts';
 
-export function declareKeepSongsSafe(program: Command): void {
+export function declareCopiesAndRecovery(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Copies and storage:');
 

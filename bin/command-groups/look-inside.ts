@@ -5,7 +5,7 @@ import { allOptions, collect, examples, filePath } from './shared.ts';
 const GROUP = 'Multicast address and port (default: same as the running spotify-peer, or 239.255.83.80:17783)';
 const INTERFACE = 'Use only this network interface (repeatable; default: same as the running spotify-peer)';
 
-export function declareLookInside(program: Command): void {
+export function declareTroubleshooting(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Status and troubleshooting:');
 

@@ -8,7 +8,7 @@ on Navidrome or another Subsonic server. The server's password is not stored. Na
 imports the playlist files and rating tags in all of this computer's music folders.
 Importing the same data again adds nothing.`;
 
-export function declareMakeItYours(program: Command): void {
+export function declareYourLibrary(program: Command): void {
   const all = allOptions(program);
   program.commandsGroup('Your library:');
 

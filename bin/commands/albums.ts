@@ -6,7 +6,7 @@ import { wholeNumber } from '../options/whole-number.ts';
 import { albumTable, albumText, artistTable, genreTable } from '../output/library.ts';
 import { type Look, lookOf } from '../output/table.ts';
 import { printable } from '../output/text.ts';
-import { findOne, isIdOf, list, type Listed, type Lists, ONE_OF, type Query } from '../resolve/albums.ts';
+import { findOne, isIdOf, list, type Listed, type Lists, SINGULAR, type Query } from '../resolve/albums.ts';
 
 export interface ListOptions extends DataOptions {
   readonly limit?: string;
@@ -83,7 +83,7 @@ function show<Kind extends keyof Lists>(
 ): void {
   if (json) process.stdout.write(`${JSON.stringify(found.items)}\n`);
   if (found.items.length === 0) {
-    throw new PeerError('NOT_FOUND', asked ? printable(`no ${ONE_OF[kind]} matches '${asked}'`) : `no ${kind} found`);
+    throw new PeerError('NOT_FOUND', asked ? printable(`no ${SINGULAR[kind]} matches '${asked}'`) : `no ${kind} found`);
   }
   if (!json) process.stdout.write(`${tableOf(found, lookOf(process.stdout))}\n`);
 }

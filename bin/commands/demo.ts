@@ -10,7 +10,7 @@ import type { Readable } from 'node:stream';
 import { PeerError } from '../../lib/errors.ts';
 import { Client } from '../client.ts';
 import { DEMO_ALBUMS, DEMO_SONGS, MACHINES, type Machine } from '../demo/albums.ts';
-import { livenUp, PEOPLE } from '../demo/people.ts';
+import { seedUserData, PEOPLE } from '../demo/people.ts';
 import { writeMusic } from '../demo/write-music.ts';
 import { program } from '../program.ts';
 import { plural } from '../output/text.ts';
@@ -53,7 +53,7 @@ export async function demo(): Promise<void> {
       `After ${seconds} s, ${first.name} has found all ${plural(songs, 'song')}: ` +
         `${songsAt(first.name).length} of its own and the rest on the other computers.\n`,
     );
-    await livenUp(client);
+    await seedUserData(client);
     process.stdout.write(
       `The library has ${plural(DEMO_ALBUMS.length, 'album')}, plus playlists by ${listOf(PEOPLE.map(({ name }) => name))}.\n\n` +
         `  web app: ${first.http}\n` +

@@ -42,7 +42,7 @@ export async function unhide(words: readonly string[], options: ProfileOptions):
   const profile = profileOf(options);
   const client = await Client.any(dataFolder(options));
   const asked = words.join(' ');
-  const things = meant(await hiddenBy(client, profile), asked);
+  const things = matchHidden(await hiddenBy(client, profile), asked);
   const [one, ...others] = things;
   if (!one)
     throw new PeerError(
@@ -60,7 +60,7 @@ export async function unhide(words: readonly string[], options: ProfileOptions):
 }
 
 /** By the start of an id, by the very name, or by words of it. */
-function meant(hidden: readonly Hidden[], asked: string): readonly Hidden[] {
+function matchHidden(hidden: readonly Hidden[], asked: string): readonly Hidden[] {
   const wanted = comparable(asked);
   const tests: ((thing: Hidden) => boolean)[] = [
     ({ id }) => asked.length >= 8 && id.startsWith(asked),

@@ -7,10 +7,10 @@ import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../options/data-folder.ts';
 import { type ListenOptions, listeningOf, settingsHere } from '../options/network.ts';
 import { type FilterOptions, filterOf } from '../monitor/filter.ts';
-import { Heard } from '../monitor/heard.ts';
+import { TrafficLog } from '../monitor/heard.ts';
 import { jsonLine, linesFor } from '../monitor/lines.ts';
 import { MachineNames } from '../monitor/machine-names.ts';
-import { Reader } from '../monitor/reading.ts';
+import { DatagramDecoder } from '../monitor/reading.ts';
 import { replay } from '../monitor/replay.ts';
 import { View } from '../monitor/view.ts';
 import { watch } from '../monitor/watch.ts';
@@ -28,8 +28,8 @@ export async function monitor({ json = false, ...options }: MonitorOptions): Pro
   const settings = await settingsHere(folder);
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
   const names = new MachineNames(await namesHere(folder, network, settings?.identity.peer));
-  const reader = new Reader({ keys: new Keyring(network, { wall: () => Date.now() }), group });
-  const heard = new Heard({ reader, names, isWanted: filterOf(options, names) });
+  const reader = new DatagramDecoder({ keys: new Keyring(network, { wall: () => Date.now() }), group });
+  const heard = new TrafficLog({ reader, names, isWanted: filterOf(options, names) });
   // A choice of machine or kind is meant to show beats too.
   const all = Boolean(options.kind ?? options.machine ?? options.in);
   const common = {

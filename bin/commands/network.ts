@@ -10,7 +10,7 @@ import { profileOf } from '../options/profile.ts';
 import { exposureNotices } from '../output/exposure.ts';
 import { RESTORE_COPIES } from '../output/recovery.ts';
 import { plural, printable } from '../output/text.ts';
-import { madeText } from '../output/user-data-counts.ts';
+import { userDataCountsText } from '../output/user-data-counts.ts';
 import { tellWritten } from '../output/user-data.ts';
 import { program, startLine } from '../program.ts';
 import { handOverLastCopies } from './hand-over.ts';
@@ -107,7 +107,7 @@ const exposedLine = ({ open: isOpen, came }: NetworkJson): string =>
   isOpen && came ? `Private playlists and private listening are now visible to everyone. To hide them again, run: ${program} network back\n` : '';
 
 const cameLine = ({ came, songsCame }: NetworkJson): string =>
-  (came ? `Copied ${madeText(came)} from the previous network\n` : '') +
+  (came ? `Copied ${userDataCountsText(came)} from the previous network\n` : '') +
   (songsCame ? `Brought ${plural(songsCame, 'song')} with no original file. To turn them into files, run: ${RESTORE_COPIES}\n` : '');
 
 const songsStayedLine = ({ songsStayed }: NetworkJson): string =>
@@ -121,7 +121,7 @@ const stayedLine = (network: NetworkJson): string => userDataStayedLine(network)
 const userDataStayedLine = ({ stayed, open: isOpen }: NetworkJson): string => {
   if (!stayed) return '';
   const who = isOpen ? 'everyone on the local network' : 'all computers in this network';
-  return `Left behind in the previous network: ${madeText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;
+  return `Left behind in the previous network: ${userDataCountsText(stayed)}. To switch back, run: ${program} network back\nTo share them permanently with ${who}, run: ${program} network join --bring\n`;
 };
 
 const machinesHere = async (client: Client): Promise<string[]> =>

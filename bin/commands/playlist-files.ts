@@ -19,7 +19,7 @@ import { program } from '../program.ts';
 import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
 
 /** Songs that are named when nobody has them. */
-const NAMED_MAX = 10;
+const LISTED_MAX = 10;
 
 export async function importFiles(
   paths: readonly string[],
@@ -29,7 +29,7 @@ export async function importFiles(
   const client = await Client.any(dataFolder(options));
   if (paths.length === 0 && name)
     throw new PeerError('BAD_USAGE', `specify a file, for example: ${program} playlist import FILE --name …`);
-  if (paths.length === 0) return offer(client, options);
+  if (paths.length === 0) return listPlaylistFiles(client, options);
   if (name && paths.length > 1)
     throw new PeerError('BAD_USAGE', '--name can only be used when importing a single file');
   await hintAtNewProfile(client, options);
@@ -44,14 +44,14 @@ export async function importFiles(
       if (!options.json) process.stdout.write(describe(playlist));
     } catch (error) {
       // one that cannot be read holds the others not up
-      process.stderr.write(`${printable(`spotify-peer: ${whyOf(error, path)}`)}\n`);
+      process.stderr.write(`${printable(`spotify-peer: ${failureText(error, path)}`)}\n`);
       process.exitCode = FAILED;
     }
   }
   if (options.json) process.stdout.write(`${JSON.stringify(imported)}\n`);
 }
 
-function whyOf(error: unknown, path: string): string {
+function failureText(error: unknown, path: string): string {
   switch (codeOf(error)) {
     case 'EXISTS':
       return `${path}: ${messageOf(error)} (use --name)`;
@@ -73,15 +73,15 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
         ? '1 song is unavailable. It stays in the playlist and will play once a computer has it:'
         : `${many} songs are unavailable. They stay in the playlist and will play once a computer has them:`,
     );
-    lines.push(...missing.slice(0, NAMED_MAX).map((song) => `  ${song}`));
-    if (missing.length > NAMED_MAX) lines.push(`  and ${missing.length - NAMED_MAX} more`);
+    lines.push(...missing.slice(0, LISTED_MAX).map((song) => `  ${song}`));
+    if (missing.length > LISTED_MAX) lines.push(`  and ${missing.length - LISTED_MAX} more`);
   }
   if (streams > 0) lines.push(`Skipped ${plural(streams, 'URL')}`);
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
 /** Files in the music folders stay files until somebody wants them as playlists. */
-async function offer(client: Client, { json }: ProfileOptions): Promise<void> {
+async function listPlaylistFiles(client: Client, { json }: ProfileOptions): Promise<void> {
   const paths = await client.api('GET /api/playlists/files');
   if (json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
   if (paths.length === 0)

@@ -1,7 +1,7 @@
 // Songs that words find.
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { machinesHere } from '../output/availability.ts';
+import { onlineMachineCounts } from '../output/availability.ts';
 import { lookOf, songTable } from '../output/table.ts';
 import { wholeNumber } from '../options/whole-number.ts';
 
@@ -22,6 +22,6 @@ export async function search(words: readonly string[], { limit, json, ...options
     process.stdout.write(`${JSON.stringify(songs)}\n`);
     return;
   }
-  const machines = await machinesHere(client, songs);
+  const machines = await onlineMachineCounts(client, songs);
   process.stdout.write(`${songTable(songs, { ...lookOf(process.stdout), total, machines })}\n`);
 }

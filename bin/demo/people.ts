@@ -45,7 +45,7 @@ const LOVED = 4;
 const HOUR_MS = 3_600_000;
 
 /** Lets the people make their playlists, and star and play what they love, on a machine that knows all songs. */
-export async function livenUp(client: Client): Promise<void> {
+export async function seedUserData(client: Client): Promise<void> {
   const { songs } = await client.search('', 1_000);
   await Promise.all(PEOPLE.map((person) => live(person, { client, songs })));
 }

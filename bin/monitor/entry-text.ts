@@ -3,30 +3,30 @@ import { passedWords } from '../output/coordination-words.ts';
 import { plural } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
 import type { Entry } from './heard.ts';
-import type { News } from './machines.ts';
-import { type Facts, factsOf, textOf } from './message-text.ts';
-import { namesFacts, namesText } from './names-text.ts';
-import type { Said } from './reading.ts';
-import { whyUnread } from './troubles.ts';
+import type { ClusterEvent } from './machines.ts';
+import { type JsonFields, messageJson, messageText } from './message-text.ts';
+import { namesJson, namesText } from './names-text.ts';
+import type { DatagramContent } from './reading.ts';
+import { rejectionReason } from './troubles.ts';
 
-export function newsText(news: News, nameOf: NameOf): string {
+export function clusterEventText(news: ClusterEvent, nameOf: NameOf): string {
   if (news.kind === 'coordinates') return `${nameOf(news.peer)} is now the coordinator, term ${news.term}`;
   return passedWords([news.role], { from: news.from && nameOf(news.from), to: nameOf(news.peer) });
 }
 
 /** Sender of an entry: its name, or its address where no name can be known. */
-export const whoOf = ({ said, from }: Entry, nameOf: NameOf): string =>
+export const senderName = ({ said, from }: Entry, nameOf: NameOf): string =>
   'sender' in said && said.sender ? nameOf(said.sender.peer) : from;
 
 export function entryText({ said, overtaken }: Entry, nameOf: NameOf): string {
   if (said.kind === 'names') return namesText(said.packet);
-  if (said.kind !== 'message') return whyUnread(said) as string;
+  if (said.kind !== 'message') return rejectionReason(said) as string;
   const late = overtaken > 0 ? ` (arrived after ${plural(overtaken, 'newer operation')})` : '';
-  return textOf(said.message, said.sender.peer, nameOf) + late;
+  return messageText(said.message, said.sender.peer, nameOf) + late;
 }
 
 /** JSON of one datagram. Scripts rely on these fields: new ones may come, and none goes. */
-export function entryFacts({ at, place, from, size, said, news, overtaken }: Entry): Facts {
+export function entryJson({ at, place, from, size, said, news, overtaken }: Entry): JsonFields {
   const sender = 'sender' in said && said.sender ? { peer: said.sender.peer, counter: said.sender.counter } : {};
   return {
     at: Math.round(at),
@@ -40,12 +40,12 @@ export function entryFacts({ at, place, from, size, said, news, overtaken }: Ent
   };
 }
 
-function saidFacts(said: Said): Facts {
+function saidFacts(said: DatagramContent): JsonFields {
   switch (said.kind) {
     case 'message':
-      return factsOf(said.message);
+      return messageJson(said.message);
     case 'names':
-      return namesFacts(said.packet);
+      return namesJson(said.packet);
     case 'unknown':
       return { kind: said.kind };
     case 'malformed':

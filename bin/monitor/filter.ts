@@ -4,7 +4,7 @@ import type { Message } from '../../lib/protocol/messages.ts';
 import { isMeant } from '../resolve/peer.ts';
 import type { MachineNames } from './machine-names.ts';
 import { type NamesPacket, namesText } from './names-text.ts';
-import { kindOfReading, LIVE_PLACES, PLACES, type Reading, type Said } from './reading.ts';
+import { kindOfDatagram, LIVE_PLACES, PLACES, type DecodedDatagram, type DatagramContent } from './reading.ts';
 
 export interface FilterOptions {
   /** Names, ids or addresses of machines. */
@@ -17,7 +17,7 @@ export interface FilterOptions {
 
 /** Kinds that `--kind` takes. */
 const KINDS: Readonly<
-  Record<Message['kind'] | NamesPacket['kind'] | Exclude<Said['kind'], 'message' | 'names'>, true>
+  Record<Message['kind'] | NamesPacket['kind'] | Exclude<DatagramContent['kind'], 'message' | 'names'>, true>
 > = {
   ...{ beat: true, pulse: true, goodbye: true, ping: true, pong: true, operations: true, challenge: true, proof: true },
   ...{ election: true, answer: true, coordinator: true, suspect: true, promised: true, grant: true, revoke: true },
@@ -42,10 +42,10 @@ function isNamed(packet: NamesPacket, machines: readonly string[]): boolean {
 export function filterOf(
   { machine = [], in: places = [], kind: kinds = [], replay }: FilterOptions,
   names: MachineNames,
-): (reading: Reading) => boolean {
+): (reading: DecodedDatagram) => boolean {
   checkWords('--in', places, replay === undefined ? LIVE_PLACES : PLACES);
   checkWords('--kind', kinds, Object.keys(KINDS));
-  const isOfMachine = ({ said, from }: Reading): boolean => {
+  const isOfMachine = ({ said, from }: DecodedDatagram): boolean => {
     if (machine.includes(from)) return true;
     if (said.kind === 'names') return isNamed(said.packet, machine);
     if (!('sender' in said) || !said.sender) return false;
@@ -54,6 +54,6 @@ export function filterOf(
   };
   return (reading) =>
     (places.length === 0 || places.includes(reading.place)) &&
-    (kinds.length === 0 || kinds.includes(kindOfReading(reading))) &&
+    (kinds.length === 0 || kinds.includes(kindOfDatagram(reading))) &&
     (machine.length === 0 || isOfMachine(reading));
 }

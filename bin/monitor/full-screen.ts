@@ -1,7 +1,7 @@
 // The monitor on a whole terminal: paints some times a second, and takes keys until somebody quits.
 import type { Millis, WallClock } from '../../lib/time.ts';
 import { colorsFor } from '../output/table.ts';
-import type { Heard } from './heard.ts';
+import type { TrafficLog } from './heard.ts';
 import { screenLines } from './screen.ts';
 import { Terminal } from './terminal.ts';
 import type { Key, View } from './view.ts';
@@ -11,7 +11,7 @@ const PAINT_EVERY_MS: Millis = 250;
 const SAMPLES = 8;
 
 export interface FullScreenOptions {
-  readonly heard: Heard;
+  readonly heard: TrafficLog;
   readonly view: View;
   readonly title: () => string;
   /** Text at the right of the title. */
@@ -20,7 +20,7 @@ export interface FullScreenOptions {
 }
 
 /** True for a terminal that can place its cursor. */
-export const isScreen = (env: NodeJS.ProcessEnv = process.env): boolean =>
+export const supportsFullScreen = (env: NodeJS.ProcessEnv = process.env): boolean =>
   process.stdout.isTTY === true && env['TERM'] !== 'dumb';
 
 export class FullScreen {

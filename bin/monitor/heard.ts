@@ -4,16 +4,16 @@ import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { WallClock } from '../../lib/time.ts';
 import { type Arrival, Arrivals } from './arrivals.ts';
 import type { MachineNames } from './machine-names.ts';
-import { Machines, type News } from './machines.ts';
-import type { Datagram, Reader, Reading } from './reading.ts';
-import { isCopy, type Trouble, Troubles } from './troubles.ts';
+import { Machines, type ClusterEvent } from './machines.ts';
+import type { Datagram, DatagramDecoder, DecodedDatagram } from './reading.ts';
+import { isDuplicate, type Rejection, Rejections } from './troubles.ts';
 
 /** Messages of each list: many screens to scroll back. */
 const ENTRIES_MAX = 2_000;
 
 /** A datagram with what the monitor noticed about it. */
-export interface Entry extends Reading {
-  readonly news: readonly News[];
+export interface Entry extends DecodedDatagram {
+  readonly news: readonly ClusterEvent[];
   /** Operations heard before that come after the first of these in the order of all machines. */
   readonly overtaken: number;
   /** Operations that were heard before. Peers say each several times. */
@@ -38,7 +38,7 @@ function isBackground(entry: Entry): boolean {
   if (news.length > 0) return false;
   if (isRepeated) return true;
   if (said.kind === 'message') return said.message.kind === 'beat' || said.message.kind === 'pulse';
-  if (said.kind !== 'names') return isCopy(said) || (said.kind === 'dropped' && said.elsewhere !== undefined);
+  if (said.kind !== 'names') return isDuplicate(said) || (said.kind === 'dropped' && said.elsewhere !== undefined);
   const { questions, records } = said.packet;
   return ![...questions, ...records].some(({ name, data = '' }: { name: string; data?: string }) =>
     `${name} ${data}`.includes(SERVICE_TYPE),
@@ -66,30 +66,30 @@ export interface Lists {
   readonly messages: readonly Entry[];
   readonly duties: readonly Entry[];
   readonly arrivals: readonly Arrival[];
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly Rejection[];
 }
 
-export interface HeardOptions {
-  readonly reader: Reader;
+export interface TrafficLogOptions {
+  readonly reader: DatagramDecoder;
   readonly names: MachineNames;
   /** Choice of messages for the lists. Tables of machines, operations and troubles are about all. */
-  readonly isWanted: (reading: Reading) => boolean;
+  readonly isWanted: (reading: DecodedDatagram) => boolean;
 }
 
-export class Heard {
+export class TrafficLog {
   readonly names: MachineNames;
   readonly machines = new Machines();
   readonly arrivals = new Arrivals();
-  readonly troubles = new Troubles();
+  readonly troubles = new Rejections();
   /** Time of the latest datagram. */
   at: WallClock = 0;
   count = 0;
-  readonly #options: HeardOptions;
+  readonly #options: TrafficLogOptions;
   readonly #everything = new Latest();
   readonly #messages = new Latest();
   readonly #duties = new Latest();
 
-  constructor(options: HeardOptions) {
+  constructor(options: TrafficLogOptions) {
     this.#options = options;
     this.names = options.names;
   }
@@ -119,7 +119,7 @@ export class Heard {
     };
   }
 
-  #learn(reading: Reading): Entry {
+  #learn(reading: DecodedDatagram): Entry {
     const { at, place, from, size, said } = reading;
     this.troubles.hear(reading);
     if (said.kind === 'names') this.names.learn(said.packet);

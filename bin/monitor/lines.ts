@@ -2,15 +2,15 @@
 import type { Writable } from 'node:stream';
 import { plural, printable } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
-import { clockText, entryFacts, entryText, newsText, whoOf } from './entry-text.ts';
+import { clockText, entryJson, entryText, clusterEventText, senderName } from './entry-text.ts';
 import type { Entry } from './heard.ts';
-import { isCopy } from './troubles.ts';
+import { isDuplicate } from './troubles.ts';
 
 /** Turns a datagram into lines. @param missed datagrams that the monitor itself lost since the last one */
 export type ToLines = (entry: Entry, missed: number) => string;
 
 export const jsonLine: ToLines = (entry, missed) => {
-  const facts = entryFacts(entry);
+  const facts = entryJson(entry);
   if (missed > 0) facts['missed'] = missed;
   return `${JSON.stringify(facts)}\n`;
 };
@@ -23,12 +23,12 @@ const WHO_COLUMNS = 12;
 export const linesFor =
   (nameOf: NameOf, { copies = false } = {}): ToLines =>
   (entry, missed) => {
-    if (!copies && missed === 0 && isCopy(entry.said)) return '';
+    if (!copies && missed === 0 && isDuplicate(entry.said)) return '';
     const time = clockText(entry.at);
     const lines = [
       ...(missed > 0 ? [`* the monitor fell behind and missed ${plural(missed, 'datagram')}`] : []),
-      ...entry.news.map((news) => `* ${newsText(news, nameOf)}`),
-      `${entry.place.padEnd(PLACE_COLUMNS)} ${whoOf(entry, nameOf).padEnd(WHO_COLUMNS)} ${entryText(entry, nameOf)}`,
+      ...entry.news.map((news) => `* ${clusterEventText(news, nameOf)}`),
+      `${entry.place.padEnd(PLACE_COLUMNS)} ${senderName(entry, nameOf).padEnd(WHO_COLUMNS)} ${entryText(entry, nameOf)}`,
     ];
     return lines.map((line) => `${time} ${printable(line)}\n`).join('');
   };

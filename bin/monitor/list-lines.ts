@@ -1,15 +1,15 @@
 // The lower half of the screen: one of four lists, the newest at its end.
 import { type Look, table } from '../output/table.ts';
 import { fit } from '../output/text.ts';
-import { clockText, entryText, newsText, whoOf } from './entry-text.ts';
-import type { Entry, Heard } from './heard.ts';
+import { clockText, entryText, clusterEventText, senderName } from './entry-text.ts';
+import type { Entry, TrafficLog } from './heard.ts';
 import { operationText } from './message-text.ts';
-import { isCopy, whyUnread } from './troubles.ts';
+import { isDuplicate, rejectionReason } from './troubles.ts';
 import type { View } from './view.ts';
 import { wrap } from './wrap.ts';
 
 export interface ListOptions {
-  readonly heard: Heard;
+  readonly heard: TrafficLog;
   readonly look: Look;
   /** Lines that there is room for. */
   readonly rows: number;
@@ -63,16 +63,22 @@ function entryLines(
   view: View,
   { heard: { names }, look: { width, colors } }: ListOptions,
 ): readonly string[] {
-  const who = whoOf(entry, names.of);
+  const who = senderName(entry, names.of);
   // News stand for the beat that brought them.
-  const news = entry.news.map((one) => newsText(one, names.of)).join('; ');
+  const news = entry.news.map((one) => clusterEventText(one, names.of)).join('; ');
   const text = news || entryText(entry, names.of);
   if (!has(`${who} ${text}`, view)) return [];
   const isWide = width >= WIDE;
   const time = clockText(entry.at, isWide ? 1 : 0);
   const head = `${colors.dim(time)} ${colors.bold(fit(who, WHO_COLUMNS))} `;
   const indent = time.length + WHO_COLUMNS + 2;
-  const paint = news ? colors.cyan : isCopy(entry.said) ? colors.dim : whyUnread(entry.said) ? colors.yellow : String;
+  const paint = news
+    ? colors.cyan
+    : isDuplicate(entry.said)
+      ? colors.dim
+      : rejectionReason(entry.said)
+        ? colors.yellow
+        : String;
   // Beats come too fast to be read whole, unless the list stands still.
   const most = view.all && !view.frozen ? 1 : WRAPPED_MAX;
   const lines = wrap(text, { width: width - (isWide ? indent : 2), most });

@@ -18,7 +18,7 @@ const PULSES_MAX = 100;
 const DRIFT = 1.1;
 
 /** A change that people want to see at once. */
-export type News =
+export type ClusterEvent =
   | { readonly kind: 'coordinates'; readonly peer: PeerId; readonly term: Term }
   | { readonly kind: 'holds'; readonly role: Role; readonly peer: PeerId; readonly from: PeerId | undefined };
 
@@ -95,7 +95,7 @@ export class Machines {
   hear(
     message: Message,
     { sender, from, at }: { readonly sender: Sender; readonly from: string; readonly at: WallClock },
-  ): readonly News[] {
+  ): readonly ClusterEvent[] {
     const before = this.#known.get(sender.peer);
     const machine = before?.bootId === sender.bootId ? before : new Machine(sender);
     if (machine !== before) this.#known.set(sender.peer, machine);
@@ -115,10 +115,10 @@ export class Machines {
   }
 
   /** @param last an earlier pulse of that machine; without one, nobody knows since when it does what it does */
-  #newsOf({ peer, pulse, coordinates, roles }: Machine, last: Pulse | undefined): readonly News[] {
+  #newsOf({ peer, pulse, coordinates, roles }: Machine, last: Pulse | undefined): readonly ClusterEvent[] {
     if (!pulse || pulse === last) return [];
     const isNew = coordinates && last !== undefined && (last.coordinator !== peer || last.term !== pulse.term);
-    const news: News[] = isNew ? [{ kind: 'coordinates', peer, term: pulse.term }] : [];
+    const news: ClusterEvent[] = isNew ? [{ kind: 'coordinates', peer, term: pulse.term }] : [];
     for (const role of roles) {
       if (last?.claims.some((claim) => claim.role === role)) continue;
       const from = this.#holders.get(role);

@@ -8,10 +8,10 @@ import { describeEvent } from '../../peer/user-data/describe-event.ts';
 import { electionWords, handOverWords, listed, passedWords } from '../output/coordination-words.ts';
 import { coordinationText, type NameOf, pulseText } from './coordination-text.ts';
 
-export type Facts = Record<string, unknown>;
+export type JsonFields = Record<string, unknown>;
 
 /** Nobody reads bytes: hashes are in hex, values are told by their lengths and by what the event log says of them. */
-export function factsOf(message: Message): Facts {
+export function messageJson(message: Message): JsonFields {
   switch (message.kind) {
     case 'beat': {
       const { root, head } = message;
@@ -35,12 +35,12 @@ export function factsOf(message: Message): Facts {
 
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-function operationFacts({ epoch, seq, lamport, key, value }: Operation): Facts {
+function operationFacts({ epoch, seq, lamport, key, value }: Operation): JsonFields {
   const own = { epoch, seq, lamport, key, bytes: value?.byteLength ?? null };
   return isEvent(key) ? { ...describeEvent({ key, value }), ...own } : own;
 }
 
-export function textOf(message: Message, sender: PeerId, nameOf: NameOf = shortId): string {
+export function messageText(message: Message, sender: PeerId, nameOf: NameOf = shortId): string {
   switch (message.kind) {
     case 'beat':
       return beatText(message, sender, nameOf);

@@ -1,6 +1,6 @@
 // Datagrams of mDNS, by which machines find each other's names (RFC 6762), in words and for programs.
 import { type Answer, decode, type Packet } from 'dns-packet';
-import type { Facts } from './message-text.ts';
+import type { JsonFields } from './message-text.ts';
 
 /** Longest datagram that RFC 6762 allows (section 17). */
 const BYTES_MAX = 9_000;
@@ -63,7 +63,7 @@ function dataText(type: string, data: unknown): string {
   return '';
 }
 
-export const namesFacts = ({ kind, questions, records, more }: NamesPacket): Facts => ({
+export const namesJson = ({ kind, questions, records, more }: NamesPacket): JsonFields => ({
   kind,
   questions,
   records,

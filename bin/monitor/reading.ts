@@ -31,7 +31,7 @@ export interface Sender {
   readonly counter: number;
 }
 
-export type Said =
+export type DatagramContent =
   | { readonly kind: 'message'; readonly sender: Sender; readonly message: Message }
   | { readonly kind: 'names'; readonly packet: NamesPacket }
   /** A message of another version. */
@@ -44,26 +44,26 @@ export type Said =
       readonly elsewhere?: Elsewhere;
     };
 
-export interface Reading {
+export interface DecodedDatagram {
   readonly at: WallClock;
   readonly place: Place;
   readonly from: string;
   readonly size: number;
-  readonly said: Said;
+  readonly said: DatagramContent;
 }
 
-export interface ReaderOptions {
+export interface DatagramDecoderOptions {
   readonly keys: Keyring;
   /** Base address of the groups, and their port. */
   readonly group: { readonly host: string; readonly port: number };
 }
 
 /** Opens and decodes datagrams. Never throws, whatever the bytes, and remembers a bounded number of senders. */
-export class Reader {
+export class DatagramDecoder {
   readonly #opener: Opener;
   readonly #places: ReadonlyMap<string, Place>;
 
-  constructor({ keys, group: { host, port } }: ReaderOptions) {
+  constructor({ keys, group: { host, port } }: DatagramDecoderOptions) {
     this.#opener = new Opener({ keys });
     this.#places = new Map<string, Place>([
       [`${groupAddress(host, 'members')}:${port}`, 'members'],
@@ -74,7 +74,7 @@ export class Reader {
   }
 
   /** @returns undefined for traffic of other programs, which recordings are full of */
-  read({ at, from, fromPort, to, toPort, bytes }: Datagram): Reading | undefined {
+  read({ at, from, fromPort, to, toPort, bytes }: Datagram): DecodedDatagram | undefined {
     const place =
       this.#places.get(`${to}:${toPort}`) ?? (fromPort === MDNS_PORT || toPort === MDNS_PORT ? 'names' : 'unicast');
     const said = place === 'names' ? readNames(bytes) : this.#open(bytes);
@@ -82,7 +82,7 @@ export class Reader {
     return { at, place, from, size: bytes.byteLength, said };
   }
 
-  #open(bytes: Uint8Array): Said {
+  #open(bytes: Uint8Array): DatagramContent {
     const opened = this.#opener.open(bytes);
     if (opened.kind === 'dropped') {
       const { reason } = opened;
@@ -105,10 +105,10 @@ export class Reader {
 }
 
 /** Not even the first bytes are those of a peer. */
-const isOfOthers = (said: Said): boolean =>
+const isOfOthers = (said: DatagramContent): boolean =>
   said.kind === 'dropped' && ['foreign', 'cut', 'oversized'].includes(said.reason) && !said.elsewhere;
 
-function readNames(bytes: Uint8Array): Said {
+function readNames(bytes: Uint8Array): DatagramContent {
   try {
     return { kind: 'names', packet: decodeNames(bytes) };
   } catch (error) {
@@ -117,5 +117,5 @@ function readNames(bytes: Uint8Array): Said {
 }
 
 /** Word that `--kind` knows a datagram by. */
-export const kindOfReading = ({ said }: Reading): string =>
+export const kindOfDatagram = ({ said }: DecodedDatagram): string =>
   said.kind === 'message' ? said.message.kind : said.kind === 'names' ? said.packet.kind : said.kind;

@@ -5,8 +5,8 @@ import { setImmediate } from 'node:timers/promises';
 import { PeerError } from '../../lib/errors.ts';
 import { readCapture } from './captured.ts';
 import { clockText } from './entry-text.ts';
-import { FullScreen, isScreen } from './full-screen.ts';
-import type { Heard } from './heard.ts';
+import { FullScreen, supportsFullScreen } from './full-screen.ts';
+import type { TrafficLog } from './heard.ts';
 import { LineWriter, type ToLines } from './lines.ts';
 import type { View } from './view.ts';
 
@@ -14,7 +14,7 @@ import type { View } from './view.ts';
 const AT_ONCE = 500;
 
 export interface ReplayOptions {
-  readonly heard: Heard;
+  readonly heard: TrafficLog;
   readonly view: View;
   readonly json: boolean;
   readonly toLines: ToLines;
@@ -23,7 +23,7 @@ export interface ReplayOptions {
 
 /** @throws PeerError BAD_FILE, NOT_FOUND if the file has nothing of peers */
 export async function replay({ heard, view, json, toLines, path }: ReplayOptions): Promise<void> {
-  if (json || !isScreen()) {
+  if (json || !supportsFullScreen()) {
     const lines = new LineWriter(process.stdout, toLines);
     for (const datagram of readCapture(path)) {
       const entry = heard.hear(datagram);
@@ -36,7 +36,7 @@ export async function replay({ heard, view, json, toLines, path }: ReplayOptions
 
 /** A damaged recording stays on the screen with all that came before the damage.
  *  @returns whether the recording came to its end before the person left */
-async function onScreen(path: string, heard: Heard, view: View): Promise<boolean> {
+async function onScreen(path: string, heard: TrafficLog, view: View): Promise<boolean> {
   let state = 'reading';
   let hasQuit = false;
   let failure: unknown;

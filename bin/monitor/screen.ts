@@ -2,7 +2,7 @@
 import type { WallClock } from '../../lib/time.ts';
 import { type Column, type Look, table } from '../output/table.ts';
 import { fit, formatAge, formatSpan, plural, widthOf } from '../output/text.ts';
-import type { Heard } from './heard.ts';
+import type { TrafficLog } from './heard.ts';
 import { listLines } from './list-lines.ts';
 import type { Machine } from './machines.ts';
 import { TABS, type View } from './view.ts';
@@ -28,7 +28,7 @@ const RECENT_MS = 2_000;
 const machinesMax = (height: number): number => Math.max(1, Math.floor((height - FRAME_LINES) / 2) - 1);
 
 /** @returns exactly `height` lines */
-export function screenLines(heard: Heard, view: View, options: ScreenOptions): readonly string[] {
+export function screenLines(heard: TrafficLog, view: View, options: ScreenOptions): readonly string[] {
   const { width, height, colors, title, status } = options;
   const room = width - widthOf(status) - 1;
   const machines = machineLines(heard, options);
@@ -47,7 +47,7 @@ export function screenLines(heard: Heard, view: View, options: ScreenOptions): r
   return lines.slice(0, height);
 }
 
-function machineLines(heard: Heard, { width, height, colors, now }: ScreenOptions): readonly string[] {
+function machineLines(heard: TrafficLog, { width, height, colors, now }: ScreenOptions): readonly string[] {
   const isWide = width >= WIDE;
   const nameOf = ({ peer }: Machine): string => heard.names.of(peer);
   const all = heard.machines.all.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));

@@ -3,11 +3,11 @@ import { LRUCache } from 'lru-cache';
 import { shortId } from '../../lib/ids.ts';
 import type { DropReason } from '../../lib/crypto/seal.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { Reading, Said } from './reading.ts';
+import type { DecodedDatagram, DatagramContent } from './reading.ts';
 
 const TROUBLES_MAX = 200;
 
-export interface Trouble {
+export interface Rejection {
   readonly from: string;
   readonly why: string;
   readonly count: number;
@@ -25,7 +25,7 @@ const REASONS: Readonly<Record<DropReason, string>> = {
 };
 
 /** @returns undefined for what can be read */
-export function whyUnread(said: Said): string | undefined {
+export function rejectionReason(said: DatagramContent): string | undefined {
   if (said.kind === 'malformed') return `malformed: ${said.why}`;
   if (said.kind === 'unknown') return 'message from another version';
   if (said.kind !== 'dropped') return undefined;
@@ -35,18 +35,18 @@ export function whyUnread(said: Said): string | undefined {
 }
 
 /** Copies are no trouble: a machine with two interfaces in one LAN hears everything twice. */
-export const isCopy = (said: Said): boolean => said.kind === 'dropped' && said.reason === 'replayed';
+export const isDuplicate = (said: DatagramContent): boolean => said.kind === 'dropped' && said.reason === 'replayed';
 
-export class Troubles {
-  readonly #known = new LRUCache<string, Trouble>({ max: TROUBLES_MAX });
+export class Rejections {
+  readonly #known = new LRUCache<string, Rejection>({ max: TROUBLES_MAX });
 
   /** The latest first. */
-  get all(): readonly Trouble[] {
+  get all(): readonly Rejection[] {
     return [...this.#known.values()];
   }
 
-  hear({ said, from, at }: Reading): void {
-    const why = isCopy(said) ? undefined : whyUnread(said);
+  hear({ said, from, at }: DecodedDatagram): void {
+    const why = isDuplicate(said) ? undefined : rejectionReason(said);
     if (why === undefined) return;
     const key = `${from} ${why}`;
     this.#known.set(key, { from, why, at, count: (this.#known.get(key)?.count ?? 0) + 1 });

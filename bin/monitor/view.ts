@@ -1,5 +1,5 @@
 // Choices of a person on the screen, made by keys.
-import type { Heard, Lists } from './heard.ts';
+import type { TrafficLog, Lists } from './heard.ts';
 
 export const TABS = ['messages', 'order', 'elections', 'trouble'] as const;
 export type Tab = (typeof TABS)[number];
@@ -25,9 +25,9 @@ export class View {
   /** Only lines with this text. */
   find = '';
   isTyping = false;
-  readonly #heard: Heard;
+  readonly #heard: TrafficLog;
 
-  constructor(heard: Heard, { all }: { readonly all: boolean }) {
+  constructor(heard: TrafficLog, { all }: { readonly all: boolean }) {
     this.#heard = heard;
     this.all = all;
   }

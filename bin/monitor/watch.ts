@@ -2,8 +2,8 @@
 import type { Address } from '../../discovery/address.ts';
 import { mayWrite } from '../output/file.ts';
 import { plural, printable } from '../output/text.ts';
-import { FullScreen, isScreen } from './full-screen.ts';
-import type { Heard } from './heard.ts';
+import { FullScreen, supportsFullScreen } from './full-screen.ts';
+import type { TrafficLog } from './heard.ts';
 import { clockText } from './entry-text.ts';
 import { LineWriter, type ToLines } from './lines.ts';
 import { listen } from './listen.ts';
@@ -12,7 +12,7 @@ import type { View } from './view.ts';
 import { onStopSignal } from '../stop-signals.ts';
 
 export interface WatchOptions {
-  readonly heard: Heard;
+  readonly heard: TrafficLog;
   readonly view: View;
   /** Name of the network. */
   readonly network: string;
@@ -36,7 +36,7 @@ export async function watch({
 }: WatchOptions): Promise<void> {
   if (record !== undefined && !(await mayWrite(record, async () => 'evening.pcapng'))) return;
   const recording = record === undefined ? undefined : new Recording(record);
-  const lines = json || !isScreen() ? new LineWriter(process.stdout, toLines) : undefined;
+  const lines = json || !supportsFullScreen() ? new LineWriter(process.stdout, toLines) : undefined;
   let missed = 0;
   const listening = await listen({
     group,

@@ -6,7 +6,10 @@ type Held = Pick<SongJson, 'machines' | 'providers'>;
 
 /** Number of machines for each song. The peer counts machines that hold the original file. If none of them is on, a
  *  machine with the sound in its cache plays the song too. */
-export async function machinesHere(client: Pick<Client, 'status'>, songs: readonly Held[]): Promise<readonly number[]> {
+export async function onlineMachineCounts(
+  client: Pick<Client, 'status'>,
+  songs: readonly Held[],
+): Promise<readonly number[]> {
   const here = songs.every(({ machines }) => machines) ? new Set<string>() : await peersHere(client);
   return songs.map(({ machines, providers }) => machines || providers.filter((peer) => here.has(peer)).length);
 }

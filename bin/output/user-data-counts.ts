@@ -2,7 +2,7 @@
 import type { NetworkJson } from '../../lib/api/network.ts';
 import { plural } from './text.ts';
 
-export function madeText({
+export function userDataCountsText({
   playlists,
   stars,
   ratings,

@@ -8,7 +8,7 @@ import type { Client } from '../client.ts';
 import { confirm } from '../confirm.ts';
 import { plural, printable } from '../output/text.ts';
 import { titleOf } from '../output/user-data.ts';
-import { devicesHere, findDevice, type NamedDevice } from '../resolve/device.ts';
+import { fetchOnlineDevices, findDevice, type NamedDevice } from '../resolve/device.ts';
 import { heardSongs, shuffled } from './listen.ts';
 import { type Named, radioSource, type Source } from './queue-source.ts';
 
@@ -31,7 +31,7 @@ export interface Destination {
 /** Finds the device, and asks first if someone else is listening on it.
  *  @throws PeerError NOT_FOUND, BAD_USAGE, CANCELLED */
 async function claimDevice(client: Client, { on, profile, yes }: Destination): Promise<NamedDevice> {
-  const [devices, queues] = await Promise.all([devicesHere(client), client.api('GET /api/queues')]);
+  const [devices, queues] = await Promise.all([fetchOnlineDevices(client), client.api('GET /api/queues')]);
   const device = findDevice(devices, on);
   const person = queues.find((queue) => queue.playing && queue.devices.includes(device.id))?.person;
   if (person !== undefined && comparable(person) !== comparable(profile)) {

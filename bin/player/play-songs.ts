@@ -5,7 +5,7 @@ import { codeOf, messageOf, NO_MACHINE_HAS_IT } from '../../lib/errors.ts';
 import { systemClock } from '../../lib/time.ts';
 import type { Client } from '../client.ts';
 import { FAILED } from '../exit.ts';
-import { machinesHere } from '../output/availability.ts';
+import { onlineMachineCounts } from '../output/availability.ts';
 import { titleOf } from '../output/user-data.ts';
 import type { FindNext } from './mpv-playlist.ts';
 import { choosePlayer, play } from './player.ts';
@@ -113,7 +113,7 @@ export async function playSongs(
 
 async function isHere(client: Client, { id }: SongJson): Promise<boolean> {
   try {
-    const [machines] = await machinesHere(client, [await client.song(id)]);
+    const [machines] = await onlineMachineCounts(client, [await client.song(id)]);
     return machines !== 0;
   } catch (error) {
     if (codeOf(error) === 'NOT_FOUND') return false;

@@ -16,7 +16,7 @@ export interface Lists {
 type Queries = { readonly [Kind in keyof Lists]: NonNullable<Input<`GET /api/${Kind}`>['query']> };
 export type Query<Kind extends keyof Lists> = Queries[Kind];
 
-export const ONE_OF = { albums: 'album', artists: 'artist', genres: 'genre' } as const;
+export const SINGULAR = { albums: 'album', artists: 'artist', genres: 'genre' } as const;
 
 const IDS = { albums: /^al-[0-9a-f]{32}$/, artists: /^ar-[0-9a-f]{32}$/, genres: /^ge-[0-9a-f]{32}$/ } as const;
 const PAGE = 1_000;
@@ -80,10 +80,10 @@ export async function findOne<Kind extends keyof Lists>(
   words: string,
   query: Query<Kind> = {},
 ): Promise<Lists[Kind]> {
-  const one = ONE_OF[kind];
+  const one = SINGULAR[kind];
   if (isIdOf(kind, words)) return READERS[kind].byId(client, words);
   if (words.trim() === '') throw new PeerError('BAD_USAGE', `the ${one} name is empty`);
-  const { best, others } = bestNamed((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
+  const { best, others } = bestNameMatch((await list(client, kind, { ...query, q: words }, CANDIDATES)).items, words);
   if (best === undefined) throw new PeerError('NOT_FOUND', printable(`no ${one} matches '${words}'`));
   if (others.length > 0) {
     const named = others.slice(0, OTHERS_NAMED).map(nameAndArtist);
@@ -101,7 +101,7 @@ const nameAndArtist = (thing: Lists[keyof Lists]): string =>
   'artist' in thing && thing.artist ? `${thing.name} (${thing.artist})` : thing.name;
 
 /** Very name first, then a name that begins with the words, then any hit. The list's order decides between equals. */
-export function bestNamed<T extends { readonly name: string }>(
+export function bestNameMatch<T extends { readonly name: string }>(
   found: readonly T[],
   words: string,
 ): { best: T | undefined; others: readonly T[] } {

@@ -7,7 +7,7 @@ import type { Client } from '../client.ts';
 import { printable } from '../output/text.ts';
 import { program } from '../program.ts';
 
-const ID_CHARACTERS_LEAST = 4;
+const ID_CHARACTERS_MIN = 4;
 
 export interface NamedDevice extends DeviceJson {
   /** The name that people gave it, else one that tells it from others. */
@@ -15,7 +15,7 @@ export interface NamedDevice extends DeviceJson {
 }
 
 /** Devices that are on. */
-export async function devicesHere(client: Client): Promise<readonly NamedDevice[]> {
+export async function fetchOnlineDevices(client: Client): Promise<readonly NamedDevice[]> {
   const [devices, { peer, members }] = await Promise.all([client.api('GET /api/devices'), client.status()]);
   const machineOf = ({ machine }: DeviceJson): string =>
     [peer, ...members].find(({ id }) => id === machine)?.name ?? shortId(machine);
@@ -32,8 +32,7 @@ export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   notFound = `no online device is named '${asked}'; see: ${program} devices`,
 ): Device {
   const named = devices.filter(({ called }) => comparable(called) === comparable(asked));
-  const isMeant = ({ id }: Device): boolean =>
-    asked.length >= ID_CHARACTERS_LEAST && id.startsWith(asked.toLowerCase());
+  const isMeant = ({ id }: Device): boolean => asked.length >= ID_CHARACTERS_MIN && id.startsWith(asked.toLowerCase());
   const found = named.length > 0 ? named : devices.filter(isMeant);
   const [device, another] = found;
   if (device === undefined) throw new PeerError('NOT_FOUND', printable(notFound));

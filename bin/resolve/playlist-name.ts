@@ -3,13 +3,13 @@ import { PeerError } from '../../lib/errors.ts';
 import { program } from '../program.ts';
 import { printable, quoted } from '../output/text.ts';
 
-export interface Parted {
+export interface PlaylistArguments {
   /** Name of the playlist, or the start of its id. */
   readonly name: string;
   readonly words: readonly string[];
 }
 
-export interface PartOptions {
+export interface SplitOptions {
   /** Tells whether the listener has a playlist of this name or id. */
   readonly isPlaylist: (name: string) => boolean;
   /** Whether a person reads the answer. */
@@ -20,10 +20,10 @@ export interface PartOptions {
  *  told what to type. A script gets the playlist of its first word, because releases before 0.3 took only that one.
  *  @returns undefined if no first words are a playlist
  *  @throws PeerError BAD_USAGE */
-export function partPlaylistName(
+export function splitPlaylistName(
   typed: readonly string[],
-  { isPlaylist, isTerminal }: PartOptions,
-): Parted | undefined {
+  { isPlaylist, isTerminal }: SplitOptions,
+): PlaylistArguments | undefined {
   const parted = typed.map((_, i) => ({ name: typed.slice(0, i + 1).join(' '), words: typed.slice(i + 1) }));
   const named = parted.filter(({ name }) => isPlaylist(name));
   const [first, ...others] = named.filter(({ words }) => words.length > 0);
@@ -38,5 +38,5 @@ export function partPlaylistName(
   throw new PeerError('BAD_USAGE', `this matches ${lines.length} playlists; run one of: ${lines.join(', or ')}`);
 }
 
-const lineFor = ({ name, words }: Parted): string =>
+const lineFor = ({ name, words }: PlaylistArguments): string =>
   printable(`${program} playlist add ${quoted(name)} ${quoted(words.join(' '))}`);

@@ -8,7 +8,7 @@ import { comparable, folded, typedName } from '../../lib/typed-names.ts';
 import type { Client } from '../client.ts';
 import { plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
-import { partPlaylistName } from './playlist-name.ts';
+import { splitPlaylistName } from './playlist-name.ts';
 
 const ID_START = /^[0-9a-f]{4,32}$/i;
 const ITEM_ID = /^[0-9a-f]{16}$/;
@@ -40,8 +40,8 @@ export async function findPlaylistAndWords(
   const isTerminal = Boolean(process.stdin.isTTY && process.stderr.isTTY);
   const isMine = (name: string): boolean => fittingPlaylists(playlists.all, name, profile).length > 0;
   const isSomebodys = (name: string): boolean => playlists.shared.some((playlist) => isNamed(playlist, name));
-  const { name, words } = partPlaylistName(typed, { isPlaylist: isMine, isTerminal }) ??
-    partPlaylistName(typed, { isPlaylist: isSomebodys, isTerminal }) ?? { name: typed[0] ?? '', words: [] };
+  const { name, words } = splitPlaylistName(typed, { isPlaylist: isMine, isTerminal }) ??
+    splitPlaylistName(typed, { isPlaylist: isSomebodys, isTerminal }) ?? { name: typed[0] ?? '', words: [] };
   return { playlist: choosePlaylist(playlists, name, profile, 'edit'), words };
 }
 

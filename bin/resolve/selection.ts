@@ -7,7 +7,7 @@ import { pageSource, searchSource, type Source } from '../player/queue-source.ts
 import { findOne, isIdOf } from './albums.ts';
 import { chooseSongs, looksLikeSongId, SONGS_MAX } from './songs.ts';
 
-export interface Wish {
+export interface SongRequest {
   /** Words of a song, or ids of songs and albums. */
   readonly words: readonly string[];
   readonly album: string | undefined;
@@ -24,7 +24,7 @@ export interface Selection {
 }
 
 /** @throws PeerError NOT_FOUND, BAD_USAGE */
-export async function selectSongs(client: Client, { words, album, artist, all }: Wish): Promise<Selection> {
+export async function selectSongs(client: Client, { words, album, artist, all }: SongRequest): Promise<Selection> {
   if (album === undefined && artist === undefined) return selectByWords(client, words, { all });
   if (words.length > 0)
     throw new PeerError('BAD_USAGE', "search terms and IDs can't be combined with --album or --artist");
@@ -34,7 +34,11 @@ export async function selectSongs(client: Client, { words, album, artist, all }:
   return selectAlbum(client, id);
 }
 
-async function selectByWords(client: Client, words: readonly string[], { all }: Pick<Wish, 'all'>): Promise<Selection> {
+async function selectByWords(
+  client: Client,
+  words: readonly string[],
+  { all }: Pick<SongRequest, 'all'>,
+): Promise<Selection> {
   const isAlbum = (word: string): boolean => isIdOf('albums', word);
   const areIds = words.every((word) => isAlbum(word) || looksLikeSongId(word));
   if (!areIds) return { songs: await chooseSongs(client, words, { all }), source: searchSource(words.join(' ')) };

@@ -13,7 +13,7 @@ import { type Exposure, exposureNotices } from '../output/exposure.ts';
 import { otherVersionText, transferText } from '../output/status.ts';
 import { colorsFor } from '../output/table.ts';
 import { plural, printable } from '../output/text.ts';
-import { madeText } from '../output/user-data-counts.ts';
+import { userDataCountsText } from '../output/user-data-counts.ts';
 import { inFolder, isClone, program, startLine, version } from '../program.ts';
 import { appLogin, passwordForLogs } from './app-login.ts';
 import { type LocatedFacts, type MemberFacts, MemberLines, type MovedFacts } from './member-lines.ts';
@@ -163,7 +163,7 @@ export async function peopleConsole(): Promise<Console> {
             print(`  ${i === 0 ? colors.yellow('!') : ' '} ${line}`);
           return;
         case 'came-along':
-          print(`  Copied ${madeText(facts as unknown as Parameters<typeof madeText>[0])} from the previous network.`);
+          print(`  Copied ${userDataCountsText(facts as unknown as Parameters<typeof userDataCountsText>[0])} from the previous network.`);
           return;
         case 'leap':
           print(`  The clock on ${(facts.origin as string).slice(0, 8)} is far ahead of the others. Its changes were kept.`);

@@ -1,5 +1,5 @@
 // The lines of `start` that say what it shares, and which settings it took over from last time.
-import { pathShown } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/path-bytes.ts';
 import type { SettingName, StartPlan } from '../../peer/core/startup/start-plan.ts';
 import { program } from '../program.ts';
 import { formatBytes, printable } from '../output/text.ts';
@@ -49,6 +49,6 @@ export function planLines({
 
 function folderList(folders: readonly string[]): string {
   if (folders.length === 0) return `no music folder; to share one, use the web app or run: ${program} folders add DIR`;
-  const shown = folders.slice(0, FOLDERS_SHOWN_MAX).map((folder) => printable(pathShown(folder)));
+  const shown = folders.slice(0, FOLDERS_SHOWN_MAX).map((folder) => printable(displayPath(folder)));
   return `${shown.join(', ')}${folders.length > shown.length ? ` and ${folders.length - shown.length} more` : ''}`;
 }

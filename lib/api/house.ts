@@ -32,7 +32,7 @@ const HouseSchema = array(
 );
 export type HouseJson = Infer<typeof HouseSchema>;
 
-const OffSchema = object({
+const OutageSchema = object({
   coordinator: { ...maybeId, description: 'Computer that would become coordinator' },
   roles: array(
     object({ role: oneOf(ROLES), to: { ...maybeId, description: 'Null if no other computer is allowed to hold it' } }),
@@ -48,7 +48,7 @@ const OffSchema = object({
     { description: 'People who would be affected, or whose song would continue from another computer' },
   ),
 });
-export type OffJson = Infer<typeof OffSchema>;
+export type OutageJson = Infer<typeof OutageSchema>;
 
 const TimeSchema = object({
   houseMs: number({ description: 'Fractional milliseconds, close to Unix time' }),
@@ -65,7 +65,7 @@ export const houseRoutes = {
       'Show what would happen if a computer went offline: which computers would take over its roles, and which listeners would be affected',
     audience: 'listener',
     params: input({ id: peerId }),
-    response: OffSchema,
+    response: OutageSchema,
   },
   'GET /api/time': {
     summary: 'Get the clock shared by all computers, for synchronised playback',

@@ -7,8 +7,8 @@ import { RANKS } from './users.ts';
 
 const UserSchema = object({ name: text, rank: oneOf(RANKS) });
 
-const RefusedSchema = oneOf(['untrusted-lan', 'internet', 'tunnel']);
-export type Refused = Infer<typeof RefusedSchema>;
+const RefusalReasonSchema = oneOf(['untrusted-lan', 'internet', 'tunnel']);
+export type RefusalReason = Infer<typeof RefusalReasonSchema>;
 
 const SessionSchema = object(
   {
@@ -25,7 +25,10 @@ const SessionSchema = object(
       ...text,
       description: 'How to run spotify-peer in a terminal on this computer; absent if it is `npx spotify-peer`',
     },
-    refused: { ...RefusedSchema, description: 'Why the open network is not open to this client; absent if it is' },
+    refused: {
+      ...RefusalReasonSchema,
+      description: 'Why the open network is not open to this client; absent if it is',
+    },
     indexingPercent: { ...count, description: 'Progress of rebuilding the library index; absent if it is ready' },
   },
 );

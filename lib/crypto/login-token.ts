@@ -15,12 +15,12 @@ export interface LoginToken {
   readonly trace: string;
 }
 
-const TRACE_DIGITS = 16;
+const FINGERPRINT_DIGITS = 16;
 const KEY_BYTES = 32;
 
 /** Some digits that change with the password, and tell nothing of it. */
-export const traceOf = (passwordHash: Uint8Array): string =>
-  hex(createHash('sha256').update('spotify-peer/trace').update(passwordHash).digest()).slice(0, TRACE_DIGITS);
+export const passwordFingerprint = (passwordHash: Uint8Array): string =>
+  hex(createHash('sha256').update('spotify-peer/trace').update(passwordHash).digest()).slice(0, FINGERPRINT_DIGITS);
 
 const signatureOf = (network: Network, text: string): Buffer =>
   createHmac('sha256', deriveFrom(network, 'sessions', KEY_BYTES))
@@ -76,7 +76,7 @@ const TAG_BYTES = 16;
 const cipherKey = (network: Network): Buffer => deriveFrom(network, 'app-passwords', KEY_BYTES);
 
 /** @param place where the text lies, so that it cannot be moved elsewhere */
-export function sealText(network: Network, place: string, text: string): Uint8Array {
+export function encryptText(network: Network, place: string, text: string): Uint8Array {
   const nonce = randomBytes(NONCE_BYTES);
   const cipher = createCipheriv(CIPHER, cipherKey(network), nonce, { authTagLength: TAG_BYTES });
   cipher.setAAD(Buffer.from(place), { plaintextLength: Buffer.byteLength(text) });
@@ -84,7 +84,7 @@ export function sealText(network: Network, place: string, text: string): Uint8Ar
 }
 
 /** @returns undefined for what was sealed with another key of the network */
-export function openText(network: Network, place: string, sealed: Uint8Array): string | undefined {
+export function decryptText(network: Network, place: string, sealed: Uint8Array): string | undefined {
   const [nonce, body, tag] = [
     sealed.subarray(0, NONCE_BYTES),
     sealed.subarray(NONCE_BYTES, -TAG_BYTES),

@@ -4,11 +4,11 @@
 // everybody has heard of it yet. That is so among machines that see the same holders and hear each other; those that do not, the
 // two sides of a cut, each keep one as soon as they see it, and what one dropped before that is gone.
 import type { PeerId } from '../../lib/ids.ts';
-import type { Judge } from '../../storage/cache/songs.ts';
+import type { EvictionClassifier } from '../../storage/cache/songs.ts';
 import type { Holders } from '../../storage/library/song-view.ts';
 
 /** A class of EVICTION_ORDER, or `last` for a song that is never evicted. */
-export type Worth = ReturnType<Judge>;
+export type Worth = ReturnType<EvictionClassifier>;
 
 export interface Judged extends Holders {
   readonly self: PeerId;

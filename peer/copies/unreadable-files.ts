@@ -2,7 +2,7 @@
 // Their songs stay in the library, but no computer counts on these files until they are back.
 import { basename, dirname } from 'node:path';
 import type { FileId, SongId } from '../../lib/ids.ts';
-import { pathShown } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/path-bytes.ts';
 import type { Operation, Value } from '../../lib/protocol/operation.ts';
 import {
   encodeFolderNames,
@@ -100,7 +100,7 @@ export class UnreadableFiles {
     if (!folders || this.#stopped) return;
     const truth = new Map<string, Value>();
     // Paths never leave a computer. The names go first, because they start the grace period for making new copies.
-    const names = folders.map((folder) => pathShown(basename(folder) || folder));
+    const names = folders.map((folder) => displayPath(basename(folder) || folder));
     if (names.length > 0) truth.set(UNREADABLE_FOLDERS_KEY, encodeFolderNames(names));
     const groups = new Map<string, string[]>();
     const found = await this.#find(new Set(folders));

@@ -8,7 +8,7 @@ import { appPasswordsOf } from '../../lib/crypto/app-password.ts';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { isId, type PeerId, type SongId } from '../../lib/ids.ts';
 import { FILE_PROBLEMS_MAX, VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
-import { pathShown } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/path-bytes.ts';
 import { FORGET_VALUE, forgetKey } from '../../lib/protocol/forget.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import { rolesShown } from '../coordination/shown.ts';
@@ -299,7 +299,7 @@ export class Core {
     }));
     return [...damaged, ...problems]
       .slice(0, FILE_PROBLEMS_MAX)
-      .map(({ path, reason }) => ({ path: pathShown(path), reason }));
+      .map(({ path, reason }) => ({ path: displayPath(path), reason }));
   }
 
   /** The generated sample, while there is no music at all. */

@@ -6,8 +6,8 @@ import type { UnreachableJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
-import type { MachineSeen } from './machine-seen.ts';
-import type { PortTaken, WrongWay } from './this-computer.ts';
+import type { ProbedMachine } from './machine-seen.ts';
+import type { PortTaken, WrongRoute } from './this-computer.ts';
 import type { BlockedNetwork } from './windows-firewall.ts';
 
 export interface Evidence {
@@ -18,7 +18,7 @@ export interface Evidence {
   /** The LANs that this computer is on, if the network is open and it trusts none of them. */
   readonly untrusted?: readonly LanJson[];
   readonly portsTaken: readonly PortTaken[];
-  readonly wrongWays: readonly WrongWay[];
+  readonly wrongWays: readonly WrongRoute[];
   /** Datagrams for the peer here that came while its buffer was full. */
   readonly dropped: number;
   readonly firewall: FirewallAdvice | undefined;
@@ -32,7 +32,7 @@ export interface Evidence {
   /** Multicasts that reached this computer meanwhile; undefined where the system does not count them. */
   readonly arrived: number | undefined;
   /** Machines of this network, without those on this computer. */
-  readonly machines: readonly MachineSeen[];
+  readonly machines: readonly ProbedMachine[];
   /** Members that others are connected to while the peer here is not. */
   readonly unreachable?: readonly UnreachableJson[];
   /** Peers here that are in another network. */
@@ -43,7 +43,7 @@ export interface Evidence {
   readonly forgottenAfterMs: Millis | undefined;
 }
 
-export interface Told {
+export interface Diagnosis {
   /** Cause in one plain sentence. */
   readonly cause: string;
   /** The measurement that shows it. */
@@ -53,7 +53,7 @@ export interface Told {
 }
 
 /** Looks for one cause. */
-export type Rule = (evidence: Evidence) => Told | undefined;
+export type Rule = (evidence: Evidence) => Diagnosis | undefined;
 
 /** Unanswered calls that are no accident, at the losses of multicast on a busy Wi-Fi. */
 export const CALLS_MIN = 6;
@@ -67,7 +67,7 @@ export const isAbroad = ({ machines }: Evidence): boolean =>
   machines.every(({ isDistant, answers, isHeard }) => isDistant || !(answers || isHeard));
 
 /** Up to three names, and how many more there are: "attic, kitchen and studio". */
-export function named(machines: readonly MachineSeen[]): string {
+export function named(machines: readonly ProbedMachine[]): string {
   const names = machines.slice(0, 3).map(({ label }) => label);
   const all = [...names.sort(), ...(machines.length > 3 ? [`${machines.length - 3} more`] : [])];
   return all.length < 2 ? all.join('') : `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;

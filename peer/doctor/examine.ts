@@ -18,9 +18,9 @@ import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, findingsOf } from './findings.ts';
 import { firewallAdvice, nodePath } from './firewall.ts';
-import { forgottenAfter } from './forgetting.ts';
+import { measureMulticastTimeout } from './forgetting.ts';
 import { locate } from './locate.ts';
-import { type MachineSeen, SIZES } from './machine-seen.ts';
+import { type ProbedMachine, SIZES } from './machine-seen.ts';
 import { type MeshJson, meshRow } from './mesh.ts';
 import {
   addressOf,
@@ -30,10 +30,10 @@ import {
   neighboursByArp,
   portsTaken,
   sampleHosts,
-  wrongWays,
+  wrongRoutes,
 } from './this-computer.ts';
 import { blockedNetworks } from './windows-firewall.ts';
-import { Wire, type WireOptions } from './wire.ts';
+import { Prober, type ProberOptions } from './wire.ts';
 
 export interface ExamineOptions {
   readonly network: Network;
@@ -95,12 +95,12 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
     self,
     now,
   };
-  const wire = await Wire.open(wireOptions);
+  const wire = await Prober.open(wireOptions);
   try {
     for (const { peer, name, address } of known) wire.know(peer, address, name);
     await callEverybody(wire);
     const arrived = arrivedBefore === undefined ? undefined : ((await multicastsArrived()) ?? 0) - arrivedBefore;
-    const others = (): MachineSeen[] => [...wire.machines.values()].filter((machine) => !isHere(machine));
+    const others = (): ProbedMachine[] => [...wire.machines.values()].filter((machine) => !isHere(machine));
     await Promise.all(others().map((machine) => locate(machine, distant?.has(machine.peer) ?? false)));
     // Somebody else's LAN is not ours to scan.
     const isAway = untrusted.length > 0;
@@ -121,7 +121,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       interfaces,
       untrusted,
       portsTaken: taken,
-      wrongWays: await wrongWays(interfaces, hosts),
+      wrongWays: await wrongRoutes(interfaces, hosts),
       dropped: await datagramsDropped([group.port, ...ports]),
       firewall,
       blocked,
@@ -146,23 +146,23 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
 
 /** A group that was joined a moment ago would not be joined anew, so this begins when the short look is over. */
 async function lookLong(
-  options: WireOptions,
-  machines: readonly MachineSeen[],
+  options: ProberOptions,
+  machines: readonly ProbedMachine[],
   tell: (leftMs: Millis) => void,
 ): Promise<Millis | undefined> {
-  const wire = await Wire.open(options, { rejoins: false });
+  const wire = await Prober.open(options, { rejoins: false });
   for (const { peer, address } of machines) if (address) wire.know(peer, address);
-  return forgottenAfter(wire, { now, tell }).finally(() => wire.close());
+  return measureMulticastTimeout(wire, { now, tell }).finally(() => wire.close());
 }
 
 /** Another peer on this computer says nothing about the network. Addresses of earlier runs do not count: this computer
  *  may have got that of another machine. */
-const isHere = ({ answersAt, heardAt }: MachineSeen): boolean => {
+const isHere = ({ answersAt, heardAt }: ProbedMachine): boolean => {
   const own = ownAddresses();
   return [answersAt, heardAt].some((address) => address && own.includes(address.host));
 };
 
-async function callEverybody(wire: Wire): Promise<void> {
+async function callEverybody(wire: Prober): Promise<void> {
   for (let i = 0; i < CALLS; i += 1) {
     wire.call();
     for (const { answers, addresses } of wire.machines.values())
@@ -173,7 +173,7 @@ async function callEverybody(wire: Wire): Promise<void> {
 }
 
 /** Asks every address of the home's network, since multicast may be what is broken. */
-async function search(wire: Wire, interfaces: readonly Interface[]): Promise<void> {
+async function search(wire: Prober, interfaces: readonly Interface[]): Promise<void> {
   const tunnels = tunnelNames();
   const hosts = interfaces
     .filter((one) => kindOfInterface(one) === 'lan' && !tunnels.includes(one.name) && isPrivate(one.address))
@@ -194,7 +194,7 @@ function hostsAround({ address, netmask }: Interface): readonly string[] {
 }
 
 /** Devices that are there at all, and whether anything passes between them and this computer. */
-async function lookForNeighbours(missing: readonly MachineSeen[]): Promise<Evidence['neighbours']> {
+async function lookForNeighbours(missing: readonly ProbedMachine[]): Promise<Evidence['neighbours']> {
   const found = await neighboursByArp();
   if (!found) return undefined;
   const wanted = missing.flatMap(({ addresses }) => addresses.map(({ host }) => host));
@@ -220,7 +220,7 @@ function isReached(host: string): Promise<boolean> {
   });
 }
 
-async function measure(wire: Wire, machines: readonly MachineSeen[]): Promise<void> {
+async function measure(wire: Prober, machines: readonly ProbedMachine[]): Promise<void> {
   const reached = machines.filter(({ answers }) => answers);
   if (reached.length === 0) return;
   for (let i = 0; i < QUESTIONS; i += 1) {
@@ -239,8 +239,8 @@ async function measure(wire: Wire, machines: readonly MachineSeen[]): Promise<vo
 }
 
 /** A weak connection can lose all of the first few large probes by chance, which would look like a small MTU. */
-async function retryLargeProbes(wire: Wire, machines: readonly MachineSeen[]): Promise<void> {
-  const unanswered = (): MachineSeen[] =>
+async function retryLargeProbes(wire: Prober, machines: readonly ProbedMachine[]): Promise<void> {
+  const unanswered = (): ProbedMachine[] =>
     machines.filter(({ questions, sizes }) => questions.arrived > 0 && sizes[1_232].arrived === 0);
   for (let i = 0; i < LARGE_RETRIES && unanswered().length > 0; i += 1) {
     for (const machine of unanswered()) wire.ask(machine, { size: 1_232 });

@@ -2,7 +2,7 @@
 import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
-import { type MachineSeen, percentLost } from './machine-seen.ts';
+import { type ProbedMachine, percentLost } from './machine-seen.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
 import { command } from '../../lib/command.ts';
 
@@ -12,14 +12,14 @@ const REMINDED_MS = 60_000;
 /** Silent devices that make an isolating access point likely: one or two may be phones that sleep. */
 const SILENT_DEVICES_MIN = 3;
 
-const hearsCalls = ({ callsHeard }: MachineSeen): boolean => (callsHeard ?? 0) > 0;
+const hearsCalls = ({ callsHeard }: ProbedMachine): boolean => (callsHeard ?? 0) > 0;
 
-const isSilent = (machine: MachineSeen): boolean => !machine.answers && !machine.isHeard;
+const isSilent = (machine: ProbedMachine): boolean => !machine.answers && !machine.isHeard;
 
-const areAllDistant = (machines: readonly MachineSeen[]): boolean =>
+const areAllDistant = (machines: readonly ProbedMachine[]): boolean =>
   machines.length > 0 && machines.every(({ isDistant }) => isDistant);
 
-const joinLine = ({ address }: MachineSeen): string =>
+const joinLine = ({ address }: ProbedMachine): string =>
   commandLine(`${command()} start --join ${address?.host ?? 'ADDRESS'}`);
 
 /** A system inside another one may have a network that ends at its border. */
@@ -73,12 +73,12 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const unanswered = machines.filter((machine) => machine.isHeard && !machine.answers);
   const deaf = machines.filter((machine) => machine.answers && machine.isHeard && machine.callsHeard === 0);
   const unheard = machines.filter((machine) => machine.answers && machine.isUnheard && hearsCalls(machine));
-  const told = (those: readonly MachineSeen[], cause: string, evidence: string) => ({
+  const told = (those: readonly ProbedMachine[], cause: string, evidence: string) => ({
     cause,
     evidence,
     advice: `Run "${command()} doctor" on ${named(those)} too: the usual cause is a firewall there.`,
   });
-  const notHeardBy = (those: readonly MachineSeen[]): string =>
+  const notHeardBy = (those: readonly ProbedMachine[]): string =>
     `This computer receives traffic from ${named(those)}, but its own traffic does not get through.`;
   if (unanswered.length > 0) return told(unanswered, notHeardBy(unanswered), 'Nothing it sends gets a reply.');
   if (deaf.length > 0 && calls >= CALLS_MIN) {
@@ -96,7 +96,7 @@ export const oneWay: Rule = ({ machines, calls }) => {
 export const multicastBlocked: Rule = (evidence) => {
   const { machines, calls, interfaces } = evidence;
   // multicasts never pass a router
-  const isNear = ({ address }: MachineSeen): boolean =>
+  const isNear = ({ address }: ProbedMachine): boolean =>
     address !== undefined && interfaces.some((own) => isOnLink(own, address.host));
   const cut = machines.filter(
     (machine) => machine.isUnheard && machine.answers && isNear(machine) && !hearsCalls(machine),

@@ -1,11 +1,11 @@
 // Findings: causes that an examination names, with their evidence and what to do. docs/reference/doctor.md has a section
 // for each.
-import type { Evidence, Rule, Told } from './evidence.ts';
+import type { Evidence, Rule, Diagnosis } from './evidence.ts';
 import * as between from './faults-between.ts';
 import * as here from './faults-here.ts';
 import { FINDING_IDS, type FindingId } from './finding-ids.ts';
 
-export interface Finding extends Told {
+export interface Finding extends Diagnosis {
   readonly id: FindingId;
 }
 

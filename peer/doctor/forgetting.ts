@@ -2,8 +2,8 @@
 // other machines speak to it until it falls silent.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
-import type { MachineSeen } from './machine-seen.ts';
-import type { Wire } from './wire.ts';
+import type { ProbedMachine } from './machine-seen.ts';
+import type { Prober } from './wire.ts';
 
 /** Switches forget after 260 s, unless they are told otherwise. */
 export const LOOK_MS: Millis = 330_000;
@@ -16,8 +16,8 @@ const SILENT_ROUNDS = 3;
 /** @param wire one that has just joined and does not join again
  *  @param tell called in each round with the time that is left
  *  @returns the time from the join to the silence; undefined if the group was heard to the end */
-export async function forgottenAfter(
-  wire: Wire,
+export async function measureMulticastTimeout(
+  wire: Prober,
   {
     now,
     tell,
@@ -48,7 +48,7 @@ export async function forgottenAfter(
   return undefined;
 }
 
-const countsOf = (machines: readonly MachineSeen[]): { readonly aloud: number; readonly answered: number } => ({
+const countsOf = (machines: readonly ProbedMachine[]): { readonly aloud: number; readonly answered: number } => ({
   aloud: machines.reduce((sum, { aloud }) => sum + aloud.checks.arrived, 0),
   answered: machines.reduce((sum, { questions }) => sum + questions.arrived, 0),
 });

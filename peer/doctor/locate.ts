@@ -2,7 +2,7 @@
 import type { Address } from '../../discovery/address.ts';
 import { sourceTowards } from '../../discovery/route.ts';
 import { type Route, routeOf } from '../../discovery/tunnels.ts';
-import type { MachineSeen } from './machine-seen.ts';
+import type { ProbedMachine } from './machine-seen.ts';
 
 async function routeTowards({ host }: Address): Promise<Route> {
   const local = await sourceTowards(host);
@@ -11,7 +11,7 @@ async function routeTowards({ host }: Address): Promise<Route> {
 
 /** Sets `isDistant`, and picks an address on the LAN for a machine that also answered in a tunnel.
  *  @param wasDistant what the running peer says, which also covers a VPN on the router */
-export async function locate(machine: MachineSeen, wasDistant: boolean, routeTo = routeTowards): Promise<void> {
+export async function locate(machine: ProbedMachine, wasDistant: boolean, routeTo = routeTowards): Promise<void> {
   const addresses = machine.answers ? [...machine.answeredFrom.values()] : machine.addresses;
   const routes = await Promise.all(addresses.map((address) => routeTo(address)));
   const onLan = addresses.find((_, i) => routes[i] === 'lan');

@@ -4,7 +4,7 @@ import { type PeerId, shortId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** Things that were sent, and those that arrived. */
-export interface Share {
+export interface DeliveryCounts {
   sent: number;
   arrived: number;
 }
@@ -13,12 +13,12 @@ export interface Share {
 export const SIZES = [400, 1_232, 4_000] as const;
 export type Size = (typeof SIZES)[number];
 
-const share = (): Share => ({ sent: 0, arrived: 0 });
+const share = (): DeliveryCounts => ({ sent: 0, arrived: 0 });
 
 /** At a loss of 30%, four are lost once in 120 times. */
 const ALOUD_MIN = 4;
 
-export class MachineSeen {
+export class ProbedMachine {
   readonly peer: PeerId;
   /** Empty where nothing said it. */
   name = '';
@@ -47,7 +47,7 @@ export class MachineSeen {
   /** Small questions by unicast. */
   readonly questions = share();
   readonly roundTripsMs: Millis[] = [];
-  readonly sizes: Readonly<Record<Size, Share>> = { 400: share(), 1_232: share(), 4_000: share() };
+  readonly sizes: Readonly<Record<Size, DeliveryCounts>> = { 400: share(), 1_232: share(), 4_000: share() };
 
   constructor(peer: PeerId) {
     this.peer = peer;
@@ -82,7 +82,7 @@ export class MachineSeen {
   }
 }
 
-export const percentLost = ({ sent, arrived }: Share): number | null =>
+export const percentLost = ({ sent, arrived }: DeliveryCounts): number | null =>
   sent === 0 ? null : Math.round((100 * Math.max(0, sent - arrived)) / sent);
 
 export function median(values: readonly number[]): number | null {

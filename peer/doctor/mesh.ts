@@ -2,7 +2,7 @@
 import { formatAddress } from '../../discovery/address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import { jitterOf, type MachineSeen, median, percentLost, SIZES } from './machine-seen.ts';
+import { jitterOf, type ProbedMachine, median, percentLost, SIZES } from './machine-seen.ts';
 
 export interface MeshJson {
   readonly id: PeerId;
@@ -24,7 +24,7 @@ export interface MeshJson {
 
 const rounded = (ms: Millis | null): Millis | null => (ms === null ? null : Math.round(ms * 100) / 100);
 
-export const meshRow = (machine: MachineSeen, calls: number): MeshJson => ({
+export const meshRow = (machine: ProbedMachine, calls: number): MeshJson => ({
   id: machine.peer,
   name: machine.name,
   address: machine.address ? formatAddress(machine.address) : '',

@@ -9,7 +9,7 @@ import { sourceTowards } from '../../discovery/route.ts';
 import { codeOf } from '../../lib/errors.ts';
 
 /** An address of the home's network to which the system sends by another interface. */
-export interface WrongWay {
+export interface WrongRoute {
   readonly to: string;
   readonly by: string;
   readonly insteadOf: string;
@@ -49,10 +49,10 @@ function isTaken(host: string, port: number): Promise<boolean> {
 }
 
 /** @param hosts addresses in the home's network */
-export async function wrongWays(
+export async function wrongRoutes(
   interfaces: readonly Interface[],
   hosts: readonly string[],
-): Promise<readonly WrongWay[]> {
+): Promise<readonly WrongRoute[]> {
   const lan = interfaces.filter((one) => kindOfInterface(one) === 'lan' && !one.loopback);
   const ways = hosts.map(async (to) => {
     const right = lan.find((one) => isOnLink(one, to));

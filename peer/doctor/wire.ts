@@ -14,7 +14,7 @@ import { decodeMessage, encodeMessage, type Message } from '../../lib/protocol/m
 import { PROBE_PADDING_MIN, type ProbeAnswer, type Probed } from '../../lib/protocol/probe-messages.ts';
 import { Opener, PROBE_PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/crypto/seal.ts';
 import type { Millis } from '../../lib/time.ts';
-import { MachineSeen, type Size } from './machine-seen.ts';
+import { ProbedMachine, type Size } from './machine-seen.ts';
 
 const RUN_MAX = 2 ** 32;
 /** Bytes of a question beside its padding. */
@@ -25,7 +25,7 @@ const SEARCH_EVERY_MS: Millis = 20;
 /** More machines than any house has; whoever makes peers up must not fill the memory. */
 const MACHINES_MAX = 512;
 
-export interface WireOptions {
+export interface ProberOptions {
   readonly keys: Keyring;
   /** Network's name. */
   readonly network: string;
@@ -40,17 +40,17 @@ interface Question {
   readonly at: Millis;
   /** Undefined for a small one. */
   readonly size: Size | undefined;
-  readonly machine: MachineSeen | undefined;
+  readonly machine: ProbedMachine | undefined;
 }
 
-export class Wire {
-  readonly machines = new Map<PeerId, MachineSeen>();
+export class Prober {
+  readonly machines = new Map<PeerId, ProbedMachine>();
   /** Peers here that are in another network, or hold another key. */
   readonly elsewhere = new Set<PeerId>();
   /** Own calls that came back from the group, by the address of the interface that sent them. */
   readonly echoes = new Map<string, number>();
   calls = 0;
-  readonly #options: WireOptions;
+  readonly #options: ProberOptions;
   readonly #own: { readonly peer: PeerId; readonly bootId: BootId } = { peer: randomId(), bootId: randomId() };
   readonly #run = randomInt(RUN_MAX);
   readonly #sealer: Sealer;
@@ -60,7 +60,7 @@ export class Wire {
   readonly #names: Names;
   readonly #questions: Question[] = [];
 
-  private constructor(options: WireOptions, unicast: Unicast, { rejoins }: { readonly rejoins: boolean }) {
+  private constructor(options: ProberOptions, unicast: Unicast, { rejoins }: { readonly rejoins: boolean }) {
     this.#options = options;
     const { keys, group, interfaces } = options;
     this.#sealer = new Sealer({ keys, ...this.#own });
@@ -89,8 +89,8 @@ export class Wire {
   }
 
   /** @param how.rejoins false: the groups are joined once, to see whether the network forgets that */
-  static async open(options: WireOptions, how = { rejoins: true }): Promise<Wire> {
-    const wire = new Wire(options, await Unicast.open({ port: 0 }), how);
+  static async open(options: ProberOptions, how = { rejoins: true }): Promise<Prober> {
+    const wire = new Prober(options, await Unicast.open({ port: 0 }), how);
     await Promise.all([...wire.#groups, wire.#names].map(({ ready }) => ready));
     wire.#names.browse();
     return wire;
@@ -146,7 +146,7 @@ export class Wire {
 
   /** Asks one machine, and counts whether the answer comes. */
   ask(
-    machine: MachineSeen,
+    machine: ProbedMachine,
     { answer = 'sender', size }: { readonly answer?: ProbeAnswer; readonly size?: Size } = {},
   ): void {
     const { address } = machine;
@@ -163,7 +163,7 @@ export class Wire {
   }: {
     readonly answer: ProbeAnswer;
     readonly size?: Size | undefined;
-    readonly machine?: MachineSeen;
+    readonly machine?: ProbedMachine;
   }): Buffer {
     const number = this.#questions.push({ at: this.#options.now(), size, machine });
     const padding = new Uint8Array(size ? size - QUESTION_BYTES : PROBE_PADDING_MIN);
@@ -173,11 +173,11 @@ export class Wire {
     );
   }
 
-  #machine(peer: PeerId): MachineSeen | undefined {
+  #machine(peer: PeerId): ProbedMachine | undefined {
     if (peer === this.#options.self) return undefined;
     const known = this.machines.get(peer);
     if (known || this.machines.size >= MACHINES_MAX) return known;
-    const machine = new MachineSeen(peer);
+    const machine = new ProbedMachine(peer);
     this.machines.set(peer, machine);
     return machine;
   }
@@ -215,7 +215,7 @@ export class Wire {
   }
 
   #answered(
-    machine: MachineSeen,
+    machine: ProbedMachine,
     { run, number, answer, heard }: Probed,
     from: Address,
     group: GroupName | undefined,

@@ -4,10 +4,10 @@ import type { Api } from '../../lib/api/index.ts';
 import type { RouteName } from '../../lib/api/request.ts';
 import type { InputPart, ResponseOf, Validated } from '../../lib/api/route.ts';
 import type { Core } from '../core/core.ts';
-import type { SmallPictures } from '../library/thumbnails.ts';
+import type { Thumbnails } from '../library/thumbnails.ts';
 import type { Access } from './auth/access.ts';
 import type { PersonLogins } from './auth/login.ts';
-import type { RunningAnswers } from './auth/open-responses.ts';
+import type { OpenResponses } from './auth/open-responses.ts';
 import type { Outsiders } from './auth/outsiders.ts';
 import type { PlayUrls } from './auth/play-urls.ts';
 import type { EventStreams } from './events.ts';
@@ -19,11 +19,11 @@ export interface RouteContext {
   readonly access: Access;
   readonly outsiders: Outsiders;
   readonly persons: PersonLogins;
-  readonly running: RunningAnswers;
+  readonly running: OpenResponses;
   readonly playUrls: PlayUrls;
   readonly events: EventStreams;
   readonly logStreams: LogStreams;
-  readonly thumbnails: SmallPictures;
+  readonly thumbnails: Thumbnails;
   readonly version: string;
 }
 

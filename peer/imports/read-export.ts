@@ -8,7 +8,7 @@ import { lastFmCsv, lastFmJson, lastFmPlainCsv, scrobblerLog } from './readers/l
 import { listenBrainz, listenBrainzFeedback } from './readers/listenbrainz.ts';
 import { playlistFile } from './readers/playlist-file.ts';
 import { isRecordsFile, readRecordsFile } from './readers/records-file.ts';
-import { headOf, naming, type Reader, type Source, type Upload } from './readers/source.ts';
+import { headOf, errorInFile, type Reader, type Source, type Upload } from './readers/source.ts';
 import { spotifyExtendedHistory, spotifyHistory, spotifyLibrary, spotifyPlaylists } from './readers/spotify.ts';
 import { filesInZip, isZip } from './readers/zip.ts';
 import type { ExportFile, FormatRecord } from './readers/records.ts';
@@ -44,7 +44,7 @@ async function* readSource(source: Source, upload: Upload, label: string): Async
     for await (const record of reader.read(source, upload)) yield { format: reader.format, record };
     return true;
   } catch (error) {
-    throw naming(label, error);
+    throw errorInFile(label, error);
   }
 }
 

@@ -129,7 +129,7 @@ export class SongList {
     await people.settled();
     const asked = JSON.stringify([words, order, descending, only, profile]);
     const earlier = version === undefined ? undefined : this.#lists.get(version);
-    if (earlier?.asked === asked && earlier.orders === orders && orders.areSame(earlier.moment)) return earlier;
+    if (earlier?.asked === asked && earlier.orders === orders && orders.areNumbersValid(earlier.moment)) return earlier;
 
     const lone = only === 'alone' ? this.#loneSongs(await catalog.library(), orders) : undefined;
     const isPersonal = profile !== undefined || order === 'plays' || only === 'unplayed';

@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { HTTP_SMALL_PICTURES_BYTES } from '../../lib/limits.ts';
 import { type PictureDecoder, pictureDecoder } from './picture-decoder.ts';
 
-export class SmallPictures {
+export class Thumbnails {
   readonly #decoder: PictureDecoder;
   readonly #made = new LRUCache<string, Uint8Array>({
     maxSize: HTTP_SMALL_PICTURES_BYTES,

@@ -33,18 +33,18 @@ export interface Activity {
 }
 
 /** More than that nobody could tell apart on a page. */
-const LISTENERS_TOLD_MAX = 64;
-const DEVICES_TOLD_MAX = 64;
+const LISTENERS_MAX = 64;
+const DEVICES_MAX = 64;
 const PLAYER_CHARACTERS_MAX = 200;
 
 const check = checker('BAD_MESSAGE');
 
-export const activityValue = ({ sends, listeners, devices }: Activity): unknown => [
+export const encodeActivity = ({ sends, listeners, devices }: Activity): unknown => [
   sends.map(({ to, isCopy, bytesPerSecond }) => [idToBytes(to), Number(isCopy), bytesPerSecond]),
   listeners
-    .slice(0, LISTENERS_TOLD_MAX)
+    .slice(0, LISTENERS_MAX)
     .map(({ player, person, song, isHere, sinceMs }) => [player, person, idToBytes(song), Number(isHere), sinceMs]),
-  devices.slice(0, DEVICES_TOLD_MAX).map(({ id, type, person, isHere, offMs, network }) => {
+  devices.slice(0, DEVICES_MAX).map(({ id, type, person, isHere, offMs, network }) => {
     const offMicros = offMs === undefined ? null : Math.round(offMs * 1_000);
     const speaker = network
       ? [[network.name, network.volume ?? null, Number(network.isDriven), network.problem ?? null]]
@@ -54,7 +54,7 @@ export const activityValue = ({ sends, listeners, devices }: Activity): unknown 
 ];
 
 /** @throws PeerError BAD_MESSAGE */
-export function parseActivity(value: unknown): Activity {
+export function decodeActivity(value: unknown): Activity {
   const [sends, listeners, devices = []] = check.list(value, 2);
   return {
     sends: check.list(sends).map((sending) => {

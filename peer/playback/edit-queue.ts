@@ -30,7 +30,7 @@ export function sourceOf({ name, href, radio, isLibrary }: NonNullable<QueueUpda
 }
 
 /** A radio after its listener's feedback. */
-export const steered = (radio: Radio, { far = radio.far, skip }: NonNullable<QueueUpdate['radio']>): Radio => ({
+export const withFeedback = (radio: Radio, { far = radio.far, skip }: NonNullable<QueueUpdate['radio']>): Radio => ({
   ...radio,
   far,
   skipped: skip ? [...radio.skipped.filter((song) => song !== skip), skip].slice(-SKIPS_MAX) : radio.skipped,
@@ -115,7 +115,7 @@ export function editedContents(
     for (const { song } of list.entries.filter(({ id, reason }) => ids.has(id) && reason))
       source = {
         ...source,
-        radio: source.radio && { ...steered(source.radio, { skip: song }), isStale: source.radio.isStale },
+        radio: source.radio && { ...withFeedback(source.radio, { skip: song }), isStale: source.radio.isStale },
       };
     list = edits.removed(list, ids);
   }
@@ -123,7 +123,7 @@ export function editedContents(
     list = shuffle ? edits.shuffled(list) : edits.unshuffled(list);
     source = { ...source, isShuffled: shuffle };
   }
-  if (radio && source.radio) source = { ...source, radio: steered(source.radio, radio) };
+  if (radio && source.radio) source = { ...source, radio: withFeedback(source.radio, radio) };
   if (!songs) list = jumped(list, update);
   return { entries: list.entries, index: list.index, source };
 }

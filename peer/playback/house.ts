@@ -9,7 +9,7 @@ import type { Succession } from '../coordination/assignment.ts';
 import type { SentBytes } from '../sharing/sent-bytes.ts';
 import type { Handler } from '../transport/stream/connection.ts';
 import type { People } from '../user-data/user-data.ts';
-import { type Activity, activityValue, type Listener, parseActivity } from './activity.ts';
+import { type Activity, encodeActivity, type Listener, decodeActivity } from './activity.ts';
 import { HouseClock, type Others } from './house-clock.ts';
 import { OpenDevices } from './open-devices.ts';
 import { Players } from './players.ts';
@@ -79,7 +79,7 @@ export class House {
   handlers(): ReadonlyMap<string, Handler> {
     return new Map<string, Handler>([
       ...this.time.handlers(),
-      [ACTIVITY_METHOD, async () => ({ kind: 'value', value: activityValue(await this.#own()) })],
+      [ACTIVITY_METHOD, async () => ({ kind: 'value', value: encodeActivity(await this.#own()) })],
       [
         VOLUME_METHOD,
         async (params) => {
@@ -175,7 +175,7 @@ export class House {
 
   async #askOne(session: HouseSession, peer: PeerId, now: Millis): Promise<Activity | undefined> {
     try {
-      return parseActivity(await session.ask(peer, ACTIVITY_METHOD, PATIENCE_MS));
+      return decodeActivity(await session.ask(peer, ACTIVITY_METHOD, PATIENCE_MS));
     } catch (error) {
       this.#resting.refused(peer, error, now);
       return undefined;

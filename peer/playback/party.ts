@@ -38,7 +38,7 @@ const END_MS: Millis = 1_000;
 const GUEST_SONGS_MAX = 5;
 const GUESTS_MAX = 200;
 
-export interface PartyNow {
+export interface PartyState {
   /** Undefined while there is no party. */
   readonly queue: HouseQueue | undefined;
   readonly waiting: readonly WaitingSong[];
@@ -50,14 +50,21 @@ export interface PartyNow {
   readonly startedBy: { readonly name: string; readonly isOnline: boolean } | undefined;
 }
 
-export interface Beginning {
+export interface PartyStart {
   /** The first song starts playing, and the others become filler. */
   readonly songs: readonly SongId[];
   readonly positionMs?: Millis | undefined;
   readonly devices: readonly DeviceId[];
 }
 
-const NONE: PartyNow = { queue: undefined, waiting: [], there: [], guests: [], link: undefined, startedBy: undefined };
+const NONE: PartyState = {
+  queue: undefined,
+  waiting: [],
+  there: [],
+  guests: [],
+  link: undefined,
+  startedBy: undefined,
+};
 
 export class Party {
   readonly #options: PartyOptions;
@@ -66,7 +73,7 @@ export class Party {
     this.#options = options;
   }
 
-  async now(): Promise<PartyNow> {
+  async now(): Promise<PartyState> {
     const { people, remote } = this.#options;
     const queue = (await remote.queues()).find(isParty);
     if (queue === undefined || isOver(queue)) return NONE;
@@ -91,7 +98,7 @@ export class Party {
   }
 
   /** Begins a party. One that is on gets the songs, and goes on. */
-  async begin(who: NamedProfile, { songs, positionMs, devices }: Beginning): Promise<Acknowledgement> {
+  async begin(who: NamedProfile, { songs, positionMs, devices }: PartyStart): Promise<Acknowledgement> {
     const [first, ...others] = songs;
     if (first === undefined) throw new PeerError('BAD_USAGE', 'add a song to start a party');
     const { people } = this.#options;
@@ -245,7 +252,7 @@ export class Party {
   }
 
   /** @throws PeerError BAD_USAGE while there is no party */
-  async #here(): Promise<PartyNow & { readonly queue: HouseQueue }> {
+  async #here(): Promise<PartyState & { readonly queue: HouseQueue }> {
     const now = await this.now();
     if (now.queue === undefined) throw new PeerError('BAD_USAGE', 'there is no party; start one first');
     return { ...now, queue: now.queue };

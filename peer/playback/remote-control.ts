@@ -13,7 +13,7 @@ import {
   type QueueState,
   type Sleep,
 } from '../user-data/queues/queue.ts';
-import { type Contents, editedContents, steered } from './edit-queue.ts';
+import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
 import { devicesOf, indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
 
 /** Times that differ by less are the same. */
@@ -35,7 +35,7 @@ const EMPTY: Queue = {
   isComplete: true,
 };
 
-export interface Moment {
+export interface UpdateContext {
   readonly lamport: Lamport;
   /** Time on the shared clock. */
   readonly now: Millis;
@@ -89,10 +89,15 @@ function afterSkip(contents: Contents, before: Queue, place: Place, lengthOf: Le
   if (radio === undefined || left?.reason === undefined || left.reason.kind === 'start') return contents;
   const isNext = currentOf(contents) === before.entries[before.index + 1]?.id;
   if (!isNext || place.positionMs >= (lengthOf(left.song) ?? 0) / 2) return contents;
-  return { ...contents, source: { ...contents.source, radio: steered(radio, { skip: left.song }) } };
+  return { ...contents, source: { ...contents.source, radio: withFeedback(radio, { skip: left.song }) } };
 }
 
-function updated(update: QueueUpdate, own: OwnedQueue | undefined, device: DeviceId, moment: Moment): QueueState {
+function updated(
+  update: QueueUpdate,
+  own: OwnedQueue | undefined,
+  device: DeviceId,
+  moment: UpdateContext,
+): QueueState {
   const { lamport, now, lengthOf, first } = moment;
   const before = own?.queue ?? EMPTY;
   const place = placeNow(before, now, lengthOf);
@@ -129,7 +134,7 @@ export function changesFor(
   asked: QueueUpdate,
   owner: Owner,
   all: readonly OwnedQueue[],
-  moment: Moment,
+  moment: UpdateContext,
 ): readonly QueueChange[] {
   const { now, lengthOf } = moment;
   const own = all.find((one) => one.profile === owner.who.profile && one.device === owner.device);
@@ -144,14 +149,14 @@ export function changesFor(
   const followed = queueOfEach(all);
   const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...update.devices]);
   const others = all.filter((one) => one !== own && one.queue.playing && devicesOf(one).some((id) => taken.has(id)));
-  return [changed, ...others.map((one) => without(one, taken, moment))];
+  return [changed, ...others.map((one) => withoutDevices(one, taken, moment))];
 }
 
 /** The queue goes on where it still sounds. Otherwise it waits to be taken up again. */
-export function without(
+export function withoutDevices(
   { profile, device, queue, ...rest }: OwnedQueue,
   taken: ReadonlySet<DeviceId>,
-  { now, lengthOf, nameOf }: Pick<Moment, 'lengthOf' | 'nameOf' | 'now'>,
+  { now, lengthOf, nameOf }: Pick<UpdateContext, 'lengthOf' | 'nameOf' | 'now'>,
 ): QueueChange {
   const devices = devicesOf({ profile, device, queue, ...rest });
   const left = devices.filter((id) => !taken.has(id));

@@ -17,7 +17,7 @@ import type { MoreSongs } from './more-songs.ts';
 import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
 import { indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
-import { changesFor, type Owner, without } from './remote-control.ts';
+import { changesFor, type Owner, withoutDevices } from './remote-control.ts';
 import { resumePosition } from './resume.ts';
 
 export interface RemoteOptions {
@@ -159,7 +159,9 @@ export class Remote {
     await this.#options.people(async ({ queues, profiles }) => {
       const followed = queueOfEach(queues.all()).get(device);
       if (followed === undefined || (followed.device === device && !followed.queue.playing)) return;
-      await queues.change(() => [without(followed, new Set([device]), { now, lengthOf, nameOf: profiles.nameOf })]);
+      await queues.change(() => [
+        withoutDevices(followed, new Set([device]), { now, lengthOf, nameOf: profiles.nameOf }),
+      ]);
     });
   }
 

@@ -8,7 +8,7 @@ import { LibraryCopy } from './library-copy.ts';
 import { mixesFor, type Taste } from './mixes.ts';
 import { archiveOf } from './sittings.ts';
 import { SongLists } from './song-lists.ts';
-import { type Evidence, Together } from './together.ts';
+import { type Evidence, Cooccurrence } from './together.ts';
 
 let library = new LibraryCopy();
 let own: Omit<Taste, 'others'> = { times: new Map(), likes: new Map() };
@@ -34,7 +34,7 @@ async function handle(request: BuilderRequest): Promise<unknown> {
       evidence.push({ ...request.group, lists: new SongLists(request.lists) });
       return;
     case 'mixes': {
-      const sources = { library, sounds: library.sounds, isHere: library.isHere, together: new Together(evidence) };
+      const sources = { library, sounds: library.sounds, isHere: library.isHere, together: new Cooccurrence(evidence) };
       return mixesFor(request.profile, { ...request, sources, taste: { ...own, others } });
     }
     case 'archive':

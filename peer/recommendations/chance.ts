@@ -15,7 +15,7 @@ export const draw = <T>(items: readonly T[], count: number, random: Random): T[]
 
 /** Mixes up the first `choice` of a ranking. The best ones mostly stay in front, all the more so with a small `spread`.
  *  @param spread from 0 to 1 */
-export function loosened<T>(
+export function shuffleTop<T>(
   ranked: readonly T[],
   { choice, spread, random }: { readonly choice: number; readonly spread: number; readonly random: Random },
 ): T[] {

@@ -5,7 +5,7 @@ import type { Millis } from '../../lib/time.ts';
 import { createBatteryCheck } from './battery.ts';
 
 /** Reason why work waits. */
-export type Resting = 'music' | 'busy' | 'battery';
+export type WaitReason = 'music' | 'busy' | 'battery';
 
 const LOOK_MS: Millis = 5_000;
 /** Share of all processors that other programs may use meanwhile. */
@@ -23,7 +23,7 @@ export interface IdleOptions {
 export class Idle {
   readonly #options: IdleOptions;
   readonly #isOnBattery = createBatteryCheck();
-  #resting: Resting | null = null;
+  #resting: WaitReason | null = null;
   #lookedAt = -Infinity;
 
   constructor(options: IdleOptions) {
@@ -31,7 +31,7 @@ export class Idle {
   }
 
   /** Null while work may go on. */
-  get resting(): Resting | null {
+  get resting(): WaitReason | null {
     return this.#resting;
   }
 
@@ -48,7 +48,7 @@ export class Idle {
     }
   }
 
-  async #look(): Promise<Resting | null> {
+  async #look(): Promise<WaitReason | null> {
     const { isOnBattery = this.#isOnBattery, load = loadOfOthers } = this.#options;
     this.#lookedAt = performance.now();
     if (await isOnBattery()) return 'battery';

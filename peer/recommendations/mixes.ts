@@ -7,11 +7,11 @@ import { VARIOUS_ARTISTS } from '../../storage/library/names.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
-import { draw, loosened, shuffled } from './chance.ts';
+import { draw, shuffleTop, shuffled } from './chance.ts';
 import type { Track, TrackArtist } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import { type Reason, reasonFor } from './reasons.ts';
-import { varied } from './variety.ts';
+import { diversify } from './variety.ts';
 
 export interface Mix {
   readonly kind: 'artist' | 'forgotten' | 'together' | 'new' | 'genre';
@@ -125,7 +125,7 @@ const recordingsOf = (tracks: Iterable<Track>, { sources: { library } }: Person)
 ];
 
 const ordered = (songs: readonly Track[], { random }: Person, count = SONGS): SongId[] =>
-  varied(shuffled(songs, random), { count }).map(({ id }) => id);
+  diversify(shuffled(songs, random), { count }).map(({ id }) => id);
 
 /** Songs that fit some others, with a few of these themselves. */
 function like(
@@ -137,8 +137,8 @@ function like(
   const { library } = sources;
   const taste = draw(songs.slice(0, TASTE.all), TASTE.today, random);
   const ranked = rank({ like: taste, without: new Set([...songs, ...unwanted, ...without]) }, sources);
-  const loose = loosened(ranked, { choice: CHOICE, spread: 0.1, random }).map(({ song }) => song);
-  const found = varied(loose, { count: SONGS - own });
+  const loose = shuffleTop(ranked, { choice: CHOICE, spread: 0.1, random }).map(({ song }) => song);
+  const found = diversify(loose, { count: SONGS - own });
   const theirs = taste.flatMap((song) => library.song(song) ?? []).filter(isWanted(person));
   return { songs: found.length === 0 ? [] : ordered([...found, ...theirs.slice(0, own)], person), like: taste };
 }

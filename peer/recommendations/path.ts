@@ -4,8 +4,8 @@ import type { Track } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import type { Suggested } from './radio.ts';
 import { reasonFor } from './reasons.ts';
-import { between } from './sounds.ts';
-import { varied } from './variety.ts';
+import { centroid } from './sounds.ts';
+import { diversify } from './variety.ts';
 
 /** Songs that each step chooses from. */
 const CHOICE = 60;
@@ -46,12 +46,12 @@ function stepsBySound(
   for (let step = 1; step < count - 1; step++) {
     const share = step / (count - 1);
     const target =
-      between([
+      centroid([
         [begin, 1 - share],
         [end, share],
       ]) ?? end;
     const near = sounds.nearest(target, CHOICE, taken).flatMap(({ song }) => library.song(song) ?? []);
-    const [next] = varied(near.filter(isHere), { count: 1, before: row });
+    const [next] = diversify(near.filter(isHere), { count: 1, before: row });
     if (next === undefined) break;
     taken.add(next.id);
     row.push(next);
@@ -64,7 +64,7 @@ function stepsByTags({ from, to }: Ends, { count, sources, unwanted }: Options):
   const half = (count - 2) / 2;
   const nearTo = (end: SongId, some: number, before: readonly Track[]): Track[] => {
     const without = new Set([from, to, ...unwanted, ...before.map(({ id }) => id)]);
-    return varied(
+    return diversify(
       rank({ like: [end], without }, sources).map(({ song }) => song),
       { count: some, before },
     );

@@ -2,11 +2,11 @@
 // machine can go on with it.
 import type { SongId } from '../../lib/ids.ts';
 import type { Random } from '../../lib/random.ts';
-import { draw, loosened } from './chance.ts';
+import { draw, shuffleTop } from './chance.ts';
 import type { Track } from './collection.ts';
 import { rank, type Sources } from './ranking.ts';
 import { type Reason, reasonFor } from './reasons.ts';
-import { varied } from './variety.ts';
+import { diversify } from './variety.ts';
 
 export interface RadioState {
   /** Songs that it begins with. */
@@ -55,8 +55,8 @@ export function nextOfRadio(
 
   const wanted = count - begins.length;
   const choice = Math.ceil(wanted * (CHOICE.near + far * (CHOICE.far - CHOICE.near)));
-  const candidates = loosened(ranked, { choice, spread: far, random });
-  const next = varied(candidates, { count: wanted, before: songsIn([...heard, ...begins], sources) });
+  const candidates = shuffleTop(ranked, { choice, spread: far, random });
+  const next = diversify(candidates, { count: wanted, before: songsIn([...heard, ...begins], sources) });
   const found = [
     ...begins.map((song) => ({ song, reason: { kind: 'start' as const } })),
     ...next.map(({ id }) => ({ song: id, reason: reasonFor(id, like, sources) })),

@@ -4,9 +4,9 @@ import type { SongId } from '../../lib/ids.ts';
 import { mix } from '../../lib/mix.ts';
 import { Best } from '../../storage/library/search/best.ts';
 import type { Collection, Track } from './collection.ts';
-import { between, type Direction, type Sounds } from './sounds.ts';
-import { TagLikeness } from './tag-likeness.ts';
-import type { Together } from './together.ts';
+import { centroid, type Direction, type Sounds } from './sounds.ts';
+import { TagSimilarity } from './tag-likeness.ts';
+import type { Cooccurrence } from './together.ts';
 
 /** Songs that are looked at more closely, of each of the three kinds. */
 const CANDIDATES = 400;
@@ -16,7 +16,7 @@ const SEEDS_MAX = 40;
 export interface Sources {
   readonly library: Collection;
   readonly sounds: Sounds;
-  readonly together: Together;
+  readonly together: Cooccurrence;
   /** Whether a song can be suggested: an online computer seems to have it, and it is not an unwanted audiobook. */
   readonly isHere: (song: Track) => boolean;
   /** The songs that fill up a short ranking. Default: all of the library. */
@@ -50,7 +50,7 @@ export function rank({ like, unlike = [], without = new Set() }: Seeds, sources:
   const seeds = like.slice(0, SEEDS_MAX);
   const direction = directionOf({ like: seeds, unlike }, sounds);
   const known = seeds.flatMap((song) => library.song(song) ?? []);
-  const tags = new TagLikeness(known, library);
+  const tags = new TagSimilarity(known, library);
   const unwanted = new Set([...like, ...unlike, ...without]);
   const shared = heardWith(seeds, together);
 
@@ -85,11 +85,11 @@ function directionOf({ like, unlike = [] }: Seeds, sounds: Sounds): Direction | 
       const sound = sounds.of(song);
       return sound ? [[sound, weight / songs.length] as const] : [];
     });
-  return between([...weighted(like, 1), ...weighted(unlike, -AWAY)]);
+  return centroid([...weighted(like, 1), ...weighted(unlike, -AWAY)]);
 }
 
 /** Measure of how much each song is heard together with the seeds, from 0 to 1. */
-function heardWith(seeds: readonly SongId[], together: Together): ReadonlyMap<SongId, number> {
+function heardWith(seeds: readonly SongId[], together: Cooccurrence): ReadonlyMap<SongId, number> {
   const sums = new Map<SongId, number>();
   for (const seed of seeds) {
     for (const [song, { affinity }] of together.with(seed)) sums.set(song, (sums.get(song) ?? 0) + affinity);
@@ -99,7 +99,7 @@ function heardWith(seeds: readonly SongId[], together: Together): ReadonlyMap<So
 }
 
 /** Many songs fit equally well, as all of one genre do. Chance decides among these, the same for the same tags. */
-function bestByTags(library: Collection, tags: TagLikeness, unwanted: ReadonlySet<SongId>): readonly SongId[] {
+function bestByTags(library: Collection, tags: TagSimilarity, unwanted: ReadonlySet<SongId>): readonly SongId[] {
   const songs: Track[] = [];
   const chance = (i: number): number => mix((songs[i] as Track).titleHash ^ tags.seed);
   const best = new Best(CANDIDATES + unwanted.size, (a, b) => chance(a) - chance(b));

@@ -56,7 +56,7 @@ export function recommendationsService({ mixes, archive, builder }: ServiceOptio
 export type RoleDuties = Pick<Duties, 'call' | 'holder' | 'holds'>;
 
 /** Asks another computer that holds the role. Every method resolves with undefined instead of failing. */
-export class Holder {
+export class RoleClient {
   readonly #duties: RoleDuties;
 
   constructor(duties: RoleDuties) {

@@ -10,7 +10,7 @@ import type { People } from '../user-data/user-data.ts';
 import type { Mix } from './mixes.ts';
 import type { Suggested } from './radio.ts';
 import type { Sounds } from './sounds.ts';
-import { reasonJson, wordsFor } from './words.ts';
+import { reasonJson, reasonText } from './words.ts';
 
 const COVERS = 4;
 
@@ -51,7 +51,7 @@ export class Shown {
       if (song === undefined) return [];
       const shown = reasonJson(reason, song, knownNames);
       const likeness = (sound && this.#options.sounds.likeness(id, sound)) ?? null;
-      return [{ song, why: wordsFor(shown, song), reason: shown, likeness }];
+      return [{ song, why: reasonText(shown, song), reason: shown, likeness }];
     });
   }
 }

@@ -13,7 +13,7 @@ const ROWS_PER_RECORDING = 2;
 export type Direction = Float32Array;
 const FULL_SCALE = 32_767;
 
-export interface Near {
+export interface Neighbour {
   readonly song: SongId;
   /** 1 for the same sound, 0 for one that has nothing in common. */
   readonly likeness: number;
@@ -117,13 +117,13 @@ export class Sounds {
 
   /** The recordings that sound most like a direction, the nearest first.
    *  @param without recordings that are left out */
-  nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Near[] {
+  nearest(to: Direction, count: number, without: ReadonlySet<SongId>): readonly Neighbour[] {
     const likenesses = this.#compareAll(to);
     // looking for each song in the set would take longer than all the rest
     const best = new Best(ROWS_PER_RECORDING * (count + without.size), (a, b) => a - b);
     for (let row = 0; row < this.size; row++) best.offer(-(likenesses[row] as number), row);
     const recordings = this.#recordings();
-    const found = new Map<SongId, Near>();
+    const found = new Map<SongId, Neighbour>();
     for (const row of best.drain()) {
       if (found.size === count) break;
       const song = recordings.idOf(this.#songs[row] as SongId);
@@ -151,7 +151,7 @@ export class Sounds {
 }
 
 /** The middle of some sounds. Weights below 0 lead away from a sound. Undefined without any sound. */
-export function between(sounds: Iterable<readonly [Direction, number]>): Direction | undefined {
+export function centroid(sounds: Iterable<readonly [Direction, number]>): Direction | undefined {
   const sum = new Float32Array(SOUND_NUMBERS);
   for (const [sound, weight] of sounds)
     for (let i = 0; i < SOUND_NUMBERS; i++) (sum[i] as number) += weight * (sound[i] as number);

@@ -34,12 +34,12 @@ import { pathBetween } from './path.ts';
 import { nextOfRadio, type Suggested } from './radio.ts';
 import { rank, type Sources } from './ranking.ts';
 import { reasonFor } from './reasons.ts';
-import { Holder, recommendationsService, type RoleDuties } from './role.ts';
+import { RoleClient, recommendationsService, type RoleDuties } from './role.ts';
 import { SavedSounds } from './saved-sounds.ts';
 import { mixJson, Shown } from './shown.ts';
 import { Sounds } from './sounds.ts';
-import { TogetherModel } from './together-model.ts';
-import { varied } from './variety.ts';
+import { CooccurrenceModel } from './together-model.ts';
+import { diversify } from './variety.ts';
 
 export interface SuggestionQuery {
   readonly limit: number;
@@ -105,7 +105,7 @@ export class Suggestions {
   readonly #shown: Shown;
   readonly #startedAt = performance.now();
   readonly #savedSounds: SavedSounds;
-  readonly #together: TogetherModel;
+  readonly #together: CooccurrenceModel;
   readonly #fewAvailable = new FewAvailable();
   readonly builder = new Builder();
   /** Answers other computers while this one holds the role. */
@@ -128,8 +128,8 @@ export class Suggestions {
       makeReader: () => new SoundReader(),
     });
     this.#savedSounds = new SavedSounds({ ...options, sounds: this.#sounds });
-    const holder = new Holder(options.duties);
-    this.#together = new TogetherModel({
+    const holder = new RoleClient(options.duties);
+    this.#together = new CooccurrenceModel({
       people: options.people,
       fetch: (person) => holder.archive(person),
       build: (times) => this.builder.archive(times),
@@ -224,7 +224,7 @@ export class Suggestions {
     const ranked = rank({ like: [id], without: this.#unwantedBy(profile, sources.library) }, sources);
     const heard = ranked.filter(({ sound }) => sound > 0).sort((a, b) => b.sound - a.sound);
     const songs = (bySound ? heard : ranked).map((one) => one.song);
-    const found = bySound ? songs.slice(0, limit) : varied(songs, { count: limit, before: [song] });
+    const found = bySound ? songs.slice(0, limit) : diversify(songs, { count: limit, before: [song] });
     const suggested = found.map((one) => ({ song: one.id, reason: reasonFor(one.id, [id], sources) }));
     return this.#shown.suggestions(suggested, id);
   }

@@ -9,7 +9,7 @@ const COMMON_GENRE = 0.4;
  *  also for artists that this was not chosen on (bench/RESULTS.md). */
 const YEARS = 15;
 
-export class TagLikeness {
+export class TagSimilarity {
   readonly #artists = new Set<TrackArtist>();
   /** Weight of each genre, at most 1. */
   readonly #genres = new Map<TrackGenre, number>();

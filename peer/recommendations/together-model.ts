@@ -8,7 +8,7 @@ import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type Archive, sittingsOf, splitAt } from './sittings.ts';
 import { packLists, SongLists } from './song-lists.ts';
-import { type Evidence, Together } from './together.ts';
+import { type Evidence, Cooccurrence } from './together.ts';
 
 /** Plays of one person that the main thread sorts itself, in about 2 ms. */
 const RECENT_PLAYS_MAX = 2_000;
@@ -28,7 +28,7 @@ const isFrequent = (key: string): boolean => {
 
 type PeopleHere = Pick<People, 'playlists' | 'plays' | 'privacy' | 'stars' | 'profiles' | 'recordings' | 'settled'>;
 
-export interface TogetherModelOptions {
+export interface CooccurrenceModelOptions {
   readonly people: PeopleHere;
   /** Asks the holder of the role for its archive. Resolves with undefined if there is none to be had. */
   readonly fetch: (person: Profile) => Promise<Archive | undefined>;
@@ -58,15 +58,15 @@ function continued(archived: Archived, times: TimesOfSongs): Sittings | undefine
   return { times, archived, recent: new SongLists(sittingsOf(later)) };
 }
 
-export class TogetherModel {
-  readonly #options: TogetherModelOptions;
+export class CooccurrenceModel {
+  readonly #options: CooccurrenceModelOptions;
   readonly #sittings = new Map<Profile, Sittings>();
   readonly #building = new WeakMap<TimesOfSongs, Promise<Archive>>();
   #chosen: { readonly state: string; readonly evidence: readonly Evidence[] } | undefined;
   /** Counts changes that may concern likes, playlists or privacy. */
   #changes = 0;
 
-  constructor(options: TogetherModelOptions) {
+  constructor(options: CooccurrenceModelOptions) {
     this.#options = options;
   }
 
@@ -80,7 +80,7 @@ export class TogetherModel {
   }
 
   /** The model of everything that people did before this call. */
-  async current(): Promise<Together> {
+  async current(): Promise<Cooccurrence> {
     const { people } = this.#options;
     // Read first, because `settled` doesn't wait for changes that arrive later.
     const changes = this.#changes;
@@ -96,7 +96,7 @@ export class TogetherModel {
     );
     const state = `${changes} ${this.#changes} ${people.recordings().version}`;
     if (this.#chosen?.state !== state) this.#chosen = { state, evidence: chosenBy(people) };
-    return new Together([...played, ...this.#chosen.evidence]);
+    return new Cooccurrence([...played, ...this.#chosen.evidence]);
   }
 
   /** The archive for another computer. Undefined for a person who doesn't share their listening. */

@@ -31,7 +31,7 @@ export interface Shared {
   readonly affinity: number;
 }
 
-export class Together {
+export class Cooccurrence {
   readonly evidence: readonly Evidence[];
 
   constructor(evidence: readonly Evidence[]) {

@@ -7,7 +7,7 @@ const OF_ONE_ARTIST = 2;
 
 /** @param before songs that were heard just now, the latest last
  *  @returns fewer than `count` only if there are no more. Where few artists are left, they come more often. */
-export function varied(
+export function diversify(
   ranked: Iterable<Track>,
   { count, before = [] }: { readonly count: number; readonly before?: readonly Track[] },
 ): Track[] {

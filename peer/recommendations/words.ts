@@ -7,13 +7,13 @@ import type { Reason } from './reasons.ts';
 import type { Viewer } from '../user-data/viewer.ts';
 import { UNDATED_BEFORE } from '../user-data/play.ts';
 
-export interface Known {
+export interface ReasonLookups {
   readonly titleOf: (song: SongId) => string;
   readonly nameOf: (profile: Profile) => string;
 }
 
 /** @param song the suggested one */
-export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: Known): ReasonJson {
+export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: ReasonLookups): ReasonJson {
   const { kind } = reason;
   return {
     kind,
@@ -28,7 +28,7 @@ export function reasonJson(reason: Reason, song: SongJson, { titleOf, nameOf }: 
 const MONTH = new Intl.DateTimeFormat('en', { month: 'long', year: 'numeric' });
 
 /** The sentence, without a capital and a full stop. */
-export function wordsFor(
+export function reasonText(
   { kind, title = '', times = 0, person = '', genre = '', year = 0, lastAtMs = 0 }: ReasonJson,
   song: SongJson,
 ): string {

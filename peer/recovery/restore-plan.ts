@@ -2,7 +2,7 @@
 import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { compareFullness } from '../../storage/library/fullest.ts';
+import { compareCompleteness } from '../../storage/library/fullest.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Holding, isFile, type Song } from '../../storage/library/song-view.ts';
 import { isCopyOnly } from '../copies/copy-only.ts';
@@ -114,7 +114,7 @@ export async function sourceOf(
   const same = all.filter(({ description }) => description.file === file);
   const own = same.some(({ origin }) => origin === lost) ? same.filter(({ origin }) => origin === lost) : same;
   const whole = (some: readonly Holding[]): FileDescription[] =>
-    some.flatMap(({ description }) => (description.excerpt ? [] : description)).sort(compareFullness);
+    some.flatMap(({ description }) => (description.excerpt ? [] : description)).sort(compareCompleteness);
   const [planned] = whole(own);
   if (!planned) return undefined;
 

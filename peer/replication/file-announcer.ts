@@ -2,7 +2,7 @@
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { fullestOf, hasTitleTag } from '../../storage/library/fullest.ts';
+import { mostComplete, hasTitleTag } from '../../storage/library/fullest.ts';
 import type { KnownFile } from '../../storage/scanner/known-files.ts';
 import { fullerTracks, type OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';
@@ -70,7 +70,7 @@ export class FileAnnouncer {
 
   async #sharedOf({ file }: FileDescription): Promise<Shared | undefined> {
     const copies = await this.#files.copiesOf(file);
-    const whole = fullestOf(copies.flatMap(({ description }) => description ?? []));
+    const whole = mostComplete(copies.flatMap(({ description }) => description ?? []));
     const tracks = copies.map(({ cue }) => cue?.tracks ?? []).reduce(fullerTracks, []);
     return whole && { whole, tracks, paths: copies.length };
   }

@@ -23,7 +23,7 @@ import {
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { compareFullness, hasTitleTag } from '../../storage/library/fullest.ts';
+import { compareCompleteness, hasTitleTag } from '../../storage/library/fullest.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { DELETED, recordOf, type Update, withDeletionRecords } from './deletion-records.ts';
 import { FORMER_ID_PREFIX } from './former-ids.ts';
@@ -60,7 +60,7 @@ function isTitled(key: string, value: Value): boolean {
 /** If there are two copies of a file, the one with the better cue sheet supplies the tracks. */
 export function fullerTracks(a: readonly FileDescription[], b: readonly FileDescription[]): readonly FileDescription[] {
   if (!a[0] || !b[0]) return a[0] ? a : b;
-  return (compareFullness(a[0], b[0]) || b.length - a.length) <= 0 ? a : b;
+  return (compareCompleteness(a[0], b[0]) || b.length - a.length) <= 0 ? a : b;
 }
 
 /** A file as it was announced. */
@@ -281,7 +281,7 @@ export class OwnRegisters {
       if (!description) continue;
       const key = holdingKey(description.song, description.file);
       const other = values.get(key);
-      if (!other || compareFullness(description, decodeHolding(description, other)) < 0)
+      if (!other || compareCompleteness(description, decodeHolding(description, other)) < 0)
         values.set(key, encodeHolding(description));
       if (cue) tracks.set(key, fullerTracks(tracks.get(key) ?? [], cue.tracks));
     }

@@ -58,7 +58,7 @@ const PACED_CHUNKS = 4;
 /** Songs that go on without a reader, the last ones. */
 const LINGERING_MAX = 8;
 /** A machine's rate is shown for so long after it gave something. */
-export const RATE_TOLD_MS: Millis = 600_000;
+export const RATE_VISIBLE_MS: Millis = 600_000;
 
 interface Shared {
   readonly fetch: SongFetch;
@@ -101,7 +101,7 @@ export class PayloadReader {
 
   /** How fast each machine delivers, of those that gave something lately. */
   *rates(): Iterable<{ readonly peer: PeerId; readonly bytesPerSecond: number }> {
-    const since = this.#clock.now() - RATE_TOLD_MS;
+    const since = this.#clock.now() - RATE_VISIBLE_MS;
     for (const [peer, { bytesPerSecond, heardAt }] of this.#providers.entries()) {
       if (bytesPerSecond !== undefined && heardAt >= since) yield { peer, bytesPerSecond };
     }

@@ -5,14 +5,14 @@ import { PeerError } from '../../lib/errors.ts';
 import { hex, randomHalfId } from '../../lib/ids.ts';
 import { LOGIN_LIFE_MS } from '../../lib/limits.ts';
 import {
-  openText,
+  decryptText,
   type PartyPass,
   readLogin,
   readPass,
-  sealText,
+  encryptText,
   signLogin,
   signPass,
-  traceOf,
+  passwordFingerprint,
 } from '../../lib/crypto/login-token.ts';
 import { deriveFrom, type Network } from '../../lib/crypto/network-key.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -66,7 +66,12 @@ export class Logins {
     const login = randomHalfId<LoginId>();
     return {
       account,
-      token: signLogin(this.#options.network(), { account: account.id, login, endsAt, trace: traceOf(known) }),
+      token: signLogin(this.#options.network(), {
+        account: account.id,
+        login,
+        endsAt,
+        trace: passwordFingerprint(known),
+      }),
     };
   }
 
@@ -76,7 +81,11 @@ export class Logins {
     if (login === undefined || login.endsAt <= this.#options.wall()) return undefined;
     const id = login.account as AccountId;
     const known = accounts.passwordOf(id);
-    if (known === undefined || traceOf(known) !== login.trace || accounts.isOver(id, login.login as LoginId))
+    if (
+      known === undefined ||
+      passwordFingerprint(known) !== login.trace ||
+      accounts.isOver(id, login.login as LoginId)
+    )
       return undefined;
     return accounts.account(id);
   }
@@ -101,7 +110,7 @@ export class Logins {
   async addApp({ accounts }: People, account: AccountId, label: string): Promise<string> {
     const password = wordsOf(randomBytes(APP_PASSWORD_BYTES)).join('-');
     const network = this.#options.network();
-    await accounts.addApp(account, label, (app) => sealText(network, placeOf(account, app), password));
+    await accounts.addApp(account, label, (app) => encryptText(network, placeOf(account, app), password));
     return password;
   }
 
@@ -120,7 +129,7 @@ export class Logins {
   #open(network: Network, place: string, sealed: Uint8Array): string | undefined {
     const known = this.#opened.get(sealed);
     if (known?.network === network && known.place === place) return known.password;
-    const password = openText(network, place, sealed);
+    const password = decryptText(network, place, sealed);
     this.#opened.set(sealed, { network, place, password });
     return password;
   }

@@ -2,7 +2,7 @@
 import { REPAIR_FAILURES, type RepairFailure, type VerifyJson } from '../../lib/api/recovery.ts';
 import { messageOf } from '../../lib/errors.ts';
 import { VERIFY_PROBLEMS_MAX } from '../../lib/limits.ts';
-import { pathShown } from '../../lib/path-bytes.ts';
+import { displayPath } from '../../lib/path-bytes.ts';
 import type { Item, StoredAudio, Verdict } from './stored-audio.ts';
 
 type Problem = VerifyJson['damagedFiles'][number];
@@ -105,7 +105,7 @@ export class VerifyJob {
     else this.#counts[result === 'changed' || result === 'online-only' ? 'skipped' : result] += 1;
     if (result !== 'damaged' && result !== 'unreadable') return;
     if (this.#problems[result].length >= VERIFY_PROBLEMS_MAX) return;
-    const path = item.kind === 'original' ? pathShown(item.path) : null;
+    const path = item.kind === 'original' ? displayPath(item.path) : null;
     this.#problems[result].push({ ...(await this.#audio.namesOf(item)), path, reason });
   }
 }

@@ -13,19 +13,19 @@ import { type Clock, systemClock } from '../../lib/time.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
 import type { Pace } from '../read-hashes.ts';
-import { DiskRoom } from './disk-room.ts';
+import { DiskSpace } from './disk-room.ts';
 import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
 import { CacheEntry, type Evictable } from './entry.ts';
 import { CacheFiles } from './files.ts';
 import { type CacheFileSystem, chunksName, edgesName, loadFolder } from './folder.ts';
-import { CachedSongs, type Extras, type Judge } from './songs.ts';
+import { CachedSongs, type Extras, type EvictionClassifier } from './songs.ts';
 import { type CopyVerdict, verifyCopy } from './verify-copy.ts';
 
 export interface CacheOptions {
   /** 0 refuses others' music. */
   readonly bytesMax: number;
   /** Holds until `judgeWith`. By default every song may go. */
-  readonly judge?: Judge;
+  readonly judge?: EvictionClassifier;
   readonly files: OpenFiles;
   readonly clock?: Clock;
   readonly fileSystem?: CacheFileSystem;
@@ -52,7 +52,7 @@ const CHUNKS_PER_HEADER = 16;
 export class ChunkCache {
   readonly #clock: Clock;
   readonly #files: CacheFiles;
-  readonly #disk: DiskRoom;
+  readonly #disk: DiskSpace;
   readonly #songs: CachedSongs;
   readonly #listeners = new Set<Partial<CacheEvents>>();
   readonly #songsOfFiles = new Map<FileId, CacheEntry>();
@@ -66,7 +66,7 @@ export class ChunkCache {
   private constructor(folder: string, { bytesMax, judge = () => 'free', files, clock = systemClock, fileSystem: fs = nodeFileSystem }: CacheOptions) {
     this.#clock = clock;
     this.#files = new CacheFiles(folder, { fs, files });
-    this.#disk = new DiskRoom(folder, { fs, clock, unwritten: () => this.#songs.unwrittenBytes, tell: (error) => this.#tell('trouble', error) });
+    this.#disk = new DiskSpace(folder, { fs, clock, unwritten: () => this.#songs.unwrittenBytes, tell: (error) => this.#tell('trouble', error) });
     this.#songs = new CachedSongs({ bytesMax, judge, disk: this.#disk });
   }
 
@@ -76,13 +76,13 @@ export class ChunkCache {
     cache.listen(listener);
     try {
       for (const song of await loadFolder(options.fileSystem ?? nodeFileSystem, folder)) {
-        cache.#songs.putLast(song);
+        cache.#songs.touch(song);
         for (const file of song.edges.keys()) cache.#songsOfFiles.set(file, song);
       }
     } catch (error) {
       cache.#disk.failed(error);
     }
-    await cache.#disk.look();
+    await cache.#disk.refresh();
     await cache.#removeExcess();
     return cache;
   }
@@ -151,7 +151,7 @@ export class ChunkCache {
   /** Changes the limit. Pinned songs and last copies stay even if they exceed it. */
   async resize(bytesMax: number): Promise<void> {
     this.#songs.bytesMax = bytesMax;
-    await this.#disk.look();
+    await this.#disk.refresh();
     await this.#removeExcess();
   }
 
@@ -161,7 +161,7 @@ export class ChunkCache {
   }
 
   /** Says from now on which songs may go. Held songs stay whatever it says. */
-  judgeWith(judge: Judge): void {
+  judgeWith(judge: EvictionClassifier): void {
     this.#songs.judge = judge;
     void this.#removeExcess();
   }
@@ -173,12 +173,12 @@ export class ChunkCache {
 
   /** Can anything be written now? Not for a while after the disk has refused it. */
   get takes(): boolean {
-    return this.#disk.takes;
+    return this.#disk.isWritable;
   }
 
   /** Bytes that could be taken by evicting songs up to that class. By default, no song loses a spare copy. */
   roomFor(evict: Evictable = 'trash', incoming?: PayloadId): number {
-    void this.#disk.look();
+    void this.#disk.refresh();
     return this.takes ? this.#songs.roomBytes(evict, incoming) : 0;
   }
 
@@ -214,7 +214,7 @@ export class ChunkCache {
    */
   async begin(payload: PayloadId, payloadBytes: number, manifest: Uint8Array, { evict = 'wanted' }: { readonly evict?: Evictable } = {}): Promise<boolean> {
     // a song whose own manifest is damaged goes here, and begins anew
-    await Promise.all([this.manifestOf(payload), this.#disk.look()]);
+    await Promise.all([this.manifestOf(payload), this.#disk.refresh()]);
     const known = this.#songs.all.get(payload);
     const song = known ?? new CacheEntry(payload, payloadBytes, this.#clock.wall());
     if (this.#closed || !this.takes || song.chunks === 0 || song.payloadBytes !== payloadBytes) return false;
@@ -333,7 +333,7 @@ export class ChunkCache {
    */
   async keepEdges(payload: PayloadId, file: FileId, edges: Edges): Promise<boolean> {
     const header = edgesHeader(payload, file, edges);
-    await this.#disk.look();
+    await this.#disk.refresh();
     const song = this.#songs.all.get(payload);
     if (song === undefined || header === null || this.#closed || !this.takes) return false;
     if (song.edges.has(file)) return true;
@@ -397,7 +397,7 @@ export class ChunkCache {
    * @param options.spareBytes room that has to be left for the song itself @returns whether it may be written
    */
   async takeRoom(payload: PayloadId, bytes: number, { spareBytes }: { readonly spareBytes: number }): Promise<boolean> {
-    await this.#disk.look();
+    await this.#disk.refresh();
     const song = this.#songs.all.get(payload);
     const removed = song === undefined || this.#closed || !this.takes ? null : this.#reserve(song, bytes + spareBytes, 'trash');
     if (removed === null) return false;
@@ -417,13 +417,13 @@ export class ChunkCache {
   /** From now on these go before any song. */
   async keepExtras(extras: Extras): Promise<void> {
     this.#songs.extras = extras;
-    await this.#disk.look();
+    await this.#disk.refresh();
     await this.#removeExcess();
   }
 
   /** Bytes that extras could still take. */
   async extraRoom(): Promise<number> {
-    await this.#disk.look();
+    await this.#disk.refresh();
     return this.#closed || !this.takes ? 0 : this.#songs.leftBytes;
   }
 
@@ -496,7 +496,7 @@ export class ChunkCache {
   #touch(song: CacheEntry): void {
     song.lastUsed = this.#clock.wall();
     song.isSaved = false;
-    this.#songs.putLast(song);
+    this.#songs.touch(song);
   }
 
   /** A write has failed. @returns false */

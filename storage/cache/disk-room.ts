@@ -11,9 +11,9 @@ const RESERVE_BYTES_MAX = 256 * 1024 * 1024;
 const RESERVE_SHARE = 0.1;
 /** Pause after a failed write. */
 const RETRY_MS: Millis = 60_000;
-const TELL_AGAIN_MS: Millis = 3_600_000;
+const REPORT_INTERVAL_MS: Millis = 3_600_000;
 
-interface DiskRoomOptions {
+interface DiskSpaceOptions {
   readonly fs: Pick<CacheFileSystem, 'statfs'>;
   readonly clock: Pick<Clock, 'now'>;
   /** Bytes that songs have reserved and not written yet. */
@@ -21,21 +21,21 @@ interface DiskRoomOptions {
   readonly tell: (error: PeerError) => void;
 }
 
-export class DiskRoom {
+export class DiskSpace {
   /** Bytes that the cache may still take; less than 0 where it has to give some back. */
   leftBytes = Number.POSITIVE_INFINITY;
   readonly #folder: string;
-  readonly #options: DiskRoomOptions;
+  readonly #options: DiskSpaceOptions;
   #stoppedAt: Millis = Number.NEGATIVE_INFINITY;
-  #toldAt: Millis = Number.NEGATIVE_INFINITY;
+  #reportedAt: Millis = Number.NEGATIVE_INFINITY;
 
-  constructor(folder: string, options: DiskRoomOptions) {
+  constructor(folder: string, options: DiskSpaceOptions) {
     this.#folder = folder;
     this.#options = options;
   }
 
   /** Asks the file system for `leftBytes`. */
-  async look(): Promise<void> {
+  async refresh(): Promise<void> {
     try {
       const { bsize, blocks, bavail } = await this.#options.fs.statfs(this.#folder);
       this.leftBytes =
@@ -47,20 +47,20 @@ export class DiskRoom {
   }
 
   /** Can anything be written now? */
-  get takes(): boolean {
+  get isWritable(): boolean {
     return this.#options.clock.now() - this.#stoppedAt >= RETRY_MS;
   }
 
   /** A write has failed: none is tried for a while. */
   failed(cause: unknown): void {
     this.#stoppedAt = this.#options.clock.now();
-    if (['ENOSPC', 'EDQUOT'].includes(codeOf(cause) ?? '')) return this.tellFull();
+    if (['ENOSPC', 'EDQUOT'].includes(codeOf(cause) ?? '')) return this.reportFull();
     const what = `cannot write to ${this.#folder} (${messageOf(cause)}): songs from other computers will play but won't be cached`;
-    this.#tell(new PeerError('DATA_FOLDER_UNUSABLE', what, { cause }));
+    this.#report(new PeerError('DATA_FOLDER_UNUSABLE', what, { cause }));
   }
 
-  tellFull(): void {
-    this.#tell(
+  reportFull(): void {
+    this.#report(
       new PeerError(
         'DISK_FULL',
         `the disk containing ${this.#folder} is full: songs from other computers will play but won't be cached`,
@@ -68,10 +68,10 @@ export class DiskRoom {
     );
   }
 
-  #tell(error: PeerError): void {
+  #report(error: PeerError): void {
     const now = this.#options.clock.now();
-    if (now - this.#toldAt < TELL_AGAIN_MS) return;
-    this.#toldAt = now;
+    if (now - this.#reportedAt < REPORT_INTERVAL_MS) return;
+    this.#reportedAt = now;
     this.#options.tell(error);
   }
 }

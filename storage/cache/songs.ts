@@ -1,11 +1,11 @@
 // The songs of one cache, in order of use, and which of them are evicted to make room. Songs that are being read or
 // filled are never evicted, nor are those that the judge calls the last copy.
 import type { PayloadId } from '../../lib/ids.ts';
-import type { DiskRoom } from './disk-room.ts';
+import type { DiskSpace } from './disk-room.ts';
 import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 
 /** The eviction class of a cached song, or `last` if it must stay. @param incoming the song that needs the space */
-export type Judge = (payload: PayloadId, incoming?: PayloadId) => Evictable | 'last';
+export type EvictionClassifier = (payload: PayloadId, incoming?: PayloadId) => Evictable | 'last';
 
 /** Files beside the songs that go before any of them. */
 export interface Extras {
@@ -18,7 +18,7 @@ export interface Extras {
 export class CachedSongs {
   /** Least recently used first. */
   readonly all = new Map<PayloadId, CacheEntry>();
-  judge: Judge;
+  judge: EvictionClassifier;
   /** Reserved for edges that are being written. */
   edgesBytes = 0;
   /** Disk space of pictures and lyrics that belong to songs. */
@@ -27,7 +27,7 @@ export class CachedSongs {
   extraBytes = 0;
   extras: Extras = { freeBytes: 0, drop: async () => undefined };
   bytesMax: number;
-  readonly #disk: DiskRoom;
+  readonly #disk: DiskSpace;
   readonly #held = new Map<symbol, PayloadId>();
 
   constructor({
@@ -36,8 +36,8 @@ export class CachedSongs {
     disk,
   }: {
     readonly bytesMax: number;
-    readonly judge: Judge;
-    readonly disk: DiskRoom;
+    readonly judge: EvictionClassifier;
+    readonly disk: DiskSpace;
   }) {
     this.bytesMax = bytesMax;
     this.judge = judge;
@@ -50,7 +50,7 @@ export class CachedSongs {
   }
 
   /** All others go before it. */
-  putLast(song: CacheEntry): void {
+  touch(song: CacheEntry): void {
     this.all.delete(song.payload);
     this.all.set(song.payload, song);
   }
@@ -103,7 +103,7 @@ export class CachedSongs {
   victimsFor(song: CacheEntry, bytes: number, evict: Evictable): CacheEntry[] | null {
     const { victims, missing } = this.#choose(bytes - this.leftBytes, evict, song);
     if (missing <= 0) return victims;
-    if (evict === 'wanted' && this.bytes + bytes - this.extras.freeBytes <= this.bytesMax) this.#disk.tellFull();
+    if (evict === 'wanted' && this.bytes + bytes - this.extras.freeBytes <= this.bytesMax) this.#disk.reportFull();
     return null;
   }
 
@@ -131,7 +131,7 @@ export class CachedSongs {
   #candidates(evict: Evictable, incoming?: PayloadId): CacheEntry[] {
     const held = new Set(this.#held.values());
     const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);
-    const songs = new Map<ReturnType<Judge>, CacheEntry[]>(classes.map((name) => [name, []]));
+    const songs = new Map<ReturnType<EvictionClassifier>, CacheEntry[]>(classes.map((name) => [name, []]));
     for (const song of this.all.values())
       if (!held.has(song.payload)) songs.get(this.judge(song.payload, incoming))?.push(song);
     return [...songs.values()].flat();

@@ -2,7 +2,7 @@
 // of its cue sheet. Deleted files keep their entries, so that a replacement can inherit likes and playlist entries.
 import { contentId, type SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { compareFullness } from './fullest.ts';
+import { compareCompleteness } from './fullest.ts';
 import { albumsOfTags, artistIdOf, creditedArtists, hashOf, plainName, splitDisc } from './names.ts';
 import type { Holding, Song, SongFile } from './song-view.ts';
 
@@ -68,7 +68,7 @@ export function entriesOf(audio: SongId, encoding: Song | undefined, holdings: r
 }
 
 const fullestFirst = (files: readonly SongFile[]): SongFile[] =>
-  files.toSorted((a, b) => compareFullness(a.description, b.description));
+  files.toSorted((a, b) => compareCompleteness(a.description, b.description));
 
 /** Should computers have recorded different successors, they all choose the same. */
 const successorIn = (files: readonly SongFile[]): SongId | undefined =>

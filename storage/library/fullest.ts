@@ -13,7 +13,7 @@ function guessedIn({ details: { guessed } }: FileDescription, filled: number): n
 }
 
 /** @returns below 0 when `a` is the fuller one: by what tags say, then by what names say, then by the latest edit */
-export function compareFullness(a: FileDescription, b: FileDescription): number {
+export function compareCompleteness(a: FileDescription, b: FileDescription): number {
   const [filledA, filledB] = [filledIn(a), filledIn(b)];
   const [guessedA, guessedB] = [guessedIn(a, filledA), guessedIn(b, filledB)];
   const difference =
@@ -23,9 +23,9 @@ export function compareFullness(a: FileDescription, b: FileDescription): number 
   return textA < textB ? -1 : textA > textB ? 1 : 0;
 }
 
-export const fullestOf = (descriptions: readonly FileDescription[]): FileDescription | undefined =>
+export const mostComplete = (descriptions: readonly FileDescription[]): FileDescription | undefined =>
   descriptions.reduce<FileDescription | undefined>(
-    (best, each) => (best === undefined || compareFullness(each, best) < 0 ? each : best),
+    (best, each) => (best === undefined || compareCompleteness(each, best) < 0 ? each : best),
     undefined,
   );
 

@@ -53,13 +53,13 @@ export class SongOrders {
     return this.#parts.songs.addedAt(song);
   }
 
-  /** Moment for `areSame`. */
+  /** Moment for `areNumbersValid`. */
   get moment(): number {
     return this.#parts.songs.deletions;
   }
 
   /** Whether the numbers of an earlier moment stand for no other songs now. */
-  areSame(moment: number): boolean {
+  areNumbersValid(moment: number): boolean {
     return this.#parts.songs.areSame(moment);
   }
 

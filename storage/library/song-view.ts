@@ -5,7 +5,7 @@
 // forgotten is shown as long as a copy is there.
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { compareFullness } from './fullest.ts';
+import { compareCompleteness } from './fullest.ts';
 import type { UnreadableTable } from './table/unreadable-table.ts';
 
 export interface Holding<File = FileDescription> {
@@ -72,7 +72,7 @@ export function withEarlierFiles(holdings: readonly Holding[]): readonly Holding
 /** @param copies of each payload of the song
  *  @returns undefined when nobody holds a file of it: without a description there is nothing to show */
 export const mergeSong = (id: SongId, holdings: readonly Holding[], context: MergeContext): Song | undefined =>
-  mergeFiles(id, holdings, context, compareFullness);
+  mergeFiles(id, holdings, context, compareCompleteness);
 
 interface MergeContext {
   readonly self: PeerId;

@@ -42,7 +42,7 @@ export interface KnownFilesOptions {
 }
 
 /** A file with new tags keeps the time when it came, and names its former albums and artists: apps remember those. */
-function sinceBefore(description: FileDescription, before: FileDescription): FileDescription {
+function inheritHistory(description: FileDescription, before: FileDescription): FileDescription {
   const { details } = description;
   const addedMs = before.details.addedMs || details.addedMs;
   return { ...description, details: { ...details, addedMs, ...formerIdsOf({ before, after: description }) } };
@@ -52,8 +52,8 @@ function sinceBefore(description: FileDescription, before: FileDescription): Fil
 function withHistory(file: KnownFile, before: FileDescription | null | undefined, cueBefore?: CueTracks): KnownFile {
   const { description, cue } = file;
   if (!description || !before) return file;
-  const tracks = cue?.tracks.map((track, i) => sinceBefore(track, cueBefore?.tracks[i] ?? before)) ?? [];
-  return { ...file, description: sinceBefore(description, before), ...(cue && { cue: { ...cue, tracks } }) };
+  const tracks = cue?.tracks.map((track, i) => inheritHistory(track, cueBefore?.tracks[i] ?? before)) ?? [];
+  return { ...file, description: inheritHistory(description, before), ...(cue && { cue: { ...cue, tracks } }) };
 }
 
 /** What says the same needs no new word to all machines. */
@@ -77,7 +77,7 @@ export class KnownFiles {
   readonly #options: KnownFilesOptions;
   /** Taggers that rename a file write it anew: what was known of its song still holds. */
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
-  #telling: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
   constructor(options: KnownFilesOptions) {
     this.#options = options;
@@ -85,7 +85,7 @@ export class KnownFiles {
 
   /** Resolves when everything so far was kept and told. */
   get settled(): Promise<void> {
-    return this.#telling;
+    return this.#queue;
   }
 
   /** One problem for each cue sheet that cannot be used in full. */
@@ -130,7 +130,7 @@ export class KnownFiles {
 
   /** Records the result of verifying a file, unless it has been scanned again meanwhile. */
   setDamaged(file: KnownFile, isDamaged: boolean): void {
-    this.#tell([file.path], async () => {
+    this.#enqueue([file.path], async () => {
       const now = await this.get(file.path);
       if (now && now.description?.file === file.description?.file && isAlike(now, file))
         await this.#options.store.put({ ...now, isDamaged }, null);
@@ -143,7 +143,7 @@ export class KnownFiles {
     this.#cueProblems.delete(path);
     if (problem === undefined) this.problems.delete(path);
     else this.problems.set(path, problem);
-    this.#tell([path], async () => {
+    this.#enqueue([path], async () => {
       const before = await this.get(path);
       if (before === undefined) return;
       await this.#options.store.delete(path);
@@ -161,7 +161,7 @@ export class KnownFiles {
     this.#cueProblems.delete(from);
     if (problem !== undefined) this.problems.set(path, problem);
     if (stamp !== undefined) this.index.set(path, { ...stamp, disk });
-    this.#tell([from, path], async () => {
+    this.#enqueue([from, path], async () => {
       const before = await this.get(from);
       if (before === undefined) return;
       const after = { ...before, path, disk };
@@ -173,7 +173,7 @@ export class KnownFiles {
 
   #keep(file: KnownFile, manifest: Uint8Array | null, { isAccepted = false }: Acceptance = {}): void {
     this.#remember(file);
-    this.#tell([file.path], async () => {
+    this.#enqueue([file.path], async () => {
       const before = await this.get(file.path);
       const { store } = this.#options;
       const kept = !isAccepted && isOriginal(before) && (await recordToKeep({ before, after: file, manifest, store }));
@@ -205,14 +205,14 @@ export class KnownFiles {
     else this.problems.set(path, problem);
   }
 
-  #tell(paths: readonly string[], change: () => Promise<void>): void {
-    this.#telling = this.#telling.then(change).then(
+  #enqueue(paths: readonly string[], change: () => Promise<void>): void {
+    this.#queue = this.#queue.then(change).then(
       () => this.#options.onKept(paths),
-      (error: unknown) => this.#takeBack(paths, error),
+      (error: unknown) => this.#rollBack(paths, error),
     );
   }
 
-  async #takeBack(paths: readonly string[], error: unknown): Promise<void> {
+  async #rollBack(paths: readonly string[], error: unknown): Promise<void> {
     for (const path of paths) {
       const known = await this.get(path).catch(() => undefined);
       this.index.delete(path);

@@ -14,7 +14,7 @@ import { sheetInFlacBlock, sheetInTags } from './cue/embedded.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
 import type { CodePage } from './tags/code-page.ts';
 import { detailsOf } from './tags/details.ts';
-import { Surroundings } from './tags/folder-facts.ts';
+import { FolderFactsCache } from './tags/folder-facts.ts';
 import { readId3v2 } from './tags/id3v2.ts';
 import { formatOf } from './formats/formats.ts';
 import { type Between, type FileHashes, hashFile } from './hash-file.ts';
@@ -70,7 +70,7 @@ const BITRATE_MAX = 100_000_000;
 export interface ScanOptions {
   /** The path below its music folder: where tags say nothing, these names do. */
   readonly name?: string;
-  readonly surroundings?: Surroundings;
+  readonly surroundings?: FolderFactsCache;
   /** Of tags that do not say theirs, where it cannot be told. */
   readonly tagEncoding?: CodePage | undefined;
   /** How the file was described when size and time were as they are now. Its sound is not read again unless it has changed. */
@@ -86,7 +86,7 @@ export interface ScanOptions {
 type Hashes = Omit<FileHashes, 'manifest'> & { readonly manifest?: Uint8Array };
 
 async function scanOpenFile(descriptor: number, before: Stats, path: string, options: ScanOptions): Promise<ScannedFile> {
-  const { name = basename(path), surroundings = new Surroundings(), known, between = () => {} } = options;
+  const { name = basename(path), surroundings = new FolderFactsCache(), known, between = () => {} } = options;
   if (!before.isFile()) throw new PeerError('NOT_AUDIO', 'is not a regular file');
   if (before.size === 0) throw new PeerError('BAD_FILE', 'is empty');
   const source = new FileSource(descriptor, before.size);

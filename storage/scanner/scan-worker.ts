@@ -3,7 +3,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import { SheetReader } from './cue/folder-sheets.ts';
-import { Surroundings } from './tags/folder-facts.ts';
+import { FolderFactsCache } from './tags/folder-facts.ts';
 import { scanFile } from './scan-file.ts';
 import { READS, type ScanReply, type ScanRequest, YIELDING } from './worker-messages.ts';
 
@@ -23,7 +23,7 @@ if (parentPort !== null) {
     }
     readSince = performance.now();
   };
-  const surroundings = new Surroundings();
+  const surroundings = new FolderFactsCache();
   const sheets = new SheetReader();
   port.on('message', ({ path, ...options }: ScanRequest) => {
     readSince = performance.now();

@@ -7,7 +7,7 @@ import { dirname, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { FILE_PROBLEMS_MAX } from '../../lib/limits.ts';
-import { pathOnDisk, pathShown } from '../../lib/path-bytes.ts';
+import { pathOnDisk, displayPath } from '../../lib/path-bytes.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { CodePage } from './tags/code-page.ts';
@@ -404,7 +404,7 @@ export class Scanner {
   #takeRootProblems(problems: readonly Problem[]): void {
     for (const { path, reason } of problems) {
       const known = this.#rootProblems?.find((each) => each.path === path);
-      if (known?.reason !== reason) this.#trouble(`the music folder ${pathShown(path)} ${reason} (checking again about once a minute)`);
+      if (known?.reason !== reason) this.#trouble(`the music folder ${displayPath(path)} ${reason} (checking again about once a minute)`);
     }
     if (problems.length > 0 && !this.isFolderMissing) this.#scheduleLook(LOOK_SOON_MS);
     const isSame = isDeepStrictEqual(problems, this.#rootProblems);
@@ -487,7 +487,7 @@ export class Scanner {
     const { path, sheetStamp = NO_SHEETS } = file;
     const isUntouched = isUnchanged(this.#known.index.get(path), file);
     const root = this.#roots.find((each) => isBelow(path, each)) ?? dirname(path);
-    const name = pathShown(relative(root, path));
+    const name = displayPath(relative(root, path));
     const request = { path, name, tagEncoding: this.#options.tagEncoding, known, isUntouched, sheetStamp };
     return this.#pool.run(request).catch((error: unknown) => ({ error }));
   }

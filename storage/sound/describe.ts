@@ -6,7 +6,7 @@ import { decodeMp3 } from './decode-mp3.ts';
 import { decodeOpus, decodeVorbis } from './decode-ogg.ts';
 import { decodeWav, wavFormat } from './decode-wav.ts';
 import type { SoundAnswer } from './messages.ts';
-import type { SongNumbers } from './numbers.ts';
+import type { FeatureExtractor } from './numbers.ts';
 import type { SongBytes } from './pieces.ts';
 
 /** The pieces of a song, one after the other. */
@@ -32,7 +32,7 @@ function decode(song: SongBytes): AsyncIterable<Samples> | Iterable<Samples> {
 }
 
 /** @throws whatever a decoder does not like */
-export async function describeSound(song: SongBytes, collected: SongNumbers): Promise<SoundAnswer> {
+export async function describeSound(song: SongBytes, collected: FeatureExtractor): Promise<SoundAnswer> {
   try {
     for await (const piece of decode(song)) collected.add(piece);
   } catch (error) {

@@ -23,6 +23,6 @@ export type SoundReply =
   /** The disk or a change of the file is to blame: the next time it may succeed. */
   | { readonly kind: 'failed'; readonly code: ErrorCode; readonly reason: string }
   /** Sent for each piece. When nothing follows `decoding`, the song is to blame. */
-  | { readonly kind: 'progress'; readonly doing: Doing };
+  | { readonly kind: 'progress'; readonly doing: AnalysisStage };
 
-export type Doing = 'reading' | 'decoding';
+export type AnalysisStage = 'reading' | 'decoding';

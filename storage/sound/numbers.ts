@@ -25,7 +25,7 @@ const MEAN = Float64Array.from(weights.mean);
 const PROJECTION = Float64Array.from(weights.projection);
 
 /** Collects the pieces of one song after the other. Its buffers are made once. */
-export class SongNumbers {
+export class FeatureExtractor {
   readonly #bands = new BandPowers();
   readonly #powers = new Float32Array(FRAMES_MAX * BANDS);
   /** For each frame, whether a piece begins with it. */

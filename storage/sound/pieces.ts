@@ -4,7 +4,7 @@ import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { PeerError } from '../../lib/errors.ts';
 import { pathOnDisk } from '../../lib/path-bytes.ts';
 import { readFully } from '../scanner/byte-source.ts';
-import type { Doing, SoundFile } from './messages.ts';
+import type { AnalysisStage, SoundFile } from './messages.ts';
 
 export const PIECES = 10;
 export const PIECE_SECONDS = 3;
@@ -26,10 +26,10 @@ export const isReadWhole = ({ durationMs }: SoundFile): boolean => durationMs < 
 export class SongBytes {
   readonly file: SoundFile;
   readonly descriptor: number;
-  readonly onProgress: (doing: Doing) => void;
+  readonly onProgress: (doing: AnalysisStage) => void;
 
   /** @throws PeerError FILE_CHANGED, and errors of the disk */
-  constructor(file: SoundFile, onProgress: (doing: Doing) => void) {
+  constructor(file: SoundFile, onProgress: (doing: AnalysisStage) => void) {
     this.file = file;
     this.onProgress = onProgress;
     onProgress('reading');

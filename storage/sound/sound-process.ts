@@ -2,7 +2,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import { describeSound } from './describe.ts';
 import type { SoundFile, SoundReply } from './messages.ts';
-import { SongNumbers } from './numbers.ts';
+import { FeatureExtractor } from './numbers.ts';
 import { SongBytes } from './pieces.ts';
 
 const reply = (message: SoundReply): void => void process.send?.(message);
@@ -15,7 +15,7 @@ function replyTo(error: unknown): SoundReply {
   return { kind: 'failed', code: code === 'ENOENT' ? 'NOT_FOUND' : 'UNREADABLE', reason: `cannot be read (${code})` };
 }
 
-async function describe(file: SoundFile, collected: SongNumbers): Promise<void> {
+async function describe(file: SoundFile, collected: FeatureExtractor): Promise<void> {
   let song: SongBytes | undefined;
   try {
     song = new SongBytes(file, (doing) => reply({ kind: 'progress', doing }));
@@ -29,7 +29,7 @@ async function describe(file: SoundFile, collected: SongNumbers): Promise<void> 
 }
 
 if (process.send !== undefined) {
-  const collected = new SongNumbers();
+  const collected = new FeatureExtractor();
   process.on('message', (file: SoundFile) => void describe(file, collected));
   process.on('disconnect', () => process.exit());
   // A terminal and service managers send these to every process. The peer ends this one in its own time.

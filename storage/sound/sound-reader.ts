@@ -6,7 +6,7 @@ import { constants, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { PeerError } from '../../lib/errors.ts';
 import type { Millis } from '../../lib/time.ts';
-import type { Doing, SoundAnswer, SoundFile, SoundReply } from './messages.ts';
+import type { AnalysisStage, SoundAnswer, SoundFile, SoundReply } from './messages.ts';
 
 export type { SoundAnswer, SoundFile } from './messages.ts';
 
@@ -69,7 +69,7 @@ export class SoundReader {
     clearTimeout(this.#idleTimer);
     const child = (this.#child ??= this.#start());
     return new Promise<SoundAnswer>((resolve, reject) => {
-      let doing: Doing | 'starting' = 'starting';
+      let doing: AnalysisStage | 'starting' = 'starting';
       const settle = (): void => {
         clearTimeout(hang);
         child.removeAllListeners('message').off('close', onEnd);

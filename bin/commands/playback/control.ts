@@ -8,7 +8,7 @@ import { wholeNumber } from '../../options/whole-number.ts';
 import { plural, printable } from '../../output/text.ts';
 import type { QueueUpdate } from '../../player/play-on.ts';
 import { program } from '../../program.ts';
-import { devicesHere, findDevice, type NamedDevice } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findDevice, type NamedDevice } from '../../resolve/device.ts';
 
 export interface ControlOptions extends DataOptions {
   readonly on?: readonly string[];
@@ -23,7 +23,7 @@ interface Target {
 /** The device that is named, else the only one that has music. */
 async function find({ on, ...options }: ControlOptions): Promise<Target> {
   const client = await Client.any(dataFolder(options));
-  const [devices, queues] = await Promise.all([devicesHere(client), client.api('GET /api/queues')]);
+  const [devices, queues] = await Promise.all([fetchOnlineDevices(client), client.api('GET /api/queues')]);
   const queueOn = ({ id }: NamedDevice): QueueJson | undefined => queues.find((queue) => queue.devices.includes(id));
   const device = on === undefined ? onlyOne(devices, queueOn) : findDevice(devices, on.join(' '));
   return { client, device, queue: queueOn(device) };
@@ -60,7 +60,7 @@ export async function pause(options: ControlOptions): Promise<void> {
   await change(options, () => ({ playing: false }));
 }
 
-export async function goOn(options: ControlOptions): Promise<void> {
+export async function resume(options: ControlOptions): Promise<void> {
   await change(options, () => ({ playing: true }));
 }
 

@@ -6,7 +6,7 @@ import { dataFolder, type DataOptions } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { titleOf } from '../../output/user-data.ts';
-import { devicesHere, findDevice } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findDevice } from '../../resolve/device.ts';
 
 export interface DevicesOptions extends DataOptions {
   readonly json?: boolean;
@@ -44,7 +44,7 @@ function sleepText(sleep: Activity['sleep']): string {
 export async function listDevices({ json, ...options }: DevicesOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
   const [online, queues, { houseMs }] = await Promise.all([
-    devicesHere(client),
+    fetchOnlineDevices(client),
     client.api('GET /api/queues'),
     client.api('GET /api/time'),
   ]);
@@ -80,7 +80,7 @@ export async function listDevices({ json, ...options }: DevicesOptions): Promise
 
 export async function nameDevice(device: string, name: readonly string[], options: DataOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const { id, called } = findDevice(await devicesHere(client), device);
+  const { id, called } = findDevice(await fetchOnlineDevices(client), device);
   await client.api('POST /api/devices/:id', { params: { id }, body: { name: name.join(' ') } });
   process.stdout.write(`${printable(`Renamed ${called} to ${name.join(' ')}`)}\n`);
 }

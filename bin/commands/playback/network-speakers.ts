@@ -6,7 +6,7 @@ import { dataFolder } from '../../options/data-folder.ts';
 import { lookOf, table } from '../../output/table.ts';
 import { printable } from '../../output/text.ts';
 import { program } from '../../program.ts';
-import { devicesHere, findDevice } from '../../resolve/device.ts';
+import { fetchOnlineDevices, findDevice } from '../../resolve/device.ts';
 import type { DevicesOptions } from './devices.ts';
 
 function print({ json }: DevicesOptions, value: unknown, text: string): void {
@@ -15,7 +15,7 @@ function print({ json }: DevicesOptions, value: unknown, text: string): void {
 
 export async function hide(words: readonly string[], options: DevicesOptions): Promise<void> {
   const client = await Client.any(dataFolder(options));
-  const { id, called: name } = findDevice(await devicesHere(client), words.join(' '));
+  const { id, called: name } = findDevice(await fetchOnlineDevices(client), words.join(' '));
   await client.api('POST /api/devices/:id', { params: { id }, body: { isHidden: true } });
   const text = `${name} is now hidden. To show it again, run: ${program} devices unhide ${shortId(id)}`;
   print(options, { id, name, isHidden: true }, printable(text));

@@ -3,7 +3,7 @@
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { expandHome } from '../../../lib/home-path.ts';
-import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
 import type { FileStore } from '../../../storage/file-store.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
@@ -66,7 +66,7 @@ async function chooseStartFolders(request: FolderRequest): Promise<FolderChoice>
   const typos = remembered.filter(({ isUnknown }) => isUnknown);
   if (choice.warnings.length > 0 || typos.length === remembered.length) return choice;
   const warnings = typos.map(
-    ({ path }) => `forgot the folder ${pathShown(path)}, which doesn't exist and has no songs in the library`,
+    ({ path }) => `forgot the folder ${displayPath(path)}, which doesn't exist and has no songs in the library`,
   );
   return choiceOf(
     'remembered',
@@ -87,7 +87,7 @@ async function keepingSongs(
   const previous = await inspect(request.last.folders ?? [], request);
   const kept = previous.filter((old) => !old.isUnknown && !folders.some(({ realPath }) => realPath === old.realPath));
   kept.push(...(await inferOutside([...folders, ...kept], await foldersWithFiles(request), request)));
-  const warning = `can't find a folder at ${pathShown(unknown.path)}, so the folders shared last time are still shared`;
+  const warning = `can't find a folder at ${displayPath(unknown.path)}, so the folders shared last time are still shared`;
   return choiceOf(source, [...folders, ...kept], kept.length > 0 ? [warning] : []);
 }
 

@@ -6,7 +6,7 @@ import type { ListingJson, PlaceJson } from '../../../lib/api/computer.ts';
 import { codeOf, PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { BROWSED_FOLDERS_MAX } from '../../../lib/limits.ts';
-import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { entriesOf, isMusic, reasonOf } from '../../../storage/scanner/folders/folder.ts';
@@ -32,8 +32,8 @@ export async function readFolder(path: string): ReturnType<typeof entriesOf> {
   try {
     return (await entriesOf(path)).filter(isMusic);
   } catch (cause) {
-    if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${pathShown(path)}`);
-    throw new PeerError('BAD_USAGE', `${pathShown(path)} ${reasonOf(cause)}; choose another folder`, { cause });
+    if (codeOf(cause) === 'ENOENT') throw new PeerError('NOT_FOUND', `there is no folder at ${displayPath(path)}`);
+    throw new PeerError('BAD_USAGE', `${displayPath(path)} ${reasonOf(cause)}; choose another folder`, { cause });
   }
 }
 
@@ -67,7 +67,7 @@ async function places(home: string, music: string | undefined): Promise<PlaceJso
   const place = (kind: PlaceJson['kind'], path: string): PlaceJson => ({
     kind,
     path,
-    name: pathShown(basename(path) || path),
+    name: displayPath(basename(path) || path),
   });
   const candidates = [
     ...(music === undefined ? [] : [place('music', music)]),
@@ -95,9 +95,9 @@ export async function browse(
   const [realPath, realHome] = await Promise.all([realPathOf(path), realPathOf(home)]);
   return {
     path,
-    label: pathShown(path),
+    label: displayPath(path),
     parent: dirname(path) === path ? null : dirname(path),
-    folders: names.slice(0, BROWSED_FOLDERS_MAX).map((name) => ({ path: join(path, name), name: pathShown(name) })),
+    folders: names.slice(0, BROWSED_FOLDERS_MAX).map((name) => ({ path: join(path, name), name: displayPath(name) })),
     moreFolders: Math.max(0, names.length - BROWSED_FOLDERS_MAX),
     audioFiles: entries.filter((entry) => entry.isFile()).length,
     containsHome: realPath === realHome || isBelow(realHome, realPath),

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { FolderJson, ListingJson } from '../../../lib/api/computer.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
-import { pathShown } from '../../../lib/path-bytes.ts';
+import { displayPath } from '../../../lib/path-bytes.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import type { OwnMusic } from '../local-music.ts';
 import type { Settings } from '../settings.ts';
@@ -42,7 +42,7 @@ export class MusicFolders {
     const { folderProblems } = this.#options.music;
     return (await this.#resolve(this.#paths)).map(({ path, realPath }) => ({
       path,
-      label: pathShown(path),
+      label: displayPath(path),
       problem: folderProblems.find((problem) => problem.path === realPath)?.reason ?? null,
     }));
   }
@@ -60,7 +60,7 @@ export class MusicFolders {
       await readFolder(path);
       const realPath = await realPathOf(path);
       const parent = await this.#sharedAbove(realPath);
-      if (parent) throw new PeerError('EXISTS', `${pathShown(path)} is already shared as part of ${parent}`);
+      if (parent) throw new PeerError('EXISTS', `${displayPath(path)} is already shared as part of ${parent}`);
       await this.#save(realPath, { isShared: true });
     });
   }
@@ -71,16 +71,19 @@ export class MusicFolders {
     const folders = await this.#change(async () => {
       const parent = await this.#sharedAbove(realPath);
       if (parent)
-        throw new PeerError('BAD_USAGE', `${pathShown(path)} is shared as part of ${parent}; remove that folder first`);
+        throw new PeerError(
+          'BAD_USAGE',
+          `${displayPath(path)} is shared as part of ${parent}; remove that folder first`,
+        );
       if (!(await this.#resolve(this.#paths)).some((folder) => folder.realPath === realPath))
-        throw new PeerError('NOT_FOUND', `${pathShown(path)} is not one of this computer's music folders`);
+        throw new PeerError('NOT_FOUND', `${displayPath(path)} is not one of this computer's music folders`);
       await this.#save(realPath, { isShared: false });
     });
     const link = await this.#options.music.sharedAs(realPath);
     if (link === undefined) return folders;
     throw new PeerError(
       'BAD_USAGE',
-      `${pathShown(path)} is off the list, but a link still shares it as ${pathShown(link)}; delete the link to stop that`,
+      `${displayPath(path)} is off the list, but a link still shares it as ${displayPath(link)}; delete the link to stop that`,
     );
   }
 
@@ -114,7 +117,7 @@ export class MusicFolders {
   async #sharedAbove(realPath: string): Promise<string | undefined> {
     const folders = await this.#resolve(this.#paths);
     const parent = folders.find((folder) => folder.realPath !== realPath && isBelow(realPath, folder.realPath));
-    return parent && pathShown(parent.path);
+    return parent && displayPath(parent.path);
   }
 
   /** A link whose disk is unplugged can't be followed, so its last known target is used. */

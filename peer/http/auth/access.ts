@@ -22,7 +22,7 @@ import type { Clock, Millis } from '../../../lib/time.ts';
 import type { Rank } from '../../user-data/accounts/account-records.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
-import { cookieIn, cookieSet } from './cookies.ts';
+import { readCookie, setCookieHeader } from './cookies.ts';
 import type { PersonLogins } from './login.ts';
 import { addressOf, type Origins } from './origins.ts';
 import { command } from '../../../lib/command.ts';
@@ -176,12 +176,12 @@ export class Access {
     if (login !== MACHINE) return [this.#persons.cookieOf(login), this.forget()];
     const expires = String(Math.floor(this.#clock.wall() + HTTP_SESSION_LIFE_MS));
     const value = `${expires}.${this.#sign(`session ${expires}`)}`;
-    return [cookieSet(this.#cookieName, value, HTTP_SESSION_LIFE_MS), this.#persons.forget()];
+    return [setCookieHeader(this.#cookieName, value, HTTP_SESSION_LIFE_MS), this.#persons.forget()];
   }
 
   /** The cookie that ends the machine's login in a browser. */
   forget(): string {
-    return cookieSet(this.#cookieName, '', 0);
+    return setCookieHeader(this.#cookieName, '', 0);
   }
 
   /** Signs a text with the token. So sessions survive a restart, and a cookie does not reveal the token. */
@@ -194,6 +194,6 @@ export class Access {
   }
 
   #cookie(request: FastifyRequest): string | undefined {
-    return cookieIn(request, this.#cookieName);
+    return readCookie(request, this.#cookieName);
   }
 }

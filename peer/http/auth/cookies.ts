@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Millis } from '../../../lib/time.ts';
 import { isHttps } from './proxy.ts';
 
-export function cookieIn({ headers }: FastifyRequest, name: string): string | undefined {
+export function readCookie({ headers }: FastifyRequest, name: string): string | undefined {
   const prefix = `${name}=`;
   return headers.cookie
     ?.split(/; */)
@@ -13,7 +13,7 @@ export function cookieIn({ headers }: FastifyRequest, name: string): string | un
 }
 
 /** @returns the value of a `Set-Cookie` header. A life of 0 removes the cookie. */
-export const cookieSet = (name: string, value: string, lifeMs: Millis): string =>
+export const setCookieHeader = (name: string, value: string, lifeMs: Millis): string =>
   `${name}=${value}; Path=/; HttpOnly; SameSite=Lax; Max-Age=${Math.floor(lifeMs / 1000)}`;
 
 /** Marks the cookies of a response that travels over HTTPS, so that the browser never sends them unencrypted. */

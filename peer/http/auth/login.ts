@@ -6,8 +6,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import { LOGIN_LIFE_MS, WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
 import type { Core } from '../../core/core.ts';
 import type { Account } from '../../user-data/accounts/account.ts';
-import { cookieIn, cookieSet } from './cookies.ts';
-import type { Running } from './open-responses.ts';
+import { readCookie, setCookieHeader } from './cookies.ts';
+import type { OpenResponse } from './open-responses.ts';
 import { addressOf } from './origins.ts';
 import { PasswordChecks } from './password-checks.ts';
 
@@ -21,7 +21,7 @@ export class PersonLogins {
 
   /** The login that a browser sends, whether it counts or not. */
   loginIn(request: FastifyRequest): string | undefined {
-    return cookieIn(request, this.#peer.logins.cookieName);
+    return readCookie(request, this.#peer.logins.cookieName);
   }
 
   /** Whose login this is, as long as it counts. */
@@ -37,7 +37,7 @@ export class PersonLogins {
   }
 
   /** What ends an answer together with this login. Throws FORBIDDEN if the login is over. */
-  async runningOf(login: string): Promise<Running> {
+  async runningOf(login: string): Promise<OpenResponse> {
     const account = await this.accountOf(login);
     // an open network plays for everybody
     if (account === undefined && !this.#peer.open)
@@ -74,11 +74,11 @@ export class PersonLogins {
   }
 
   cookieOf(login: string): string {
-    return cookieSet(this.#peer.logins.cookieName, login, LOGIN_LIFE_MS);
+    return setCookieHeader(this.#peer.logins.cookieName, login, LOGIN_LIFE_MS);
   }
 
   /** The cookie that ends a login in a browser, and nowhere else. */
   forget(): string {
-    return cookieSet(this.#peer.logins.cookieName, '', 0);
+    return setCookieHeader(this.#peer.logins.cookieName, '', 0);
   }
 }

@@ -9,17 +9,17 @@ const TIMER_MS_MAX = 2 ** 31 - 1;
 /** A timer may ring a moment before the wall clock is there. */
 const LATE_MS = 20;
 
-export interface Running {
+export interface OpenResponse {
   /** Time at which the account ends; 0 for one that does not. */
   readonly endsAt: WallClock;
   /** Whether the login still counts. */
   readonly counts: () => Promise<boolean>;
 }
 
-export class RunningAnswers {
+export class OpenResponses {
   readonly #peer: Pick<Core, 'onEvent'>;
   readonly #clock: Clock;
-  readonly #answers = new Map<ServerResponse, Running>();
+  readonly #answers = new Map<ServerResponse, OpenResponse>();
   #stop: (() => void) | undefined;
 
   constructor(peer: Pick<Core, 'onEvent'>, clock: Clock) {
@@ -27,7 +27,7 @@ export class RunningAnswers {
     this.#clock = clock;
   }
 
-  add(raw: ServerResponse, running: Running): void {
+  add(raw: ServerResponse, running: OpenResponse): void {
     if (raw.destroyed) return;
     const { endsAt } = running;
     const timer =
@@ -51,7 +51,7 @@ export class RunningAnswers {
     });
   }
 
-  async #look(raw: ServerResponse, { counts }: Running): Promise<void> {
+  async #look(raw: ServerResponse, { counts }: OpenResponse): Promise<void> {
     // a peer that cannot tell is about to stop, or has changed to another network
     if (!(await counts().catch(() => false))) raw.destroy();
   }

@@ -10,7 +10,7 @@ import { forwardedAddresses } from './proxy.ts';
 
 /** Page that sends a request: `here` was served under the Host of the request, `house` by a machine of this network.
  *  Programs name no page, nor do browsers when a page reads from its own machine. */
-export type Page = 'none' | 'here' | 'house' | 'foreign';
+export type PageOrigin = 'none' | 'here' | 'house' | 'foreign';
 
 /** Whether pages of other machines may use a path. Music apps have rules of their own, below /rest. */
 const isShared = (path: string): boolean => path.startsWith('/api/') || path.startsWith('/play/');
@@ -43,7 +43,7 @@ export const localAddressOf = (request: FastifyRequest): string =>
   (request.socket.localAddress ?? '').replace(/^::ffff:/, '');
 
 /** Whether a request comes from a program on this machine. */
-export function isFromHere(request: FastifyRequest): boolean {
+export function isLocalRequest(request: FastifyRequest): boolean {
   const address = addressOf(request);
   return isLoopback(address) || address === localAddressOf(request);
 }
@@ -103,7 +103,7 @@ export class Origins {
     return !URL.canParse(origin) || !URL.canParse(own) || new URL(origin).host !== new URL(own).host;
   }
 
-  async pageOf(request: FastifyRequest): Promise<Page> {
+  async pageOf(request: FastifyRequest): Promise<PageOrigin> {
     const { origin } = request.headers;
     if (origin === undefined) return 'none';
     if (!this.isElsewhere(request)) return 'here';

@@ -2,15 +2,15 @@
 // trusted, or on the internet.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { listTunnels } from '../../../discovery/tunnels.ts';
-import type { Refused } from '../../../lib/api/session.ts';
+import type { RefusalReason } from '../../../lib/api/session.ts';
 import { command } from '../../../lib/command.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import type { Core } from '../../core/core.ts';
-import type { RunningAnswers } from './open-responses.ts';
+import type { OpenResponses } from './open-responses.ts';
 import { localAddressOf } from './origins.ts';
 import { forwardedAddresses } from './proxy.ts';
 
-const MESSAGES: Readonly<Record<Refused, () => string>> = {
+const MESSAGES: Readonly<Record<RefusalReason, () => string>> = {
   'untrusted-lan': () =>
     `this computer doesn't trust the local network that it is on; if this is your home, run \`${command()} network trust\` on it`,
   internet: () =>
@@ -21,15 +21,15 @@ const MESSAGES: Readonly<Record<Refused, () => string>> = {
 
 export class Outsiders {
   readonly #core: Pick<Core, 'open' | 'lans'>;
-  readonly #running: RunningAnswers;
+  readonly #running: OpenResponses;
 
-  constructor(core: Pick<Core, 'open' | 'lans'>, running: RunningAnswers) {
+  constructor(core: Pick<Core, 'open' | 'lans'>, running: OpenResponses) {
     this.#core = core;
     this.#running = running;
   }
 
   /** Why the network is not open to this client; undefined if it is, or if it is private and asks for a login anyway. */
-  async refusalOf(request: FastifyRequest): Promise<Refused | undefined> {
+  async refusalOf(request: FastifyRequest): Promise<RefusalReason | undefined> {
     const { open, lans } = this.#core;
     if (!open || this.#isFromHere(request)) return undefined;
     const { remoteAddress = '', localAddress } = request.socket;

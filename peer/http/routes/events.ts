@@ -2,7 +2,7 @@
 import type { eventRoutes } from '../../../lib/api/events.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
 import { isSomeoneElses } from '../auth/device-access.ts';
-import { isFromHere } from '../auth/origins.ts';
+import { isLocalRequest } from '../auth/origins.ts';
 import { identityOfVisitor } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 
@@ -25,6 +25,6 @@ export const eventHandlers: Handlers<typeof eventRoutes> = {
     events.follow(reply, identityOfVisitor(visitor));
     if (device === undefined || isTaken) return;
     // A page that names itself is a device until its connection ends.
-    request.raw.once('close', core.house.devices.open({ id: device, type, person, isHere: isFromHere(request) }));
+    request.raw.once('close', core.house.devices.open({ id: device, type, person, isHere: isLocalRequest(request) }));
   },
 };

@@ -1,11 +1,11 @@
 // Routes for what happens in the house: who listens where, and what changes if a machine goes off.
-import type { HouseJson, houseRoutes, OffJson } from '../../../lib/api/house.ts';
+import type { HouseJson, houseRoutes, OutageJson } from '../../../lib/api/house.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import type { Core } from '../../core/core.ts';
 import type { Activity, Listener } from '../../playback/activity.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
-import { isFromHere } from '../auth/origins.ts';
+import { isLocalRequest } from '../auth/origins.ts';
 import { type Caller, viewerOf } from '../auth/viewers.ts';
 import type { Handlers } from '../route.ts';
 
@@ -52,7 +52,7 @@ async function houseNow(caller: Caller): Promise<HouseJson> {
 }
 
 /** What happens when a machine goes off: to jobs, and to those who listen on it or get their song from it. */
-async function houseWithout(caller: Caller, off: PeerId): Promise<OffJson> {
+async function houseWithout(caller: Caller, off: PeerId): Promise<OutageJson> {
   const { core } = caller;
   const { coordinator, roles } = await core.house.without(off);
   const activities = await activitiesFor(caller);
@@ -90,7 +90,7 @@ export const houseHandlers: Handlers<typeof houseRoutes> = {
       song: body.song,
       state: body.state,
       positionMs: body.positionMs,
-      isHere: isFromHere(request),
+      isHere: isLocalRequest(request),
       at: Date.now(),
     });
     return { ok: true };

@@ -3,7 +3,7 @@ import type { MixJson, recommendationRoutes, SuggestionJson } from '../../../lib
 import { PeerError } from '../../../lib/errors.ts';
 import type { PlaylistId } from '../../../lib/ids.ts';
 import type { SuggestionQuery } from '../../recommendations/suggestions.ts';
-import { visibleReason, wordsFor } from '../../recommendations/words.ts';
+import { visibleReason, reasonText } from '../../recommendations/words.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { type Caller, readableProfile, viewerOf } from '../auth/viewers.ts';
 import type { Handlers, InputOf } from '../route.ts';
@@ -30,7 +30,7 @@ async function screened(caller: Caller, suggestions: readonly SuggestionJson[]):
     const reason = visibleReason(suggestion.reason, suggestion.song, viewer);
     return reason === suggestion.reason
       ? suggestion
-      : { ...suggestion, reason, why: wordsFor(reason, suggestion.song) };
+      : { ...suggestion, reason, why: reasonText(reason, suggestion.song) };
   });
 }
 

@@ -8,11 +8,11 @@ import type { HttpAddress } from '../../../lib/http-address.ts';
 import { HTTP_BODY_BYTES_MAX, HTTP_CONNECTIONS_MAX, HTTP_HEADER_BYTES_MAX } from '../../../lib/limits.ts';
 import { type Clock, systemClock } from '../../../lib/time.ts';
 import type { Core } from '../../core/core.ts';
-import { SmallPictures } from '../../library/thumbnails.ts';
+import { Thumbnails } from '../../library/thumbnails.ts';
 import { Access } from '../auth/access.ts';
 import { secureCookies } from '../auth/cookies.ts';
 import { PersonLogins } from '../auth/login.ts';
-import { RunningAnswers } from '../auth/open-responses.ts';
+import { OpenResponses } from '../auth/open-responses.ts';
 import { Origins, PREFLIGHT } from '../auth/origins.ts';
 import { Outsiders } from '../auth/outsiders.ts';
 import { PlayUrls } from '../auth/play-urls.ts';
@@ -67,12 +67,12 @@ export async function openHttp({
     names,
   });
   const access = new Access({ token: core.token, clock, persons, origins });
-  const running = new RunningAnswers(core, clock);
+  const running = new OpenResponses(core, clock);
   const outsiders = new Outsiders(core, running);
   const events = new EventStreams(core);
   const logStreams = new LogStreams(core.eventLog);
   const playUrls = new PlayUrls(clock);
-  const thumbnails = new SmallPictures();
+  const thumbnails = new Thumbnails();
   const context: RouteContext = {
     core,
     access,

@@ -17,7 +17,7 @@ const none = (what: string): never => {
   throw new PeerError('NOT_FOUND', `there is no such ${what}`);
 };
 
-export const absent: Endpoints = {
+export const unsupported: Endpoints = {
   getPodcasts: () => ({ podcasts: { channel: [] } }),
   getNewestPodcasts: () => ({ newestPodcasts: { episode: [] } }),
   getPodcastEpisode: () => none('episode'),

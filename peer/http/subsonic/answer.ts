@@ -37,12 +37,12 @@ function errorOf(error: unknown): { readonly code: number; readonly message: str
   return { code: REFUSAL[code], message: body.error.message };
 }
 
-export interface Written {
+export interface SerializedResponse {
   readonly type: string;
   readonly text: string;
 }
 
-export class Answers {
+export class Responses {
   /** Apps learn from these fields which kind of server they speak to, from a refusal too. */
   readonly #about: Content;
 
@@ -50,11 +50,11 @@ export class Answers {
     this.#about = { version: PROTOCOL_VERSION, type: 'spotify-peer', serverVersion, openSubsonic: true };
   }
 
-  success(content: Content, format: Format): Written {
+  success(content: Content, format: Format): SerializedResponse {
     return write({ status: 'ok', ...this.#about, ...content }, format);
   }
 
-  failure(error: unknown, format: Format): Written {
+  failure(error: unknown, format: Format): SerializedResponse {
     return write({ status: 'failed', ...this.#about, error: errorOf(error) }, format);
   }
 }
@@ -74,7 +74,7 @@ export function formatOf(parameters: URLSearchParams): Format {
   return kind === 'jsonp' && CALLBACK.test(callback) ? { kind, callback } : { kind: kind === 'jsonp' ? 'json' : 'xml' };
 }
 
-function write(response: Content, { kind, callback }: Format): Written {
+function write(response: Content, { kind, callback }: Format): SerializedResponse {
   if (kind === 'xml') return { type: 'text/xml; charset=utf-8', text: xmlOf('subsonic-response', response) };
   const text = JSON.stringify({ 'subsonic-response': response });
   if (kind === 'json') return { type: 'application/json; charset=utf-8', text };

@@ -1,11 +1,11 @@
 // Calls by which apps save and read a person's position in a recording.
 import { songData } from '../shared.ts';
 import type { Content } from './answer.ts';
-import { dateShown } from './date.ts';
+import { toSubsonicDate } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { songsShown } from './shown.ts';
+import { toSubsonicSongs } from './shown.ts';
 
 /** Leaves out the bookmarks of songs that nobody has any more. */
 async function getBookmarks(call: Call): Promise<Content> {
@@ -15,7 +15,7 @@ async function getBookmarks(call: Call): Promise<Content> {
     call,
     all.map(({ song }) => song),
   );
-  const entries = await songsShown(call, songs);
+  const entries = await toSubsonicSongs(call, songs);
   const entryOf = new Map(songs.map(({ id }, i) => [id, entries[i]]));
   const bookmark = all
     .filter(({ song }) => entryOf.has(song))
@@ -23,8 +23,8 @@ async function getBookmarks(call: Call): Promise<Content> {
       position: positionMs,
       username: who.name,
       comment: comment || undefined,
-      created: dateShown(createdAt),
-      changed: dateShown(changedAt),
+      created: toSubsonicDate(createdAt),
+      changed: toSubsonicDate(changedAt),
       entry: entryOf.get(song),
     }));
   return { bookmarks: { bookmark } };

@@ -8,8 +8,8 @@ import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.
 import { songsHiddenBy } from '../routes/hidden.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { albumIdOf, artistIdOf, songIdOf, thingOf } from './ids.ts';
-import { albumsShown, artistsShown, foldersShown, songsShown } from './shown.ts';
+import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
+import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './shown.ts';
 import { FOLDER } from './system.ts';
 
 /** Articles that the order of names leaves out. */
@@ -45,7 +45,7 @@ async function artistsOfAlbums(call: Call): Promise<ArtistJson[]> {
 
 async function artistIndex(call: Call): Promise<Content[]> {
   const artists = await artistsOfAlbums(call);
-  return byLetter(artists, await artistsShown(call, artists));
+  return byLetter(artists, await toSubsonicArtists(call, artists));
 }
 
 /** Leaves out the artists if the app already has them. */
@@ -61,8 +61,8 @@ async function indexes(call: Call): Promise<Content> {
 async function albumWithSongs(call: Call, id: string): Promise<{ album: Content; song: Content[] }> {
   const { library } = await call.peer.session();
   const { album, tracks } = found(await library.album(id), 'album');
-  const [shown] = await albumsShown(call, [album]);
-  return { album: shown as Content, song: await songsShown(call, tracks) };
+  const [shown] = await toSubsonicAlbums(call, [album]);
+  return { album: shown as Content, song: await toSubsonicSongs(call, tracks) };
 }
 
 type ArtistWithAlbums = Pick<ArtistPageJson, 'albums' | 'artist'>;
@@ -88,7 +88,7 @@ async function artistWithAlbums(call: Call, id: string): Promise<ArtistWithAlbum
 /** What a folder of the old kind holds: artists, or the albums of one, or the songs of one. */
 async function directory(call: Call, id: string): Promise<Content> {
   if (id === String(FOLDER.id)) {
-    const artists = await artistsShown(call, await artistsOfAlbums(call));
+    const artists = await toSubsonicArtists(call, await artistsOfAlbums(call));
     const child = artists.map(({ name, albumCount: _, roles: _roles, ...artist }) => ({
       ...artist,
       title: name,
@@ -97,14 +97,14 @@ async function directory(call: Call, id: string): Promise<Content> {
     }));
     return { id, name: FOLDER.name, child };
   }
-  const thing = thingOf(id);
+  const thing = parseSubsonicId(id);
   if (thing?.kind === 'album') {
     const { album, song } = await albumWithSongs(call, thing.id);
     return { id: album['id'], name: album['name'], parent: album['artistId'], child: song };
   }
   if (thing?.kind !== 'artist') throw new PeerError('NOT_FOUND', 'there is no such folder');
   const { artist, albums } = await artistWithAlbums(call, thing.id);
-  return { id: artist.id, name: artist.name, parent: String(FOLDER.id), child: await foldersShown(call, albums) };
+  return { id: artist.id, name: artist.name, parent: String(FOLDER.id), child: await toSubsonicFolders(call, albums) };
 }
 
 /** The songs of an artist that this house plays most, then the others, without those that the listener hides. */
@@ -133,8 +133,8 @@ export const browsing: Endpoints = {
   getIndexes: async (call) => ({ indexes: await indexes(call) }),
   getArtist: async (call) => {
     const { artist, albums } = await artistWithAlbums(call, artistIdOf(call.parameters.text('id')));
-    const [shown] = await artistsShown(call, [artist]);
-    return { artist: { ...shown, albumCount: albums.length, album: await albumsShown(call, albums) } };
+    const [shown] = await toSubsonicArtists(call, [artist]);
+    return { artist: { ...shown, albumCount: albums.length, album: await toSubsonicAlbums(call, albums) } };
   },
   getAlbum: async (call) => {
     const { album, song } = await albumWithSongs(call, albumIdOf(call.parameters.text('id')));
@@ -142,7 +142,7 @@ export const browsing: Endpoints = {
   },
   getSong: async (call) => {
     const song = found(await call.peer.song(songIdOf(call.parameters.text('id'))), 'song');
-    return { song: (await songsShown(call, [song]))[0] };
+    return { song: (await toSubsonicSongs(call, [song]))[0] };
   },
   getMusicDirectory: async (call) => ({ directory: await directory(call, call.parameters.text('id')) }),
   getGenres: async ({ peer }) => {
@@ -154,5 +154,5 @@ export const browsing: Endpoints = {
       },
     };
   },
-  getTopSongs: async (call) => ({ topSongs: { song: await songsShown(call, await topSongs(call)) } }),
+  getTopSongs: async (call) => ({ topSongs: { song: await toSubsonicSongs(call, await topSongs(call)) } }),
 };

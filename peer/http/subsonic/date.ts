@@ -19,7 +19,7 @@ function dayShown(day: number): string {
 const twoDigits = (value: number): string => (value < 10 ? `0${value}` : `${value}`);
 
 /** ISO 8601, with the three decimals that some apps insist on. */
-export function dateShown(time: number): string {
+export function toSubsonicDate(time: number): string {
   const ms = time < YEAR_10000 ? Math.trunc(time) : 0;
   const day = Math.floor(ms / DAY_MS);
   const inDay = ms - day * DAY_MS;

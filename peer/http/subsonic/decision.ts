@@ -143,7 +143,7 @@ export function decisionOf(song: SongJson, body: unknown, able: ReadonlySet<Form
 const ORIGINAL = 'raw';
 
 /** @param parameters `transcodeParams` of a decision, maybe of another machine @returns undefined for the original */
-export function targetDecided(parameters: string): Target | undefined {
+export function targetOfDecision(parameters: string): Target | undefined {
   if (parameters === ORIGINAL) return undefined;
   const [format = '', kbps = ''] = parameters.split('-');
   if (!isFormat(format) || !/^\d{1,3}$/.test(kbps))

@@ -1,5 +1,5 @@
 // Every call of the Subsonic protocol, by its name.
-import { absent } from './absent.ts';
+import { unsupported } from './absent.ts';
 import { bookmarks } from './bookmarks.ts';
 import { browsing } from './browsing.ts';
 import type { Endpoints } from './endpoint.ts';
@@ -27,7 +27,7 @@ export const ENDPOINTS: Endpoints = {
   ...plays,
   ...bookmarks,
   ...jukebox,
-  ...absent,
+  ...unsupported,
 };
 
 /** Apps ask for it before they log in. */

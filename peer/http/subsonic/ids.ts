@@ -4,9 +4,9 @@
 import { isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { Refusal } from './answer.ts';
 
-export const songIdShown = (id: string): string => `so-${id}`;
-export const playlistIdShown = (id: string): string => `pl-${id}`;
-export const coverIdShown = (id: string): string => `co-${id}`;
+export const toSubsonicSongId = (id: string): string => `so-${id}`;
+export const toSubsonicPlaylistId = (id: string): string => `pl-${id}`;
+export const toSubsonicCoverId = (id: string): string => `co-${id}`;
 
 export type Kind = 'album' | 'artist' | 'cover' | 'playlist' | 'song';
 
@@ -19,14 +19,14 @@ const KINDS: ReadonlyMap<string, Kind> = new Map([
 ]);
 
 /** Something that an app names by its id. */
-export interface Thing {
+export interface ParsedId {
   readonly kind: Kind;
   /** Id as the rest of the program has it: albums and artists keep their two letters. */
   readonly id: string;
 }
 
 /** @returns undefined for what was never an id of ours */
-export function thingOf(shown: string): Thing | undefined {
+export function parseSubsonicId(shown: string): ParsedId | undefined {
   const kind = KINDS.get(shown.slice(0, 2));
   const id = shown.slice(3);
   if (kind === undefined || shown[2] !== '-' || !isId(id)) return undefined;
@@ -34,7 +34,7 @@ export function thingOf(shown: string): Thing | undefined {
 }
 
 const idOf = (shown: string, kind: Kind): string => {
-  const thing = thingOf(shown);
+  const thing = parseSubsonicId(shown);
   if (thing?.kind !== kind) throw new Refusal('notFound', `there is no such ${kind}`);
   return thing.id;
 };

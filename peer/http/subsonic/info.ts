@@ -6,8 +6,8 @@ import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import { toArtistJson } from '../../library/album-json.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { thingOf } from './ids.ts';
-import { artistsShown } from './shown.ts';
+import { parseSubsonicId } from './ids.ts';
+import { toSubsonicArtists } from './shown.ts';
 
 /** The specification's default for `count`. */
 const SIMILAR_ARTISTS = 20;
@@ -16,7 +16,7 @@ const SONGS_PER_ARTIST = 3;
 
 /** The protocol also accepts the id of one of the artist's songs or albums. */
 async function artistIdIn({ peer, parameters }: Call): Promise<string | undefined> {
-  const thing = thingOf(parameters.text('id'));
+  const thing = parseSubsonicId(parameters.text('id'));
   if (thing?.kind === 'song') return (await peer.song(thing.id as SongId))?.artists?.[0]?.id;
   if (thing?.kind === 'album') return (await (await peer.session()).library.album(thing.id))?.album.artists[0]?.id;
   return thing?.kind === 'artist' ? thing.id : undefined;
@@ -42,12 +42,12 @@ async function artistInfo(call: Call): Promise<Content> {
   const page = id === undefined ? null : await (await call.peer.session()).library.artist(id);
   if (page === null) return { similarArtist: [] };
   const similar = await similarArtists(call, page.artist.id, count);
-  return { musicBrainzId: page.artist.musicBrainzId, similarArtist: await artistsShown(call, similar) };
+  return { musicBrainzId: page.artist.musicBrainzId, similarArtist: await toSubsonicArtists(call, similar) };
 }
 
 /** The protocol also accepts the id of one of the album's songs. */
 async function albumInfo({ peer, parameters }: Call): Promise<Content> {
-  const thing = thingOf(parameters.text('id'));
+  const thing = parseSubsonicId(parameters.text('id'));
   const id = thing?.kind === 'song' ? (await peer.song(thing.id as SongId))?.albumId : thing?.id;
   const page = id?.startsWith('al-') ? await (await peer.session()).library.album(id) : null;
   return { albumInfo: { musicBrainzId: page?.album.musicBrainzId } };

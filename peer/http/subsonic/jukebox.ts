@@ -13,7 +13,7 @@ import { queuesFor } from '../auth/device-access.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
-import { songsShown } from './shown.ts';
+import { toSubsonicSongs } from './shown.ts';
 import { command } from '../../../lib/command.ts';
 import { viewerOf } from './viewer.ts';
 
@@ -133,7 +133,7 @@ async function jukeboxControl(call: Call): Promise<Content> {
     position: Math.max(0, Math.floor((queue?.place.positionMs ?? 0) / 1_000)),
   };
   if (name !== 'get') return { jukeboxStatus: status };
-  const entry = await songsShown(
+  const entry = await toSubsonicSongs(
     call,
     songs.map(({ song }) => song),
   );

@@ -9,7 +9,7 @@ import { songsHiddenBy } from '../routes/hidden.ts';
 import { songData } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
-import { albumsShown, artistsShown, foldersShown, songsShown } from './shown.ts';
+import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './shown.ts';
 
 const PAGE = 10;
 const FOUND = 20;
@@ -74,7 +74,7 @@ async function albumsIn(call: Call): Promise<AlbumsJson> {
 }
 
 const listOf =
-  (name: string, show: typeof albumsShown): Endpoint =>
+  (name: string, show: typeof toSubsonicAlbums): Endpoint =>
   async (call) => {
     const { total, albums } = await albumsIn(call);
     call.reply.header('x-total-count', total);
@@ -82,7 +82,7 @@ const listOf =
   };
 
 const starredAs =
-  (name: string, show: typeof albumsShown): Endpoint =>
+  (name: string, show: typeof toSubsonicAlbums): Endpoint =>
   async (call) => {
     const { peer, who } = call;
     const { songs, albums, artists } = await songData(peer, ({ stars }) => ({
@@ -97,12 +97,12 @@ const starredAs =
     ]);
     return {
       [name]: {
-        artist: await artistsShown(
+        artist: await toSubsonicArtists(
           call,
           foundArtists.flatMap((found) => found?.artist ?? []),
         ),
         album: await show(call, foundAlbums.albums),
-        song: await songsShown(call, await songsOf(call, songs)),
+        song: await toSubsonicSongs(call, await songsOf(call, songs)),
       },
     };
   };
@@ -116,7 +116,7 @@ export async function songsOf({ peer }: Pick<Call, 'peer'>, ids: readonly SongId
 const wordsIn = (call: Call, name: string): string =>
   (call.parameters.maybeText(name) ?? '').replace(/^"(.*)"$/, '$1').trim();
 
-async function search(call: Call, show: typeof albumsShown): Promise<Content> {
+async function search(call: Call, show: typeof toSubsonicAlbums): Promise<Content> {
   const { library } = await call.peer.session();
   const words = wordsIn(call, 'query');
   const pageOf = (what: string): Page => pageIn(call, { size: `${what}Count`, offset: `${what}Offset`, usual: FOUND });
@@ -126,17 +126,17 @@ async function search(call: Call, show: typeof albumsShown): Promise<Content> {
   const { albums } = albumPage.limit === 0 ? { albums: [] } : await library.albums(albumQuery);
   const { songs } = page.limit === 0 ? { songs: [] } : await call.peer.search(words, page);
   return {
-    artist: await artistsShown(call, artists),
+    artist: await toSubsonicArtists(call, artists),
     album: await show(call, albums),
-    song: await songsShown(call, songs),
+    song: await toSubsonicSongs(call, songs),
   };
 }
 
 export const lists: Endpoints = {
-  getAlbumList: listOf('albumList', foldersShown),
-  getAlbumList2: listOf('albumList2', albumsShown),
-  getStarred: starredAs('starred', foldersShown),
-  getStarred2: starredAs('starred2', albumsShown),
+  getAlbumList: listOf('albumList', toSubsonicFolders),
+  getAlbumList2: listOf('albumList2', toSubsonicAlbums),
+  getStarred: starredAs('starred', toSubsonicFolders),
+  getStarred2: starredAs('starred2', toSubsonicAlbums),
   getRandomSongs: async (call) => {
     const { parameters, peer, who } = call;
     const [from, to] = [parameters.maybeWhole('fromYear', YEARS), parameters.maybeWhole('toYear', YEARS)];
@@ -148,13 +148,13 @@ export const lists: Endpoints = {
       years: { from, to },
       without: await songsHiddenBy(peer, who.profile),
     });
-    return { randomSongs: { song: await songsShown(call, await songsOf(call, ids)) } };
+    return { randomSongs: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },
   getSongsByGenre: async (call) => {
     const { parameters, peer } = call;
     const { library } = await peer.session();
     const ids = await library.songsOfGenre(genreIdOf(parameters.text('genre')), pageIn(call, { size: 'count' }));
-    return { songsByGenre: { song: await songsShown(call, await songsOf(call, ids)) } };
+    return { songsByGenre: { song: await toSubsonicSongs(call, await songsOf(call, ids)) } };
   },
   search: async (call) => {
     const words = ['any', 'artist', 'album', 'title']
@@ -163,9 +163,9 @@ export const lists: Endpoints = {
       .join(' ');
     const page = pageIn(call, { size: 'count', usual: FOUND });
     const { total, songs } = await call.peer.search(words, page);
-    const match = await songsShown(call, songs);
+    const match = await toSubsonicSongs(call, songs);
     return { searchResult: { offset: page.offset, totalHits: total ?? songs.length, match } };
   },
-  search2: async (call) => ({ searchResult2: await search(call, foldersShown) }),
-  search3: async (call) => ({ searchResult3: await search(call, albumsShown) }),
+  search2: async (call) => ({ searchResult2: await search(call, toSubsonicFolders) }),
+  search3: async (call) => ({ searchResult3: await search(call, toSubsonicAlbums) }),
 };

@@ -66,7 +66,7 @@ async function personOf(login: Login, peer: LoginPeer): Promise<Listener | undef
 }
 
 /** Whether an app may still do what it could. */
-export const isStillIn = (peer: LoginPeer, { account, app }: AppLogin): Promise<boolean> =>
+export const isLoginValid = (peer: LoginPeer, { account, app }: AppLogin): Promise<boolean> =>
   peer.people((people) => !peer.open && peer.logins.apps(people, account.name).some((one) => one.app === app));
 
 /** Takes the password of the network, under any name. */

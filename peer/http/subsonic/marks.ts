@@ -4,12 +4,12 @@ import type { Rating } from '../../user-data/rating.ts';
 import { withNames } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
-import { thingOf } from './ids.ts';
+import { parseSubsonicId } from './ids.ts';
 
 /** Things that can be starred or rated. */
 const markable = ({ peer }: Call, ids: readonly string[]): Promise<readonly Thing[]> => {
   const things = ids.map((shown): Thing => {
-    const { kind, id } = thingOf(shown) ?? {};
+    const { kind, id } = parseSubsonicId(shown) ?? {};
     if (id !== undefined && (kind === 'song' || kind === 'album' || kind === 'artist')) return { what: kind, id };
     throw new Refusal('notFound', 'there is no such song, album or artist');
   });

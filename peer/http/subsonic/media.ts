@@ -4,14 +4,14 @@ import { NO_MACHINE_HAS_IT, PeerError } from '../../../lib/errors.ts';
 import type { PeerId, SongId } from '../../../lib/ids.ts';
 import type { Millis } from '../../../lib/time.ts';
 import { pictureTypeOf } from '../../library/picture-type.ts';
-import { SmallPictures } from '../../library/thumbnails.ts';
+import { Thumbnails } from '../../library/thumbnails.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
 import type { Content } from './answer.ts';
 import { sendArchive } from './archive.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { playlistIdOf, songIdOf, thingOf } from './ids.ts';
+import { playlistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
 import { cueLinesOf } from './lyrics-cues.ts';
 import { NO_COVER, placeholder } from './placeholder.ts';
 import { contentsOfPlaylist, coverOfPlaylist } from './playlists.ts';
@@ -45,7 +45,7 @@ export async function sendOriginal(
 
 async function download(call: Call): Promise<null> {
   const id = call.parameters.text('id');
-  const kind = thingOf(id)?.kind;
+  const kind = parseSubsonicId(id)?.kind;
   if (kind === 'playlist')
     return sendArchive(call, { ...(await contentsOfPlaylist(call, playlistIdOf(id))), numbering: 'position' });
   if (kind !== 'album') return sendOriginal(call, songIdOf(id), { download: true, exact: false });
@@ -59,12 +59,12 @@ async function download(call: Call): Promise<null> {
 
 // --- covers
 
-const small = new SmallPictures();
+const small = new Thumbnails();
 
 /** Id of the cover that an app means: apps also ask by the ids of songs, albums, artists and playlists. */
-async function coverMeant(call: Call, shown: string): Promise<string | null> {
+async function resolveCoverId(call: Call, shown: string): Promise<string | null> {
   const { peer } = call;
-  const thing = thingOf(shown);
+  const thing = parseSubsonicId(shown);
   const { library } = await peer.session();
   switch (thing?.kind) {
     case 'cover':
@@ -87,7 +87,7 @@ async function sendCover(call: Call): Promise<null> {
   const { peer, parameters, reply } = call;
   const shown = parameters.text('id');
   const size = parameters.maybeWhole('size') || undefined;
-  const id = shown === NO_COVER ? null : await coverMeant(call, shown);
+  const id = shown === NO_COVER ? null : await resolveCoverId(call, shown);
   const { pictures } = (await peer.session()).music;
   const read = (): Promise<Uint8Array | null> => pictures.cover(id ?? '', AbortSignal.timeout(COVER_TIMEOUT_MS));
   const picture =

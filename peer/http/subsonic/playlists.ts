@@ -8,11 +8,11 @@ import type { Viewer } from '../../user-data/viewer.ts';
 import { checkVisibilityChange, shownItems } from '../routes/playlists.ts';
 import { songData } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
-import { dateShown } from './date.ts';
+import { toSubsonicDate } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { playlistIdOf, playlistIdShown, songIdOf } from './ids.ts';
+import { playlistIdOf, toSubsonicPlaylistId, songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { coverShown, secondsShown, songsShown } from './shown.ts';
+import { toSubsonicCover, toSubsonicSeconds, toSubsonicSongs } from './shown.ts';
 import { viewerOf } from './viewer.ts';
 
 const SONGS_ASKED_FOR_COVER = 10;
@@ -74,18 +74,18 @@ async function headOf(call: Call, viewer: Viewer, playlist: Playlist): Promise<C
     items.reduce((latest, { addedAt }) => Math.max(latest, addedAt), createdAt),
   );
   return {
-    id: playlistIdShown(id),
+    id: toSubsonicPlaylistId(id),
     name: shownName,
     owner,
     comment: comment || undefined,
     public: isPublic,
     readonly: rules !== null || !viewer.mayEdit(playlist),
     songCount: songs.length,
-    duration: secondsShown(await (await peer.session()).library.lengthOf(songs)),
-    created: dateShown(createdAt),
-    changed: dateShown(changedAt),
+    duration: toSubsonicSeconds(await (await peer.session()).library.lengthOf(songs)),
+    created: toSubsonicDate(createdAt),
+    changed: toSubsonicDate(changedAt),
     // Apps keep a picture by its id, so the playlist's own id would keep the cover that it began with.
-    coverArt: coverShown(await coverOf(call, playlist, songs)),
+    coverArt: toSubsonicCover(await coverOf(call, playlist, songs)),
   };
 }
 
@@ -93,7 +93,7 @@ async function whole(call: Call, id: PlaylistId): Promise<Content> {
   const viewer = await viewerOf(call);
   const playlist = viewer.playlist(id);
   const songs = (await entriesOf(call, playlist)).map(({ song }) => song);
-  const [head, entry] = await Promise.all([headOf(call, viewer, playlist), songsShown(call, songs)]);
+  const [head, entry] = await Promise.all([headOf(call, viewer, playlist), toSubsonicSongs(call, songs)]);
   return { playlist: { ...head, songCount: entry.length, entry } };
 }
 

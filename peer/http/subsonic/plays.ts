@@ -4,14 +4,14 @@ import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { QUEUE_SONGS_MAX } from '../../../lib/limits.ts';
 import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
-import { isFromHere } from '../auth/origins.ts';
+import { isLocalRequest } from '../auth/origins.ts';
 import { songData } from '../shared.ts';
 import { type Content, Refusal } from './answer.ts';
-import { dateShown } from './date.ts';
+import { toSubsonicDate } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { songIdOf, songIdShown } from './ids.ts';
+import { songIdOf, toSubsonicSongId } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { songsShown } from './shown.ts';
+import { toSubsonicSongs } from './shown.ts';
 import { viewerOf } from './viewer.ts';
 
 const A_MINUTE: Millis = 60_000;
@@ -22,7 +22,7 @@ const appOf = ({ parameters }: Call): string => parameters.maybeText('c') || 'mu
 
 function setPlaying(call: Call, song: SongId, how: { readonly state: PlayerState; readonly positionMs: Millis }): void {
   const [person, app] = [call.who.name, appOf(call)];
-  const isHere = isFromHere(call.request);
+  const isHere = isLocalRequest(call.request);
   call.peer.house.players.set({ player: `${app} of ${person}`, person, app, song, isHere, at: Date.now(), ...how });
 }
 
@@ -92,7 +92,7 @@ async function getNowPlaying(call: Call): Promise<Content> {
   const entry = [];
   for (const { song, playing } of [...onApps(call, now), ...(await onDevices(call, now))]) {
     if (!viewer.seesListeningOf(playing.username)) continue;
-    const [shown] = await songsShown(call, await songsOf(call, [song]));
+    const [shown] = await toSubsonicSongs(call, await songsOf(call, [song]));
     if (shown !== undefined) entry.push({ ...shown, ...playing });
   }
   return { nowPlaying: { entry } };
@@ -135,13 +135,13 @@ async function queueShown(call: Call): Promise<ShownQueue> {
   const here = new Set<string>(songs.map(({ id }) => id));
   const before = saved?.songs.slice(0, saved.index).filter((id) => here.has(id)).length ?? 0;
   const index = songs.length === 0 ? undefined : Math.min(before, songs.length - 1);
-  const current = index === undefined ? undefined : songIdShown((songs[index] as SongJson).id);
+  const current = index === undefined ? undefined : toSubsonicSongId((songs[index] as SongJson).id);
   const queue = {
     username: who.name,
-    changed: dateShown(saved?.at ?? 0),
+    changed: toSubsonicDate(saved?.at ?? 0),
     changedBy: saved?.app ?? 'spotify-peer',
     position: index === undefined ? undefined : saved?.positionMs,
-    entry: await songsShown(call, songs),
+    entry: await toSubsonicSongs(call, songs),
   };
   return { queue, index, current };
 }

@@ -4,9 +4,9 @@ import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import type { RouteContext } from '../route.ts';
-import { Answers, formatOf, Refusal, type Written } from './answer.ts';
+import { Responses, formatOf, Refusal, type SerializedResponse } from './answer.ts';
 import { ENDPOINTS, NOT_FOR_GUESTS, WITHOUT_LOGIN } from './endpoints.ts';
-import { isStillIn, type Listener, logIn } from './login.ts';
+import { isLoginValid, type Listener, logIn } from './login.ts';
 import { Parameters } from './parameters.ts';
 
 /** Every page may ask, because a login is in each call, and never in a cookie that a browser would send by itself. */
@@ -35,8 +35,9 @@ export function registerSubsonic(
   app: FastifyInstance,
   { core: peer, outsiders, playUrls, running, version }: Context,
 ): void {
-  const answers = new Answers(version);
-  const send = (reply: FastifyReply, { type, text }: Written): FastifyReply => reply.code(200).type(type).send(text);
+  const answers = new Responses(version);
+  const send = (reply: FastifyReply, { type, text }: SerializedResponse): FastifyReply =>
+    reply.code(200).type(type).send(text);
 
   // Apps send content types of all kinds, on requests without a body too. What a body means is up to the endpoint.
   app.removeAllContentTypeParsers();
@@ -64,7 +65,7 @@ export function registerSubsonic(
         const who = WITHOUT_LOGIN.has(name) ? NOBODY : await logIn(given, peer);
         const { app: login } = who;
         if (login?.account.rank === 'guest' && NOT_FOR_GUESTS.has(name)) throw new Refusal('notAllowed', GUESTS_LISTEN);
-        if (login) running.add(reply.raw, { endsAt: login.account.endsAt, counts: () => isStillIn(peer, login) });
+        if (login) running.add(reply.raw, { endsAt: login.account.endsAt, counts: () => isLoginValid(peer, login) });
         const parameters = new Parameters(given);
         const content = await endpoint({ peer, who, parameters, playUrls, request, reply });
         return content === null ? reply : send(reply, answers.success(content, format));

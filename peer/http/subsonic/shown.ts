@@ -12,19 +12,20 @@ import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
 import type { Content } from './answer.ts';
-import { dateShown } from './date.ts';
+import { toSubsonicDate } from './date.ts';
 import type { Call } from './endpoint.ts';
-import { coverIdShown, songIdShown } from './ids.ts';
+import { toSubsonicCoverId, toSubsonicSongId } from './ids.ts';
 import { NO_COVER } from './placeholder.ts';
 import { pathOf, UNKNOWN_ARTIST } from './song-path.ts';
 import { addSongTags } from './song-tags.ts';
 import { viewerOf } from './viewer.ts';
 
 /** Some apps drop a song that takes no time. */
-export const secondsShown = (ms: number): number => (ms > 0 ? Math.max(1, Math.round(ms / 1_000)) : 0);
+export const toSubsonicSeconds = (ms: number): number => (ms > 0 ? Math.max(1, Math.round(ms / 1_000)) : 0);
 
 const some = <T extends number | string>(value: T): T | undefined => (value === 0 || value === '' ? undefined : value);
-export const coverShown = (cover: string | null | undefined): string => (cover ? coverIdShown(cover) : NO_COVER);
+export const toSubsonicCover = (cover: string | null | undefined): string =>
+  cover ? toSubsonicCoverId(cover) : NO_COVER;
 const named = (name: string): Content => ({ name });
 
 /** Person who asks, with what everybody made. */
@@ -38,7 +39,7 @@ interface Asker {
 
 function starredShown({ people, profile }: Asker, id: string): string | undefined {
   const at = people.stars.at(profile, id);
-  return at === undefined ? undefined : dateShown(at);
+  return at === undefined ? undefined : toSubsonicDate(at);
 }
 
 const ratingShown = ({ people, profile }: Asker, id: string): number | undefined =>
@@ -56,7 +57,7 @@ function averageRatingShown({ people, visible }: Asker, id: string): number | un
 }
 
 const playedShown = (count: Count | undefined): string | undefined =>
-  count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : dateShown(count.lastAt);
+  count === undefined || count.lastAt < UNDATED_BEFORE ? undefined : toSubsonicDate(count.lastAt);
 
 /** The person's own plays of an album's songs. */
 function albumCountOf({ people, profile, library }: Asker, id: string): Count | undefined {
@@ -77,7 +78,7 @@ function songShown(asker: Asker, song: SongJson): Content {
   const albumId = song.albumId ?? otherSongsIdOf(artists[0]?.id);
   const count = asker.people.plays.countOf(asker.profile, song.id as SongId);
   const shown = {
-    id: songIdShown(song.id),
+    id: toSubsonicSongId(song.id),
     parent: albumId,
     isDir: false,
     title: song.title,
@@ -90,11 +91,11 @@ function songShown(asker: Asker, song: SongJson): Content {
     year: some(song.year),
     genre: song.genre[0],
     genres: song.genre.map(named),
-    coverArt: coverShown(song.cover),
+    coverArt: toSubsonicCover(song.cover),
     size: song.sizeBytes,
     contentType: song.contentType,
     suffix: song.suffix,
-    duration: secondsShown(song.durationMs),
+    duration: toSubsonicSeconds(song.durationMs),
     bitRate: Math.round(song.bitrate / 1_000),
     bitDepth: some(song.bitsPerSample ?? 0),
     samplingRate: some(song.samplesPerSecond ?? 0),
@@ -103,7 +104,7 @@ function songShown(asker: Asker, song: SongJson): Content {
     isVideo: false,
     type: song.genre.some(isAudiobookGenre) ? 'audiobook' : 'music',
     mediaType: 'song',
-    created: dateShown(song.addedAtMs ?? 0),
+    created: toSubsonicDate(song.addedAtMs ?? 0),
     starred: starredShown(asker, song.id),
     userRating: ratingShown(asker, song.id),
     averageRating: averageRatingShown(asker, song.id),
@@ -136,12 +137,12 @@ function albumShown(asker: Asker, album: AlbumJson): Content {
     artists: album.artists,
     displayArtist: some(album.artist),
     songCount: album.songs,
-    duration: secondsShown(album.durationMs),
-    created: dateShown(album.addedAtMs),
+    duration: toSubsonicSeconds(album.durationMs),
+    created: toSubsonicDate(album.addedAtMs),
     year: some(album.year),
     genre: album.genres[0],
     genres: album.genres.map(named),
-    coverArt: coverShown(album.cover),
+    coverArt: toSubsonicCover(album.cover),
     starred: starredShown(asker, album.id),
     userRating: ratingShown(asker, album.id),
     playCount: count?.times,
@@ -177,7 +178,7 @@ function artistShown(asker: Asker, artist: ArtistJson): Content {
     id: artist.id,
     name: artist.name || UNKNOWN_ARTIST,
     albumCount: artist.albums + (artist.otherSongs ? 1 : 0),
-    coverArt: coverShown(artist.cover),
+    coverArt: toSubsonicCover(artist.cover),
     starred: starredShown(asker, artist.id),
     userRating: ratingShown(asker, artist.id),
     sortName: artist.sortName,
@@ -230,7 +231,7 @@ const showing =
     return shown;
   };
 
-export const songsShown = showing(songShown);
-export const albumsShown = showing(albumShown);
-export const artistsShown = showing(artistShown);
-export const foldersShown = showing<AlbumJson>((asker, album) => folderOf(albumShown(asker, album)));
+export const toSubsonicSongs = showing(songShown);
+export const toSubsonicAlbums = showing(albumShown);
+export const toSubsonicArtists = showing(artistShown);
+export const toSubsonicFolders = showing<AlbumJson>((asker, album) => folderOf(albumShown(asker, album)));

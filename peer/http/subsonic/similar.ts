@@ -6,8 +6,8 @@ import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import type { Content } from './answer.ts';
 import type { Call, Endpoints } from './endpoint.ts';
-import { songIdOf, thingOf } from './ids.ts';
-import { songsShown } from './shown.ts';
+import { songIdOf, parseSubsonicId } from './ids.ts';
+import { toSubsonicSongs } from './shown.ts';
 import { viewerOf } from './viewer.ts';
 
 const SIMILAR = 50;
@@ -23,7 +23,7 @@ const countIn = ({ parameters }: Call, usual: number): number =>
  *  some apps ask for everything that they list, and stop at an error. */
 async function similarSongs(call: Call): Promise<readonly SongJson[]> {
   const { peer, parameters, who } = call;
-  const thing = thingOf(parameters.text('id'));
+  const thing = parseSubsonicId(parameters.text('id'));
   const limit = countIn(call, SIMILAR);
   if (thing === undefined || limit === 0) return [];
   const isVisible = async (id: string): Promise<boolean> =>
@@ -41,7 +41,7 @@ async function similarSongs(call: Call): Promise<readonly SongJson[]> {
 }
 
 async function matches(call: Call, suggestions: readonly SuggestionJson[]): Promise<Content> {
-  const songs = await songsShown(
+  const songs = await toSubsonicSongs(
     call,
     suggestions.map(({ song }) => song),
   );
@@ -53,8 +53,10 @@ async function matches(call: Call, suggestions: readonly SuggestionJson[]): Prom
 }
 
 export const similar: Endpoints = {
-  getSimilarSongs: async (call) => ({ similarSongs: { song: await songsShown(call, await similarSongs(call)) } }),
-  getSimilarSongs2: async (call) => ({ similarSongs2: { song: await songsShown(call, await similarSongs(call)) } }),
+  getSimilarSongs: async (call) => ({ similarSongs: { song: await toSubsonicSongs(call, await similarSongs(call)) } }),
+  getSimilarSongs2: async (call) => ({
+    similarSongs2: { song: await toSubsonicSongs(call, await similarSongs(call)) },
+  }),
   getSonicSimilarTracks: async (call) => {
     const { peer, parameters, who } = call;
     const query = { limit: countIn(call, ALIKE), profile: who.profile, bySound: true };

@@ -22,7 +22,7 @@ import { goneSignal, sendAudio } from '../audio.ts';
 import { inputUrlOf } from '../transcoded-audio.ts';
 import { Refusal } from './answer.ts';
 import { found } from './browsing.ts';
-import { decisionOf, targetDecided } from './decision.ts';
+import { decisionOf, targetOfDecision } from './decision.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { sendOriginal, streamOfCall } from './media.ts';
@@ -173,7 +173,7 @@ export const transcoding: Endpoints = {
   },
   getTranscodeStream: async (call) => {
     const { parameters, peer } = call;
-    const target = targetDecided(parameters.text('transcodeParams'));
+    const target = targetOfDecision(parameters.text('transcodeParams'));
     const { transcoder } = (await peer.session()).music;
     const able = await transcoder.formats();
     const isAble = target !== undefined && able.has(target.format);

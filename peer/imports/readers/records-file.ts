@@ -12,7 +12,7 @@ import {
 } from '../../../lib/limits.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
 import type { ExportFile, FormatRecord, ImportedSong, ImportRecord } from './records.ts';
-import { naming } from './source.ts';
+import { errorInFile } from './source.ts';
 
 export const RECORDS_FILE_HEADER = '{"format":"spotify-peer import"}';
 const FORMAT = 'Subsonic server';
@@ -82,7 +82,7 @@ async function* linesOf({ path, name }: ExportFile): AsyncGenerator<JsonLine> {
   try {
     yield* jsonLines(createReadStream(path, 'utf8'), IMPORT_RECORD_CHARACTERS_MAX);
   } catch (error) {
-    throw naming(name, error);
+    throw errorInFile(name, error);
   }
 }
 

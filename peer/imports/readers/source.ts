@@ -24,7 +24,7 @@ export interface Reader {
   readonly format: string;
   /** @param head the first few thousand characters */
   recognises(head: string, name: string): boolean;
-  /** Errors need not name the file: `naming` adds that. */
+  /** Errors need not name the file: `errorInFile` adds that. */
   read(source: Source, upload: Upload): AsyncIterable<ImportRecord>;
 }
 
@@ -63,7 +63,7 @@ export async function headOf(source: Source): Promise<string> {
 }
 
 /** Turns any failure while reading a file into an error that names it. */
-export function naming(file: string, error: unknown): PeerError {
+export function errorInFile(file: string, error: unknown): PeerError {
   if (error instanceof PeerError) return new PeerError(error.code, `can't import ${file}: ${error.message}`);
   const [reason = ''] = messageOf(error).split('\n');
   return new PeerError('BAD_FILE', `${file} is damaged or incomplete (${reason.slice(0, 100)}); export it again`, {

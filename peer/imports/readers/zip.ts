@@ -11,7 +11,7 @@ import {
 } from '../../../lib/limits.ts';
 import { tidy } from '../../user-data/playlists/files/entries.ts';
 import type { ExportFile } from './records.ts';
-import { naming, type Source } from './source.ts';
+import { errorInFile, type Source } from './source.ts';
 
 const TEXT_FILE = /\.(?:json|jsonl|ndjson|csv|tsv|txt|log|xml|m3u8?|pls|xspf|wpl|zpl)$/i;
 
@@ -60,7 +60,7 @@ export async function* filesInZip({ path, name }: ExportFile): AsyncGenerator<So
     for (const entry of await entriesOf(zip))
       yield { name: tidy(entry.fileName.split('/').at(-1) as string), bytes: () => bytesOf(zip, entry) };
   } catch (error) {
-    throw naming(name, error);
+    throw errorInFile(name, error);
   } finally {
     opened?.close();
   }

@@ -19,7 +19,7 @@ interface MakingOptions {
  *  `short`: all that could be read is there, and it is too little to keep. */
 export type Outcome = 'kept' | 'noRoom' | 'short';
 
-export class Making {
+export class TranscodeJob {
   /** Rejects where ffmpeg cannot read the song. */
   readonly outcome: Promise<Outcome>;
   readonly #options: MakingOptions;

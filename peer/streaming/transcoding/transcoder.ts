@@ -14,7 +14,7 @@ import {
   type Target,
   transcoded,
 } from '../ffmpeg/formats.ts';
-import { Making } from './making.ts';
+import { TranscodeJob } from './making.ts';
 
 /** Where the original comes from. */
 export interface Original {
@@ -28,7 +28,7 @@ export interface Original {
 export class Transcoder {
   readonly #kept: TranscodedSongs;
   readonly #ffmpeg: Ffmpeg;
-  readonly #makings = new Map<string, Making>();
+  readonly #makings = new Map<string, TranscodeJob>();
 
   constructor(kept: TranscodedSongs, ffmpeg = new Ffmpeg()) {
     this.#kept = kept;
@@ -95,10 +95,11 @@ export class Transcoder {
   }
 
   /** @returns undefined where there is no room to keep the result */
-  async #making({ song, durationMs, url }: Original, target: Target): Promise<Making | undefined> {
+  async #making({ song, durationMs, url }: Original, target: Target): Promise<TranscodeJob | undefined> {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
-    const open = (): Making | undefined => (this.#makings.get(name)?.isOpen ? this.#makings.get(name) : undefined);
+    const open = (): TranscodeJob | undefined =>
+      this.#makings.get(name)?.isOpen ? this.#makings.get(name) : undefined;
     const file = open() ? null : await this.#kept.create(name, expectedBytes);
     const other = open();
     if (other || file === null) {
@@ -107,7 +108,7 @@ export class Transcoder {
     }
     const run = (signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
       this.#ffmpeg.run(ffmpegArguments({ input: url(), fromSeconds: 0, output: transcoded(target) }), signal);
-    const making = new Making({ file, durationMs, expectedBytes, run });
+    const making = new TranscodeJob({ file, durationMs, expectedBytes, run });
     this.#makings.set(name, making);
     const forget = (): void => {
       if (this.#makings.get(name) === making) this.#makings.delete(name);

@@ -4,7 +4,7 @@
 // Rules after a cut: a removed account stays out, whatever the other side changed. The latest password counts. Of two
 // accounts with one name the first keeps it, and the other one is shown with a number.
 import { LABEL_CHARACTERS_MAX } from '../../../lib/api/users.ts';
-import { hashOfPassword, isPassword } from '../../../lib/crypto/passwords.ts';
+import { hashPassword, verifyPassword } from '../../../lib/crypto/passwords.ts';
 import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomHalfId } from '../../../lib/ids.ts';
 import type { Lamport } from '../../../lib/lamport.ts';
@@ -164,8 +164,8 @@ class Accounts {
   /** Takes as long for a name that nobody has. */
   async logIn(name: string, password: string): Promise<Account | undefined> {
     const accounts = this.called(name);
-    if (accounts.length === 0) await isPassword(password);
-    for (const account of accounts) if (await isPassword(password, this.passwordOf(account.id))) return account;
+    if (accounts.length === 0) await verifyPassword(password);
+    for (const account of accounts) if (await verifyPassword(password, this.passwordOf(account.id))) return account;
     return undefined;
   }
 
@@ -181,7 +181,7 @@ class Accounts {
   /** @throws PeerError BAD_USAGE, EXISTS */
   async add({ name: typed, rank, password, endsAt = 0 }: NewAccount): Promise<Account> {
     const { name } = profileNamed(typed);
-    const hash = await hashOfPassword(password);
+    const hash = await hashPassword(password);
     const id = randomHalfId<AccountId>();
     await this.#writer.inTurn('accounts', async () => {
       const isTaken = this.named(name) || !this.#knows(await this.#writer.takeName(name, id), { new: id });
@@ -217,7 +217,7 @@ class Accounts {
 
   /** Ends all logins too. @throws PeerError BAD_USAGE, NOT_FOUND */
   async setPassword(id: AccountId, password: string): Promise<Acknowledgement> {
-    const hash = await hashOfPassword(password);
+    const hash = await hashPassword(password);
     return this.#change(id, ({ name }) => [{ key: passwordKey(id), value: encodePassword({ hash, name }) }]);
   }
 

@@ -9,7 +9,7 @@ import { pathOnDisk } from '../../../lib/path-bytes.ts';
 import { isHidden, PICTURE } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import { namesIn, readUpTo } from '../tags/beside-music.ts';
-import { DISC, keyBeforeBrackets, STORES } from '../tags/path-words.ts';
+import { DISC, keyBeforeBrackets, GENERIC_FOLDERS } from '../tags/path-words.ts';
 import { type AlbumOfFile, albumOfFile } from './album-of-file.ts';
 import {
   ARTWORK_FOLDER,
@@ -24,7 +24,7 @@ import {
 
 const stemOf = (name: string): string => basename(name, extname(name)).toLowerCase();
 const isSong = (name: string): boolean => !isHidden(name) && isAudioExtension(extname(name).slice(1));
-const isGeneralFolder = (folder: string): boolean => STORES.has(keyBeforeBrackets(basename(folder)));
+const isGeneralFolder = (folder: string): boolean => GENERIC_FOLDERS.has(keyBeforeBrackets(basename(folder)));
 
 /** The pictures of one folder. Each method returns paths, best first. */
 class Pictures {

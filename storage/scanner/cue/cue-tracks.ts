@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import type { FileDescription } from '../../../lib/music/song.ts';
-import { pathShown } from '../../../lib/path-bytes.ts';
+import { displayPath } from '../../../lib/path-bytes.ts';
 import type { Problem } from '../folders/folder.ts';
 import { describeTracks, framesToMs, titleOf } from './describe-tracks.ts';
 import { type FolderSheets, type SheetMatch, unusableSheet } from './folder-sheets.ts';
@@ -34,7 +34,7 @@ function misfit({ tracks }: CueFile, { durationMs }: FileDescription, name: stri
  * @returns undefined if no sheet concerns the file
  */
 export function findCueTracks(path: string, whole: FileDescription, sources: SheetSources): CueTracks | undefined {
-  const name = pathShown(basename(path));
+  const name = displayPath(basename(path));
   const problems = [...sources.beside.problems];
   const usable: SheetMatch[] = [];
   for (const match of sources.beside.matches.get(basename(path)) ?? []) {

@@ -3,7 +3,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
 import { PeerError } from '../../../lib/errors.ts';
 import { CUE_SHEET_BYTES_MAX, CUE_SHEETS_PER_FOLDER_MAX } from '../../../lib/limits.ts';
-import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
 import { type Problem, reasonOf } from '../folders/folder.ts';
 import { isAudioExtension } from '../formats/formats.ts';
 import type { CodePage } from '../tags/code-page.ts';
@@ -35,7 +35,7 @@ export const unusableSheet = (path: string, why: string): Problem => ({
   reason: `is a cue sheet that cannot be used: ${why}`,
 });
 
-const fold = (name: string): string => pathShown(name).normalize('NFC').toLowerCase();
+const fold = (name: string): string => displayPath(name).normalize('NFC').toLowerCase();
 const stemOf = (name: string): string => name.slice(0, name.length - extname(name).length);
 const withoutFolders = (name: string): string => name.split(/[\\/]/).at(-1) ?? '';
 

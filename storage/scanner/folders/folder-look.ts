@@ -126,7 +126,7 @@ export class FolderLook {
     const root = this.#options.roots.find((each) => each === folder || isBelow(folder, each));
     if (root === undefined || isWithin(folder, this.#unreadable)) return;
     let path = folder;
-    while (path !== root && !(await this.#folders.isStill(path))) path = dirname(path);
+    while (path !== root && !(await this.#folders.isUnchanged(path))) path = dirname(path);
     const known = this.#folders.get(path);
     if (path === root || known === undefined) await this.#visitRoot(root, true);
     else await this.#visit(known, { depth: path.slice(root.length).split(sep).length - 1, isParentNew: false, isAsked: true, isTreeTop: false });
@@ -211,7 +211,7 @@ export class FolderLook {
   /** Whether a folder was found under another path that is still there: a loop, or the same folder linked twice. */
   async #isElsewhere({ path, identity }: SeenFolder): Promise<boolean> {
     const owner = this.#folders.ownerOf(identity);
-    return owner !== undefined && owner !== path && !this.#lost.has(owner) && (await this.#folders.isStill(owner));
+    return owner !== undefined && owner !== path && !this.#lost.has(owner) && (await this.#folders.isUnchanged(owner));
   }
 
   #fail({ path, reason }: Problem): void {

@@ -4,7 +4,7 @@ import type { Dirent, Stats } from 'node:fs';
 import { open, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { codeOf } from '../../../lib/errors.ts';
-import { isDoubtful, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
+import { mayBeLossy, pathFromBytes, pathOnDisk } from '../../../lib/path-bytes.ts';
 import { ARTWORK_FOLDER } from '../covers/picture-names.ts';
 import { isSheetName, stampSheets } from '../cue/sheet-stamp.ts';
 import { isAudioExtension } from '../formats/formats.ts';
@@ -162,7 +162,7 @@ type Entry = Pick<Dirent, 'name' | 'isFile' | 'isSymbolicLink'>;
 export async function entriesOf(folder: string): Promise<Entry[]> {
   const path = pathOnDisk(folder);
   const entries = await readdir(path, { withFileTypes: true });
-  if (!entries.some(({ name }) => isDoubtful(name))) return entries;
+  if (!entries.some(({ name }) => mayBeLossy(name))) return entries;
   const exact = await readdir(path, { withFileTypes: true, encoding: 'buffer' });
   return exact.map((entry) => ({ name: pathFromBytes(entry.name), isFile: () => entry.isFile(), isSymbolicLink: () => entry.isSymbolicLink() }));
 }

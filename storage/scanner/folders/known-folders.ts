@@ -35,7 +35,7 @@ export class KnownFolders {
   }
 
   /** Whether a folder is there and is the one that was found under its path. */
-  async isStill(path: string): Promise<boolean> {
+  async isUnchanged(path: string): Promise<boolean> {
     const known = this.#places.get(path);
     return (
       known !== undefined &&

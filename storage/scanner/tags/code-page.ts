@@ -34,11 +34,11 @@ const LEAD_BITS: Record<CodePage, number> = {
   'windows-1254': 16,
 };
 /** Two pages that are closer than this cannot be told apart. */
-const DOUBT_BITS = 3;
+const AMBIGUITY_BITS = 3;
 /** Lead of the page that a person named, over all others: enough for what cannot be told, and too little for plain western text. */
 const NAMED_BITS = 20;
 /** Price of a text in UTF-8 or windows-1252 among texts of another page, such as one French song in a Chinese folder. */
-const STRANGER_BITS = 10;
+const OUTLIER_BITS = 10;
 
 /** For each byte of a text that a page cannot have written: more than any real text costs. */
 const UNREADABLE_BITS = 20;
@@ -109,7 +109,7 @@ const headOf = (bytes: Uint8Array): Uint8Array => bytes.subarray(0, TEXT_BYTES_M
 /** What each page costs for one text. In every page, a text may be a stranger. */
 function costsOf(bytes: Uint8Array): Map<CodePage, number> {
   const costs = new Map(allReaders().map((reader) => [reader.page, costIn(reader, bytes)]));
-  const stranger = Math.min(costs.get('utf-8') ?? Infinity, costs.get('windows-1252') ?? Infinity) + STRANGER_BITS;
+  const stranger = Math.min(costs.get('utf-8') ?? Infinity, costs.get('windows-1252') ?? Infinity) + OUTLIER_BITS;
   return new Map([...costs].map(([page, cost]) => [page, Math.min(cost, stranger)]));
 }
 
@@ -135,7 +135,7 @@ export function codePageOf(texts: readonly Uint8Array[], named?: CodePage): Code
   const western = sums.get('windows-1252') ?? 0;
   sums.delete('windows-1252');
   const [best, second] = [...sums].sort(([, a], [, b]) => a - b);
-  if (!best || !second || best[1] >= western || (second[1] - best[1] < DOUBT_BITS && best[0] !== named))
+  if (!best || !second || best[1] >= western || (second[1] - best[1] < AMBIGUITY_BITS && best[0] !== named))
     return 'windows-1252';
   return best[0];
 }
@@ -148,7 +148,7 @@ export function decodeText(bytes: Uint8Array, page: CodePage): string {
   for (const reader of allReaders()) {
     if (reader.page === page) costs.set(page, costIn(reader, head));
     else if (reader.page === 'utf-8' || reader.page === 'windows-1252')
-      costs.set(reader.page, costIn(reader, head) + STRANGER_BITS);
+      costs.set(reader.page, costIn(reader, head) + OUTLIER_BITS);
   }
   const [best] = [...costs].sort(([, a], [, b]) => a - b);
   return readIn(best?.[0] ?? page, bytes)?.text ?? readWindows1252(bytes);

@@ -104,7 +104,7 @@ function readLatin1Texts(path: string): Latin1Texts | undefined {
 const changedAt = (path: string): number => statSync(pathOnDisk(path), { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
 /** The facts of the folder that was asked for last, as long as nothing came to it or left it. */
-export class Surroundings {
+export class FolderFactsCache {
   #last: { readonly folder: string; readonly stamp: number; readonly facts: FolderFacts } | undefined;
 
   async of(path: string): Promise<FolderFacts> {

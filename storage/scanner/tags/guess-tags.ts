@@ -6,11 +6,11 @@ import {
   DISC,
   GENRES,
   isBy,
-  isOfFile,
+  isFileAnnotation,
   isSame,
   keyBeforeBrackets,
   keyOf,
-  STORES,
+  GENERIC_FOLDERS,
   UNKNOWN_ALBUM,
   UNKNOWN_ARTIST,
   VARIOUS,
@@ -126,9 +126,11 @@ function placeOf(path: readonly string[]): Place {
     year = Number(yearFound ?? year);
     return (discFound ?? yearFound) !== undefined;
   };
-  const names = path.map((name) => clean(name, isOfFile)).filter((name) => name !== '');
+  const names = path.map((name) => clean(name, isFileAnnotation)).filter((name) => name !== '');
   if (DISC.test(names.at(-1) ?? '')) takeNumber(names.pop() as string);
-  const folders = names.map((name) => ({ name, key: keyBeforeBrackets(name) })).filter(({ key }) => !STORES.has(key));
+  const folders = names
+    .map((name) => ({ name, key: keyBeforeBrackets(name) }))
+    .filter(({ key }) => !GENERIC_FOLDERS.has(key));
   const last = folders.pop();
   if (last === undefined || UNKNOWN_ARTIST.has(last.key) || VARIOUS.has(last.key))
     return { artist: '', album: '', disc, year, says: LOOSE };
@@ -216,7 +218,7 @@ function readName(name: string, place: Place, numbers: ReadonlySet<string>): Nam
 
 function nameOf(file: string): string {
   const name = file.replace(/(?<=.)\.[^. ]*$/, '');
-  return clean(name, isOfFile) || clean(name, () => false) || 'Untitled';
+  return clean(name, isFileAnnotation) || clean(name, () => false) || 'Untitled';
 }
 
 /** Whether so many names decide what a folder is: a few odd ones do not. */

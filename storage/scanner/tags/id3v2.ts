@@ -102,7 +102,7 @@ function writeTag(version: number, frames: readonly { readonly id: string; reado
 }
 
 /** The first tag that names the song: a tagger that did not find the old tag puts the new one in front of it. */
-function tagThatCounts(
+function primaryTag(
   source: ByteSource,
   tags: readonly LeadingTag[],
 ): (Frames & { readonly tag: LeadingTag }) | undefined {
@@ -118,7 +118,7 @@ function tagThatCounts(
 /** @returns what the ID3v2 tags at the file's start say; undefined where there is none, or the file ends within the first */
 export function readId3v2(source: ByteSource): Id3v2 | undefined {
   const { tags, end } = leadingTags(source);
-  const counts = tagThatCounts(source, tags);
+  const counts = primaryTag(source, tags);
   if (counts === undefined) return undefined;
   const { tag, frames, intact, lyrics } = counts;
   const latin1: Uint8Array[] = [];

@@ -8,7 +8,7 @@ export const keyBeforeBrackets = (name: string): string => keyOf(name.split(' ('
 const keys = (names: string): ReadonlySet<string> => new Set(names.split(', ').map(keyOf));
 
 /** Folders that only store. */
-export const STORES = keys(
+export const GENERIC_FOLDERS = keys(
   'music, my music, musik, meine musik, musique, musica, muziek, muzyka, музыка, 音乐, 音楽, 음악, songs, lieder, chansons, canciones, ' +
     'mp3, mp3s, flac, m4a, aac, ogg, wav, wma, audio, albums, alben, artists, künstler, itunes, itunes media, itunes music, youtube, ' +
     'downloads, download, téléchargements, descargas, загрузки, new folder, neuer ordner, nouveau dossier, nueva carpeta, nuova cartella, ' +
@@ -50,7 +50,7 @@ const FILE_WORDS = keys(
 const isVideoId = (text: string): boolean => /^[\w-]{11}$/.test(text) && /[a-z].*[A-Z]/.test(text);
 
 /** Whether brackets speak of the file alone: "[FLAC 24bit]", "(Official Video)", "[dQw4w9WgXcQ]". */
-export function isOfFile(bracketed: string): boolean {
+export function isFileAnnotation(bracketed: string): boolean {
   const words = fold(bracketed).split(/[^\p{L}\p{N}]+/u);
   return (
     isVideoId(bracketed) ||

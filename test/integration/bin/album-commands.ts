@@ -7,7 +7,7 @@ import t from 'tap';
 import { albumTable, albumText, artistTable, genreTable } from '../../../bin/output/library.ts';
 import { colorsFor, lookOf } from '../../../bin/output/table.ts';
 import { widthOf } from '../../../bin/output/text.ts';
-import { bestNamed } from '../../../bin/resolve/albums.ts';
+import { bestNameMatch } from '../../../bin/resolve/albums.ts';
 import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { type FixtureTags, flac } from '../../fixtures/audio.ts';
@@ -17,7 +17,7 @@ import { until } from '../../lab/until.ts';
 
 t.test('the very name wins over one that begins with it, and that over any other hit', async (t) => {
   const found = (words: string, ...names: readonly string[]): unknown => {
-    const { best, others } = bestNamed(
+    const { best, others } = bestNameMatch(
       names.map((name) => ({ name })),
       words,
     );

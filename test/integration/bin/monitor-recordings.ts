@@ -5,10 +5,10 @@ import { encode } from 'dns-packet';
 import fc from 'fast-check';
 import t from 'tap';
 import { readCapture } from '../../../bin/monitor/captured.ts';
-import { Heard } from '../../../bin/monitor/heard.ts';
+import { TrafficLog } from '../../../bin/monitor/heard.ts';
 import { jsonLine, linesFor } from '../../../bin/monitor/lines.ts';
 import { MachineNames } from '../../../bin/monitor/machine-names.ts';
-import { type Datagram, Reader } from '../../../bin/monitor/reading.ts';
+import { type Datagram, DatagramDecoder } from '../../../bin/monitor/reading.ts';
 import { Recording, recorded, recordingHead } from '../../../bin/monitor/recording.ts';
 import { screenLines } from '../../../bin/monitor/screen.ts';
 import { View } from '../../../bin/monitor/view.ts';
@@ -142,9 +142,9 @@ t.test('a recording shows the same lines again in a pipe, at once', async (t) =>
   t.match(lines.at(-1), { at: BEGIN + 3_599_000, peer: talker.peer, kind: 'beat', counter: 3_600 });
 });
 
-const listener = (): Heard =>
-  new Heard({
-    reader: new Reader({ keys: keysOf(), group: { host: GROUP_BASE, port: GROUP_PORT } }),
+const listener = (): TrafficLog =>
+  new TrafficLog({
+    reader: new DatagramDecoder({ keys: keysOf(), group: { host: GROUP_BASE, port: GROUP_PORT } }),
     names: new MachineNames(),
     isWanted: () => true,
   });

@@ -4,7 +4,7 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import t from 'tap';
-import { factsOf, textOf } from '../../../bin/monitor/message-text.ts';
+import { messageJson, messageText } from '../../../bin/monitor/message-text.ts';
 import { parseRoles } from '../../../bin/options/roles.ts';
 import { parseSize } from '../../../bin/options/sizes.ts';
 import { eventLine } from '../../../bin/output/event-line.ts';
@@ -394,7 +394,7 @@ t.test('the monitor shows every message without a byte to read', async (t) => {
   const peer = id as PeerId;
   const nonce = new Uint8Array(16).fill(0xab);
   const operation = { origin: peer, epoch: '01'.repeat(8) as EpochId, seq: 4, lamport: 9 };
-  const seen = (message: Message): unknown => JSON.parse(JSON.stringify(factsOf(message)));
+  const seen = (message: Message): unknown => JSON.parse(JSON.stringify(messageJson(message)));
   const beat = { kind: 'beat', port: 1, periodMs: 1_000, lamport: 3, root: new Uint8Array(8), head: { epoch: operation.epoch, seq: 4 }, heard: [], asks: false, network: id as NetworkId, user: true, pulse: NO_PULSE, offer: NO_OFFER } as const;
   t.same(seen(beat), { ...beat, root: '0'.repeat(16), head: '01010101:4' });
   t.same(seen({ kind: 'challenge', nonce, padding: nonce }), { kind: 'challenge', nonce: 'ab'.repeat(16) });
@@ -410,7 +410,7 @@ t.test('the monitor shows every message without a byte to read', async (t) => {
 
 t.test('the monitor says in words what is said about coordination', async (t) => {
   const [sender, other, third] = ['aa', 'bb', 'cc'].map((byte) => byte.repeat(16) as PeerId) as [PeerId, PeerId, PeerId];
-  const pulse = (facts: Partial<Pulse>): string => textOf({ kind: 'pulse', pulse: { ...NO_PULSE, ...facts } }, sender);
+  const pulse = (facts: Partial<Pulse>): string => messageText({ kind: 'pulse', pulse: { ...NO_PULSE, ...facts } }, sender);
   t.equal(pulse({ number: 5 }), 'pulse 5, rank 0: no known coordinator');
   t.equal(
     pulse({ coordinator: other, term: 7, ageMs: 40, rank: 1, claims: [{ role: 'gateway', number: 3 }, { role: 'music', number: 0 }], asks: true }),
@@ -435,12 +435,12 @@ t.test('the monitor says in words what is said about coordination', async (t) =>
     [{ kind: 'relayed', peer: other, boot }, 'relayed: bbbbbbbb is online'],
     [{ kind: 'died', peer: other, boot }, 'died: the process on bbbbbbbb exited, boot dddddddd'],
   ] as const satisfies readonly (readonly [Message, string])[]) {
-    t.equal(textOf(message, sender), said);
-    t.same(factsOf(message), message, 'and programs get it as it is');
+    t.equal(messageText(message, sender), said);
+    t.same(messageJson(message), message, 'and programs get it as it is');
   }
-  t.equal(textOf({ kind: 'ping', nonce: 3 }, sender), 'ping 3');
+  t.equal(messageText({ kind: 'ping', nonce: 3 }, sender), 'ping 3');
   const beat = { kind: 'beat', port: 1, periodMs: 1_000, lamport: 3, root: new Uint8Array(8), head: null, heard: [], asks: false, network: null, user: true, pulse: { ...NO_PULSE, coordinator: sender, term: 7 }, offer: NO_OFFER } as const;
-  t.equal(textOf(beat, sender), 'beat: pulse 1, rank 0: coordinator for term 7; time 3; root 00000000; sees no one');
+  t.equal(messageText(beat, sender), 'beat: pulse 1, rank 0: coordinator for term 7; time 3; root 00000000; sees no one');
 });
 
 /** Its lines, each time that it tells some, and time that stands still. */

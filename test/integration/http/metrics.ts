@@ -10,7 +10,7 @@ import { systemClock } from '../../../lib/time.ts';
 import { metricsOf } from '../../../peer/http/metrics.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { ExchangeStats } from '../../../peer/sharing/exchange-stats.ts';
-import { PayloadReader, RATE_TOLD_MS } from '../../../peer/sharing/payload-reader.ts';
+import { PayloadReader, RATE_VISIBLE_MS } from '../../../peer/sharing/payload-reader.ts';
 import type { ChunkCache } from '../../../storage/cache/chunk-cache.ts';
 import { LocalFiles } from '../../../storage/local-files.ts';
 import { wav } from '../../fixtures/audio.ts';
@@ -166,7 +166,7 @@ t.test('a provider has a rate once it was measured, and until ten minutes after 
   const [rate] = [...reader.rates()];
   t.equal(rate?.peer, link.peer);
   t.ok((rate?.bytesPerSecond as number) > 1e6 && (rate?.bytesPerSecond as number) < 6.6e6, `${rate?.bytesPerSecond} of 2.5 MB/s supposed and ${CHUNK_BYTES / 0.01} measured`);
-  now += RATE_TOLD_MS - 100;
+  now += RATE_VISIBLE_MS - 100;
   t.equal([...reader.rates()].length, 1);
   now += 200;
   t.same([...reader.rates()], []);

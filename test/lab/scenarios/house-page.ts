@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { version } from '../../../bin/program.ts';
-import type { OffJson } from '../../../lib/api/house.ts';
+import type { OutageJson } from '../../../lib/api/house.ts';
 import type { StatusJson } from '../../../lib/api/status.ts';
 import { findChromium } from '../../fixtures/chromium.ts';
 import { wav } from '../../fixtures/audio.ts';
@@ -27,7 +27,7 @@ type Jobs = Readonly<Record<string, string | null>>;
 const jobsOf = ({ roles, coordinator }: StatusJson): Jobs => ({ ...roles, caretaker: coordinator?.id ?? null });
 
 /** Who should have which job without this machine. */
-const jobsWithout = (id: string, now: Jobs, { roles, coordinator }: OffJson): Jobs => ({
+const jobsWithout = (id: string, now: Jobs, { roles, coordinator }: OutageJson): Jobs => ({
   ...now,
   ...Object.fromEntries(roles.map(({ role, to }) => [role, to])),
   ...(now['caretaker'] === id && { caretaker: coordinator }),
@@ -140,7 +140,7 @@ t.test(
       await page.getByRole('button', { name: 'Simulate' }).click();
       await question.getByText('Simulation:').waitFor();
       const before = jobsOf(await api.status());
-      const predicted = jobsWithout(idOf(attic), before, await api.get<OffJson>(`/api/house/${idOf(attic)}/off`));
+      const predicted = jobsWithout(idOf(attic), before, await api.get<OutageJson>(`/api/house/${idOf(attic)}/off`));
       await shows(
         t,
         'a killed machine',

@@ -3,11 +3,11 @@ import { type Answer, encode } from 'dns-packet';
 import fc from 'fast-check';
 import t from 'tap';
 import { filterOf } from '../../../bin/monitor/filter.ts';
-import { type Entry, Heard } from '../../../bin/monitor/heard.ts';
+import { type Entry, TrafficLog } from '../../../bin/monitor/heard.ts';
 import { jsonLine, LineWriter, linesFor } from '../../../bin/monitor/lines.ts';
 import { MachineNames } from '../../../bin/monitor/machine-names.ts';
-import type { Datagram, Reading } from '../../../bin/monitor/reading.ts';
-import { Reader } from '../../../bin/monitor/reading.ts';
+import type { Datagram, DecodedDatagram } from '../../../bin/monitor/reading.ts';
+import { DatagramDecoder } from '../../../bin/monitor/reading.ts';
 import { screenLines } from '../../../bin/monitor/screen.ts';
 import { View } from '../../../bin/monitor/view.ts';
 import { wrap } from '../../../bin/monitor/wrap.ts';
@@ -28,9 +28,9 @@ const names = (): MachineNames =>
     [study, 'study'],
   ]);
 
-function listener(isWanted: (reading: Reading) => boolean = () => true): Heard {
-  const reader = new Reader({ keys: keysOf(), group: { host: GROUP_BASE, port: GROUP_PORT } });
-  return new Heard({ reader, names: names(), isWanted });
+function listener(isWanted: (reading: DecodedDatagram) => boolean = () => true): TrafficLog {
+  const reader = new DatagramDecoder({ keys: keysOf(), group: { host: GROUP_BASE, port: GROUP_PORT } });
+  return new TrafficLog({ reader, names: names(), isWanted });
 }
 
 const to = (name: 'members' | 'catalog' | 'names'): Pick<Datagram, 'to' | 'toPort'> =>
@@ -50,7 +50,7 @@ interface Size {
   readonly width: number;
   readonly height: number;
 }
-const paint = (heard: Heard, view: View, size: Size = { width: 80, height: 24 }): readonly string[] =>
+const paint = (heard: TrafficLog, view: View, size: Size = { width: 80, height: 24 }): readonly string[] =>
   screenLines(heard, view, { ...size, colors: plain, now: heard.at, title: 'home', status: '1/s' });
 
 t.test('a lost pulse counts as loss, and one that went to a single machine does not', async (t) => {
@@ -167,9 +167,9 @@ t.test('JSON keeps its fields, and tells what the monitor missed', async (t) => 
   const bytes = new Talker({ peer: kitchen }).beat();
   lines.missed(3);
   for (const one of [bytes, Buffer.from('SP\x09')])
-    lines.write(heard.hear(datagram(one)) as NonNullable<ReturnType<Heard['hear']>>);
+    lines.write(heard.hear(datagram(one)) as NonNullable<ReturnType<TrafficLog['hear']>>);
   output.writableLength = 1e9;
-  lines.write(heard.hear(datagram(bytes)) as NonNullable<ReturnType<Heard['hear']>>);
+  lines.write(heard.hear(datagram(bytes)) as NonNullable<ReturnType<TrafficLog['hear']>>);
   await new Promise(setImmediate);
   const [beat, dropped, ...more] = written
     .join('')

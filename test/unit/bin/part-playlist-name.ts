@@ -1,11 +1,11 @@
 // Where a playlist's name ends, for people who type no quotes.
 import t from 'tap';
-import { partPlaylistName } from '../../../bin/resolve/playlist-name.ts';
+import { splitPlaylistName } from '../../../bin/resolve/playlist-name.ts';
 
 const PLAYLISTS = ['Rain', 'Road trip', 'Road trip home', 'Sunday', 'Sunday morning', "Ben's mix"];
 
 const part = (typed: string, { isTerminal = true } = {}): unknown => {
-  const parted = partPlaylistName(typed.split('|'), { isPlaylist: (name) => PLAYLISTS.includes(name), isTerminal });
+  const parted = splitPlaylistName(typed.split('|'), { isPlaylist: (name) => PLAYLISTS.includes(name), isTerminal });
   return parted && [parted.name, ...parted.words];
 };
 

@@ -17,7 +17,7 @@ import { type Finding, findingsOf } from '../../../peer/doctor/findings.ts';
 import { findingLines, healthLine, meshTable } from '../../../bin/output/doctor.ts';
 import { locate } from '../../../peer/doctor/locate.ts';
 import { meshRow } from '../../../peer/doctor/mesh.ts';
-import { jitterOf, MachineSeen, median, percentLost } from '../../../peer/doctor/machine-seen.ts';
+import { jitterOf, ProbedMachine, median, percentLost } from '../../../peer/doctor/machine-seen.ts';
 import { SelfCheck } from '../../../peer/doctor/self-check.ts';
 import { neighboursIn, sampleHosts } from '../../../peer/doctor/this-computer.ts';
 import { ProbeAnswers } from '../../../peer/transport/probe-answers.ts';
@@ -37,8 +37,11 @@ interface Arriving {
 }
 
 /** A machine that hears us and is heard, but for what a test takes away. */
-function machine(arriving: Arriving = {}, facts: Partial<Pick<MachineSeen, 'isOlder' | 'version'>> = {}): MachineSeen {
-  const seen = Object.assign(new MachineSeen(randomId<PeerId>()), { name: 'kitchen', isNamed: true }, facts);
+function machine(
+  arriving: Arriving = {},
+  facts: Partial<Pick<ProbedMachine, 'isOlder' | 'version'>> = {},
+): ProbedMachine {
+  const seen = Object.assign(new ProbedMachine(randomId<PeerId>()), { name: 'kitchen', isNamed: true }, facts);
   const { calls = CALLS, multicasts = 10, newGroup = 10, questions = 10, large = 10, fragmented = 10 } = arriving;
   seen.answersAt = { host: '192.168.1.20', port: 17_784 };
   seen.callsHeard = 'calls' in arriving ? arriving.calls : calls;
@@ -69,14 +72,14 @@ const healthy: Evidence = {
   neighbours: undefined,
   forgottenAfterMs: undefined,
 };
-const silent = (host: string): MachineSeen => {
-  const seen = new MachineSeen(randomId<PeerId>());
+const silent = (host: string): ProbedMachine => {
+  const seen = new ProbedMachine(randomId<PeerId>());
   seen.name = 'attic';
   seen.knownAt.set(host, { host, port: 17_784 });
   return seen;
 };
 const blocked: Arriving = { calls: 0, multicasts: 0, newGroup: 0 };
-const distant = (seen: MachineSeen): MachineSeen => Object.assign(seen, { isDistant: true });
+const distant = (seen: ProbedMachine): ProbedMachine => Object.assign(seen, { isDistant: true });
 const captured = [{ to: '192.168.1.20', by: 'wg0', insteadOf: 'wlan0' }];
 const unreachable = [
   { id: 'ab', name: 'attic', via: 'cd', viaName: 'kitchen', cause: 'no-tunnel-there', tunnel: null },
@@ -255,7 +258,7 @@ t.test('machines that do not answer are named where nothing else is wrong', asyn
 
 t.test('a machine is remote only if it is neither heard nor found on the LAN', async (t) => {
   const [lan, tunnel] = ['192.168.1.20', '100.64.0.2'];
-  const located = async (seen: MachineSeen, hosts: readonly string[], wasDistant = false): Promise<MachineSeen> => {
+  const located = async (seen: ProbedMachine, hosts: readonly string[], wasDistant = false): Promise<ProbedMachine> => {
     for (const host of hosts) seen.answeredFrom.set(host, (seen.answersAt = { host, port: 17_784 }));
     await locate(seen, wasDistant, async ({ host }) => (host === tunnel ? 'tunnel' : 'lan'));
     return seen;

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import t from 'tap';
-import { pathFromBytes, pathOnDisk, pathShown } from '../../../lib/path-bytes.ts';
+import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { LocalFiles, type StoredFile } from '../../../storage/local-files.ts';
 import { OpenFiles } from '../../../storage/open-files.ts';
@@ -32,8 +32,8 @@ t.test('every path comes back exactly, and one in UTF-8 is left as it is', (t) =
 });
 
 t.test('people read a name in Latin-1 as it was meant', (t) => {
-  t.equal(pathShown(pathFromBytes(Buffer.from('/Björn/Lumière.mp3', 'latin1'))), '/Björn/Lumière.mp3');
-  t.equal(pathShown(pathFromBytes(Buffer.from([0x80, 0x2f, 0x81, 0x96, 0x9f, 0xa0, 0xff]))), '€/\ufffd–Ÿ\xa0ÿ');
+  t.equal(displayPath(pathFromBytes(Buffer.from('/Björn/Lumière.mp3', 'latin1'))), '/Björn/Lumière.mp3');
+  t.equal(displayPath(pathFromBytes(Buffer.from([0x80, 0x2f, 0x81, 0x96, 0x9f, 0xa0, 0xff]))), '€/\ufffd–Ÿ\xa0ÿ');
   t.end();
 });
 
@@ -51,7 +51,7 @@ t.test(
     let tell: (file: KnownFile) => void = () => undefined;
     const told: string[] = [];
     const onFound = (file: KnownFile): void => {
-      told.push(pathShown(file.path).slice(folder.length + 1));
+      told.push(displayPath(file.path).slice(folder.length + 1));
       tell(file);
     };
     const start = async (): Promise<Scanner> => {
@@ -79,7 +79,7 @@ t.test(
     });
     renameSync(onDisk('Björn/inside.mp3'), onDisk('Björn/öfter.mp3'));
     const { path, sizeBytes, mtimeMs, description } = await renamed;
-    t.equal(pathShown(path), join(folder, 'Björn/öfter.mp3'), 'the folder is watched');
+    t.equal(displayPath(path), join(folder, 'Björn/öfter.mp3'), 'the folder is watched');
 
     const { prefixBytes, payloadBytes, suffixBytes, prefixHash: prefix, suffixHash: suffix, file } = description!;
     const stored: StoredFile = {

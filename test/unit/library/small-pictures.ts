@@ -2,7 +2,7 @@
 import t from 'tap';
 import { PictureDecoder } from '../../../peer/library/picture-decoder.ts';
 import { pictureTypeOf } from '../../../peer/library/picture-type.ts';
-import { SmallPictures } from '../../../peer/library/thumbnails.ts';
+import { Thumbnails } from '../../../peer/library/thumbnails.ts';
 
 type Raw = { readonly width: number; readonly height: number; readonly channels: 3 | 4 };
 type Maker = (
@@ -27,7 +27,7 @@ t.test(
   'a small picture has the size that was asked for, keeps its transparent parts, and is made once',
   { skip: sharp === undefined && 'sharp is not installed' },
   async (t) => {
-    const small = new SmallPictures();
+    const small = new Thumbnails();
     for (const [format, channels, type] of [
       ['jpeg', 3, 'image/jpeg'],
       ['png', 3, 'image/jpeg'],
@@ -51,7 +51,7 @@ t.test(
   'a picture is never enlarged, and one that cannot be read is sent as it is',
   { skip: sharp === undefined && 'sharp is not installed' },
   async (t) => {
-    const small = new SmallPictures();
+    const small = new Thumbnails();
     const tiny = await picture('jpeg', { width: 50, height: 40, channels: 3 });
     t.equal(await small.get('tiny', 100, async () => tiny), tiny);
     const broken = Buffer.from([0xff, 0xd8, 0xff, 0, 0]);
@@ -73,7 +73,7 @@ t.test('one core is left to the music, where there are two', async (t) => {
       },
     });
     const load = async () => maker as never;
-    const small = new SmallPictures(new PictureDecoder(load, cores));
+    const small = new Thumbnails(new PictureDecoder(load, cores));
     await Promise.all(['a', 'b', 'c', 'd'].map((id) => small.get(id, 100, async () => whole)));
     return most;
   };
@@ -81,7 +81,7 @@ t.test('one core is left to the music, where there are two', async (t) => {
 });
 
 t.test('without sharp the whole picture is sent, and what is missing is asked for again', async (t) => {
-  const small = new SmallPictures(new PictureDecoder(async () => undefined));
+  const small = new Thumbnails(new PictureDecoder(async () => undefined));
   const whole = Buffer.from('a picture');
   t.equal(await small.get('a', 100, async () => null), null);
   t.equal(await small.get('a', 100, async () => whole), whole);

@@ -6,7 +6,7 @@ import { contentId, type DeviceId, type PeerId, type SongId } from '../../../lib
 import { ROLES, type Role } from '../../../lib/protocol/roles.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { type Offerer, rolesWithout } from '../../../peer/coordination/assignment.ts';
-import { type Activity, activityValue, parseActivity } from '../../../peer/playback/activity.ts';
+import { type Activity, encodeActivity, decodeActivity } from '../../../peer/playback/activity.ts';
 import { House, type HouseSession } from '../../../peer/playback/house.ts';
 import { Players, type Playing } from '../../../peer/playback/players.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
@@ -64,10 +64,10 @@ const ACTIVITY: Activity = {
 };
 
 t.test('what a machine tells arrives as it was meant, and nonsense is refused', async (t) => {
-  const value = decode(encode(activityValue(ACTIVITY)), { bytesMax: 10_000, code: 'BAD_MESSAGE' });
-  t.same(parseActivity(value), ACTIVITY);
+  const value = decode(encode(encodeActivity(ACTIVITY)), { bytesMax: 10_000, code: 'BAD_MESSAGE' });
+  t.same(decodeActivity(value), ACTIVITY);
   for (const bad of [null, [], [1, 2], [[[1, 0, 0]], []], [[], [['a', 'b', 'c', 1, 1]]]]) {
-    t.throws(() => parseActivity(bad), { code: 'BAD_MESSAGE' });
+    t.throws(() => decodeActivity(bad), { code: 'BAD_MESSAGE' });
   }
 });
 
@@ -83,7 +83,7 @@ t.test('the others are asked once a second at most, and an old machine once a mi
     ask: async (machine) => {
       asked.push(machine);
       if (machine === OLD) throw new PeerError('UNSUPPORTED', 'this peer has no activity');
-      return activityValue(ACTIVITY);
+      return encodeActivity(ACTIVITY);
     },
   };
   const clock = { ...systemClock, now: () => now, wall: () => now };
@@ -117,7 +117,7 @@ t.test('an open page asks a distant machine every ten seconds, while commands ge
     isDistant: () => true,
     ask: async () => {
       askedAt.push(now);
-      return activityValue(ACTIVITY);
+      return encodeActivity(ACTIVITY);
     },
   };
   const clock = { ...systemClock, now: () => now, wall: () => now };

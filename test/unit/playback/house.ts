@@ -4,7 +4,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import { type PeerId, randomId, type SongId } from '../../../lib/ids.ts';
 import { systemClock } from '../../../lib/time.ts';
 import type { Library } from '../../../storage/library/library.ts';
-import { type Activity, activityValue } from '../../../peer/playback/activity.ts';
+import { type Activity, encodeActivity } from '../../../peer/playback/activity.ts';
 import { House } from '../../../peer/playback/house.ts';
 import type { Playing } from '../../../peer/playback/players.ts';
 import { SentBytes } from '../../../peer/sharing/sent-bytes.ts';
@@ -27,7 +27,7 @@ function houseWith(attic: () => Activity) {
     isDistant: () => false,
     ask: async () => {
       questions += 1;
-      return activityValue(attic());
+      return encodeActivity(attic());
     },
   };
   const onDevices = (): void => undefined;

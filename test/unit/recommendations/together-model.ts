@@ -2,9 +2,9 @@
 import t from 'tap';
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
-import { Holder, recommendationsService, type RoleDuties } from '../../../peer/recommendations/role.ts';
+import { RoleClient, recommendationsService, type RoleDuties } from '../../../peer/recommendations/role.ts';
 import { type Archive, archiveOf, decodeArchive, encodeArchive } from '../../../peer/recommendations/sittings.ts';
-import { TogetherModel } from '../../../peer/recommendations/together-model.ts';
+import { CooccurrenceModel } from '../../../peer/recommendations/together-model.ts';
 import type { TimesOfSongs } from '../../../peer/user-data/play.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
@@ -60,7 +60,7 @@ function modelOf(plays: Plays, fetch: () => Promise<Archive | undefined> = async
     state.onBuild();
     return archiveOf(times);
   };
-  const model = new TogetherModel({ people, fetch, build });
+  const model = new CooccurrenceModel({ people, fetch, build });
   const counts = async () =>
     Object.fromEntries(Array.from((await model.current()).with(FIRST), ([song, { groups }]) => [song, groups.length]));
   return { state, model, counts };
@@ -110,7 +110,7 @@ t.test("the holder's archive arrives in parts, and is only used if it matches th
     calls += 1;
     return service.handle(method, params);
   };
-  const holder = new Holder({ call, holds: () => false, holder: () => ({}) as never });
+  const holder = new RoleClient({ call, holds: () => false, holder: () => ({}) as never });
   const same = modelOf(plays, () => holder.archive(ANNA));
   t.strictSame([await same.counts(), same.state.builds, calls], [counted(plays), 0, 3]);
   const cleared = plays.slice(30_000);

@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import { archiveOf } from '../../../peer/recommendations/sittings.ts';
-import { TogetherModel } from '../../../peer/recommendations/together-model.ts';
+import { CooccurrenceModel } from '../../../peer/recommendations/together-model.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Viewer } from '../../../peer/user-data/viewer.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';
@@ -55,7 +55,11 @@ t.test("private plays are left out of the household's play counts", async (t) =>
 t.test("private likes and playlists don't shape recommendations", async (t) => {
   const { people } = await household(t);
   const links = async (): Promise<string[]> => {
-    const model = new TogetherModel({ people, fetch: async () => undefined, build: async (times) => archiveOf(times) });
+    const model = new CooccurrenceModel({
+      people,
+      fetch: async () => undefined,
+      build: async (times) => archiveOf(times),
+    });
     const groups = (await model.current()).with(heron).get(punt)?.groups ?? [];
     return groups.map(({ way }) => way).sort();
   };

@@ -1,5 +1,5 @@
 // What the house would look like without one computer: the same picture with other facts. Nothing is switched off.
-import type { OffJson } from '../../../lib/api/house.ts';
+import type { OutageJson } from '../../../lib/api/house.ts';
 import type { Job, Room, Wire } from '../../api/rooms.ts';
 
 export interface Picture {
@@ -8,13 +8,13 @@ export interface Picture {
 }
 
 /** Who gets each job of the one that goes off. */
-export function jobsAfter({ coordinator, roles }: OffJson, room: Room): ReadonlyMap<Job, string | null> {
+export function jobsAfter({ coordinator, roles }: OutageJson, room: Room): ReadonlyMap<Job, string | null> {
   const jobs = new Map<Job, string | null>(roles.map(({ role, to }) => [role, to]));
   if (room.jobs.includes('caretaker')) jobs.set('caretaker', coordinator);
   return jobs;
 }
 
-export function without(leaving: Room, off: OffJson, { rooms, wires }: Picture): Picture {
+export function without(leaving: Room, off: OutageJson, { rooms, wires }: Picture): Picture {
   const jobs = jobsAfter(off, leaving);
   const sources = new Map(
     off.listeners.flatMap(({ player, from: [first] }) => (first ? [[player, first] as const] : [])),

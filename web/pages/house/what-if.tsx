@@ -1,6 +1,6 @@
 // The question about one computer: may it be switched off, and what would happen then?
 import { useSignal, useSignalEffect } from '@preact/signals';
-import type { OffJson } from '../../../lib/api/house.ts';
+import type { OutageJson } from '../../../lib/api/house.ts';
 import { activity } from '../../api/activity.ts';
 import { api } from '../../api/client.ts';
 import { changes } from '../../api/live.ts';
@@ -17,9 +17,9 @@ import { size } from '../../i18n/language.ts';
 import { copies as copyWords } from '../../settings/words/copies.ts';
 
 /** What would happen without this computer, asked again whenever the house changes. */
-export function useOff(id: string): OffJson | undefined {
+export function useOff(id: string): OutageJson | undefined {
   const wanted = useSignal(id);
-  const answer = useSignal<{ readonly id: string; readonly off: OffJson } | undefined>(undefined);
+  const answer = useSignal<{ readonly id: string; readonly off: OutageJson } | undefined>(undefined);
   wanted.value = id;
   useSignalEffect(() => {
     const asked = wanted.value;
@@ -32,7 +32,7 @@ export function useOff(id: string): OffJson | undefined {
   return answer.value?.id === id ? answer.value.off : undefined;
 }
 
-function sentencesOf(off: OffJson, room: Room): readonly string[] {
+function sentencesOf(off: OutageJson, room: Room): readonly string[] {
   const people = off.listeners.map(({ person, silent, from }) => {
     const isMe = person === profile.value;
     if (silent) return isMe ? words.youSilent : words.silent(person);
@@ -59,7 +59,7 @@ function outlook(): string {
   return (copies?.toDo ?? 0) > 0 ? words.copying : words.noCopies;
 }
 
-function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | undefined }) {
+function Answer({ room, off }: { readonly room: Room; readonly off: OutageJson | undefined }) {
   const isLast = computers.value.every(({ id, isOn }) => !isOn || id === room.id);
   // It may be playing music or holding roles for others, so switching it off can't be called safe from here.
   if (room.isUnreachable) {
@@ -92,7 +92,7 @@ function Answer({ room, off }: { readonly room: Room; readonly off: OffJson | un
 interface WhatIfProps {
   readonly room: Room;
   /** Undefined until a machine has answered. */
-  readonly off: OffJson | undefined;
+  readonly off: OutageJson | undefined;
   readonly isRehearsal: boolean;
   /** Begins or ends the rehearsal; undefined if there is nothing to show. */
   readonly onShow: (() => void) | undefined;

@@ -2,7 +2,7 @@
 // `C:\Users\Ann\Music\Nora Feld\Blue Hour\01 Boats.mp3` is `/home/ann/Music/Nora Feld/Blue Hour/01 Boats.flac`. Case,
 // accents, signs and the file's format do not count, since disks and programs change them.
 import { FOLDER_DEPTH_MAX } from '../../../../lib/limits.ts';
-import { pathShown } from '../../../../lib/path-bytes.ts';
+import { displayPath } from '../../../../lib/path-bytes.ts';
 import { isTrackNumber } from '../../../../storage/scanner/tags/guess-tags.ts';
 import { DISC, keyOf } from '../../../../storage/scanner/tags/path-words.ts';
 import { unescaped } from './location.ts';
@@ -55,7 +55,7 @@ export class PathEnds {
 
   /** Offers a file. All wanted paths have to be known before. @param path of a file on this disk */
   add(path: string): void {
-    for (const end of endsOf(pathShown(path))) {
+    for (const end of endsOf(displayPath(path))) {
       const files = this.#files.get(end);
       if (files === undefined) return;
       if (files.length < ALIKE_MAX) files.push(path);

@@ -1,7 +1,7 @@
 // Guesses at the tags of a playlist's songs, from their paths. The scanner guesses in the same way for files without
 // tags.
 import { type FolderNames, folderNamesOf, type Guess, guessTags } from '../../../../storage/scanner/tags/guess-tags.ts';
-import { keyOf, STORES } from '../../../../storage/scanner/tags/path-words.ts';
+import { keyOf, GENERIC_FOLDERS } from '../../../../storage/scanner/tags/path-words.ts';
 import { partsOf } from './path-ends.ts';
 
 /** File names from which a folder's way of naming is guessed: more than an album has, and some milliseconds of work. */
@@ -29,7 +29,7 @@ export class PathGuesses {
     const names = this.#names.get(folder) ?? folderNamesOf(this.#files.get(folder) ?? []);
     this.#names.set(folder, names);
     // Folders above the music are no artists and albums: "C:", "Users", "Ann".
-    const store = parts.findLastIndex((part, i) => i < parts.length - 1 && STORES.has(keyOf(part)));
+    const store = parts.findLastIndex((part, i) => i < parts.length - 1 && GENERIC_FOLDERS.has(keyOf(part)));
     return guessTags(
       parts
         .slice(store + 1)

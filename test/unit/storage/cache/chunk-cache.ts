@@ -12,7 +12,7 @@ import { systemClock } from '../../../../lib/time.ts';
 import { type CacheEvents, type CacheOptions, ChunkCache } from '../../../../storage/cache/chunk-cache.ts';
 import { CacheEntry, wholeDiskBytes } from '../../../../storage/cache/entry.ts';
 import { type CacheFileSystem, chunksName, edgesName } from '../../../../storage/cache/folder.ts';
-import type { Judge } from '../../../../storage/cache/songs.ts';
+import type { EvictionClassifier } from '../../../../storage/cache/songs.ts';
 import { OpenFiles } from '../../../../storage/open-files.ts';
 import { chunkOf, fillCache, madeSong, type MadeSong, tagged } from '../../../fixtures/made-song.ts';
 
@@ -138,9 +138,9 @@ t.test('whatever is written, held, judged and deleted, many at once, the bound h
       const bytesMax = chunks * CHUNK_BYTES;
       const files = new OpenFiles();
       const cache = await ChunkCache.open(folder, { bytesMax, files });
-      const judged = new Map<PayloadId, ReturnType<Judge>>();
+      const judged = new Map<PayloadId, ReturnType<EvictionClassifier>>();
       const held = new Set<PayloadId>();
-      const kindOf: Judge = (payload) => judged.get(payload) ?? 'free';
+      const kindOf: EvictionClassifier = (payload) => judged.get(payload) ?? 'free';
       cache.judgeWith(kindOf);
       let deleting: PayloadId | undefined;
       const wrong: string[] = [];

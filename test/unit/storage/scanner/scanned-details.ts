@@ -6,7 +6,7 @@ import t from 'tap';
 import type { FileDescription } from '../../../../lib/music/song.ts';
 import { contentTypeOf } from '../../../../storage/scanner/formats/formats.ts';
 import { scanFile } from '../../../../storage/scanner/scan-file.ts';
-import { Surroundings } from '../../../../storage/scanner/tags/folder-facts.ts';
+import { FolderFactsCache } from '../../../../storage/scanner/tags/folder-facts.ts';
 import { tagsOf, TagTexts } from '../../../../storage/scanner/tags/tags.ts';
 import { flac, m4a, mp3, opus } from '../../../fixtures/audio.ts';
 import { frame, latin1, tag, utf16 } from '../../../fixtures/id3v2-frames.ts';
@@ -150,7 +150,7 @@ t.test(
 );
 
 t.test('the facts of a folder hold until a file comes to it or leaves it', async (t) => {
-  const surroundings = new Surroundings();
+  const surroundings = new FolderFactsCache();
   const path = join(folder, 'changing', 'a.flac');
   const picture = join(folder, 'changing', 'cover.jpg');
   const place = async (): Promise<string | undefined> =>
@@ -199,7 +199,7 @@ t.test('the code page is that of the album, whatever else lies in the folder', a
       ]),
     );
   }
-  const surroundings = new Surroundings();
+  const surroundings = new FolderFactsCache();
   const titles: string[] = [];
   for (const { path } of files) titles.push((await scanFile(path, { surroundings })).description.tags.title);
   t.strictSame(titles, [

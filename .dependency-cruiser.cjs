@@ -27,6 +27,7 @@ const PEER_ORDER = [
   'verification',
   'sharing',
   'doctor',
+  'members',
   'user-data',
   'replication',
   'transport',

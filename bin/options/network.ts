@@ -7,7 +7,7 @@ import { GROUP_BASE, GROUP_PORT } from '../../discovery/group.ts';
 import { type Interface, listInterfaces } from '../../discovery/interfaces.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { type Running, RUNNING_FILE } from '../../peer/core/running.ts';
-import { Settings } from '../../peer/core/settings.ts';
+import { Settings } from '../../peer/core/settings/settings.ts';
 import { parseGroup } from './addresses.ts';
 
 export interface ListenOptions {

@@ -1,7 +1,7 @@
 // All computers that somebody may want to name: those that this one has met, and those that it only knows by their songs.
 import type { ComputerJson } from '../../lib/api/machines.ts';
 import type { PeerId } from '../../lib/ids.ts';
-import type { Session } from './session.ts';
+import type { Session } from './session/session.ts';
 
 export async function computersOf(session: Session, nameOf: (peer: PeerId) => string): Promise<ComputerJson[]> {
   const { catalog, household, replica } = session;

@@ -2,7 +2,7 @@
 // network to be in, and a port.
 import type { Unicast } from '../../discovery/unicast.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
-import { eachStep } from '../../lib/steps.ts';
+import { eachStep } from '../../lib/shutdown.ts';
 import { systemClock } from '../../lib/time.ts';
 import { defaultCacheBytes } from '../../storage/cache/network-cache.ts';
 import { type Database, openDatabase } from '../../storage/database.ts';
@@ -13,7 +13,7 @@ import { openPort } from '../transport/ports.ts';
 import { FormerNetworks } from './networks/former.ts';
 import { hashOf } from './networks/migration.ts';
 import type { PeerOptions } from './options.ts';
-import { Settings } from './settings.ts';
+import { Settings } from './settings/settings.ts';
 import { networkFromKeyFile, networkFromTypedKey } from './startup/key-input.ts';
 import { planStart, type StartPlan } from './startup/start-plan.ts';
 

@@ -8,8 +8,8 @@ import { ROLES } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { coordinationShown } from '../coordination/shown.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
-import type { OwnMusic } from './local-music.ts';
-import type { Session } from './session.ts';
+import type { OwnMusic } from './this-computer/local-music.ts';
+import type { Session } from './session/session.ts';
 
 /** Facts that belong to the machine and not to its session. */
 export interface StatusFacts {

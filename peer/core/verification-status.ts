@@ -4,7 +4,7 @@ import type { PeerId } from '../../lib/ids.ts';
 import { lacks } from '../../lib/protocol/features.ts';
 import type { Originals } from '../verification/originals.ts';
 import type { Verification } from '../verification/verification.ts';
-import type { Session } from './session.ts';
+import type { Session } from './session/session.ts';
 
 const DAMAGED_SONGS_SHOWN = 5;
 

@@ -10,7 +10,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { PeerId } from '../../../lib/ids.ts';
 import { PASSPHRASE_CHARACTERS_MIN } from '../../../lib/limits.ts';
 import type { TrustedLans } from '../../transport/trusted-lans.ts';
-import type { Settings } from '../settings.ts';
+import type { Settings } from '../settings/settings.ts';
 import type { CurrentNetwork } from './current.ts';
 import { exposureOf } from './exposure.ts';
 import type { FormerNetworks } from './former.ts';

@@ -4,9 +4,9 @@ import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { Log } from '../../../lib/log.ts';
 import type { Network } from '../../../lib/crypto/network-key.ts';
 import type { Millis } from '../../../lib/time.ts';
-import type { NetworkMove } from './pending-migrations.ts';
-import type { Session } from '../session.ts';
-import type { Settings } from '../settings.ts';
+import type { NetworkMove } from '../settings/pending-migrations.ts';
+import type { Session } from '../session/session.ts';
+import type { Settings } from '../settings/settings.ts';
 
 /** A network that could not be opened is tried again after so long, then after twice as long each time: until then this machine is in none. */
 export const RETRY_MS: Millis = 1_000;

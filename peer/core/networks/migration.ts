@@ -12,8 +12,8 @@ import type { CurrentNetwork } from './current.ts';
 import type { FormerNetworks } from './former.ts';
 import type { LeftBehind } from './left-behind.ts';
 import { isAnything, type Made } from './user-data-counts.ts';
-import { type NetworkMove, takeAlong } from './pending-migrations.ts';
-import type { Settings } from '../settings.ts';
+import { type NetworkMove, takeAlong } from '../settings/pending-migrations.ts';
+import type { Settings } from '../settings/settings.ts';
 
 export const hashOf = (network: Network): string => hex(networkHash(network));
 

@@ -7,7 +7,7 @@ import { pathFromBytes, pathOnDisk, displayPath } from '../../../lib/path-bytes.
 import type { FileStore } from '../../../storage/file-store.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
 import { inferRoots } from '../../../storage/scanner/folders/infer-roots.ts';
-import type { StartSettings } from '../settings-format.ts';
+import type { StartSettings } from '../settings/settings-format.ts';
 
 export type KnownPaths = Pick<FileStore, 'paths' | 'hasFilesIn'>;
 

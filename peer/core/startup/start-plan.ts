@@ -1,7 +1,7 @@
 // Works out the settings of a run: what was asked for, else what the last start used, else the default.
 import { PeerError } from '../../../lib/errors.ts';
 import { chooseFolders, type FolderSource, type KnownPaths } from './folder-choice.ts';
-import type { StartSettings } from '../settings-format.ts';
+import type { StartSettings } from '../settings/settings-format.ts';
 
 export type SettingName = Exclude<keyof StartSettings, 'addedFolders' | 'realPaths'>;
 

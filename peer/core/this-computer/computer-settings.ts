@@ -7,8 +7,8 @@ import { NAME_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { findMpv, findProgram, installCommand, thisSystem, WEBSITES } from '../../../lib/programs.ts';
 import { typedName } from '../../../lib/typed-names.ts';
 import type { CurrentNetwork } from '../networks/current.ts';
-import type { StartSettings } from '../settings-format.ts';
-import type { Settings } from '../settings.ts';
+import type { StartSettings } from '../settings/settings-format.ts';
+import type { Settings } from '../settings/settings.ts';
 import { soundCards } from './sound-cards.ts';
 
 type Values = Pick<StartSettings, 'name' | 'soundCard' | 'speaker'>;

@@ -5,8 +5,8 @@ import { PeerError } from '../../../lib/errors.ts';
 import { expandHome } from '../../../lib/home-path.ts';
 import { displayPath } from '../../../lib/path-bytes.ts';
 import { isBelow } from '../../../storage/scanner/folders/folder-look.ts';
-import type { OwnMusic } from '../local-music.ts';
-import type { Settings } from '../settings.ts';
+import type { OwnMusic } from './local-music.ts';
+import type { Settings } from '../settings/settings.ts';
 import { browse, fullPath, readFolder, realPathOf } from './folder-browser.ts';
 
 export interface MusicFoldersOptions {

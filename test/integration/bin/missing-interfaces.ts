@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import t from 'tap';
 import { missingInterfaces } from '../../../bin/options/missing-interfaces.ts';
 import { PROGRAM } from '../../fixtures/command.ts';
-import { Music } from '../../../peer/core/music.ts';
+import { Music } from '../../../peer/core/session/music.ts';
 import { home, networkOf, SOON_MS, startPeerOf } from '../../fixtures/whole-peer.ts';
 import { until } from '../../lab/until.ts';
 

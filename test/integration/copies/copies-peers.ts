@@ -11,7 +11,7 @@ import { type BootId, hex, type PayloadId, randomId, type SongId } from '../../.
 import { TERM_MAX } from '../../../lib/limits.ts';
 import { COPY_METHOD, copyParams, decodeRoom, ROOM_METHOD } from '../../../peer/copies/messages.ts';
 import type { PeerOptions } from '../../../peer/core/options.ts';
-import { Settings } from '../../../peer/core/settings.ts';
+import { Settings } from '../../../peer/core/settings/settings.ts';
 import type { Peer } from '../../../peer/peer.ts';
 import { CHUNK_METHOD, chunkParams } from '../../../peer/sharing/requests.ts';
 import type { AudioSource } from '../../../peer/streaming/audio-source.ts';

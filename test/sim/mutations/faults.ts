@@ -194,7 +194,7 @@ const TRUST: readonly Mutation[] = [
   {
     name: 'anyone-vouches',
     why: 'Any connected computer can make this one trust a LAN.',
-    patches: [{ file: 'peer/core/networks/shared-trust.js', find: ' && isHousehold(hello.peer)', replace: '' }],
+    patches: [{ file: 'peer/members/shared-trust.js', find: ' && isHousehold(hello.peer)', replace: '' }],
     trace: { file: 'core/shared-trust', claim: 'only a known computer on the same LAN can vouch for it' },
   },
   {

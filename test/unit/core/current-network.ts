@@ -2,8 +2,8 @@
 import t from 'tap';
 import { type Network, openNetwork } from '../../../lib/crypto/network-key.ts';
 import { CurrentNetwork, RETRY_MAX_MS } from '../../../peer/core/networks/current.ts';
-import type { Session } from '../../../peer/core/session.ts';
-import type { Settings } from '../../../peer/core/settings.ts';
+import type { Session } from '../../../peer/core/session/session.ts';
+import type { Settings } from '../../../peer/core/settings/settings.ts';
 import { SOON_MS, until } from '../../lab/until.ts';
 
 type Step = 'open' | 'stop' | 'reconcile';

@@ -7,8 +7,8 @@ import { closeNetwork, networkHash, openNetwork } from '../../../lib/crypto/netw
 import { LeftBehind } from '../../../peer/core/networks/left-behind.ts';
 import { Belongings } from '../../../peer/core/networks/migration.ts';
 import type { FormerNetworks } from '../../../peer/core/networks/former.ts';
-import { takeAlong } from '../../../peer/core/networks/pending-migrations.ts';
-import { Settings } from '../../../peer/core/settings.ts';
+import { takeAlong } from '../../../peer/core/settings/pending-migrations.ts';
+import { Settings } from '../../../peer/core/settings/settings.ts';
 import type { Move } from '../../../storage/cache/network-cache.ts';
 import { openDatabase } from '../../../storage/database.ts';
 import { FileStore } from '../../../storage/file-store.ts';

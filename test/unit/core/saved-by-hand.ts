@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { closeNetwork, codeOf, type Network, networkFromText } from '../../../lib/crypto/network-key.ts';
 import { networkFromKeyFile } from '../../../peer/core/startup/key-input.ts';
-import { Settings } from '../../../peer/core/settings.ts';
+import { Settings } from '../../../peer/core/settings/settings.ts';
 
 const PASSPHRASE = 'green kettle on the stove';
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');

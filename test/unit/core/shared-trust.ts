@@ -1,7 +1,7 @@
 // Which computers may tell another one that its LAN is home.
 import t, { type Test } from 'tap';
 import { contentId, type PeerId } from '../../../lib/ids.ts';
-import { SharedTrust } from '../../../peer/core/networks/shared-trust.ts';
+import { SharedTrust } from '../../../peer/members/shared-trust.ts';
 import type { Connection, RequestContext } from '../../../peer/transport/stream/connection.ts';
 import { CAFE, computerOnLan } from '../../fixtures/simulated-lan.ts';
 

@@ -6,7 +6,7 @@ import { contentId, type FileId, type PeerId, type SongId } from '../../../lib/i
 import { TRASH_KEPT_MS } from '../../../lib/limits.ts';
 import { descriptionKey, encodeHolding, type FileDescription } from '../../../lib/music/song.ts';
 import { TRASH_SETTING } from '../../../lib/protocol/setting.ts';
-import { eachStep } from '../../../lib/steps.ts';
+import { eachStep } from '../../../lib/shutdown.ts';
 import type { Clock } from '../../../lib/time.ts';
 import { massDeletionIn, Trash } from '../../../peer/copies/trash.ts';
 import type { Change, RegisterChange } from '../../../peer/replication/transaction.ts';

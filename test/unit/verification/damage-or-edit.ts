@@ -12,7 +12,7 @@ import {
 import { mkdir } from 'node:fs/promises';
 import t, { type Test } from 'tap';
 import { CHUNK_BYTES } from '../../../lib/limits.ts';
-import { eachStep } from '../../../lib/steps.ts';
+import { eachStep } from '../../../lib/shutdown.ts';
 import { systemClock } from '../../../lib/time.ts';
 import { Originals } from '../../../peer/verification/originals.ts';
 import { openDatabase } from '../../../storage/database.ts';

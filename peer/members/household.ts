@@ -1,10 +1,10 @@
 // The computers that belong to this network, remembered across restarts. An open network keeps talking to them away
 // from home. After the network is made private, the same records show who has yet to join.
-import type { JoiningJson } from '../../../lib/api/network.ts';
-import { type Network, networkHash, openNetwork } from '../../../lib/crypto/network-key.ts';
-import { hex, type PeerId } from '../../../lib/ids.ts';
-import { PEERS_REMEMBERED_MAX } from '../../../lib/limits.ts';
-import type { Known } from '../../transport/known-peers.ts';
+import type { JoiningJson } from '../../lib/api/network.ts';
+import { type Network, networkHash, openNetwork } from '../../lib/crypto/network-key.ts';
+import { hex, type PeerId } from '../../lib/ids.ts';
+import { PEERS_REMEMBERED_MAX } from '../../lib/limits.ts';
+import type { Known } from '../transport/known-peers.ts';
 
 export interface HouseholdOptions {
   readonly self: PeerId;

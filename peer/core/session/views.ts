@@ -1,25 +1,25 @@
 // Views of the replicated table, for one network: its songs, what people made, and lists of both. They follow every
 // change of the table.
 import { join } from 'node:path';
-import type { UserDataChange } from '../../lib/api/events.ts';
-import { PeerError } from '../../lib/errors.ts';
-import type { PeerId } from '../../lib/ids.ts';
-import type { Operation } from '../../lib/protocol/operation.ts';
-import type { Clock } from '../../lib/time.ts';
-import { Catalog } from '../../storage/library/catalog.ts';
-import type { OperationStore } from '../../storage/operation-store.ts';
-import type { SeenDeletions } from '../../storage/seen-deletions.ts';
-import type { Duties } from '../coordination/duties.ts';
-import { SongList } from '../library/song-list.ts';
-import type { KindName } from '../user-data/kinds.ts';
-import { openPeople, type People } from '../user-data/user-data.ts';
-import { DeletionWatcher } from '../user-data/playlists/deletion-watcher.ts';
-import { playlistKey } from '../user-data/playlists/playlist-records.ts';
-import { SmartLists } from '../user-data/smart-lists.ts';
-import { Regrouping } from '../user-data/regrouping.ts';
-import { Summaries } from '../user-data/summaries.ts';
-import type { Replica } from '../replication/replica.ts';
-import { FeatureRegister } from '../replication/feature-register.ts';
+import type { UserDataChange } from '../../../lib/api/events.ts';
+import { PeerError } from '../../../lib/errors.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Clock } from '../../../lib/time.ts';
+import { Catalog } from '../../../storage/library/catalog.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { SeenDeletions } from '../../../storage/seen-deletions.ts';
+import type { Duties } from '../../coordination/duties.ts';
+import { SongList } from '../../library/song-list.ts';
+import type { KindName } from '../../user-data/kinds.ts';
+import { openPeople, type People } from '../../user-data/user-data.ts';
+import { DeletionWatcher } from '../../user-data/playlists/deletion-watcher.ts';
+import { playlistKey } from '../../user-data/playlists/playlist-records.ts';
+import { SmartLists } from '../../user-data/smart-lists.ts';
+import { Regrouping } from '../../user-data/regrouping.ts';
+import { Summaries } from '../../user-data/summaries.ts';
+import type { Replica } from '../../replication/replica.ts';
+import { FeatureRegister } from '../../replication/feature-register.ts';
 
 export interface TableViewsOptions {
   readonly self: PeerId;

@@ -1,13 +1,13 @@
 // Connects the duties of this machine with the rest of its session: neighbours, music, and what people are told.
-import type { PeerId } from '../../lib/ids.ts';
-import { Duties } from '../coordination/duties.ts';
-import { DutyTraffic } from '../coordination/duty-traffic.ts';
-import { CoordinationReports } from '../coordination/reports.ts';
-import type { Suggestions } from '../recommendations/suggestions.ts';
-import { mayOpenEpoch } from '../replication/epoch-budget.ts';
-import type { Replica } from '../replication/replica.ts';
-import type { Change } from '../replication/transaction.ts';
-import type { Neighbourhood } from '../transport/transport.ts';
+import type { PeerId } from '../../../lib/ids.ts';
+import { Duties } from '../../coordination/duties.ts';
+import { DutyTraffic } from '../../coordination/duty-traffic.ts';
+import { CoordinationReports } from '../../coordination/reports.ts';
+import type { Suggestions } from '../../recommendations/suggestions.ts';
+import { mayOpenEpoch } from '../../replication/epoch-budget.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { Change } from '../../replication/transaction.ts';
+import type { Neighbourhood } from '../../transport/transport.ts';
 import type { Music } from './music.ts';
 import type { SessionOptions } from './options.ts';
 import type { NetworkStores } from './stores.ts';

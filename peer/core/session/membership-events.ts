@@ -1,16 +1,16 @@
 // Tells the neighbours of a session each beat, and answers when they say something, come or go.
-import type { BootId, PeerId } from '../../lib/ids.ts';
-import { type Beat, heardName } from '../../lib/protocol/messages.ts';
-import type { Duties } from '../coordination/duties.ts';
-import type { DutyTraffic } from '../coordination/duty-traffic.ts';
-import type { Suggestions } from '../recommendations/suggestions.ts';
-import type { OtherNetworks } from '../replication/other-networks.ts';
-import type { Replica } from '../replication/replica.ts';
-import type { Settled } from '../replication/settled.ts';
-import type { MemberChange, Said } from '../transport/presence.ts';
-import type { Heard, Neighbourhood } from '../transport/transport.ts';
+import type { BootId, PeerId } from '../../../lib/ids.ts';
+import { type Beat, heardName } from '../../../lib/protocol/messages.ts';
+import type { Duties } from '../../coordination/duties.ts';
+import type { DutyTraffic } from '../../coordination/duty-traffic.ts';
+import type { Suggestions } from '../../recommendations/suggestions.ts';
+import type { OtherNetworks } from '../../replication/other-networks.ts';
+import type { Replica } from '../../replication/replica.ts';
+import type { Settled } from '../../replication/settled.ts';
+import type { MemberChange, Said } from '../../transport/presence.ts';
+import type { Heard, Neighbourhood } from '../../transport/transport.ts';
 import type { Music } from './music.ts';
-import type { Household } from './networks/household.ts';
+import type { Household } from '../../members/household.ts';
 
 export interface NeighbourTalkOptions {
   readonly session: {

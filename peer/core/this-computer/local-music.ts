@@ -1,28 +1,28 @@
 // The music folders of this machine: reads and watches them, and tells the network which songs are here. It also holds
 // everything else of playing and sharing that outlives a change of networks.
-import type { Background } from '../../lib/background.ts';
-import { messageOf } from '../../lib/errors.ts';
-import type { Log } from '../../lib/log.ts';
-import { eachStep } from '../../lib/steps.ts';
-import type { Clock, Millis } from '../../lib/time.ts';
-import type { NetworkCacheOptions } from '../../storage/cache/network-cache.ts';
-import type { Database } from '../../storage/database.ts';
-import { FileStore } from '../../storage/file-store.ts';
-import { type FileChange, LocalFiles } from '../../storage/local-files.ts';
-import { OpenFiles } from '../../storage/open-files.ts';
-import type { Problem } from '../../storage/scanner/folders/folder.ts';
-import { Scanner, type ScanProgress } from '../../storage/scanner/scanner.ts';
-import type { CodePage } from '../../storage/scanner/tags/code-page.ts';
-import { FileAnnouncer, type ScanChange } from '../replication/file-announcer.ts';
-import { SentBytes } from '../sharing/sent-bytes.ts';
-import { Originals } from '../verification/originals.ts';
-import type { MachineMusic } from './music.ts';
-import { PlaybackGuard } from '../streaming/playback-guard.ts';
-import { Sample } from '../streaming/sample.ts';
-import type { Session } from './session.ts';
-import { ExchangeStats } from '../sharing/exchange-stats.ts';
-import type { CacheLocation } from './cache-location.ts';
-import type { FullCopy } from '../copies/offline.ts';
+import type { Background } from '../../../lib/background.ts';
+import { messageOf } from '../../../lib/errors.ts';
+import type { Log } from '../../../lib/log.ts';
+import { eachStep } from '../../../lib/shutdown.ts';
+import type { Clock, Millis } from '../../../lib/time.ts';
+import type { NetworkCacheOptions } from '../../../storage/cache/network-cache.ts';
+import type { Database } from '../../../storage/database.ts';
+import { FileStore } from '../../../storage/file-store.ts';
+import { type FileChange, LocalFiles } from '../../../storage/local-files.ts';
+import { OpenFiles } from '../../../storage/open-files.ts';
+import type { Problem } from '../../../storage/scanner/folders/folder.ts';
+import { Scanner, type ScanProgress } from '../../../storage/scanner/scanner.ts';
+import type { CodePage } from '../../../storage/scanner/tags/code-page.ts';
+import { FileAnnouncer, type ScanChange } from '../../replication/file-announcer.ts';
+import { SentBytes } from '../../sharing/sent-bytes.ts';
+import { Originals } from '../../verification/originals.ts';
+import type { MachineMusic } from '../session/music.ts';
+import { PlaybackGuard } from '../../streaming/playback-guard.ts';
+import { Sample } from '../../streaming/sample.ts';
+import type { Session } from '../session/session.ts';
+import { ExchangeStats } from '../../sharing/exchange-stats.ts';
+import type { CacheLocation } from '../settings/cache-location.ts';
+import type { FullCopy } from '../../copies/offline.ts';
 
 export interface OwnMusicOptions {
   readonly folders: readonly string[];

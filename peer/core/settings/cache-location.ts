@@ -2,15 +2,15 @@
 // the data folder stands in for it until it returns.
 import { existsSync } from 'node:fs';
 import { mkdir, statfs } from 'node:fs/promises';
-import { messageOf } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/home-path.ts';
-import { OFFSITE_RATE } from '../../lib/limits.ts';
-import type { Log } from '../../lib/log.ts';
-import { cachesFolder } from '../../storage/cache/network-cache.ts';
-import { copyCaches, moveCaches } from '../../storage/cache/move-caches.ts';
-import { bytesOfCaches } from '../../storage/cache/other-caches.ts';
+import { messageOf } from '../../../lib/errors.ts';
+import { expandHome } from '../../../lib/home-path.ts';
+import { OFFSITE_RATE } from '../../../lib/limits.ts';
+import type { Log } from '../../../lib/log.ts';
+import { cachesFolder } from '../../../storage/cache/network-cache.ts';
+import { copyCaches, moveCaches } from '../../../storage/cache/move-caches.ts';
+import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
 import type { Settings } from './settings.ts';
-import type { FullCopy } from '../copies/offline.ts';
+import type { FullCopy } from '../../copies/offline.ts';
 
 /** A full copy has no limit of its own, but leaves this much of its disk to other programs. */
 const FULL_COPY_RESERVE = { bytes: 2e9, share: 0.05 };

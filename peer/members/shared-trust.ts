@@ -1,12 +1,12 @@
 // Makes one `network trust` enough for the whole house. While this computer is on a LAN that it doesn't trust, it asks
 // the known computers there whether a person has confirmed that LAN.
-import type { Lan } from '../../../discovery/lan-watcher.ts';
-import { checker } from '../../../lib/check.ts';
-import { everySecond } from '../../../lib/every-second.ts';
-import type { PeerId } from '../../../lib/ids.ts';
-import type { Millis } from '../../../lib/time.ts';
-import type { Connection, Handler } from '../../transport/stream/connection.ts';
-import type { TrustedLans } from '../../transport/trusted-lans.ts';
+import type { Lan } from '../../discovery/lan-watcher.ts';
+import { checker } from '../../lib/check.ts';
+import { everySecond } from '../../lib/every-second.ts';
+import type { PeerId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Connection, Handler } from '../transport/stream/connection.ts';
+import type { TrustedLans } from '../transport/trusted-lans.ts';
 
 const TRUST_METHOD = 'trust';
 const ASK_EVERY_SECONDS = 2;

@@ -1,18 +1,18 @@
 // Opens what this machine holds of one network: the replicated table, the cache, and the greatest term that it knows.
-import { awakeClock } from '../../lib/awake.ts';
-import { Keyring } from '../../lib/crypto/keyring.ts';
-import { messageOf } from '../../lib/errors.ts';
-import { type BootId, randomId } from '../../lib/ids.ts';
-import type { Coordinatorship } from '../../lib/protocol/roles.ts';
-import { type Random, seededRandom } from '../../lib/random.ts';
-import { eachStep } from '../../lib/steps.ts';
-import { NetworkCache } from '../../storage/cache/network-cache.ts';
-import { ClaimStore } from '../../storage/claim-store.ts';
-import { stateOf } from '../../storage/network-states.ts';
-import { OperationStore } from '../../storage/operation-store.ts';
-import { SeenDeletions } from '../../storage/seen-deletions.ts';
-import { type Written, writtenBefore } from '../coordination/reports.ts';
-import { type NetworkEffect, Replica } from '../replication/replica.ts';
+import { awakeClock } from '../../../lib/awake.ts';
+import { Keyring } from '../../../lib/crypto/keyring.ts';
+import { messageOf } from '../../../lib/errors.ts';
+import { type BootId, randomId } from '../../../lib/ids.ts';
+import type { Coordinatorship } from '../../../lib/protocol/roles.ts';
+import { type Random, seededRandom } from '../../../lib/random.ts';
+import { eachStep } from '../../../lib/shutdown.ts';
+import { NetworkCache } from '../../../storage/cache/network-cache.ts';
+import { ClaimStore } from '../../../storage/claim-store.ts';
+import { stateOf } from '../../../storage/network-states.ts';
+import { OperationStore } from '../../../storage/operation-store.ts';
+import { SeenDeletions } from '../../../storage/seen-deletions.ts';
+import { type Written, writtenBefore } from '../../coordination/reports.ts';
+import { type NetworkEffect, Replica } from '../../replication/replica.ts';
 import type { SessionOptions } from './options.ts';
 
 export interface NetworkStores {

@@ -1,8 +1,8 @@
 // Logs when many songs have been deleted at once, and when there isn't enough space for copies.
 import type { Log } from '../../lib/log.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
-import type { CopiesApi } from '../copies/copies-api.ts';
-import { massDeletionIn, type Trash } from '../copies/trash.ts';
+import type { CopiesApi } from './copies-api.ts';
+import { massDeletionIn, type Trash } from './trash.ts';
 
 /** Gives a moved folder time to reappear, and a deletion time to finish. */
 const DELAY_MS: Millis = 5_000;

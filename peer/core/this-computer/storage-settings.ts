@@ -1,21 +1,21 @@
 // Changes to where this computer stores copies and how much space they may take, while it is running.
 import { access, mkdir, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import type { StorageJson } from '../../lib/api/copies.ts';
-import { formatBytes } from '../../lib/bytes-text.ts';
-import { messageOf, PeerError } from '../../lib/errors.ts';
-import { expandHome } from '../../lib/home-path.ts';
-import { OFFSITE_RATE } from '../../lib/limits.ts';
-import type { Log } from '../../lib/log.ts';
-import type { Millis } from '../../lib/time.ts';
-import { copyCaches } from '../../storage/cache/move-caches.ts';
-import { bytesOfCaches } from '../../storage/cache/other-caches.ts';
-import { machinesOf } from '../../storage/library/song-view.ts';
-import { safeName } from '../recovery/file-names.ts';
-import { isWithin, writableFolder } from '../recovery/writable-folder.ts';
-import { type CacheLocation, fullCopyBytes } from './cache-location.ts';
-import type { CurrentNetwork } from './networks/current.ts';
-import type { Settings } from './settings.ts';
+import type { StorageJson } from '../../../lib/api/copies.ts';
+import { formatBytes } from '../../../lib/bytes-text.ts';
+import { messageOf, PeerError } from '../../../lib/errors.ts';
+import { expandHome } from '../../../lib/home-path.ts';
+import { OFFSITE_RATE } from '../../../lib/limits.ts';
+import type { Log } from '../../../lib/log.ts';
+import type { Millis } from '../../../lib/time.ts';
+import { copyCaches } from '../../../storage/cache/move-caches.ts';
+import { bytesOfCaches } from '../../../storage/cache/other-caches.ts';
+import { machinesOf } from '../../../storage/library/song-view.ts';
+import { safeName } from '../../recovery/file-names.ts';
+import { isWithin, writableFolder } from '../../recovery/writable-folder.ts';
+import { type CacheLocation, fullCopyBytes } from '../settings/cache-location.ts';
+import type { CurrentNetwork } from '../networks/current.ts';
+import type { Settings } from '../settings/settings.ts';
 
 /** How often a chosen disk is checked for being connected. */
 const CHECK_MS: Millis = 5_000;

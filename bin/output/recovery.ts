@@ -1,11 +1,6 @@
 // Text for the trash, restores and backups.
-import type {
-  AddedJson,
-  DeletedSongJson,
-  MergedJson,
-  RestoreJson,
-  RestoreProblemJson,
-} from '../../lib/api/recovery.ts';
+import type { DeletedSongJson, MergedJson, RestoreJson, RestoreProblemJson } from '../../lib/api/recovery.ts';
+import { RESTORE_COUNTS } from '../../lib/user-data-kinds.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
 import { program } from '../program.ts';
 import { type Colors, type Column, table } from './table.ts';
@@ -104,22 +99,9 @@ export function restoredText(restore: RestoreJson): string {
   return [...lines, ...problemLines(problems)].join('\n');
 }
 
-const ADDED: Readonly<Record<keyof AddedJson, readonly [one: string, many?: string]>> = {
-  playlists: ['playlist'],
-  playlistSongs: ['playlist entry', 'playlist entries'],
-  likes: ['like'],
-  ratings: ['rating'],
-  hidden: ['hidden song or artist', 'hidden songs or artists'],
-  plays: ['play'],
-  skips: ['skip'],
-  bookmarks: ['bookmark'],
-  edits: ['edit'],
-  settings: ['privacy setting'],
-};
-
 export function mergedText({ createdAtMs, added, unknownSongs, exposed }: MergedJson): string {
-  const counts = (Object.keys(ADDED) as (keyof AddedJson)[]).flatMap((name) =>
-    added[name] > 0 ? plural(added[name], ...ADDED[name]) : [],
+  const counts = RESTORE_COUNTS.flatMap(({ name, one, many }) =>
+    added[name] > 0 ? plural(added[name], one, many) : [],
   );
   const backup = `the backup of ${new Date(createdAtMs).toLocaleDateString('en-GB', { dateStyle: 'long' })}`;
   const lines = [

@@ -1,4 +1,5 @@
 // Live notifications of changes.
+import { kindsWith } from '../user-data-kinds.ts';
 import { deviceId } from './fields.ts';
 import { DEVICE_TYPES, person } from './playback.ts';
 import type { Routes } from './route.ts';
@@ -20,18 +21,14 @@ const EventsQuerySchema = input(
 /** Kind of data that has changed. A page that shows such data asks for it again. */
 export type ApiEventKind = 'cache' | 'catalog' | 'members' | 'network' | 'playing' | 'scan' | 'userData';
 
-export const USER_DATA_KINDS = [
-  ...(['accounts', 'corrections', 'hidden', 'playlists', 'plays', 'privacy', 'profiles', 'ratings', 'stars'] as const),
-  'bookmarks',
-  // The rules of a smart playlist may select other songs now.
-  'smartSongs',
-] as const;
-export type UserDataKind = (typeof USER_DATA_KINDS)[number];
+/** `smartSongs` means that the rules of a smart playlist may select other songs now. */
+export const USER_DATA_TOPICS = [...kindsWith({ event: 'userData' }), 'smartSongs'] as const;
+export type UserDataTopic = (typeof USER_DATA_TOPICS)[number];
 
 /** A change of user data. Without `profile` or `playlist`, it may concern any of them. */
 export interface UserDataChange {
-  readonly kind: UserDataKind;
-  /** The lower-case name of the person whose plays, likes, ratings, bookmarks or hidden songs have changed. */
+  readonly kind: UserDataTopic;
+  /** The lower-case name of the person whose listening has changed. */
   readonly profile?: string;
   readonly playlist?: string;
 }

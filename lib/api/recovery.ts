@@ -1,4 +1,5 @@
 // Recovering from accidents: recently deleted songs, restoring and verifying files, and backups of user data.
+import { forEachCount } from '../user-data-kinds.ts';
 import { BACKUP_INLINE_BYTES_MAX, RESTORE_SONGS_MAX, VERIFY_PROBLEMS_MAX, VERIFY_SONGS_MAX } from '../limits.ts';
 import { acknowledged, count, diskPath, id, paging, peerId, songId, text, time, WrittenSchema } from './fields.ts';
 import type { Routes } from './route.ts';
@@ -92,18 +93,7 @@ const RestoreSchema = object({
 });
 export type RestoreJson = Infer<typeof RestoreSchema>;
 
-const AddedSchema = object({
-  playlists: count,
-  playlistSongs: count,
-  likes: count,
-  ratings: count,
-  hidden: count,
-  plays: count,
-  skips: count,
-  bookmarks: count,
-  edits: count,
-  settings: count,
-});
+const AddedSchema = object(forEachCount(count));
 export type AddedJson = Infer<typeof AddedSchema>;
 
 const MergedSchema = object({

@@ -1,21 +1,19 @@
 // The kinds of registers, by the first part of their keys, and whose they are. Replication treats all alike; what
 // differs is what may be dropped when a peer changes networks, and what a person reads in the event log.
 import { isId, type NetworkId } from '../ids.ts';
+import { registersWhere } from '../user-data-kinds.ts';
 
 /** Facts that one machine states about itself or others, and can state again or do without: they follow from its
  *  disk, filter what is read, or tell what a network did. Everything else, kinds of versions to come included, was made by
  *  a person and is never dropped by a program. */
 export const OWNED_KINDS = ['copy', 'election', 'forget', 'handover', 'here', 'holding', 'leaving', 'unite'] as const;
 /** The kinds of user data that this version knows. peer/user-data/kinds.ts implements them. */
-export const USER_KINDS = ['profile', 'privacy', 'gone', 'visibility', 'comment', 'cover', 'playlist', 'item', 'star', 'late-like', 'rating', 'hidden', 'correction', 'history', 'play', 'skip', 'bookmark', 'session', 'party-song', 'party-vote', 'party-link', 'party-guest', 'device', 'removed', 'account', 'password', 'app', 'app-day', 'logout'] as const;
+export const USER_KINDS = registersWhere(() => true);
 /** Records that accrue by themselves while people listen. They go along into whatever network their machine is in, so
  *  they keep no two networks apart. */
-export const LISTENING_KINDS = [
-  ...(['device', 'history', 'party-guest', 'party-link', 'party-song', 'party-vote'] as const),
-  ...(['bookmark', 'play', 'profile', 'session', 'skip'] as const),
-] as const;
+export const LISTENING_KINDS = registersWhere(({ keepsNetworksApart }) => !keepsNetworksApart).sort();
 /** Of the owned kinds, what is told to people. */
-const OWNED_EVENTS = ['election', 'forget', 'handover'] as const satisfies readonly (typeof OWNED_KINDS)[number][];
+export const OWNED_EVENTS = ['election', 'forget', 'handover'] as const satisfies readonly (typeof OWNED_KINDS)[number][];
 
 export const kindOf = (key: string): string => {
   const slash = key.indexOf('/');
@@ -24,15 +22,11 @@ export const kindOf = (key: string): string => {
 
 export const isUserData = (key: string): boolean => !(OWNED_KINDS as readonly string[]).includes(kindOf(key));
 
-/** Kinds that no event tells of: marks of deletions, pieces of pictures, privacy settings, playlists' comments and covers, bookmarks, late likes, the party, and what apps and browsers do. */
-export const QUIET_KINDS = [
-  ...['app-day', 'device', 'gone', 'history', 'logout', 'picture'],
-  ...['party-guest', 'party-link', 'party-song', 'party-vote'],
-  ...['bookmark', 'comment', 'cover', 'late-like', 'privacy', 'visibility'],
-];
+/** Kinds that the event log omits. `picture` holds the pieces of the covers of both playlists and corrections. */
+export const QUIET_KINDS = ['picture', ...registersWhere(({ logged }, register) => !logged.includes(register))];
 
 /** Did a person decide it, as a playlist or a star? A network that holds such data is never given up. */
-export const isDecided = (key: string): boolean => isUserData(key) && !(LISTENING_KINDS as readonly string[]).includes(kindOf(key));
+export const isDecided = (key: string): boolean => isUserData(key) && !LISTENING_KINDS.includes(kindOf(key));
 
 /** A queue's list and the autoplay setting. The log only shows what is playing. */
 const QUEUE_DETAIL = /^session\/[^/]*\/(autoplay$|[^/]*\/)/;

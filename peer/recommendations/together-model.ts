@@ -2,7 +2,7 @@
 // ones come from the service.
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { Operation } from '../../lib/protocol/operation.ts';
-import { REGISTERS } from '../user-data/kinds.ts';
+import { declarationOf } from '../../lib/user-data-kinds.ts';
 import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
@@ -13,18 +13,12 @@ import { type Evidence, Cooccurrence } from './together.ts';
 /** Plays of one person that the main thread sorts itself, in about 2 ms. */
 const RECENT_PLAYS_MAX = 2_000;
 /** Frequent kinds of registers that change neither likes nor playlists. */
-const isFrequent = (key: string): boolean => {
-  const first = kindOf(key);
-  const kind = REGISTERS.get(first)?.kind;
-  return (
-    first === 'play' ||
-    first === 'skip' ||
-    first === 'bookmark' ||
-    kind === 'queues' ||
-    kind === 'devices' ||
-    kind === 'party'
-  );
-};
+const FREQUENT_REGISTERS: readonly string[] = ['play', 'skip', 'bookmark'];
+
+function mayChangeModel({ key }: Operation): boolean {
+  const kind = declarationOf(kindOf(key));
+  return kind !== undefined && kind.event !== 'playing' && !FREQUENT_REGISTERS.includes(kindOf(key));
+}
 
 type PeopleHere = Pick<People, 'playlists' | 'plays' | 'privacy' | 'stars' | 'profiles' | 'recordings' | 'settled'>;
 
@@ -72,7 +66,7 @@ export class CooccurrenceModel {
 
   /** Registers changed. */
   refresh(changed: readonly Operation[]): void {
-    if (changed.some(({ key }) => REGISTERS.has(kindOf(key)) && !isFrequent(key))) this.#changes += 1;
+    if (changed.some(mayChangeModel)) this.#changes += 1;
   }
 
   dropped(): void {

@@ -1,17 +1,9 @@
 // Collects which user data has changed, and whose, so that pages fetch only that.
-import { USER_DATA_KINDS, type UserDataChange, type UserDataKind } from '../../lib/api/events.ts';
+import { USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
+import { USER_DATA_KINDS } from '../../lib/user-data-kinds.ts';
 import { REGISTERS } from './kinds.ts';
 import { parseProfilePart } from './base/profile.ts';
-
-/** The kinds that make up a person's listening. The second part of their keys is the profile. */
-export const LISTENING: ReadonlySet<string> = new Set<UserDataKind>([
-  'bookmarks',
-  'hidden',
-  'plays',
-  'ratings',
-  'stars',
-]);
 
 /** Lists each change once, however many registers it took. */
 export class Changes {
@@ -29,9 +21,9 @@ export class Changes {
     const [first, second = ''] = key.split('/', 2);
     this.#lastPrefix = `${first}/${second}/`;
     const name = REGISTERS.get(kindOf(key))?.kind;
-    const kind = USER_DATA_KINDS.find((one) => one === name);
-    if (kind === undefined) return;
-    if (LISTENING.has(kind)) this.add({ kind, profile: parseProfilePart(second) });
+    const kind = USER_DATA_TOPICS.find((topic) => topic === name);
+    if (name === undefined || kind === undefined) return;
+    if (USER_DATA_KINDS[name].privacy === 'listening') this.add({ kind, profile: parseProfilePart(second) });
     else this.add(kind === 'playlists' ? { kind, playlist: second } : { kind });
   }
 

@@ -1,4 +1,5 @@
-// The table of all kinds of data that people make. A new kind is a file in this folder and a line here.
+// The implementation of each kind that lib/user-data-kinds.ts declares.
+import type { KindName, RegisterOf } from '../../lib/user-data-kinds.ts';
 import { accounts } from './accounts/account.ts';
 import { bookmarks } from './bookmark.ts';
 import { corrections } from './correction.ts';
@@ -30,19 +31,18 @@ export const KINDS = {
   party,
   devices,
   accounts,
-};
+} satisfies { readonly [Name in KindName]: Kind<unknown, unknown, RegisterOf<Name>> };
 
-export type KindName = keyof typeof KINDS;
 /** Commands and queries of every kind. */
 export type Actions = { readonly [Name in KindName]: ReturnType<(typeof KINDS)[Name]['actions']> };
 
-export interface Place {
+export interface RegisterEntry {
   readonly kind: KindName;
   readonly register: Register<unknown>;
 }
 
 /** Registers of all kinds, by the first part of their keys. */
-export const REGISTERS: ReadonlyMap<string, Place> = new Map(
+export const REGISTERS: ReadonlyMap<string, RegisterEntry> = new Map(
   (Object.entries(KINDS) as [KindName, Kind<unknown, unknown>][]).flatMap(([kind, { registers }]) =>
     Object.entries(registers).map(([first, register]) => [first, { kind, register }] as const),
   ),

@@ -4,6 +4,8 @@ import { PeerError } from '../../lib/errors.ts';
 import type { PlaylistId } from '../../lib/ids.ts';
 import { comparable } from '../../lib/typed-names.ts';
 import { command } from '../../lib/command.ts';
+import { OWNED_EVENTS } from '../../lib/protocol/kinds.ts';
+import { declarationOf } from '../../lib/user-data-kinds.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { textTest } from './playlists/smart/fits.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
@@ -16,16 +18,8 @@ export type Identity =
   | { readonly kind: 'member'; readonly profile: Profile }
   | { readonly kind: 'guest'; readonly profile: Profile | undefined };
 
-/** The kinds of events that make up a person's listening. */
-const LISTENING_EVENTS: ReadonlySet<unknown> = new Set([
-  'hidden',
-  'late-like',
-  'play',
-  'rating',
-  'session',
-  'skip',
-  'star',
-]);
+/** Events about computers and the network's settings, which everyone may see. */
+const NETWORK_EVENTS: ReadonlySet<unknown> = new Set([...OWNED_EVENTS, 'setting']);
 
 /** Caches what it looks up, so create one for each request. */
 export class Viewer {
@@ -108,15 +102,26 @@ export class Viewer {
     throw new PeerError('FORBIDDEN', `only ${playlist.owner} can edit ${playlist.shownName}`);
   }
 
+  /** An event of an undeclared kind is hidden, because a newer version may have written private data. */
   seesEvent({ kind, playlist, profile }: Readonly<Record<string, unknown>>): boolean {
-    if (this.isUnrestricted) return true;
-    if (typeof playlist === 'string') {
-      const { playlists } = this.#people;
-      this.#byId ??= new Map(playlists.all().map((one) => [one.id, this.seesPlaylist(one)]));
-      // An item can arrive before its playlist, whose visibility is then unknown.
-      return this.#byId.get(playlist as PlaylistId) ?? playlists.wasShared(playlist as PlaylistId);
+    if (this.isUnrestricted || NETWORK_EVENTS.has(kind)) return true;
+    switch (declarationOf(String(kind))?.privacy) {
+      case 'public':
+        return true;
+      case 'listening':
+        return typeof profile === 'string' && this.seesListeningOf(profile);
+      case 'playlist':
+        return typeof playlist === 'string' && this.#seesEventsOf(playlist as PlaylistId);
+      case undefined:
+        return false;
     }
-    return !LISTENING_EVENTS.has(kind) || (typeof profile === 'string' && this.seesListeningOf(profile));
+  }
+
+  #seesEventsOf(playlist: PlaylistId): boolean {
+    const { playlists } = this.#people;
+    this.#byId ??= new Map(playlists.all().map((one) => [one.id, this.seesPlaylist(one)]));
+    // An item can arrive before its playlist, whose visibility is then unknown.
+    return this.#byId.get(playlist) ?? playlists.wasShared(playlist);
   }
 
   #actsAs(profile: Profile): boolean {

@@ -1,7 +1,7 @@
 // Decides which changes of user data one subscriber is told about. It follows the rules in viewer.ts.
 import type { UserDataChange } from '../../lib/api/events.ts';
 import { HTTP_EVENT_CHANGES_MAX } from '../../lib/limits.ts';
-import { LISTENING } from './changes.ts';
+import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
 import type { Playlist } from './playlists/playlist.ts';
 import { sourcesOf } from './playlists/smart/sources.ts';
 import type { People } from './user-data.ts';
@@ -52,6 +52,8 @@ function mayHaveOtherSongs({ rules, profile: owner }: Playlist, changes: readonl
   const { usesListening, playlists } = sourcesOf(rules);
   return changes.some(({ kind, profile = owner }) => {
     if (kind === 'playlists') return playlists.length > 0;
-    return usesListening && LISTENING.has(kind) && kind !== 'bookmarks' && profile === owner;
+    return (
+      usesListening && kind !== 'bookmarks' && profile === owner && LISTENING_TOPICS.some((topic) => topic === kind)
+    );
   });
 }

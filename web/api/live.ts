@@ -1,7 +1,8 @@
 // News from the house: which kind of data has changed. Whoever shows such data asks for it again.
 import { batch, computed, effect, type Signal, signal } from '@preact/signals';
-import { type ApiEventData, type ApiEventKind, USER_DATA_KINDS, type UserDataChange } from '../../lib/api/events.ts';
+import { type ApiEventData, type ApiEventKind, USER_DATA_TOPICS, type UserDataChange } from '../../lib/api/events.ts';
 import { comparable, folded } from '../../lib/typed-names.ts';
+import { LISTENING_TOPICS } from '../../lib/user-data-kinds.ts';
 import { type QueryOf, urlOf } from './client.ts';
 import { ask } from './machines.ts';
 import { isIn, openSession, profile } from './session.ts';
@@ -10,9 +11,13 @@ import { device, deviceType, isPlayerTab, tabsAsked } from './this-device.ts';
 
 const KINDS: readonly ApiEventKind[] = ['cache', 'catalog', 'members', 'network', 'playing', 'scan', 'userData'];
 
-/** The topics that only concern the person who uses this page. */
-const OWN = { bookmarks: 'ownBookmarks', hidden: 'ownHidden', plays: 'ownPlays', stars: 'ownStars' } as const;
-const USER_TOPICS = [...USER_DATA_KINDS, ...Object.values(OWN)];
+type OwnTopic = `own${Capitalize<(typeof LISTENING_TOPICS)[number]>}`;
+
+/** The topics that only concern the person who uses this page, such as `ownStars` for `stars`. */
+const OWN = new Map<string, OwnTopic>(
+  LISTENING_TOPICS.map((topic) => [topic, `own${topic.charAt(0).toUpperCase()}${topic.slice(1)}` as OwnTopic]),
+);
+const USER_TOPICS = [...USER_DATA_TOPICS, ...OWN.values()];
 
 /** Something that a page can follow. `userData` changes along with every kind of user data. */
 export type Topic = ApiEventKind | (typeof USER_TOPICS)[number];
@@ -39,17 +44,18 @@ export function changesOfPlaylist(id: string): Signal<number> {
 function countChange({ kind, profile: whose, playlist }: UserDataChange): void {
   changes[kind].value += 1;
   const isOwn = whose === undefined || whose === comparable(folded(profile.peek()));
-  if (isOwn && Object.hasOwn(OWN, kind)) changes[OWN[kind as keyof typeof OWN]].value += 1;
+  const ownTopic = OWN.get(kind);
+  if (isOwn && ownTopic) changes[ownTopic].value += 1;
   if (kind !== 'playlists' && kind !== 'smartSongs') return;
   for (const [id, count] of playlistChanges) if (id === (playlist ?? id)) count.value += 1;
 }
 
 /** @param listed older computers don't say what has changed, so the default is everything */
-export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_KINDS.map((kind) => ({ kind }))): void {
+export function userDataChanged(listed: readonly UserDataChange[] = USER_DATA_TOPICS.map((kind) => ({ kind }))): void {
   batch(() => {
     changes.userData.value += 1;
     // A newer computer may name kinds that this page doesn't show.
-    for (const change of listed) if (USER_DATA_KINDS.includes(change.kind)) countChange(change);
+    for (const change of listed) if (USER_DATA_TOPICS.includes(change.kind)) countChange(change);
   });
 }
 

@@ -24,7 +24,7 @@ import type { Database } from '../../../storage/database.ts';
 import { exchangeStates, keysWithState, stateOf } from '../../../storage/network-states.ts';
 import { OperationStore } from '../../../storage/operation-store.ts';
 import { isAnything, type Made, madeIn } from './user-data-counts.ts';
-import { KINDS } from '../../user-data/kinds.ts';
+import { USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
 import { Summaries } from '../../user-data/summaries.ts';
 import { Replica } from '../../replication/replica.ts';
 import { TRUE } from '../../replication/replication.ts';
@@ -229,7 +229,7 @@ export class FormerNetworks {
   }
 }
 
-const ACCOUNT_KINDS: ReadonlySet<string> = new Set(Object.keys(KINDS.accounts.registers));
+const ACCOUNT_KINDS: ReadonlySet<string> = new Set(USER_DATA_KINDS.accounts.registers);
 
 const summariesOf = ({ store, replica }: OfflineState): Summaries =>
   new Summaries({ store, vectors: () => replica.origins });

@@ -11,7 +11,7 @@ import type { OperationStore } from '../../../storage/operation-store.ts';
 import type { SeenDeletions } from '../../../storage/seen-deletions.ts';
 import type { Duties } from '../../coordination/duties.ts';
 import { SongList } from '../../library/song-list.ts';
-import type { KindName } from '../../user-data/kinds.ts';
+import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
 import { openPeople, type People } from '../../user-data/user-data.ts';
 import { DeletionWatcher } from '../../user-data/playlists/deletion-watcher.ts';
 import { playlistKey } from '../../user-data/playlists/playlist-records.ts';
@@ -44,7 +44,7 @@ export interface TableViewsOptions {
 }
 
 /** Changes of these kinds come with each press of a player, and matter to nothing else. */
-const isOfDevices = (kind: KindName): boolean => kind === 'queues' || kind === 'devices' || kind === 'party';
+const isOfDevices = (kind: KindName): boolean => USER_DATA_KINDS[kind].event === 'playing';
 
 export class TableViews {
   readonly catalog: Catalog;

@@ -1,13 +1,13 @@
-// The contract between a kind of data (star, playlist, play, …) and the rest of the program. Each kind has one file in
-// this folder and one line in kinds.ts. The index, the event log and the commands derive from these.
+// The contract between a kind of data (star, playlist, play, …) and the rest of the program. Each kind is declared in
+// lib/user-data-kinds.ts, and its implementation is listed in ../kinds.ts.
 import type { Value } from '../../../lib/protocol/operation.ts';
 import type { WallClock } from '../../../lib/time.ts';
 import type { Winners } from './merge.ts';
 import type { Writer } from './writer.ts';
 
-export interface Kind<Data, Actions> {
+export interface Kind<Data, Actions, Name extends string = string> {
   /** Registers of this kind, by the first part of their keys. The index reads them in this order. */
-  readonly registers: Readonly<Record<string, Register<Data>>>;
+  readonly registers: Readonly<Record<Name, Register<Data>>>;
   /** Data of a network in which nobody has made anything yet. */
   empty(): Data;
   /** Turns the data into bytes and back, so that a start need not read every register. Only kinds with very many
@@ -18,7 +18,9 @@ export interface Kind<Data, Actions> {
 }
 
 /** Infers the types of a kind, so that its file need not write them out. */
-export const defineKind = <Data, Actions>(kind: Kind<Data, Actions>): Kind<Data, Actions> => kind;
+export const defineKind = <Data, Actions, Name extends string>(
+  kind: Kind<Data, Actions, Name>,
+): Kind<Data, Actions, Name> => kind;
 
 export interface Register<Data, Parts extends object = object> {
   /** Splits a key into named parts. Undefined for keys of another form: these are kept and passed on, but not shown. */

@@ -42,6 +42,17 @@ t.test('only the listener sees private listening', async (t) => {
   t.strictSame(await viewers(), ['anna']);
 });
 
+t.test('members and guests see no events of an undeclared kind, or with an unreadable key', async (t) => {
+  const { people, who } = await household(t);
+  const viewers = (kind: string, parts = {}): Promise<string[]> =>
+    who((viewer) => viewer.seesEvent({ kind, ...parts }));
+  t.strictSame(await viewers('diary', { profile: anna.profile }), []);
+  for (const kind of ['playlist', 'item', 'star']) t.strictSame(await viewers(kind), [], kind);
+  for (const kind of ['election', 'handover', 'forget', 'setting', 'correction', 'profile', 'account'])
+    t.strictSame(await viewers(kind), ['anna', 'ben', 'guest'], kind);
+  t.ok(new Viewer(people, { kind: 'unrestricted' }).seesEvent({ kind: 'diary' }));
+});
+
 t.test("private plays are left out of the household's play counts", async (t) => {
   const { people } = await household(t);
   for (const listener of [anna, ben]) await people.plays.played(listener, heron, { listenedMs: 60_000 });

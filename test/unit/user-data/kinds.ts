@@ -1,0 +1,87 @@
+// Pins the lists that derive from the table of kinds, because stored data and older peers depend on them.
+import t from 'tap';
+import { USER_DATA_TOPICS } from '../../../lib/api/events.ts';
+import { isEvent, LISTENING_KINDS, QUIET_KINDS, USER_KINDS } from '../../../lib/protocol/kinds.ts';
+import {
+  declareKind,
+  kindsWith,
+  LISTENING_TOPICS,
+  registersWhere,
+  RESTORE_COUNTS,
+  USER_DATA_KINDS,
+} from '../../../lib/user-data-kinds.ts';
+import { KINDS } from '../../../peer/user-data/kinds.ts';
+
+const words = (text: string): string[] => text.trim().split(/\s+/);
+
+// The kinds of the latest release. The lists ignore later kinds, so adding one needs no change here.
+const REGISTERS = words(`
+  profile privacy gone visibility comment cover playlist item star late-like rating hidden correction history play skip
+  bookmark session party-song party-vote party-link party-guest device removed account password app app-day logout`);
+const NAMES = words(`
+  profiles privacy playlists stars lateLikes ratings hidden corrections plays bookmarks queues party devices accounts`);
+
+const among = (known: readonly string[], list: readonly string[]): string[] =>
+  list.filter((one) => known.includes(one));
+const registersIn = (list: readonly string[]): string[] => among([...REGISTERS, 'picture'], list).sort();
+const namesIn = (list: readonly string[]): string[] => among([...NAMES, 'smartSongs'], list).sort();
+
+t.test('each kind implements exactly the registers that it declares', async (t) => {
+  t.strictSame(
+    Object.entries(KINDS).map(([name, { registers }]) => [name, Object.keys(registers)]),
+    Object.entries(USER_DATA_KINDS).map(([name, { registers }]) => [name, registers]),
+  );
+  t.equal(new Set(USER_KINDS).size, Object.values(USER_DATA_KINDS).flatMap(({ registers }) => [...registers]).length);
+});
+
+t.test('the released registers keep their order, and their rules for logging and merging networks', async (t) => {
+  t.strictSame(among(REGISTERS, USER_KINDS), REGISTERS);
+  t.strictSame(
+    registersIn(LISTENING_KINDS),
+    words('bookmark device history party-guest party-link party-song party-vote play profile session skip'),
+  );
+  t.strictSame(
+    registersIn(QUIET_KINDS),
+    words(`
+      app-day bookmark comment cover device gone history late-like logout party-guest party-link party-song party-vote
+      picture privacy visibility`),
+  );
+});
+
+t.test('the released kinds keep their privacy', async (t) => {
+  const logged = (wanted: string): string[] => registersWhere(({ privacy }) => privacy === wanted).filter(isEvent);
+  t.strictSame(registersIn(logged('listening')), words('hidden play rating session skip star'));
+  t.strictSame(registersIn(logged('playlist')), words('item playlist'));
+  t.strictSame(
+    namesIn(kindsWith({ privacy: 'listening' })),
+    words('bookmarks hidden lateLikes plays queues ratings stars'),
+  );
+});
+
+t.test('the released kinds keep their change events', async (t) => {
+  t.strictSame(
+    namesIn(USER_DATA_TOPICS),
+    words('accounts bookmarks corrections hidden playlists plays privacy profiles ratings smartSongs stars'),
+  );
+  t.strictSame(namesIn(LISTENING_TOPICS), words('bookmarks hidden plays ratings stars'));
+  t.strictSame(namesIn(kindsWith({ event: 'playing' })), words('devices party queues'));
+});
+
+t.test('a restore reports the released numbers in their order', async (t) => {
+  const released = words('playlists playlistSongs likes ratings hidden plays skips bookmarks edits settings');
+  const names = RESTORE_COUNTS.map(({ name }) => name);
+  t.strictSame(among(released, names), released);
+});
+
+// The compiler checks the rest of this file: each marked line must be an error.
+const undecided = { registers: ['alarm'], event: 'none', logged: [], keepsNetworksApart: true } as const;
+const [privacy, backup] = ['listening', { counts: {} }] as const;
+declareKind({ ...undecided, privacy, backup });
+// @ts-expect-error no privacy decision
+declareKind({ ...undecided, backup });
+// @ts-expect-error no backup decision
+declareKind({ ...undecided, privacy });
+// @ts-expect-error omitted from backups without a reason
+declareKind({ ...undecided, privacy, backup: {} });
+// @ts-expect-error logs a register that it doesn't have
+declareKind({ ...undecided, privacy, backup, logged: ['alarms'] });

@@ -1,12 +1,12 @@
 // Builds the tree of commands. Files in command-groups/ declare the commands, and files in commands/ carry them out. A
 // command loads its file when it runs, which saves time.
 import { Command, Option } from 'commander';
-import { declareGettingStarted } from './command-groups/begin.ts';
+import { declareGettingStarted } from './command-groups/getting-started.ts';
 import { declareDevices } from './command-groups/devices.ts';
-import { declareBrowseAndPlay } from './command-groups/find-and-play.ts';
-import { declareCopiesAndRecovery } from './command-groups/keep-songs-safe.ts';
-import { declareTroubleshooting } from './command-groups/look-inside.ts';
-import { declareYourLibrary } from './command-groups/make-it-yours.ts';
+import { declareBrowseAndPlay } from './command-groups/browse-and-play.ts';
+import { declareCopiesAndRecovery } from './command-groups/copies-and-recovery.ts';
+import { declareTroubleshooting } from './command-groups/troubleshooting.ts';
+import { declareYourLibrary } from './command-groups/your-library.ts';
 import { declareNetwork } from './command-groups/network.ts';
 import { declarePeople } from './command-groups/people.ts';
 import { declarePlaylists } from './command-groups/playlists.ts';

@@ -8,7 +8,7 @@ import type { Millis } from '../lib/time.ts';
 import type { Interface } from './interfaces.ts';
 import { NAME_TTL_MS } from './lan-name.ts';
 import { onLinkOf } from './mdns-socket.ts';
-import { sendLegacyResponse, legacyResolverLink } from './plain-answer.ts';
+import { sendLegacyResponse, legacyResolverLink } from './legacy-response.ts';
 
 const TTL_SECONDS = NAME_TTL_MS / 1_000;
 /** Twice at least, a second apart at least, then at intervals that double at least (RFC 6762, 8.3): any of them may be lost. Not

@@ -5,7 +5,7 @@ import type { RemoteInfo } from 'node:dgram';
 import type { MulticastDNS, QueryPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import type { Interface } from './interfaces.ts';
 import { onLinkOf } from './mdns-socket.ts';
-import { sendLegacyResponse, legacyResolverLink } from './plain-answer.ts';
+import { sendLegacyResponse, legacyResolverLink } from './legacy-response.ts';
 
 type Records = ResponseOutgoingPacket['answers'];
 

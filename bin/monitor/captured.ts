@@ -2,7 +2,7 @@
 import { codeOf, messageOf, PeerError } from '../../lib/errors.ts';
 import { type Packet, packetsOf } from './capture.ts';
 import { FileBytes } from './file-bytes.ts';
-import type { Datagram } from './reading.ts';
+import type { Datagram } from './datagram-decoder.ts';
 import { RAW, UDP } from './recording.ts';
 
 /** Bytes before the IP header, and where among them its protocol stands. */

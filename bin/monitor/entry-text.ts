@@ -2,12 +2,12 @@
 import { passedWords } from '../output/coordination-words.ts';
 import { plural } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
-import type { Entry } from './heard.ts';
+import type { Entry } from './traffic-log.ts';
 import type { ClusterEvent } from './machines.ts';
 import { type JsonFields, messageJson, messageText } from './message-text.ts';
 import { namesJson, namesText } from './names-text.ts';
-import type { DatagramContent } from './reading.ts';
-import { rejectionReason } from './troubles.ts';
+import type { DatagramContent } from './datagram-decoder.ts';
+import { rejectionReason } from './rejections.ts';
 
 export function clusterEventText(news: ClusterEvent, nameOf: NameOf): string {
   if (news.kind === 'coordinates') return `${nameOf(news.peer)} is now the coordinator, term ${news.term}`;

@@ -4,7 +4,7 @@ import type { Message } from '../../lib/protocol/messages.ts';
 import { isMeant } from '../resolve/peer.ts';
 import type { MachineNames } from './machine-names.ts';
 import { type NamesPacket, namesText } from './names-text.ts';
-import { kindOfDatagram, LIVE_PLACES, PLACES, type DecodedDatagram, type DatagramContent } from './reading.ts';
+import { kindOfDatagram, LIVE_PLACES, PLACES, type DecodedDatagram, type DatagramContent } from './datagram-decoder.ts';
 
 export interface FilterOptions {
   /** Names, ids or addresses of machines. */

@@ -1,7 +1,7 @@
 // The monitor on a whole terminal: paints some times a second, and takes keys until somebody quits.
 import type { Millis, WallClock } from '../../lib/time.ts';
 import { colorsFor } from '../output/table.ts';
-import type { TrafficLog } from './heard.ts';
+import type { TrafficLog } from './traffic-log.ts';
 import { screenLines } from './screen.ts';
 import { Terminal } from './terminal.ts';
 import type { Key, View } from './view.ts';

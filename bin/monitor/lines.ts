@@ -3,8 +3,8 @@ import type { Writable } from 'node:stream';
 import { plural, printable } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
 import { clockText, entryJson, entryText, clusterEventText, senderName } from './entry-text.ts';
-import type { Entry } from './heard.ts';
-import { isDuplicate } from './troubles.ts';
+import type { Entry } from './traffic-log.ts';
+import { isDuplicate } from './rejections.ts';
 
 /** Turns a datagram into lines. @param missed datagrams that the monitor itself lost since the last one */
 export type ToLines = (entry: Entry, missed: number) => string;

@@ -2,9 +2,9 @@
 import { type Look, table } from '../output/table.ts';
 import { fit } from '../output/text.ts';
 import { clockText, entryText, clusterEventText, senderName } from './entry-text.ts';
-import type { Entry, TrafficLog } from './heard.ts';
+import type { Entry, TrafficLog } from './traffic-log.ts';
 import { operationText } from './message-text.ts';
-import { isDuplicate, rejectionReason } from './troubles.ts';
+import { isDuplicate, rejectionReason } from './rejections.ts';
 import type { View } from './view.ts';
 import { wrap } from './wrap.ts';
 

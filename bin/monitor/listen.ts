@@ -4,7 +4,7 @@ import { InterfaceWatcher, interfaceTowards } from '../../discovery/interfaces.t
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { MulticastSocket } from '../../discovery/multicast-socket.ts';
 import { kernelLosses, LOSSES_EVERY_MS } from './kernel-losses.ts';
-import type { Datagram } from './reading.ts';
+import type { Datagram } from './datagram-decoder.ts';
 
 export interface ListenOptions {
   readonly group: { readonly host: string; readonly port: number };

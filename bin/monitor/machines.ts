@@ -8,7 +8,7 @@ import type { BootId, PeerId } from '../../lib/ids.ts';
 import type { Message } from '../../lib/protocol/messages.ts';
 import type { Role, Term } from '../../lib/protocol/roles.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
-import type { Sender } from './reading.ts';
+import type { Sender } from './datagram-decoder.ts';
 
 /** Machines remembered; those that were silent for longest make room. */
 const MACHINES_MAX = 256;

@@ -4,7 +4,7 @@ import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { MDNS_ADDRESS } from '../../discovery/mdns-socket.ts';
 import { messageOf, PeerError } from '../../lib/errors.ts';
-import type { Datagram } from './reading.ts';
+import type { Datagram } from './datagram-decoder.ts';
 
 export const SECTION = 0x0a0d0d0a;
 export const BYTE_ORDER = 0x1a2b3c4d;

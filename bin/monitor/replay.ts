@@ -6,7 +6,7 @@ import { PeerError } from '../../lib/errors.ts';
 import { readCapture } from './captured.ts';
 import { clockText } from './entry-text.ts';
 import { FullScreen, supportsFullScreen } from './full-screen.ts';
-import type { TrafficLog } from './heard.ts';
+import type { TrafficLog } from './traffic-log.ts';
 import { LineWriter, type ToLines } from './lines.ts';
 import type { View } from './view.ts';
 

@@ -2,7 +2,7 @@
 import type { WallClock } from '../../lib/time.ts';
 import { type Column, type Look, table } from '../output/table.ts';
 import { fit, formatAge, formatSpan, plural, widthOf } from '../output/text.ts';
-import type { TrafficLog } from './heard.ts';
+import type { TrafficLog } from './traffic-log.ts';
 import { listLines } from './list-lines.ts';
 import type { Machine } from './machines.ts';
 import { TABS, type View } from './view.ts';

@@ -1,5 +1,5 @@
 // Choices of a person on the screen, made by keys.
-import type { TrafficLog, Lists } from './heard.ts';
+import type { TrafficLog, Lists } from './traffic-log.ts';
 
 export const TABS = ['messages', 'order', 'elections', 'trouble'] as const;
 export type Tab = (typeof TABS)[number];

@@ -3,7 +3,7 @@ import type { Address } from '../../discovery/address.ts';
 import { mayWrite } from '../output/file.ts';
 import { plural, printable } from '../output/text.ts';
 import { FullScreen, supportsFullScreen } from './full-screen.ts';
-import type { TrafficLog } from './heard.ts';
+import type { TrafficLog } from './traffic-log.ts';
 import { clockText } from './entry-text.ts';
 import { LineWriter, type ToLines } from './lines.ts';
 import { listen } from './listen.ts';

@@ -1,4 +1,4 @@
-// The messages by which `doctor` measures the way between two machines (peer/doctor/wire.ts).
+// The messages by which `doctor` measures the way between two machines (peer/doctor/prober.ts).
 
 /** Places for an answer: back to the sender, or aloud to a group, which shows whether that group's datagrams arrive. */
 export const PROBE_ANSWERS = ['sender', 'members', 'checks'] as const;

@@ -6,7 +6,7 @@ import type { UnreachableJson } from '../../lib/api/status.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { FirewallAdvice } from './firewall.ts';
-import type { ProbedMachine } from './machine-seen.ts';
+import type { ProbedMachine } from './probed-machine.ts';
 import type { PortTaken, WrongRoute } from './this-computer.ts';
 import type { BlockedNetwork } from './windows-firewall.ts';
 

@@ -18,9 +18,9 @@ import { PEER_PORT_DEFAULT } from '../transport/ports.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, findingsOf } from './findings.ts';
 import { firewallAdvice, nodePath } from './firewall.ts';
-import { measureMulticastTimeout } from './forgetting.ts';
+import { measureMulticastTimeout } from './multicast-timeout.ts';
 import { locate } from './locate.ts';
-import { type ProbedMachine, SIZES } from './machine-seen.ts';
+import { type ProbedMachine, SIZES } from './probed-machine.ts';
 import { type MeshJson, meshRow } from './mesh.ts';
 import {
   addressOf,
@@ -33,7 +33,7 @@ import {
   wrongRoutes,
 } from './this-computer.ts';
 import { blockedNetworks } from './windows-firewall.ts';
-import { Prober, type ProberOptions } from './wire.ts';
+import { Prober, type ProberOptions } from './prober.ts';
 
 export interface ExamineOptions {
   readonly network: Network;

@@ -2,7 +2,7 @@
 import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
 import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
-import { type ProbedMachine, percentLost } from './machine-seen.ts';
+import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
 import { command } from '../../lib/command.ts';
 

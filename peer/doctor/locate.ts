@@ -2,7 +2,7 @@
 import type { Address } from '../../discovery/address.ts';
 import { sourceTowards } from '../../discovery/route.ts';
 import { type Route, routeOf } from '../../discovery/tunnels.ts';
-import type { ProbedMachine } from './machine-seen.ts';
+import type { ProbedMachine } from './probed-machine.ts';
 
 async function routeTowards({ host }: Address): Promise<Route> {
   const local = await sourceTowards(host);

@@ -2,7 +2,7 @@
 import { formatAddress } from '../../discovery/address.ts';
 import type { PeerId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
-import { jitterOf, type ProbedMachine, median, percentLost, SIZES } from './machine-seen.ts';
+import { jitterOf, type ProbedMachine, median, percentLost, SIZES } from './probed-machine.ts';
 
 export interface MeshJson {
   readonly id: PeerId;

@@ -5,7 +5,7 @@ import type { TimesOfSongs } from '../user-data/play.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { LibraryPart } from './library-copy.ts';
 import type { PackedLists } from './song-lists.ts';
-import type { Group } from './together.ts';
+import type { Group } from './cooccurrence.ts';
 
 export type BuilderRequest =
   /** Begins the copy of a library. */

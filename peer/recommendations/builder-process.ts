@@ -8,7 +8,7 @@ import { LibraryCopy } from './library-copy.ts';
 import { mixesFor, type Taste } from './mixes.ts';
 import { archiveOf } from './sittings.ts';
 import { SongLists } from './song-lists.ts';
-import { type Evidence, Cooccurrence } from './together.ts';
+import { type Evidence, Cooccurrence } from './cooccurrence.ts';
 
 let library = new LibraryCopy();
 let own: Omit<Taste, 'others'> = { times: new Map(), likes: new Map() };

@@ -5,8 +5,8 @@ import { mix } from '../../lib/mix.ts';
 import { Best } from '../../storage/library/search/best.ts';
 import type { Collection, Track } from './collection.ts';
 import { centroid, type Direction, type Sounds } from './sounds.ts';
-import { TagSimilarity } from './tag-likeness.ts';
-import type { Cooccurrence } from './together.ts';
+import { TagSimilarity } from './tag-similarity.ts';
+import type { Cooccurrence } from './cooccurrence.ts';
 
 /** Songs that are looked at more closely, of each of the three kinds. */
 const CANDIDATES = 400;

@@ -38,7 +38,7 @@ import { RoleClient, recommendationsService, type RoleDuties } from './role.ts';
 import { SavedSounds } from './saved-sounds.ts';
 import { mixJson, Shown } from './shown.ts';
 import { Sounds } from './sounds.ts';
-import { CooccurrenceModel } from './together-model.ts';
+import { CooccurrenceModel } from './cooccurrence-model.ts';
 import { diversify } from './variety.ts';
 
 export interface SuggestionQuery {

@@ -2,7 +2,7 @@
 import type { FileId, PeerId, SongId } from '../../lib/ids.ts';
 import { type FileDescription, sizeOf } from '../../lib/music/song.ts';
 import type { Catalog } from '../../storage/library/catalog.ts';
-import { compareCompleteness } from '../../storage/library/fullest.ts';
+import { compareCompleteness } from '../../storage/library/completeness.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type Holding, isFile, type Song } from '../../storage/library/song-view.ts';
 import { isCopyOnly } from '../copies/copy-only.ts';

@@ -2,7 +2,7 @@
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { mostComplete, hasTitleTag } from '../../storage/library/fullest.ts';
+import { mostComplete, hasTitleTag } from '../../storage/library/completeness.ts';
 import type { KnownFile } from '../../storage/scanner/known-files.ts';
 import { fullerTracks, type OwnRegisters } from './own-registers.ts';
 import { RecentLosses } from './recent-losses.ts';

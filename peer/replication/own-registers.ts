@@ -23,7 +23,7 @@ import {
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Clock, Millis } from '../../lib/time.ts';
 import type { FileStore } from '../../storage/file-store.ts';
-import { compareCompleteness, hasTitleTag } from '../../storage/library/fullest.ts';
+import { compareCompleteness, hasTitleTag } from '../../storage/library/completeness.ts';
 import type { OperationStore } from '../../storage/operation-store.ts';
 import { DELETED, recordOf, type Update, withDeletionRecords } from './deletion-records.ts';
 import { FORMER_ID_PREFIX } from './former-ids.ts';

@@ -3,7 +3,7 @@
 import type { FileId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { Clock } from '../../lib/time.ts';
-import { hasTitleTag } from '../../storage/library/fullest.ts';
+import { hasTitleTag } from '../../storage/library/completeness.ts';
 
 /** How long after a deletion a scan may begin and still find the same file under its new name. */
 const EDIT_WINDOW_MS = 60_000;

@@ -13,7 +13,7 @@ import { type Clock, systemClock } from '../../lib/time.ts';
 import type { Edge } from '../local-files.ts';
 import { isShortage, type OpenFiles } from '../open-files.ts';
 import type { Pace } from '../read-hashes.ts';
-import { DiskSpace } from './disk-room.ts';
+import { DiskSpace } from './disk-space.ts';
 import { type Edges, edgesDiskBytes, edgesHeader } from './edges.ts';
 import { CacheEntry, type Evictable } from './entry.ts';
 import { CacheFiles } from './files.ts';

@@ -1,7 +1,7 @@
 // The songs of one cache, in order of use, and which of them are evicted to make room. Songs that are being read or
 // filled are never evicted, nor are those that the judge calls the last copy.
 import type { PayloadId } from '../../lib/ids.ts';
-import type { DiskSpace } from './disk-room.ts';
+import type { DiskSpace } from './disk-space.ts';
 import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 
 /** The eviction class of a cached song, or `last` if it must stay. @param incoming the song that needs the space */

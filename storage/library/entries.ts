@@ -2,7 +2,7 @@
 // of its cue sheet. Deleted files keep their entries, so that a replacement can inherit likes and playlist entries.
 import { contentId, type SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { compareCompleteness } from './fullest.ts';
+import { compareCompleteness } from './completeness.ts';
 import { albumsOfTags, artistIdOf, creditedArtists, hashOf, plainName, splitDisc } from './names.ts';
 import type { Holding, Song, SongFile } from './song-view.ts';
 

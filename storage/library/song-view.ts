@@ -5,7 +5,7 @@
 // forgotten is shown as long as a copy is there.
 import type { FileId, PayloadId, PeerId, SongId } from '../../lib/ids.ts';
 import type { FileDescription } from '../../lib/music/song.ts';
-import { compareCompleteness } from './fullest.ts';
+import { compareCompleteness } from './completeness.ts';
 import type { UnreadableTable } from './table/unreadable-table.ts';
 
 export interface Holding<File = FileDescription> {

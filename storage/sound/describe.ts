@@ -6,7 +6,7 @@ import { decodeMp3 } from './decode-mp3.ts';
 import { decodeOpus, decodeVorbis } from './decode-ogg.ts';
 import { decodeWav, wavFormat } from './decode-wav.ts';
 import type { SoundAnswer } from './messages.ts';
-import type { FeatureExtractor } from './numbers.ts';
+import type { FeatureExtractor } from './feature-extractor.ts';
 import type { SongBytes } from './pieces.ts';
 
 /** The pieces of a song, one after the other. */

@@ -2,7 +2,7 @@
 import { PeerError } from '../../lib/errors.ts';
 import { describeSound } from './describe.ts';
 import type { SoundFile, SoundReply } from './messages.ts';
-import { FeatureExtractor } from './numbers.ts';
+import { FeatureExtractor } from './feature-extractor.ts';
 import { SongBytes } from './pieces.ts';
 
 const reply = (message: SoundReply): void => void process.send?.(message);

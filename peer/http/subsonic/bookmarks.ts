@@ -1,11 +1,11 @@
 // Calls by which apps save and read a person's position in a recording.
 import { songData } from '../shared.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import { toSubsonicDate } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { toSubsonicSongs } from './shown.ts';
+import { toSubsonicSongs } from './to-subsonic.ts';
 
 /** Leaves out the bookmarks of songs that nobody has any more. */
 async function getBookmarks(call: Call): Promise<Content> {

@@ -6,10 +6,10 @@ import type { SongId } from '../../../lib/ids.ts';
 import { artistIdOf as artistIdNamed } from '../../../storage/library/names.ts';
 import { NO_ARTIST, otherSongsIdOf } from '../../../storage/library/other-songs.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { albumIdOf, artistIdOf, songIdOf, parseSubsonicId } from './ids.ts';
-import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './shown.ts';
+import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
 import { FOLDER } from './system.ts';
 
 /** Articles that the order of names leaves out. */

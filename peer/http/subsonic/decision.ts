@@ -3,7 +3,7 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { containerOf } from '../../../storage/scanner/formats/formats.ts';
 import { type FormatName, FORMATS, isFormat, type Target, targetOf } from '../../streaming/ffmpeg/formats.ts';
-import { type Content, Refusal } from './answer.ts';
+import { type Content, Refusal } from './response.ts';
 
 type Facts = Readonly<Record<string, unknown>>;
 

@@ -2,7 +2,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Core } from '../../core/core.ts';
 import type { PlayUrls } from '../auth/play-urls.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import type { Listener } from './login.ts';
 import type { Parameters } from './parameters.ts';
 

@@ -1,5 +1,5 @@
 // Every call of the Subsonic protocol, by its name.
-import { unsupported } from './absent.ts';
+import { unsupported } from './unsupported.ts';
 import { bookmarks } from './bookmarks.ts';
 import { browsing } from './browsing.ts';
 import type { Endpoints } from './endpoint.ts';

@@ -2,7 +2,7 @@
 // but a dash. So each begins with two letters that say what it is: so- a song, al- an album, ar- an artist,
 // pl- a playlist, co- a cover.
 import { isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
-import { Refusal } from './answer.ts';
+import { Refusal } from './response.ts';
 
 export const toSubsonicSongId = (id: string): string => `so-${id}`;
 export const toSubsonicPlaylistId = (id: string): string => `pl-${id}`;

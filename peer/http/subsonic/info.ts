@@ -4,10 +4,10 @@ import type { ArtistJson } from '../../../lib/api/library.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
 import { toArtistJson } from '../../library/album-json.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { parseSubsonicId } from './ids.ts';
-import { toSubsonicArtists } from './shown.ts';
+import { toSubsonicArtists } from './to-subsonic.ts';
 
 /** The specification's default for `count`. */
 const SIMILAR_ARTISTS = 20;

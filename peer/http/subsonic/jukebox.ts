@@ -10,10 +10,10 @@ import type { HouseDevice, HouseQueue } from '../../playback/remote.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import { queuesFor } from '../auth/device-access.ts';
-import { type Content, Refusal } from './answer.ts';
+import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf } from './ids.ts';
-import { toSubsonicSongs } from './shown.ts';
+import { toSubsonicSongs } from './to-subsonic.ts';
 import { command } from '../../../lib/command.ts';
 import { viewerOf } from './viewer.ts';
 

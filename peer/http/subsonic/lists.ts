@@ -7,9 +7,9 @@ import { albumOrOthers, albumOrOthersWith } from '../../../storage/library/other
 import type { AlbumQuery, Page } from '../../library/browse.ts';
 import { songsHiddenBy } from '../routes/hidden.ts';
 import { songData } from '../shared.ts';
-import { type Content, Refusal } from './answer.ts';
+import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
-import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './shown.ts';
+import { toSubsonicAlbums, toSubsonicArtists, toSubsonicFolders, toSubsonicSongs } from './to-subsonic.ts';
 
 const PAGE = 10;
 const FOUND = 20;

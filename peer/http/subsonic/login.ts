@@ -7,7 +7,7 @@ import { WRONG_PASSWORD_MS } from '../../../lib/limits.ts';
 import type { Core } from '../../core/core.ts';
 import type { AppLogin } from '../../user-data/logins.ts';
 import { type NamedProfile, profileNamed } from '../../user-data/base/profile.ts';
-import { Refusal } from './answer.ts';
+import { Refusal } from './response.ts';
 import { command } from '../../../lib/command.ts';
 
 const digest = (text: string): Buffer => hash('sha256', text, 'buffer');

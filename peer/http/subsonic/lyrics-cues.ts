@@ -1,6 +1,6 @@
 // Word timing in the form of version 2 of OpenSubsonic's `songLyrics` extension.
 import type { LyricsJson } from '../../../lib/api/artwork.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 
 type Words = NonNullable<LyricsJson['lines'][number]['words']>;
 

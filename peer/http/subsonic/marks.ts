@@ -2,7 +2,7 @@
 import type { Thing } from '../../user-data/marks.ts';
 import type { Rating } from '../../user-data/rating.ts';
 import { withNames } from '../shared.ts';
-import { type Content, Refusal } from './answer.ts';
+import { type Content, Refusal } from './response.ts';
 import type { Call, Endpoint, Endpoints } from './endpoint.ts';
 import { parseSubsonicId } from './ids.ts';
 

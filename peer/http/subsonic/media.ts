@@ -7,7 +7,7 @@ import { pictureTypeOf } from '../../library/picture-type.ts';
 import { Thumbnails } from '../../library/thumbnails.ts';
 import type { StreamRequest } from '../../streaming/chosen-encodings.ts';
 import { goneSignal, sendAudio, streamOf } from '../audio.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import { sendArchive } from './archive.ts';
 import { found } from './browsing.ts';
 import type { Call, Endpoints } from './endpoint.ts';

@@ -1,6 +1,6 @@
 // Parameters of a call, read with their types. Unknown ones are ignored, since every app sends some of its own.
 import { QUERY_CHARACTERS_MAX } from '../../../lib/limits.ts';
-import { Refusal } from './answer.ts';
+import { Refusal } from './response.ts';
 
 /** Python apps write True. */
 const FLAGS: ReadonlyMap<string, boolean> = new Map([

@@ -7,12 +7,12 @@ import type { Playlist } from '../../user-data/playlists/playlist.ts';
 import type { Viewer } from '../../user-data/viewer.ts';
 import { checkVisibilityChange, shownItems } from '../routes/playlists.ts';
 import { songData } from '../shared.ts';
-import { type Content, Refusal } from './answer.ts';
+import { type Content, Refusal } from './response.ts';
 import { toSubsonicDate } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { playlistIdOf, toSubsonicPlaylistId, songIdOf } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { toSubsonicCover, toSubsonicSeconds, toSubsonicSongs } from './shown.ts';
+import { toSubsonicCover, toSubsonicSeconds, toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
 const SONGS_ASKED_FOR_COVER = 10;

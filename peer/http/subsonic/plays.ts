@@ -6,12 +6,12 @@ import type { Millis, WallClock } from '../../../lib/time.ts';
 import type { PlayerState } from '../../playback/players.ts';
 import { isLocalRequest } from '../auth/origins.ts';
 import { songData } from '../shared.ts';
-import { type Content, Refusal } from './answer.ts';
+import { type Content, Refusal } from './response.ts';
 import { toSubsonicDate } from './date.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, toSubsonicSongId } from './ids.ts';
 import { songsOf } from './lists.ts';
-import { toSubsonicSongs } from './shown.ts';
+import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
 const A_MINUTE: Millis = 60_000;

@@ -4,7 +4,7 @@ import { HTTP_APP_BODY_BYTES_MAX } from '../../../lib/limits.ts';
 import { profileNamed } from '../../user-data/base/profile.ts';
 import { GUESTS_LISTEN } from '../auth/access.ts';
 import type { RouteContext } from '../route.ts';
-import { Responses, formatOf, Refusal, type SerializedResponse } from './answer.ts';
+import { Responses, formatOf, Refusal, type SerializedResponse } from './response.ts';
 import { ENDPOINTS, NOT_FOR_GUESTS, WITHOUT_LOGIN } from './endpoints.ts';
 import { isLoginValid, type Listener, logIn } from './login.ts';
 import { Parameters } from './parameters.ts';

@@ -4,10 +4,10 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf } from '../../../lib/errors.ts';
 import type { SongId } from '../../../lib/ids.ts';
 import { SUGGESTIONS_MAX } from '../../../lib/limits.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 import { songIdOf, parseSubsonicId } from './ids.ts';
-import { toSubsonicSongs } from './shown.ts';
+import { toSubsonicSongs } from './to-subsonic.ts';
 import { viewerOf } from './viewer.ts';
 
 const SIMILAR = 50;

@@ -1,7 +1,7 @@
 // OpenSubsonic's optional song fields that come straight from the tags.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { artistIdOf } from '../../../storage/library/names.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 
 /** Most songs have none of these fields, so they are only added where they have a value. */
 export function addSongTags(shown: Record<string, unknown>, song: SongJson): void {

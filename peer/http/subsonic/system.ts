@@ -1,6 +1,6 @@
 // Calls about the server and who uses it.
 import { comparable } from '../../../lib/typed-names.ts';
-import { Refusal } from './answer.ts';
+import { Refusal } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 
 /** Parts of the protocol that came later. An app uses one only if it is listed here. */

@@ -20,7 +20,7 @@ import {
 import type { Original } from '../../streaming/transcoding/transcoder.ts';
 import { goneSignal, sendAudio } from '../audio.ts';
 import { inputUrlOf } from '../transcoded-audio.ts';
-import { Refusal } from './answer.ts';
+import { Refusal } from './response.ts';
 import { found } from './browsing.ts';
 import { decisionOf, targetOfDecision } from './decision.ts';
 import type { Call, Endpoints } from './endpoint.ts';

@@ -14,7 +14,7 @@ import {
   type Target,
   transcoded,
 } from '../ffmpeg/formats.ts';
-import { TranscodeJob } from './making.ts';
+import { TranscodeJob } from './transcode-job.ts';
 
 /** Where the original comes from. */
 export interface Original {

@@ -157,7 +157,11 @@ const PRIVACY: readonly Mutation[] = [
     name: 'private-listening-recommended',
     why: "Private listening shapes other people's recommendations.",
     patches: [
-      { file: 'peer/recommendations/together-model.js', find: ' || privacy.isListeningPrivate(profile)', replace: '' },
+      {
+        file: 'peer/recommendations/cooccurrence-model.js',
+        find: ' || privacy.isListeningPrivate(profile)',
+        replace: '',
+      },
     ],
     trace: { file: 'user-data/viewer-rules', claim: "private likes and playlists don't shape recommendations" },
   },

@@ -17,7 +17,7 @@ import { type Finding, findingsOf } from '../../../peer/doctor/findings.ts';
 import { findingLines, healthLine, meshTable } from '../../../bin/output/doctor.ts';
 import { locate } from '../../../peer/doctor/locate.ts';
 import { meshRow } from '../../../peer/doctor/mesh.ts';
-import { jitterOf, ProbedMachine, median, percentLost } from '../../../peer/doctor/machine-seen.ts';
+import { jitterOf, ProbedMachine, median, percentLost } from '../../../peer/doctor/probed-machine.ts';
 import { SelfCheck } from '../../../peer/doctor/self-check.ts';
 import { neighboursIn, sampleHosts } from '../../../peer/doctor/this-computer.ts';
 import { ProbeAnswers } from '../../../peer/transport/probe-answers.ts';

@@ -19,7 +19,7 @@ import { rank, type Sources } from '../../../peer/recommendations/ranking.ts';
 import { reasonFor } from '../../../peer/recommendations/reasons.ts';
 import { archiveOf } from '../../../peer/recommendations/sittings.ts';
 import { Sounds } from '../../../peer/recommendations/sounds.ts';
-import { CooccurrenceModel } from '../../../peer/recommendations/together-model.ts';
+import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import type { Library } from '../../../storage/library/library.ts';
 import { mergeSong, type Song } from '../../../storage/library/song-view.ts';
 import { describeFile } from '../../fixtures/description.ts';

@@ -4,7 +4,7 @@ import { contentId, type SongId } from '../../../lib/ids.ts';
 import { integerBetween, seededRandom } from '../../../lib/random.ts';
 import { RoleClient, recommendationsService, type RoleDuties } from '../../../peer/recommendations/role.ts';
 import { type Archive, archiveOf, decodeArchive, encodeArchive } from '../../../peer/recommendations/sittings.ts';
-import { CooccurrenceModel } from '../../../peer/recommendations/together-model.ts';
+import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import type { TimesOfSongs } from '../../../peer/user-data/play.ts';
 import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';

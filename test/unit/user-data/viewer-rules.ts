@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import { contentId, type SongId } from '../../../lib/ids.ts';
 import { archiveOf } from '../../../peer/recommendations/sittings.ts';
-import { CooccurrenceModel } from '../../../peer/recommendations/together-model.ts';
+import { CooccurrenceModel } from '../../../peer/recommendations/cooccurrence-model.ts';
 import { profileNamed } from '../../../peer/user-data/base/profile.ts';
 import { Viewer } from '../../../peer/user-data/viewer.ts';
 import { peopleInMemory } from '../../fixtures/people.ts';

@@ -14,7 +14,7 @@ import { decodeMessage, encodeMessage, type Message } from '../../lib/protocol/m
 import { PROBE_PADDING_MIN, type ProbeAnswer, type Probed } from '../../lib/protocol/probe-messages.ts';
 import { Opener, PROBE_PAYLOAD_BYTES_MAX, SEAL_BYTES, Sealer } from '../../lib/crypto/seal.ts';
 import type { Millis } from '../../lib/time.ts';
-import { ProbedMachine, type Size } from './machine-seen.ts';
+import { ProbedMachine, type Size } from './probed-machine.ts';
 
 const RUN_MAX = 2 ** 32;
 /** Bytes of a question beside its padding. */

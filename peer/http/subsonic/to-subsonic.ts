@@ -11,7 +11,7 @@ import { albumOrOthers, NO_ARTIST, OTHER_SONGS, otherSongsIdOf } from '../../../
 import { type Count, UNDATED_BEFORE } from '../../user-data/play.ts';
 import type { Profile } from '../../user-data/base/profile.ts';
 import type { People } from '../../user-data/user-data.ts';
-import type { Content } from './answer.ts';
+import type { Content } from './response.ts';
 import { toSubsonicDate } from './date.ts';
 import type { Call } from './endpoint.ts';
 import { toSubsonicCoverId, toSubsonicSongId } from './ids.ts';

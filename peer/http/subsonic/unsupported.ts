@@ -1,7 +1,7 @@
 // Things that this program does not have. Reading gives an empty list, since some apps stop at an error. Making one is
 // refused.
 import { PeerError } from '../../../lib/errors.ts';
-import { Refusal } from './answer.ts';
+import { Refusal } from './response.ts';
 import type { Endpoint, Endpoints } from './endpoint.ts';
 
 const refuse =

@@ -2,8 +2,8 @@
 // other machines speak to it until it falls silent.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
-import type { ProbedMachine } from './machine-seen.ts';
-import type { Prober } from './wire.ts';
+import type { ProbedMachine } from './probed-machine.ts';
+import type { Prober } from './prober.ts';
 
 /** Switches forget after 260 s, unless they are told otherwise. */
 export const LOOK_MS: Millis = 330_000;

@@ -5,8 +5,8 @@ import type { WallClock } from '../../lib/time.ts';
 import { type Arrival, Arrivals } from './arrivals.ts';
 import type { MachineNames } from './machine-names.ts';
 import { Machines, type ClusterEvent } from './machines.ts';
-import type { Datagram, DatagramDecoder, DecodedDatagram } from './reading.ts';
-import { isDuplicate, type Rejection, Rejections } from './troubles.ts';
+import type { Datagram, DatagramDecoder, DecodedDatagram } from './datagram-decoder.ts';
+import { isDuplicate, type Rejection, Rejections } from './rejections.ts';
 
 /** Messages of each list: many screens to scroll back. */
 const ENTRIES_MAX = 2_000;

@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { shortId } from '../../lib/ids.ts';
 import type { DropReason } from '../../lib/crypto/seal.ts';
 import type { WallClock } from '../../lib/time.ts';
-import type { DecodedDatagram, DatagramContent } from './reading.ts';
+import type { DecodedDatagram, DatagramContent } from './datagram-decoder.ts';
 
 const TROUBLES_MAX = 200;
 

@@ -8,7 +8,7 @@ import type { Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import { type Archive, sittingsOf, splitAt } from './sittings.ts';
 import { packLists, SongLists } from './song-lists.ts';
-import { type Evidence, Cooccurrence } from './together.ts';
+import { type Evidence, Cooccurrence } from './cooccurrence.ts';
 
 /** Plays of one person that the main thread sorts itself, in about 2 ms. */
 const RECENT_PLAYS_MAX = 2_000;

@@ -36,6 +36,7 @@ const PEER_ORDER = [
 /** Protocols that read no clock, draw no random numbers and do no IO, so that the simulator can run the same code. */
 const PURE = Object.entries({
   discovery: ['membership', 'members', 'beats', 'awareness', 'relays', 'address-book', 'address', 'lan-name'],
+  'lib/playback': ['follower'],
   'peer/transport': ['boot-verifier'],
   'peer/streaming': ['play-meter'],
   'peer/coordination': ['assignment', 'claims', 'coordination', 'deafness', 'election', 'grants', 'leases'],

@@ -6,6 +6,7 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
 import type { DeviceId } from '../../lib/ids.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
+import * as follower from '../../lib/playback/follower.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
 import type { Client } from '../../bin/client.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
@@ -31,9 +32,6 @@ const RETRY_MPV_MS: Millis = 10_000;
 const EXACT_SECONDS = 0.03;
 /** Time between two looks at mpv's place, while other devices play too. */
 const STEP_MS: Millis = 200;
-const TOLD_STEP_MS: Millis = 2_000;
-/** Time that a device has to tell the house of a new song, before the next one does. */
-const TURN_MS: Millis = 2_000;
 /** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
 const CUT_OFF_SECONDS = 3;
 
@@ -61,7 +59,7 @@ export class Speaker<Track> {
   #isPaused = false;
   /** Time that the sound takes to the ears, beyond what the output knows. */
   #lateMs: Millis = 0;
-  #toldStepAt: Millis = 0;
+  readonly #offsets = new follower.OffsetThrottle();
   /** Work that runs now. Each change of the house waits for the one before. */
   #work: Promise<void> = Promise.resolve();
   #isLooking = false;
@@ -172,37 +170,32 @@ export class Speaker<Track> {
     this.#lateMs = known.lateMs;
     // The entry gets a new id when an app or an older computer saves the whole queue again.
     const before = this.#playing;
-    const isSame =
+    const hasSong =
       before?.song.id === queue.song.id && (before.entry === queue.entry || before.queue.index === queue.index);
-    if (!isSame) {
-      const track = await this.#options.source.trackOf(queue.song);
-      this.#choices += 1;
-      output.play(track, { atSeconds: this.#aimAt(queue), paused: false });
-    } else if (this.#isPaused) {
-      output.seek(this.#aimAt(queue));
-      output.resume();
-    } else await this.#followSeek(output, before, queue);
+    const position = hasSong && !this.#isPaused && (await this.#measure(output, before));
+    const player = { hasSong, isPaused: this.#isPaused, toleranceSeconds: output.toleranceSeconds, ...position };
+    const action = follower.actionFor(player, this.#secondsOf(queue));
+    if (action === 'load') await this.#load(queue.song, queue, { paused: false });
+    else if (action !== 'none') output.seek(this.#aimAt(queue));
+    if (action === 'resume') output.resume();
     this.#isPaused = false;
-    if (isSame && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
+    if (hasSong && this.#playing) this.#playing = { ...this.#playing, queue, entry: queue.entry };
     else this.#begin(queue, queue.entry, queue.song);
     await this.#prepareNext();
   }
 
-  async #followSeek(output: Output<Track>, before: Playing, queue: QueuePageJson): Promise<void> {
+  async #measure(output: Output<Track>, playing: Playing): Promise<Partial<follower.PlayerState>> {
     const place = await output.place();
     // The output may already be in the next song. Seeking to the queue's position there would skip that song.
-    if (this.#isSongOver) return;
-    const isElsewhere = (seconds: number): boolean =>
-      Math.abs(seconds - this.#secondsOf(queue)) > output.toleranceSeconds;
-    if (place) {
-      if (isElsewhere(place.seconds)) output.seek(this.#aimAt(queue));
-    } else if (before.queue.entry === before.entry && isElsewhere(this.#secondsOf(before.queue))) {
-      // An output cannot seek while it is loading, and #tellStart would then move the queue back to where it started.
-      const track = await this.#options.source.trackOf(before.song);
-      this.#choices += 1;
-      output.play(track, { atSeconds: this.#aimAt(queue), paused: false });
-      this.#playing = { ...before, next: undefined };
-    }
+    if (this.#isSongOver) return {};
+    return place ? { seconds: place.seconds } : { expectedSeconds: this.#targetOf(playing) };
+  }
+
+  async #load(song: SongJson, queue: QueueJson, { paused }: { readonly paused: boolean }): Promise<void> {
+    const track = await this.#options.source.trackOf(song);
+    this.#choices += 1;
+    this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused });
+    this.#playing &&= { ...this.#playing, next: undefined };
   }
 
   #aimAt(queue: QueueJson): number {
@@ -211,8 +204,14 @@ export class Speaker<Track> {
   }
 
   /** Second that should be heard now. */
-  #secondsOf({ positionMs, placeAtMs }: QueueJson): number {
-    return Math.max(0, positionMs + this.#options.now() - placeAtMs + this.#lateMs) / 1_000;
+  #secondsOf(queue: QueueJson): number {
+    return Math.max(0, follower.secondsAt(queue, this.#options.now() + this.#lateMs));
+  }
+
+  /** Undefined until the queue has caught up with a song that the output has moved on to. */
+  #targetOf({ queue, entry }: Playing): number | undefined {
+    const seconds = follower.targetSeconds(queue, entry, this.#options.now() + this.#lateMs);
+    return seconds && Math.max(0, seconds);
   }
 
   /** Stays where the other devices of the queue are. */
@@ -221,9 +220,9 @@ export class Speaker<Track> {
     const output = this.#output;
     if (!output?.mixer || !playing || this.#isPaused || playing.queue.devices.length < 2) return;
     const heard = await output.place();
-    // A song that began by itself waits for the word of the first device.
-    if (!heard || playing !== this.#playing || playing.queue.entry !== playing.entry) return;
-    const should = { seconds: this.#secondsOf(playing.queue), atMs: systemClock.now() };
+    const seconds = this.#targetOf(playing);
+    if (!heard || playing !== this.#playing || seconds === undefined) return;
+    const should = { seconds, atMs: systemClock.now() };
     const correction = playing.step.correct({ should, heard });
     this.#tellStep((heard.seconds - should.seconds) * 1_000 + should.atMs - heard.atMs);
     if (correction.kind === 'speed') output.mixer.speed = correction.speed;
@@ -232,9 +231,7 @@ export class Speaker<Track> {
 
   /** Tells now and then how far the sound is off. */
   #tellStep(offMs: Millis): void {
-    const now = systemClock.now();
-    if (now - this.#toldStepAt < TOLD_STEP_MS) return;
-    this.#toldStepAt = now;
+    if (!this.#offsets.shouldReport(offMs, systemClock.now())) return;
     const { client, device } = this.#options;
     client.api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs } }).catch(() => undefined);
   }
@@ -257,7 +254,7 @@ export class Speaker<Track> {
       clock: systemClock,
       record: (kind, listened) => {
         // Another device of the queue records for all.
-        if (queue.devices[0] !== device) return;
+        if (!follower.isPrimary(queue.devices, device)) return;
         client
           .api(`POST /api/${kind}`, { body: { profile: queue.person, song: song.id, ...listened } })
           .catch(() => undefined);
@@ -318,16 +315,14 @@ export class Speaker<Track> {
     const tolerance = this.#output?.toleranceSeconds ?? 0;
     if (played < -tolerance || played > (place.atMs - this.#aim.atMs) / 1_000 + tolerance) return;
     const late = this.#secondsOf(queue) - place.seconds - (systemClock.now() - place.atMs) / 1_000;
-    const ifBeganAtMs = queue.placeAtMs - queue.positionMs;
-    if (Math.abs(late) > EXACT_SECONDS) await this.#tell({ ...this.#placeOf(place), ifBeganAtMs });
+    if (Math.abs(late) > EXACT_SECONDS) await this.#tell(follower.correctionOf(queue, this.#placeOf(place)));
   }
 
   /** The queue follows the device, unless someone has just moved the queue. */
   async #tellMove(): Promise<void> {
     const queue = this.#playing?.queue;
     const place = await this.#output?.place();
-    if (place && queue?.devices.length === 1)
-      await this.#tell({ ...this.#placeOf(place), ifBeganAtMs: queue.placeAtMs - queue.positionMs });
+    if (place && queue?.devices.length === 1) await this.#tell(follower.correctionOf(queue, this.#placeOf(place)));
   }
 
   async #followButton(playing: boolean): Promise<void> {
@@ -340,25 +335,20 @@ export class Speaker<Track> {
   }
 
   /** The output's position as the house is told it. */
-  #placeOf({ seconds, atMs }: Place): QueueUpdate {
-    const positionMs = Math.max(0, Math.round(seconds * 1_000));
-    // The position is a whole number. The rest of it is in the time.
-    const placeAtMs = this.#options.now() - (systemClock.now() - atMs) + positionMs - seconds * 1_000 + this.#lateMs;
-    return { positionMs, placeAtMs };
+  #placeOf({ seconds, atMs }: Place): follower.Anchor {
+    return follower.anchorAt(seconds, this.#options.now() - (systemClock.now() - atMs) + this.#lateMs);
   }
 
   /** A stream never changes its encoding, so it breaks off when the only computer with that encoding goes offline. A
    *  new stream gets another one. @returns whether the song plays on */
   async #restart(): Promise<boolean> {
     const playing = this.#playing;
-    if (!playing || playing.queue.entry !== playing.entry) return false;
+    if (!playing) return false;
     const { queue, song, restarts } = playing;
-    const isCutOff = this.#secondsOf(queue) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
+    const isCutOff = (this.#targetOf(playing) ?? Infinity) < song.durationMs / 1_000 - CUT_OFF_SECONDS;
     if (!isCutOff || restarts >= (song.versions?.length ?? 0)) return false;
-    const track = await this.#options.source.trackOf(song);
-    this.#choices += 1;
-    this.#output?.play(track, { atSeconds: this.#aimAt(queue), paused: this.#isPaused });
-    this.#playing = { ...playing, next: undefined, restarts: restarts + 1 };
+    await this.#load(song, queue, { paused: this.#isPaused });
+    this.#playing &&= { ...this.#playing, restarts: restarts + 1 };
     await this.#prepareNext();
     return true;
   }
@@ -369,10 +359,9 @@ export class Speaker<Track> {
     const { queue, next, listening } = playing;
     listening.ended();
     this.#begin(queue, next.id, next.song);
-    const turn = queue.devices.indexOf(this.#options.device);
-    if (turn === 0) await this.#tellSong();
-    // Another device tells it, unless that one has vanished.
-    else setTimeout(() => this.#enqueue(() => this.#tellForgotten()), turn * TURN_MS);
+    const delayMs = follower.reportDelayMs(queue.devices, this.#options.device);
+    if (delayMs === 0) await this.#tellSong();
+    else if (delayMs !== undefined) setTimeout(() => this.#enqueue(() => this.#tellForgotten()), delayMs);
     await this.#prepareNext();
   }
 
@@ -389,7 +378,7 @@ export class Speaker<Track> {
   async #end(): Promise<void> {
     this.#playing?.listening.ended();
     const { queue, entry } = this.#playing ?? {};
-    if (queue?.devices[0] === this.#options.device) await this.#tell({ ended: entry });
+    if (queue && follower.isPrimary(queue.devices, this.#options.device)) await this.#tell({ ended: entry });
     this.#playing = undefined;
   }
 

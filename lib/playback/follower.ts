@@ -1,0 +1,83 @@
+// The rules by which a device follows a queue, shared by speakers and the web app. They are pure: callers pass in the
+// time on the shared clock, and carry out the result on their own player.
+import type { QueueJson } from '../api/playback.ts';
+import type { Millis } from '../time.ts';
+
+/** A position in a song, and the time at which it is heard. */
+export type Anchor = Pick<QueueJson, 'placeAtMs' | 'positionMs'>;
+/** Gives a queue's position at any time. */
+export type Timeline = Anchor & Pick<QueueJson, 'entry' | 'playing'>;
+
+/** The time that each device has to report a new song, before the next device in the queue's list does. */
+const TURN_MS: Millis = 2_000;
+const OFFSET_REPORT_INTERVAL_MS: Millis = 2_000;
+
+/** Negative while devices are preparing to start in sync. */
+export const secondsAt = ({ positionMs, placeAtMs, playing }: Timeline, now: Millis): number =>
+  (positionMs + (playing ? now - placeAtMs : 0)) / 1_000;
+
+/** The position at which `entry` should be playing. Undefined if the queue is paused or at another entry, as it is
+ *  between a device moving on to the next song and the report of that. */
+export const targetSeconds = (timeline: Timeline, entry: number | undefined, now: Millis): number | undefined =>
+  timeline.playing && timeline.entry === entry ? secondsAt(timeline, now) : undefined;
+
+/** The API takes whole milliseconds for the position, so the remainder goes into the time. */
+export function anchorAt(seconds: number, heardAt: Millis): Anchor {
+  const positionMs = Math.max(0, Math.round(seconds * 1_000));
+  return { positionMs, placeAtMs: heardAt + positionMs - seconds * 1_000 };
+}
+
+/** An update that moves the queue to the position of its only device. It has no effect if someone has paused, sought or
+ *  skipped since `timeline`. */
+export const correctionOf = (timeline: Timeline, actual: Anchor): Anchor & { readonly ifBeganAtMs: Millis } => ({
+  ...actual,
+  ifBeganAtMs: timeline.placeAtMs - timeline.positionMs,
+});
+
+/** The primary device reports to the queue for all of its devices. */
+export const isPrimary = (devices: readonly string[], device: string): boolean => devices[0] === device;
+
+/** The delay before a device reports a new song, if the queue hasn't moved on by then. The devices take turns, because
+ *  the primary one may be offline. Undefined for a device that isn't playing the queue. */
+export function reportDelayMs(devices: readonly string[], device: string): Millis | undefined {
+  const turn = devices.indexOf(device);
+  return turn < 0 ? undefined : turn * TURN_MS;
+}
+
+export interface PlayerState {
+  /** Whether the player is on the queue's current song. */
+  readonly hasSong: boolean;
+  readonly isPaused: boolean;
+  /** A smaller distance from the queue's position is not worth a seek. */
+  readonly toleranceSeconds: number;
+  /** The measured position. Undefined while the player is loading. */
+  readonly seconds?: number | undefined;
+  /** The position that the player is heading for, according to the previous timeline. */
+  readonly expectedSeconds?: number | undefined;
+}
+
+export type PlayerAction = 'load' | 'none' | 'resume' | 'seek';
+
+/** Decides how a player catches up with a queue that is playing at `target` seconds. */
+export function actionFor(player: PlayerState, target: number): PlayerAction {
+  if (!player.hasSong) return 'load';
+  const positions = [player.seconds, player.expectedSeconds].filter((seconds) => seconds !== undefined);
+  const isNear = (seconds: number): boolean => Math.abs(seconds - target) <= player.toleranceSeconds;
+  if (positions.length === 0 || positions.some(isNear)) return player.isPaused ? 'resume' : 'none';
+  // A player can't seek while it is loading, and would then move the queue back to the position where it started.
+  return player.seconds === undefined ? 'load' : 'seek';
+}
+
+/** Limits how often a device reports its offset from the other devices of its queue. */
+export class OffsetThrottle {
+  #reportedAt: Millis | undefined;
+
+  /** @param offsetMs undefined while the device is playing alone, which is reported once to clear the last offset */
+  shouldReport(offsetMs: Millis | undefined, now: Millis): boolean {
+    const last = this.#reportedAt;
+    const isDue =
+      offsetMs === undefined ? last !== undefined : last === undefined || now - last >= OFFSET_REPORT_INTERVAL_MS;
+    if (isDue) this.#reportedAt = offsetMs === undefined ? undefined : now;
+    return isDue;
+  }
+}

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// First file of the command line, which every Node can read: an old one gets a sentence here, and no stack trace.
+// The entry point of the command line. Every Node version can parse it, so an old one prints a clear message instead of
+// a stack trace.
 import { readFileSync } from 'node:fs';
 
 const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {

@@ -1,21 +1,24 @@
-// Answers for simple resolvers, as Android has one. Such a resolver asks from a port of its own, hears only what comes back to
-// that port, and takes it for plain DNS (RFC 6762, 6.7).
+// Responses for legacy resolvers, such as Android's. A legacy resolver sends its query from a port of its own, only
+// receives what comes back to that port, and treats it as ordinary DNS (RFC 6762, 6.7).
 import type { RemoteInfo } from 'node:dgram';
 import type { MulticastDNS, QueryPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import { type Interface, interfaceTowards } from './interfaces.ts';
 
-/** Nobody tells a simple resolver that a record has changed. */
+/** The TTL is short because a legacy resolver is never notified that a record has changed. */
 const TTL_MAX_SECONDS = 10;
 
-/** The link on which a simple resolver waits for its answer. undefined for a full one, which asks from mDNS's own port and hears
- *  multicast. An address beyond our links is treated as a full one: nothing is sent where a forged question points. */
+/**
+ * The link on which a legacy resolver is waiting. Undefined for a full resolver, which queries from the mDNS port and
+ * receives multicast. An address outside our links counts as a full resolver, so that a forged query can't direct a
+ * response there.
+ */
 export const legacyResolverLink = (
   { address, port }: RemoteInfo,
   mdnsPort: number,
   interfaces: readonly Interface[],
 ): Interface | undefined => (port === mdnsPort ? undefined : interfaceTowards(interfaces, address));
 
-/** Without answers it says that the name has no such record, which spares the resolver its timeout. */
+/** An empty `answers` says that the name has no such record, which spares the resolver its timeout. */
 export function sendLegacyResponse(
   mdns: MulticastDNS,
   { id, questions }: QueryPacket,
@@ -24,7 +27,7 @@ export function sendLegacyResponse(
 ): void {
   const packet: ResponseOutgoingPacket = {
     id,
-    // dns-packet takes the bit that asks for unicast for a part of the class
+    // dns-packet treats the unicast-response bit as part of the class.
     questions: questions.map(({ name, type }) => ({ name, type, class: 'IN' })),
     answers: answers.map(
       (record) =>

@@ -1,6 +1,6 @@
-// What the registry of bonjour-service says, as each listener may hear it. The registry itself tells everybody all that it knows, by
-// multicast. Here each link is told only the address that this machine has there (RFC 6762, 6.2), since another one may lead
-// nowhere, as that of a container's bridge. And simple resolvers get an answer of their own.
+// Filters the responses of bonjour-service's registry, which would otherwise multicast every record on every link. Each
+// link only gets this machine's address on that link (RFC 6762, 6.2), because others, such as that of a container
+// bridge, may be unreachable. Legacy resolvers get a unicast response.
 import type { RemoteInfo } from 'node:dgram';
 import type { MulticastDNS, QueryPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import type { Interface } from './interfaces.ts';
@@ -9,11 +9,11 @@ import { sendLegacyResponse, legacyResolverLink } from './legacy-response.ts';
 
 type Records = ResponseOutgoingPacket['answers'];
 
-/** The registry of bonjour-service: it answers what was registered, and adds where an instance is to be reached. */
+/** The registry of bonjour-service. It responds with the registered records, plus the addresses of each instance. */
 export interface RecordServer {
   readonly mdns: MulticastDNS;
   register(records: Records): void;
-  /** By type and name, whatever the data. */
+  /** Matches records by type and name, ignoring their data. */
   unregister(records: Records): void;
   recordsFor(name: string, type: string): Records;
   respondToQuery(query: QueryPacket): void;
@@ -21,22 +21,22 @@ export interface RecordServer {
 
 export interface RegistryAnswersOptions {
   readonly server: RecordServer;
-  /** mDNS's own. */
+  /** The mDNS port. */
   readonly port: number;
   readonly interfaces: () => readonly Interface[];
 }
 
-/** The types of which a peer has records. */
+/** The record types that a peer publishes. */
 const TYPES = ['PTR', 'SRV', 'TXT', 'A'];
 
 const onLink = (records: Records, { address }: Interface): Records =>
   records.filter((record) => record.type !== 'A' || record.data === address);
 
-/** To be called before anybody else listens for queries. */
+/** Call this before any other query listener is added, because it removes the existing ones. */
 export function answerFromRegistry({ server, port, interfaces }: RegistryAnswersOptions): void {
   const { mdns } = server;
   const respond: MulticastDNS['respond'] = mdns.respond;
-  // bonjour-service names no receiver; who does knows what that one may hear
+  // bonjour-service never passes a destination. A caller that does has already filtered the records for it.
   mdns.respond = (packet, to?: unknown, sent?: unknown): void => {
     if (typeof to === 'object') return respond(packet, to as { port: number }, sent as () => void);
     const { answers, additionals = [] } = Array.isArray(packet) ? { answers: packet } : packet;
@@ -62,7 +62,7 @@ export function answerFromRegistry({ server, port, interfaces }: RegistryAnswers
         isAsked: [record.type, 'ANY'].includes(type),
       })),
     );
-    // the name of a type belongs to everybody, so nobody may say that it has no other record
+    // The name of a service type is shared by all hosts, so no single host may claim that it has no other record.
     if (known.some(({ record, isAsked }) => isAsked || record.type !== 'PTR')) {
       const asked = known.flatMap(({ record, isAsked }) => (isAsked ? [record] : []));
       sendLegacyResponse(mdns, query, onLink(asked, link), { ...from, link });

@@ -1,4 +1,4 @@
-// How long a song is, as people read it.
+// Formats the duration of a song for display.
 import type { Millis } from './time.ts';
 
 /** '3:07', '1:02:03'; '-' when unknown. */

@@ -1,7 +1,7 @@
-// Paths as text, for disks whose names are no UTF-8. On Linux a name is any bytes, and old disks have names in Latin-1. Node turns
-// such bytes into U+FFFD, and then nothing can open the file. Here each of them becomes a private-use character instead: byte
-// 0xE8 is U+EFE8. A name that really contains one of these characters has its three bytes written in the same way, so every path
-// comes back exactly. All other paths are plain text.
+// Represents paths that aren't valid UTF-8 as strings. On Linux a name can be any bytes, and old disks have names in
+// Latin-1. Node decodes such bytes to U+FFFD, after which the file can't be opened. Here each of them becomes a
+// private-use character instead: byte 0xE8 is U+EFE8. A name that really contains one of these characters has its three
+// bytes escaped in the same way, so every path round-trips exactly. All other paths are unchanged.
 import { isUtf8 } from 'node:buffer';
 
 const BYTE = /[\uef80-\uefff]/;
@@ -9,10 +9,10 @@ const BYTES = new RegExp(BYTE, 'g');
 const FIRST = 0xef00;
 const UTF8_BYTES_MAX = 4;
 
-/** Whether Node's text of a name may not lead back to the file: the name has to be read as bytes. */
+/** Whether Node's decoding of a name may not lead back to the file. Such a name has to be read as bytes. */
 export const mayBeLossy = (name: string): boolean => /[\uef80-\uefff\ufffd]/.test(name);
 
-/** The text of a path or name, from the bytes that the disk has. */
+/** Converts the bytes of a path or name on disk to a string. */
 export function pathFromBytes(bytes: Buffer): string {
   let text = '';
   for (let at = 0; at < bytes.length;) {
@@ -30,7 +30,7 @@ export function pathFromBytes(bytes: Buffer): string {
   return text;
 }
 
-/** What the functions of node:fs take for a path. */
+/** Converts a path to the form that node:fs needs. */
 export function pathOnDisk(path: string): string | Buffer {
   if (!BYTE.test(path)) return path;
   return Buffer.concat(
@@ -40,16 +40,16 @@ export function pathOnDisk(path: string): string | Buffer {
   );
 }
 
-/** Windows-1252 from byte 0x80 to 0x9F, with controls for bytes without a character. Above that it is Latin-1. */
+/** Windows-1252 from 0x80 to 0x9F, with control characters for unassigned bytes. Higher bytes match Latin-1. */
 const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
 
-/** Text in Windows-1252, which Node 20's TextDecoder takes for Latin-1. */
+/** Decodes Windows-1252, which Node 20's TextDecoder mistakes for Latin-1. */
 export const readWindows1252 = (bytes: Uint8Array): string =>
   Buffer.from(bytes)
     .toString('latin1')
     .replace(/[\u0080-\u009f]/g, (control) => WINDOWS_1252[control.charCodeAt(0) - 0x80] as string);
 
-/** A path for people. Bytes that are no UTF-8 are read as Windows-1252, which most such names were written in. */
+/** Formats a path for display. Invalid UTF-8 is decoded as Windows-1252, the encoding of most such names. */
 export function displayPath(path: string): string {
   return path.replace(BYTES, (character) =>
     readWindows1252(Buffer.of(character.charCodeAt(0) - FIRST)).replace(/[\u0080-\u009f]/, '\ufffd'),

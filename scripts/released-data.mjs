@@ -20,7 +20,7 @@ if (!RELEASES.includes(release)) {
 }
 
 const FIXTURE = fileURLToPath(new URL(`../test/fixtures/released-data/${release}`, import.meta.url));
-/** A disk in memory, which nobody else sees. */
+/** A private tmpfs is mounted here. */
 const DISK = '/mnt';
 const HOME = join(DISK, 'released-data');
 const SONGS = { attic: ['Lantern Street', 'Blue Hour', 'Low Tide', 'Night Bus'], hall: ['Paper Boats'] };
@@ -48,7 +48,7 @@ if (inside === undefined) {
 const musicOf = (name) => join(HOME, 'music', name);
 const dataOf = (name) => join(HOME, name);
 
-/** A machine of the house. Its owner asks it by `ask(path)`, and has it change something by `ask(path, body)`. */
+/** Starts a machine. `ask(path)` sends a GET request as its owner, and `ask(path, body)` sends a POST. */
 async function start(name, data = dataOf(name)) {
   const args = [musicOf(name), '--data', data, '--name', name, '--network', 'house', '--cache', '1MB'];
   const { http, stop } = await startProgram({ teardown: () => undefined }, program, args);
@@ -67,7 +67,7 @@ async function start(name, data = dataOf(name)) {
   return { http, authorization, ask, stop, kill };
 }
 
-/** Asks until the answer is as wanted. */
+/** Polls until the response satisfies `isWanted`. */
 async function until(ask, isWanted) {
   for (;;) {
     const answer = await ask();
@@ -261,7 +261,7 @@ await Promise.any(underWay);
 killed.kill();
 await Promise.allSettled(underWay);
 
-// LevelDB makes the others anew.
+// LevelDB recreates its log and lock files.
 const isNeeded = (path) => !/\/(LOG|LOG\.old|LOCK)$/.test(path);
 rmSync(FIXTURE, { recursive: true, force: true });
 const extras = [...(hasFormat2 ? ['app-passwords.json'] : []), ...(hasFormat3 ? ['backup.jsonl.gz'] : [])];

@@ -14,12 +14,12 @@ import { findChromium } from '../build/test/fixtures/chromium.js';
 
 const PROGRAM = fileURLToPath(new URL('../build/program/spotify-peer.js', import.meta.url));
 const BYTES_MAX = 120_000;
-/** Song that plays in the pictures. It has lyrics. */
+/** The song that is playing in the screenshots. It has lyrics. */
 const SONG = 'Please Hold';
-/** Far enough for the player to show that it plays, and for a line of the lyrics to be lit. */
+/** Long enough for the player to show progress, and for a line of the lyrics to be highlighted. */
 const LISTENED_MS = 6_000;
 
-/** Music is still on its way. */
+/** Short enough that the song is still being transferred. */
 const ON_ITS_WAY_MS = 1_500;
 const SONGS_TRIED = 12;
 
@@ -33,7 +33,7 @@ if (!isInside) {
   process.exit(status ?? 1);
 }
 
-/** Starts the demo. @returns the address of its web app, once there is something to see */
+/** Starts the demo. @returns the address of its web app, once it is ready */
 async function startDemo() {
   const demo = spawn(process.execPath, [PROGRAM, 'demo'], { stdio: ['ignore', 'pipe', 'inherit'] });
   for await (const line of createInterface({ input: demo.stdout })) {
@@ -56,14 +56,14 @@ async function playingPage(browser, { address, person = 'Inés', song = SONG, ..
   return page;
 }
 
-/** The house, in which somebody listens on two of its machines. */
+/** Captures the house page while people are listening on two machines. */
 async function takeHouse(browser, device) {
   const { machines } = await (await fetch(`${address}/api/machines`)).json();
   const [, ...others] = machines.map(({ url }) => url);
   const tomas = await playingPage(browser, { ...device, address: others[0], person: 'Tomás', song: 'Slack Water' });
   const ines = await playingPage(browser, { ...device, address });
   await ines.locator('.side a[href="/house"]').click();
-  // Some songs lie on this machine already.
+  // Skips songs that are already on this machine, because they show no transfer.
   for (let songs = 0; songs < SONGS_TRIED && (await ines.locator('.wires.broad g').count()) === 0; songs += 1) {
     await ines.locator('.player').getByRole('button', { name: 'Next', exact: true }).click();
     await ines.waitForTimeout(ON_ITS_WAY_MS);

@@ -1,4 +1,4 @@
-// Commands that show what the machines do.
+// Commands for status and troubleshooting.
 import { type Command, Option } from 'commander';
 import { allOptions, collect, examples, filePath } from './shared.ts';
 

@@ -22,11 +22,11 @@ export interface AlbumsOptions extends ListOptions {
 
 const SEEDS = 2 ** 31;
 
-/** Words that fit a single album show its songs too. */
+/** If the search matches a single album, its songs are listed too. */
 export async function albums(words: readonly string[], options: AlbumsOptions): Promise<void> {
   const asked = words.join(' ');
   const limit = limitOf(options);
-  // One seed for all pages, or an album would be on two of them.
+  // All pages use the same seed, or an album could appear on two of them.
   const seed = options.seed === undefined ? Math.floor(Math.random() * SEEDS) : wholeNumber('--seed', options.seed, 0);
   const client = await Client.any(dataFolder(options));
   const found = isIdOf('albums', asked)
@@ -74,7 +74,7 @@ export async function genres(words: readonly string[], options: ListOptions): Pr
 const limitOf = ({ limit }: ListOptions): number =>
   limit === undefined ? Number.POSITIVE_INFINITY : wholeNumber('--limit', limit, 1);
 
-/** @throws PeerError NOT_FOUND when the list is empty; programs get the empty list all the same */
+/** @throws PeerError NOT_FOUND when the list is empty. With --json, the empty list is printed first. */
 function show<Kind extends keyof Lists>(
   kind: Kind,
   found: Listed<Lists[Kind]>,

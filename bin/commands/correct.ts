@@ -1,4 +1,4 @@
-// Tags that are put right for the whole house, without touching a file.
+// Corrects tags for the whole network, without modifying any file.
 import { readFile } from 'node:fs/promises';
 import type { Input } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';

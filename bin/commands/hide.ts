@@ -1,4 +1,4 @@
-// Songs and artists that a person never wants to hear.
+// Hides and unhides songs and artists for one person.
 import type { HiddenJson } from '../../lib/api/hidden.ts';
 import type { Input } from '../../lib/api/request.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -59,7 +59,7 @@ export async function unhide(words: readonly string[], options: ProfileOptions):
   tellWritten(options, { ...shown, ...ids }, `Unhid ${nameOf(one)} for ${profile}`);
 }
 
-/** By the start of an id, by the very name, or by words of it. */
+/** Matches by id prefix, then by exact name, then by words of the name. */
 function matchHidden(hidden: readonly Hidden[], asked: string): readonly Hidden[] {
   const wanted = comparable(asked);
   const tests: ((thing: Hidden) => boolean)[] = [

@@ -1,4 +1,4 @@
-// Playlists as files: those of other programs come in, and ours go out.
+// Imports and exports playlist files.
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
@@ -18,7 +18,7 @@ import { plural, printable } from '../output/text.ts';
 import { program } from '../program.ts';
 import { findPlaylist, readPlaylist } from '../resolve/playlist.ts';
 
-/** Songs that are named when nobody has them. */
+/** The most unavailable songs to list by name. */
 const LISTED_MAX = 10;
 
 export async function importFiles(
@@ -43,7 +43,7 @@ export async function importFiles(
       imported.push(playlist);
       if (!options.json) process.stdout.write(describe(playlist));
     } catch (error) {
-      // one that cannot be read holds the others not up
+      // An unreadable file doesn't stop the others from being imported.
       process.stderr.write(`${printable(`spotify-peer: ${failureText(error, path)}`)}\n`);
       process.exitCode = FAILED;
     }
@@ -80,7 +80,7 @@ function describe({ name, songs, missing, streams }: ImportedJson): string {
   return lines.map((line) => `${printable(line)}\n`).join('');
 }
 
-/** Files in the music folders stay files until somebody wants them as playlists. */
+/** Lists the playlist files in the music folders. They are only imported on request. */
 async function listPlaylistFiles(client: Client, { json }: ProfileOptions): Promise<void> {
   const paths = await client.api('GET /api/playlists/files');
   if (json) return void process.stdout.write(`${JSON.stringify(paths)}\n`);
@@ -122,7 +122,7 @@ export async function exportFile(
   process.stdout.write(`${printable(`Exported ${plural(entries.length, 'song')} to ${output}${note}`)}\n`);
 }
 
-/** None from a peer that is not on this machine: its paths are nobody else's business. */
+/** The local paths of songs. Empty if the peer is on another machine, because it keeps its paths private. */
 async function pathsOf(client: Client, songs: readonly string[]): Promise<ReadonlyMap<string, string>> {
   const paths = new Map<string, string>();
   const all = [...new Set(songs)];

@@ -1,4 +1,4 @@
-// Music of the demo: albums by artists who do not exist, and where in the house they are.
+// The demo's music: albums by fictional artists, and the machines that have them.
 import type { Mood, Tune } from '../../lib/music/wav.ts';
 import { COVERS, type Picture } from './covers.ts';
 
@@ -10,7 +10,7 @@ interface DemoAlbum {
   readonly artist: string;
   readonly year: number;
   readonly genre: string;
-  /** Machine that has the album. An album that is everywhere has some of its songs on each machine. */
+  /** The machine that has the album. With 'everywhere', its songs are spread over all machines. */
   readonly at: Machine | 'everywhere';
   readonly cover: Picture;
   readonly mood: Mood;

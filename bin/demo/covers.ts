@@ -1,13 +1,13 @@
-// Covers of the demo's albums. Each is a ground and a few shapes, drawn when the demo starts.
+// The demo's album covers. Each is a background and a few shapes, rendered when the demo starts.
 import { crc32, deflateSync } from 'node:zlib';
 
-/** Distance from a point to the edge of a shape, negative inside. A cover is 100 wide and 100 high. */
+/** The signed distance from a point to the edge of a shape, negative inside. A cover is 100 by 100 units. */
 type Shape = (x: number, y: number) => number;
 type Colour = `#${string}`;
 
 export interface Picture {
   readonly ground: Colour;
-  /** The last one lies on top. */
+  /** Drawn from bottom to top. */
   readonly layers: readonly (readonly [Colour, Shape])[];
 }
 
@@ -148,9 +148,9 @@ function pngChunk(name: string, body: Buffer): Buffer {
   return Buffer.concat([size, named, check]);
 }
 
-/** Draws a picture as a PNG. Edges are mixed with what lies below them, so that curves look smooth. */
+/** Renders a picture as a PNG, with antialiased edges. */
 export function pngOf({ ground, layers }: Picture): Buffer {
-  // Each row begins with the number of its filter: 0 for none.
+  // Each row starts with its filter type: 0 for none.
   const row = Buffer.from([0, ...Array.from({ length: SIDE }, () => channels(ground)).flat()]);
   const pixels = Buffer.concat(Array.from({ length: SIDE }, () => row));
   for (const [colour, shape] of layers) {
@@ -158,7 +158,7 @@ export function pngOf({ ground, layers }: Picture): Buffer {
     for (let y = 0; y < SIDE; y++) {
       for (let x = 0, run = 1; x < SIDE; x += run) {
         const toEdge = (shape(((x + 0.5) * 100) / SIDE, ((y + 0.5) * 100) / SIDE) * SIDE) / 100;
-        // Pixels that are nearer than the edge are all inside, or all outside.
+        // All pixels closer than the edge are on the same side of it, so they are handled as one run.
         run = Math.max(1, Math.min(SIDE - x, Math.floor(Math.abs(toEdge) - 0.5)));
         const covered = Math.min(1, 0.5 - toEdge);
         if (covered <= 0) continue;

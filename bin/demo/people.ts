@@ -1,13 +1,13 @@
-// People of the demo, who have listened before somebody looks at it: their playlists, stars and plays.
+// The demo's users, with the playlists, likes and plays that they have when it starts.
 import type { SongJson } from '../../lib/api/songs.ts';
 import type { Client } from '../client.ts';
 
 interface Person {
   readonly name: string;
   readonly playlist: string;
-  /** Titles of its songs. The first ones are loved most. */
+  /** The titles in the playlist, favourites first. */
   readonly songs: readonly string[];
-  /** Name of an album that this person loves. */
+  /** The name of an album that this person likes. */
   readonly album: string;
 }
 
@@ -40,11 +40,11 @@ export const PEOPLE: readonly Person[] = [
   },
 ];
 
-/** How many songs of the own playlist each person loves and plays. */
+/** The number of songs from their own playlist that each person likes and plays. */
 const LOVED = 4;
 const HOUR_MS = 3_600_000;
 
-/** Lets the people make their playlists, and star and play what they love, on a machine that knows all songs. */
+/** Creates everyone's playlists, likes and plays, through a machine that knows all songs. */
 export async function seedUserData(client: Client): Promise<void> {
   const { songs } = await client.search('', 1_000);
   await Promise.all(PEOPLE.map((person) => live(person, { client, songs })));

@@ -1,8 +1,10 @@
-// Network interfaces that `--interface` names and this machine does not have now.
+// Reports network interfaces that `--interface` names but this machine doesn't currently have.
 import { networkInterfaces } from 'node:os';
 
-/** One line for a person, or undefined when all are there.
- *  @param here names of those that there are */
+/**
+ * @param here the names of the available interfaces
+ * @returns a one-line message, or undefined if none is missing
+ */
 export function missingInterfaces(
   named: readonly string[],
   here: readonly string[] = Object.keys(networkInterfaces()),

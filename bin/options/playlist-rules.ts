@@ -1,4 +1,4 @@
-// Rules of a smart playlist as people type them, and as they read them.
+// Parses the rules of a smart playlist from options, and formats them for display.
 import { PeerError } from '../../lib/errors.ts';
 import { decodeRules, type Rule, type Rules } from '../../peer/user-data/playlists/smart/rules.ts';
 import { conditionWords, orderWords, parseCondition, parseOrder } from '../../peer/user-data/playlists/smart/words.ts';
@@ -6,7 +6,7 @@ import { wholeNumber } from './whole-number.ts';
 
 export interface RuleOptions {
   readonly rule?: readonly string[] | undefined;
-  /** One rule is enough. */
+  /** A song only has to match one of the rules. */
   readonly any?: boolean | undefined;
   readonly order?: string | undefined;
   readonly limit?: string | undefined;

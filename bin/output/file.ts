@@ -1,4 +1,4 @@
-// Files that a command writes for a person: whole or not at all, and none is lost without a question.
+// Writes a command's output file atomically, and asks before overwriting.
 import { createWriteStream } from 'node:fs';
 import { realpath, stat, unlink } from 'node:fs/promises';
 import { constants } from 'node:os';
@@ -12,18 +12,21 @@ import { FAILED } from '../exit.ts';
 import { printable } from './text.ts';
 
 export interface OutputOptions {
-  /** What is to be written. */
+  /** Opens the contents to write. */
   readonly open: () => Promise<Readable>;
-  /** Name that the file could have, for somebody who names a folder only. */
+  /** Suggests a file name, for when the path is a folder. */
   readonly suggest: () => Promise<string>;
 }
 
-/** Signals on which a half of a file is removed. */
+/** The signals on which a partial file is removed. */
 const ENDING = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** A new file is written aside first, so that no half of one bears its name. Devices and pipes are written as they are.
- *  @returns whether it was written: people may say no, or end this process, which then has its exit code
- *  @throws PeerError BAD_USAGE, BAD_FILE */
+/**
+ * Writes to a temporary file and renames it, so that a partial file never has the final name. Devices and pipes are
+ * written directly.
+ * @returns false if the user declines to overwrite or interrupts the process; the exit code is then already set
+ * @throws PeerError BAD_USAGE, BAD_FILE
+ */
 export async function writeOutput(path: string, { open, suggest }: OutputOptions): Promise<boolean> {
   if (!(await mayWrite(path, suggest))) return false;
   const before = await stat(path).catch(() => undefined);
@@ -45,7 +48,7 @@ export async function writeOutput(path: string, { open, suggest }: OutputOptions
     if (aside) await unlink(aside).catch(() => undefined);
     if (stop.signal.aborted) return false;
     if (cause instanceof PeerError) throw cause;
-    // the operating system's refusals concern the file, and all else what was to be written
+    // System errors concern the output file. All other errors come from the source.
     if (/^E(?!CONNRESET)[A-Z]+$/.test(codeOf(cause) ?? ''))
       throw new PeerError('BAD_FILE', `cannot write ${path}: ${messageOf(cause)}`, { cause });
     throw cause;
@@ -60,9 +63,11 @@ const isFolder = (path: string): Promise<boolean> =>
     () => false,
   );
 
-/** @param suggest name that the file could have, for somebody who names a folder only
- *  @returns false if a person wants to keep the file that is there
- *  @throws PeerError BAD_USAGE */
+/**
+ * @param suggest suggests a file name, for when the path is a folder
+ * @returns false if the user wants to keep the existing file
+ * @throws PeerError BAD_USAGE
+ */
 export async function mayWrite(path: string, suggest: () => Promise<string>): Promise<boolean> {
   const before = await stat(path).catch(() => undefined);
   if (before?.isDirectory())
@@ -76,7 +81,7 @@ export async function mayWrite(path: string, suggest: () => Promise<string>): Pr
   return !before?.isFile() || mayOverwrite(path);
 }
 
-/** Asks in a terminal only: scripts overwrite, as they always did. */
+/** Only asks in a terminal. Scripts overwrite without a prompt. */
 async function mayOverwrite(path: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return true;
   const terminal = createInterface({ input: process.stdin, output: process.stderr });

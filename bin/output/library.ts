@@ -1,4 +1,4 @@
-// What albums, artists and genres look like in a terminal.
+// Formats albums, artists and genres for the terminal.
 import type { AlbumPageJson, TrackJson } from '../../lib/api/library.ts';
 import { formatDuration } from '../../lib/duration-text.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -45,7 +45,7 @@ export function genreTable({ items, total }: Listed<Lists['genres']>, look: Look
   return [...table(columns, rows, look), ...moreLine(total - items.length, 'genre', look.colors)].join('\n');
 }
 
-/** One album with its songs. Artists have a column where they are not all that of the album. */
+/** Formats an album with its songs. The artist column only appears if a song's artist differs from the album's. */
 export function albumText({ album, tracks }: AlbumPageJson, look: Look): string {
   const discs = new Set(tracks.map(discOf)).size;
   const various = tracks.some(({ artist }) => artist !== album.artist);

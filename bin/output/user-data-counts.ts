@@ -1,4 +1,4 @@
-// What people made, as one line for people: '3 playlists, 12 stars and 240 plays of 2 people'.
+// Summarises user data in one line: '3 playlists, 12 likes and 240 plays by 2 people'.
 import type { NetworkJson } from '../../lib/api/network.ts';
 import { plural } from './text.ts';
 

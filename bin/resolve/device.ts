@@ -1,4 +1,4 @@
-// The device of the house that somebody means by a name or the start of an id, as `devices` lists them.
+// Finds a device by its name or the start of its id, as `devices` lists them.
 import type { DeviceJson } from '../../lib/api/playback.ts';
 import { PeerError } from '../../lib/errors.ts';
 import { shortId } from '../../lib/ids.ts';
@@ -10,11 +10,11 @@ import { program } from '../program.ts';
 const ID_CHARACTERS_MIN = 4;
 
 export interface NamedDevice extends DeviceJson {
-  /** The name that people gave it, else one that tells it from others. */
+  /** The name that a user gave it, or else one derived from its machine or its user. */
   readonly called: string;
 }
 
-/** Devices that are on. */
+/** Lists the online devices with their display names. */
 export async function fetchOnlineDevices(client: Client): Promise<readonly NamedDevice[]> {
   const [devices, { peer, members }] = await Promise.all([client.api('GET /api/devices'), client.status()]);
   const machineOf = ({ machine }: DeviceJson): string =>
@@ -25,7 +25,7 @@ export async function fetchOnlineDevices(client: Client): Promise<readonly Named
   }));
 }
 
-/** @throws PeerError NOT_FOUND, BAD_USAGE with the ids of all that are called so */
+/** @throws PeerError NOT_FOUND, or BAD_USAGE with the ids of all matches if there are several */
 export function findDevice<Device extends Pick<NamedDevice, 'called' | 'id'>>(
   devices: readonly Device[],
   asked: string,

@@ -1,6 +1,7 @@
-// Logins that every machine of a closed network checks by itself: a signed text with the account, the login, its end and
-// a trace of the password. Another password or another key of the network ends it everywhere. The passwords of music apps
-// are encrypted with the same key of the network, since their protocol can be checked only with the text.
+// Login tokens that every machine of a closed network can verify on its own. A token is a signed text with the account,
+// the login, the expiry time and a fingerprint of the password. Changing the password or the network key revokes it
+// everywhere. App passwords are encrypted with the same network key, because the Subsonic protocol needs their
+// plaintext.
 import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { hex, isHalfId } from '../ids.ts';
 import { deriveFrom, type Network } from './network-key.ts';
@@ -8,17 +9,17 @@ import type { WallClock } from '../time.ts';
 
 export interface LoginToken {
   readonly account: string;
-  /** Tells this login from others of the account. */
+  /** Distinguishes this login from the account's other logins. */
   readonly login: string;
   readonly endsAt: WallClock;
-  /** Trace of the password with which it began. */
+  /** Fingerprint of the password at the time of the login. */
   readonly trace: string;
 }
 
 const FINGERPRINT_DIGITS = 16;
 const KEY_BYTES = 32;
 
-/** Some digits that change with the password, and tell nothing of it. */
+/** A few digits that change with the password but reveal nothing about it. */
 export const passwordFingerprint = (passwordHash: Uint8Array): string =>
   hex(createHash('sha256').update('spotify-peer/trace').update(passwordHash).digest()).slice(0, FINGERPRINT_DIGITS);
 
@@ -38,7 +39,7 @@ function isSigned(network: Network, text: string, signature: string): boolean {
   return given.byteLength === right.byteLength && timingSafeEqual(given, right);
 }
 
-/** @returns undefined for what no machine of this network signed. Whether it still counts is another question. */
+/** @returns undefined unless a machine of this network signed the token. Expiry and revocation are not checked here. */
 export function readLogin(network: Network, token: string): LoginToken | undefined {
   const [account, login, end, trace, signature = '', more] = token.split('.');
   if (!isHalfId(account) || !isHalfId(login) || !isHalfId(trace) || more !== undefined) return undefined;
@@ -46,7 +47,7 @@ export function readLogin(network: Network, token: string): LoginToken | undefin
   return { account, login, endsAt: Number(end), trace };
 }
 
-/** Lets a guest into one party, and nowhere else. */
+/** Admits a guest to one party and to nothing else. */
 export interface PartyPass {
   readonly party: string;
   readonly name: string;
@@ -59,7 +60,7 @@ export function signPass(network: Network, { party, name }: PartyPass): string {
   return `${text}.${signatureOf(network, text).toString('base64url')}`;
 }
 
-/** @returns undefined for what no machine of this network signed */
+/** @returns undefined unless a machine of this network signed the pass */
 export function readPass(network: Network, pass: string): PartyPass | undefined {
   const [kind, party = '', name = '', signature = '', more] = pass.split('.');
   if (kind !== PARTY || more !== undefined) return undefined;
@@ -67,7 +68,7 @@ export function readPass(network: Network, pass: string): PartyPass | undefined 
   return { party, name: Buffer.from(name, 'base64url').toString() };
 }
 
-// --- texts that only machines of the network can read
+// --- encryption with the network key
 
 const CIPHER = 'chacha20-poly1305';
 const NONCE_BYTES = 12;
@@ -75,7 +76,7 @@ const TAG_BYTES = 16;
 
 const cipherKey = (network: Network): Buffer => deriveFrom(network, 'app-passwords', KEY_BYTES);
 
-/** @param place where the text lies, so that it cannot be moved elsewhere */
+/** @param place where the text is stored. It is authenticated, so the ciphertext can't be moved elsewhere. */
 export function encryptText(network: Network, place: string, text: string): Uint8Array {
   const nonce = randomBytes(NONCE_BYTES);
   const cipher = createCipheriv(CIPHER, cipherKey(network), nonce, { authTagLength: TAG_BYTES });
@@ -83,7 +84,7 @@ export function encryptText(network: Network, place: string, text: string): Uint
   return Buffer.concat([nonce, cipher.update(text), cipher.final(), cipher.getAuthTag()]);
 }
 
-/** @returns undefined for what was sealed with another key of the network */
+/** @returns undefined if the text can't be authenticated, for example because the network key has changed */
 export function decryptText(network: Network, place: string, sealed: Uint8Array): string | undefined {
   const [nonce, body, tag] = [
     sealed.subarray(0, NONCE_BYTES),

@@ -1,13 +1,13 @@
-// Passwords of people: kept as salted hashes that are slow to guess (scrypt, RFC 7914).
+// Account passwords, stored as salted hashes that are slow to brute-force (scrypt, RFC 7914).
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
 import { PeerError } from '../errors.ts';
 
-/** A tenth of a second and 32 MiB for each guess. */
+/** Each guess costs about 100 ms and 32 MiB. */
 const COST = { N: 2 ** 15, r: 8, p: 1, maxmem: 2 ** 26 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
-/** Length of a salt with its hash. */
+/** Combined length of the salt and the hash. */
 export const PASSWORD_HASH_BYTES = SALT_BYTES + HASH_BYTES;
 
 export const PASSWORD_CHARACTERS_MIN = 8;
@@ -15,7 +15,7 @@ const CHARACTERS_MAX = 200;
 
 const hash = promisify<Buffer, Uint8Array, number, typeof COST, Buffer>(scrypt);
 
-/** The same letters typed on two keyboards are the same password. */
+/** Keyboards compose accented letters differently, and that must not change the password. */
 const normalize = (password: string): Buffer => Buffer.from(password.normalize('NFC'));
 
 /** @throws PeerError BAD_USAGE for a password that is too short or too long */
@@ -28,7 +28,7 @@ export async function hashPassword(password: string): Promise<Uint8Array> {
   return Buffer.concat([salt, await hash(normalize(password), salt, HASH_BYTES, COST)]);
 }
 
-/** Compared against when nobody has the name, so that the time of an answer does not tell who is here. */
+/** Used for unknown usernames, so that the response time doesn't reveal which accounts exist. */
 const DUMMY_HASH = new Uint8Array(PASSWORD_HASH_BYTES);
 
 export async function verifyPassword(password: string, known: Uint8Array = DUMMY_HASH): Promise<boolean> {

@@ -7,25 +7,25 @@ import { idToBytes } from '../ids.ts';
 import { decodeExtendedTags, encodeExtendedTags, type ExtendedTags, NO_EXTENDED_TAGS } from './extended-tags.ts';
 import { TAG_CHARACTERS_MAX, TAG_VALUES_MAX, VALUE_BYTES_MAX } from '../limits.ts';
 
-/** Fields of Tags that no tag gave: the names of the file and its folders did. */
+/** The fields of Tags that can be guessed from the names of the file and its folders when no tag provides them. */
 export const GUESSABLE = ['title', 'artist', 'album', 'albumArtist', 'track', 'disc', 'year'] as const;
 export type Guessable = (typeof GUESSABLE)[number];
 
 export interface Loudness {
-  /** What a player adds to reach the ReplayGain 2 level (-18 LUFS), in dB. */
+  /** The gain that a player applies to reach the ReplayGain 2 level (-18 LUFS), in dB. */
   readonly gainDb: number;
   /** The highest sample, 1 at full scale; 0 when unknown. */
   readonly peak: number;
 }
 
 export interface Cover {
-  /** Of the picture's bytes: equal pictures are one cover. */
+  /** A hash of the image, so identical images are one cover. */
   readonly id: string;
-  /** In the file's own tags, or a picture beside the file. */
+  /** Whether the image is embedded in the tags or is a file in the same folder. */
   readonly place: 'tags' | 'folder';
 }
 
-/** 32 hexadecimal digits each, as all ids here; empty when unknown. */
+/** Each id has 32 hexadecimal digits, like all our ids, and is empty when unknown. */
 export interface MusicBrainzIds {
   readonly recording: string;
   readonly track: string;
@@ -37,37 +37,37 @@ export interface MusicBrainzIds {
 
 export interface FileDetails extends ExtendedTags {
   readonly guessed: readonly Guessable[];
-  /** When the file came to its machine, and when it was last changed: Unix time, 0 when unknown. */
+  /** When the file was added to its machine, and when it was last modified. Unix time, 0 when unknown. */
   readonly addedMs: number;
   readonly changedMs: number;
   readonly compilation: boolean;
-  /** Of the disc, and discs of the album; 0 when unknown. */
+  /** The number of tracks on the disc, and of discs in the album; 0 when unknown. */
   readonly tracks: number;
   readonly discs: number;
   readonly samplesPerSecond: number;
   readonly channels: number;
   readonly bitsPerSample: number;
-  /** Silent samples that the encoder put in front and behind: a player drops them, so that an album has no gaps. */
+  /** Silent samples that the encoder added at the start and end. Players trim them for gapless playback. */
   readonly encoderDelay: number;
   readonly encoderPadding: number;
   readonly trackLoudness: Loudness | null;
   readonly albumLoudness: Loudness | null;
   readonly cover: Cover | null;
   readonly hasLyrics: boolean;
-  /** Id of the file with lyrics that lies beside this one; empty when there is none. */
+  /** The id of the sidecar lyrics file; empty when there is none. */
   readonly lyricsFile: string;
-  /** One by one, where the tags name several; Tags has them in one text. */
+  /** The individual names, if the tags list several. Tags has them joined in one string. */
   readonly artists: readonly string[];
   readonly albumArtists: readonly string[];
   readonly composers: readonly string[];
   readonly musicBrainz: MusicBrainzIds;
-  /** Equal for files of one folder of one machine, discs of an album included; empty when unknown. */
+  /** The same for all files in one folder of one machine, including an album's disc folders; empty when unknown. */
   readonly folder: string;
-  /** Ids of albums that the file was on before its tags were put right, the last first: apps keep such ids. */
+  /** The ids of the file's albums before it was retagged, newest first. Apps store such ids. */
   readonly formerAlbums: readonly string[];
-  /** Ids of artists that the file was credited to before, without `ar-`, the last first. */
+  /** The ids of the artists that the file used to be credited to, without `ar-`, newest first. */
   readonly formerArtists: readonly string[];
-  /** 'Beatles, The': as the tags want the names sorted; empty without such a tag. */
+  /** Sort names, such as 'Beatles, The'; empty without a sort tag. */
   readonly sort: {
     readonly title: string;
     readonly artist: string;
@@ -106,7 +106,7 @@ export const NO_DETAILS: FileDetails = {
 
 const check = checker('BAD_OPERATION');
 
-/** Whole numbers take fewer bytes than fractions. */
+/** Integers encode in fewer bytes than fractions. */
 const STEPS_PER_DB = 100;
 const STEPS_OF_PEAK = 10_000;
 
@@ -115,8 +115,8 @@ const encodeLoudness = (loudness: Loudness | null): unknown =>
 const encodeId = (id: string): unknown => (id === '' ? null : idToBytes(id));
 
 /**
- * A tuple whose elements can be left out from its end: what matters least, and may be longest, comes last.
- * @returns empty for NO_DETAILS
+ * Encodes a tuple that can be truncated: the least important and potentially longest elements come last.
+ * @returns an empty tuple for NO_DETAILS
  */
 export function encodeDetails(details: FileDetails): unknown[] {
   const { guessed, cover, musicBrainz: ids, sort } = details;
@@ -129,7 +129,7 @@ export function encodeDetails(details: FileDetails): unknown[] {
     [details.compilation ? 1 : 0, details.tracks, details.discs],
     [details.samplesPerSecond, details.channels, details.bitsPerSample, details.encoderDelay, details.encoderPadding],
     [encodeLoudness(details.trackLoudness), encodeLoudness(details.albumLoudness)],
-    // A file without lyrics beside it is described as before they had an id, so that its register stays the same.
+    // A file without sidecar lyrics is encoded as it was before lyrics had ids, so its register doesn't change.
     [
       cover && idToBytes(cover.id),
       cover?.place === 'folder' ? 1 : 0,
@@ -156,7 +156,7 @@ export function encodeDetails(details: FileDetails): unknown[] {
     .map((group) => (isEmpty(group) ? [] : group));
 }
 
-/** @returns NO_DETAILS for what is none: a song plays without them */
+/** @returns NO_DETAILS for a missing or invalid value, because a song can play without details */
 export function decodeDetails(value: unknown): FileDetails {
   if (value === undefined) return NO_DETAILS;
   try {

@@ -1,4 +1,4 @@
-// Playlist files on this machine: lists those in the music folders, and finds the songs that their entries mean.
+// Lists the playlist files in this machine's music folders, and matches their entries to songs.
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerError } from '../../lib/errors.ts';
@@ -40,7 +40,7 @@ export class PlaylistFiles {
     const found: string[] = [];
     const folders = [...this.#options.folders()];
     for (const folder of folders) {
-      // a folder that cannot be read is skipped, since the scanner has reported it
+      // An unreadable folder is skipped, since the scanner has reported it.
       for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
         const path = join(folder, entry.name);
         if (entry.isDirectory()) folders.push(path);

@@ -1,6 +1,6 @@
-// Lists of all songs in every order that a page can show. A list is built when somebody asks for it, as one array of
-// 4 bytes for each song. Pages read the array until something changes that the list depends on. Lists go when nobody
-// has asked for them for some minutes.
+// Lists of all songs, in every order that the web app offers. A list is built on demand, as an array of 4 bytes per
+// song. Pages are served from that array until something that it depends on changes. Lists expire after a few minutes
+// without a request.
 import { LRUCache } from 'lru-cache';
 import type { SongLettersJson, SongListJson } from '../../lib/api/song-list.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -23,14 +23,14 @@ import type { Page } from './browse.ts';
 import { toSongsJson } from './song-json.ts';
 
 export interface SongListQuery {
-  /** Words as in a search; '' for all songs. */
+  /** Search terms; '' for all songs. */
   readonly words: string;
   readonly order: 'title' | 'artist' | 'album' | 'added' | 'plays' | 'length';
   readonly descending: boolean;
   readonly only?: 'loved' | 'unplayed' | 'alone' | undefined;
-  /** Whose plays, stars and hidden songs count. Default: plays of everybody, and no hidden songs. */
+  /** The person whose plays, likes and hidden songs apply. Default: everyone's plays, and no hidden songs. */
   readonly profile?: Profile | undefined;
-  /** Version of an earlier answer to go on with. */
+  /** The version of an earlier response, to continue paging through the same list. */
   readonly version?: number | undefined;
 }
 
@@ -45,24 +45,24 @@ interface List extends SongOrder {
   readonly version: number;
   readonly durationMs: Millis;
   readonly orders: SongOrders;
-  /** Moment when its numbers stood for these songs. */
+  /** The value of `orders.moment` when the list was built. */
   readonly moment: number;
-  /** The question that it answers, without a version. */
+  /** The serialised query, without its version. */
   readonly asked: string;
   /** State of everything that it depends on. */
   readonly state: string;
 }
 
-/** Time after the last question for a list until it goes. */
+/** A list expires this long after its last request. */
 const KEPT_MS: Millis = 5 * 60_000;
-/** Songs of all kept lists together: 8 MB, or some twenty whole lists of a large library. */
+/** The limit for all cached lists together: 8 MB, or about twenty full lists of a large library. */
 const KEPT_SONGS_MAX = 2 ** 21;
-/** Short lists of many searches. */
+/** Limits the number of short lists, such as search results. */
 const LISTS_MAX = 128;
 
 interface Sources {
   readonly orders: SongOrders;
-  /** Whether only one online machine holds a song, by its number. Undefined for lists that want others too. */
+  /** Whether only one online machine holds a song, by its number. Undefined unless the list filters by this. */
   readonly isLone: ((song: number) => boolean) | undefined;
 }
 
@@ -77,22 +77,22 @@ export class SongList {
     ttlAutopurge: true,
     updateAgeOnGet: true,
   });
-  /** Lists that are being built, by question and state. */
+  /** Lists that are being built, by query and state. */
   readonly #building = new Map<string, Promise<List>>();
   #versions = 0;
-  /** Counts changes of what people made. */
+  /** Counts changes to user data. */
   #userData = 0;
 
   constructor(options: SongListOptions) {
     this.#options = options;
   }
 
-  /** Call this after people changed something. */
+  /** Call this after user data has changed. */
   userDataChanged(): void {
     this.#userData += 1;
   }
 
-  /** @throws PeerError BAD_USAGE for loved songs of nobody */
+  /** @throws PeerError BAD_USAGE if liked songs are requested without a profile */
   async page(query: SongListQuery, { limit, offset }: Page): Promise<SongListJson> {
     const { catalog, people, lives } = this.#options;
     const { songs, orders, version, durationMs } = await this.#list(query);
@@ -148,7 +148,7 @@ export class SongList {
     return building.finally(() => this.#building.delete(key));
   }
 
-  /** Tells whether only one online machine holds a song. The state differs whenever the answers may. */
+  /** Tests whether only one online machine holds a song. The state changes whenever the results may change. */
   #loneSongs(library: Library, orders: SongOrders): { readonly isLone: Sources['isLone']; readonly state: string } {
     const { lives } = this.#options;
     const online = new Set(library.holderCounts.flatMap(([holders]) => [...machinesOf(holders)].filter(lives)));
@@ -174,7 +174,7 @@ export class SongList {
     return { ...list, durationMs, moment };
   }
 
-  /** All songs in the order of a list. Orders by texts are ascending, and the list turns them around. */
+  /** All songs in the order of a list. Alphabetical orders are always ascending here, and `#build` reverses them. */
   async #ordered({ words, order, descending, only, profile }: SongListQuery, orders: SongOrders): Promise<SongOrder> {
     if (order === 'plays') {
       const { recordings } = await this.#options.catalog.library();

@@ -1,7 +1,7 @@
-// Machines tell each other of their music at this moment: to whom each sends songs, who listens through it, and which
-// devices are connected to it. Earlier versions leave out the devices.
-// CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if the sound is there, ms since]…],
-// [[device, type, person, 1 if the sound is there, µs off its place or null, network speaker?]…]]
+// The playback activity that machines report to each other: where each is sending songs, who is listening through it,
+// and which devices are connected to it. Earlier versions omit the devices.
+// CBOR: [[[to, 1 for a copy, bytes per second]…], [[player, person, song, 1 if it plays on that machine, ms since]…],
+// [[device, type, person, 1 if it plays on that machine, offset in µs or null, network speaker?]…]]
 // A network speaker is [name, volume or null, 1 if this machine drives it, problem or null].
 import { DEVICE_TYPES } from '../../lib/api/playback.ts';
 import { checker } from '../../lib/check.ts';
@@ -16,13 +16,13 @@ import type { Sending } from '../sharing/sent-bytes.ts';
 import type { NetworkSpeakerState, OpenDevice } from './open-devices.ts';
 
 export interface Listener {
-  /** Tells this player from others. */
+  /** Identifies the player. */
   readonly player: string;
   readonly person: string;
   readonly song: SongId;
-  /** Whether the sound comes out of that machine, and not of a phone that asks it for music. */
+  /** Whether the music plays on that machine itself, rather than on a phone that streams from it. */
   readonly isHere: boolean;
-  /** Time since its player told what it does. */
+  /** The time since the player's last report. */
   readonly sinceMs: Millis;
 }
 
@@ -32,7 +32,7 @@ export interface Activity {
   readonly devices: readonly OpenDevice[];
 }
 
-/** More than that nobody could tell apart on a page. */
+/** A page couldn't usefully show more than this. */
 const LISTENERS_MAX = 64;
 const DEVICES_MAX = 64;
 const PLAYER_CHARACTERS_MAX = 200;

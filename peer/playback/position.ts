@@ -1,5 +1,5 @@
-// Finds the place of a queue at a moment. The position is written only at changes: once a second would keep all disks
-// of the house busy.
+// Computes the playback position of a queue at a given time. The position is only stored when playback changes, because
+// writing it every second would keep every machine's disk busy.
 import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 import type { OwnedQueue, Queue, QueueState } from '../user-data/queues/queue.ts';
@@ -13,7 +13,7 @@ export interface Place {
   readonly playing: boolean;
 }
 
-/** Index of the song that follows by itself, skipping those that are no longer in the library; undefined at the end. */
+/** The index of the next song to play, skipping those that are no longer in the library; undefined at the end. */
 export function indexAfter({ entries, index, sounding }: QueueState, lengthOf: LengthOf): number | undefined {
   if (sounding?.repeat === 'one' && entries.length > 0) return index;
   const last = sounding?.repeat === 'all' ? index + entries.length : entries.length - 1;
@@ -24,12 +24,15 @@ export function indexAfter({ entries, index, sounding }: QueueState, lengthOf: L
   return undefined;
 }
 
-/** Time in which a device tells of the next song. A queue that is silent for longer lost its devices. */
+/** The time that a device has to report the next song. After that, the queue is assumed to have lost its devices. */
 const LOST_MS: Millis = 30_000;
 
-/** Devices tell of each new song. So a queue is in the song that they told last, or they vanished there, and the queue
- *  waits where they were heard of last. Devices that begin together agree on a moment that is still to come, and the
- *  position is below 0 until then. @param now time of the house's clock */
+/**
+ * Devices report each new song. So a queue is either within the last reported song, or its devices have vanished and it
+ * is paused at the last reported position. Devices that start together agree on a start time in the future, and the
+ * position is negative until then.
+ * @param now the time on the shared clock
+ */
 export function placeNow(queue: Queue, now: Millis, lengthOf: LengthOf): Place {
   const { songs, index, positionMs, playing, at, sounding } = queue;
   const passed = positionMs + now - (sounding?.placeAt ?? at);
@@ -46,7 +49,7 @@ const isChosenAfter = (a: OwnedQueue, b: OwnedQueue): boolean => {
   return one === other ? `${a.profile}/${a.device}` > `${b.profile}/${b.device}` : one > other;
 };
 
-/** The queue that each device follows: the one for which somebody chose it last. Every machine finds the same one. */
+/** The queue that each device follows: the one that selected it most recently. Every machine gets the same result. */
 export function queueOfEach(queues: readonly OwnedQueue[]): ReadonlyMap<DeviceId, OwnedQueue> {
   const found = new Map<DeviceId, OwnedQueue>();
   for (const queue of queues) {

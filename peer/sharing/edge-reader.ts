@@ -1,5 +1,6 @@
-// Edges are what surrounds the sound in one very file: tags and pictures before it, more tags behind it. An edge has one hash, so it is fetched whole
-// from one machine and checked before any byte of it goes out. The last ones are kept, because players ask twice.
+// Reads edges: the bytes around the audio in a particular file, such as tags and pictures before it and more tags after
+// it. An edge has a single hash, so it is fetched whole from one machine and verified before any of it is served.
+// Recent edges are cached in memory, because players request them twice.
 import { LRUCache } from 'lru-cache';
 import { fileIdOf, sha256 } from '../../lib/music/content.ts';
 import { PeerError } from '../../lib/errors.ts';
@@ -23,10 +24,10 @@ export interface EdgeReaderOptions {
   readonly local: LocalFiles;
   readonly cache: Pick<ChunkCache, 'readEdge' | 'filesOf'>;
   readonly providers: Providers;
-  /** A peer sent an edge that is not that file's. */
+  /** Called when a peer sends an edge that fails verification. */
   readonly onLiar: (peer: PeerId, file: FileId) => void;
   readonly clock?: Clock;
-  /** Edges that stay in memory after they were read. */
+  /** The size limit of the in-memory cache. */
   readonly keptBytes?: number;
 }
 
@@ -53,7 +54,7 @@ export class EdgeReader {
   async read(file: FileDescription, edge: Edge, options: EdgeRead = {}): Promise<Uint8Array> {
     const { bytes } = partOf(file, edge);
     if (bytes === 0) return new Uint8Array();
-    // Otherwise what is not that file's would be kept for it.
+    // Without this check, another file's edge could be cached under this file's id.
     if (fileIdOf(file) !== file.file) throw new PeerError('SONG_UNAVAILABLE', 'the file does not match the catalog');
     if (bytes > PREFIX_BYTES_MAX)
       throw new PeerError('TOO_LARGE', 'the file has more than 64 MiB of data before or after its audio');
@@ -65,7 +66,7 @@ export class EdgeReader {
     return found;
   }
 
-  /** Reads an edge that will be asked for, unless it is too large to be kept. Never rejects. @returns whether it is here */
+  /** Prefetches an edge, unless it is too large to cache. Never rejects. @returns whether it is now cached */
   async bring(file: FileDescription, edge: Edge, signal?: AbortSignal): Promise<boolean> {
     if (this.holds(file, edge)) return true;
     if (partOf(file, edge).bytes > EDGES_CACHED_BYTES) return false;
@@ -75,7 +76,7 @@ export class EdgeReader {
     );
   }
 
-  /** Is it in memory or in the cache? */
+  /** Whether the edge is in memory or in the disk cache. */
   holds(file: FileDescription, edge: Edge): boolean {
     return (
       partOf(file, edge).bytes === 0 ||
@@ -118,7 +119,7 @@ export class EdgeReader {
   }
 }
 
-/** @returns the edge put together of its pieces, or undefined when one is missing or of a wrong length */
+/** Assembles an edge from its pieces. @returns undefined if a piece is missing or has the wrong length */
 async function whole(
   file: FileDescription,
   edge: Edge,
@@ -138,7 +139,7 @@ async function whole(
   return pieces.length === 1 ? pieces[0] : Buffer.concat(pieces);
 }
 
-/** With its length, of which the file's id says nothing. */
+/** The key includes the length, which the file id doesn't cover. */
 const keyOf = (file: FileDescription, edge: Edge): string => `${edge}/${file.file}/${partOf(file, edge).bytes}`;
 
 const partOf = (file: FileDescription, edge: Edge): { readonly bytes: number; readonly hash: Uint8Array } =>

@@ -1,5 +1,5 @@
-// The sound of a song, byte for byte and in order, from wherever it is: own disk, else cache, else the network. A machine that dies in
-// the middle is replaced by another one, and the listener hears nothing of it.
+// Streams the audio of a song in order, from the first source that has it: the local disk, the cache or the network. If
+// a machine fails mid-song, another one takes over without a gap.
 import { LRUCache } from 'lru-cache';
 import { PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
@@ -19,14 +19,14 @@ import { LINGER_MS } from './sources.ts';
 export interface PayloadRange {
   readonly payload: PayloadId;
   readonly payloadBytes: number;
-  /** First byte, and the one after the last. */
+  /** The first byte, and the exclusive end. */
   readonly start: number;
   readonly end: number;
   /** Caches only this far ahead of the reader, because a cue track is a small part of its file. */
   readonly aheadBytes?: number | undefined;
   /** Adds nothing to the cache, and so evicts nothing. */
   readonly isUncached?: boolean | undefined;
-  /** Gives the damaged chunks of an own file as they are, because no other computer has the song. */
+  /** Serves the damaged chunks of a local file as they are, because no other computer has the song. */
   readonly isDamageAllowed?: boolean | undefined;
   readonly signal?: AbortSignal;
 }
@@ -34,9 +34,9 @@ export interface PayloadRange {
 export interface PayloadFill {
   readonly payload: PayloadId;
   readonly payloadBytes: number;
-  /** Whatever anybody listens to goes before a copy. */
+  /** Copies have lower priority than anything that is playing. */
   readonly isCopy?: boolean;
-  /** Songs that may go from the cache to make room. */
+  /** The highest class of songs that may be evicted to make room. */
   readonly evict?: Evictable;
   readonly reach?: Reach;
   readonly signal?: AbortSignal;
@@ -51,19 +51,19 @@ export interface PayloadReaderOptions {
   readonly stats?: ExchangeStats;
 }
 
-/** Chunks in memory in front of a reader whose song goes to the cache: enough to change to another machine. */
+/** The read-ahead in memory for a song that is being cached: enough to switch to another machine. */
 const NEAR_CHUNKS = 6;
-/** Chunks between two pauses of a download with a rate limit. */
+/** The number of chunks between pauses in a rate-limited download. */
 const PACED_CHUNKS = 4;
-/** Songs that go on without a reader, the last ones. */
+/** The most fetches that continue without a reader. The most recent ones are kept. */
 const LINGERING_MAX = 8;
-/** A machine's rate is shown for so long after it gave something. */
+/** A machine's transfer rate is shown for this long after its last delivery. */
 export const RATE_VISIBLE_MS: Millis = 600_000;
 
 interface Shared {
   readonly fetch: SongFetch;
   users: number;
-  /** Calls off the end that comes when nobody returns. */
+  /** Cancels the timer that ends the fetch if no reader returns. */
   stay: (() => void) | undefined;
 }
 
@@ -99,7 +99,7 @@ export class PayloadReader {
     };
   }
 
-  /** How fast each machine delivers, of those that gave something lately. */
+  /** The transfer rate of each machine that has delivered recently. */
   *rates(): Iterable<{ readonly peer: PeerId; readonly bytesPerSecond: number }> {
     const since = this.#clock.now() - RATE_VISIBLE_MS;
     for (const [peer, { bytesPerSecond, heardAt }] of this.#providers.entries()) {
@@ -107,7 +107,7 @@ export class PayloadReader {
     }
   }
 
-  /** @throws PeerError SONG_UNAVAILABLE after waiting for a machine that has it, CANCELLED when `signal` says so */
+  /** @throws PeerError SONG_UNAVAILABLE after waiting for a machine that has the song, CANCELLED if `signal` aborts */
   async *open(range: PayloadRange): AsyncGenerator<Uint8Array, void, undefined> {
     const { payload, payloadBytes, start, end, aheadBytes, isUncached = false, signal } = range;
     if (!(0 <= start && start <= end && end <= payloadBytes))
@@ -129,7 +129,7 @@ export class PayloadReader {
       for (let index = first; index <= reading.last; index++) {
         const chunk = await unlessAborted(next, signal);
         if (index < reading.last) {
-          // The disk reads the next chunk while the player takes this one.
+          // The next chunk is read while the player consumes this one.
           next = this.#chunk(reading, index + 1, range);
           next.catch(() => {});
         }
@@ -144,7 +144,11 @@ export class PayloadReader {
     }
   }
 
-  /** Brings what is missing of a song into the cache. @returns whether all of it is on this machine now @throws PeerError TOO_LARGE */
+  /**
+   * Fetches the missing chunks of a song into the cache.
+   * @returns whether the whole song is now on this machine
+   * @throws PeerError TOO_LARGE
+   */
   async fill({
     payload,
     payloadBytes,
@@ -191,7 +195,7 @@ export class PayloadReader {
     return this.#cache.complete(payload);
   }
 
-  /** Readers read on, and nothing goes on without one. */
+  /** Ends all fetches without a reader. Current readers can finish. */
   close(): void {
     this.#closed = true;
     for (const [payload, { users }] of [...this.#fetches]) if (users === 0) this.#end(payload);
@@ -200,17 +204,17 @@ export class PayloadReader {
   async #chunk(reading: Reading, index: number, { isDamageAllowed }: PayloadRange): Promise<Uint8Array> {
     const { payload } = reading;
     if (reading.isOwn) {
-      // Files that have changed are reported by LocalFiles. Here they are only one source less.
+      // LocalFiles reports files that have changed. Here, such a file is just one source fewer.
       const own = await this.#local.read(payload, index).catch(() => undefined);
       if (own) return this.#gave('own', own);
-      // The next chunk may be readable where this one is not.
+      // The next chunk may be readable even if this one isn't.
       if (own === null) reading.isOwn = false;
       const isDamageNeeded = isDamageAllowed && reading.isOwn && !this.#cache.hasChunk(payload, index);
       const damaged = isDamageNeeded && (await this.#local.readUnverified(payload, index));
       if (damaged) return this.#gave('own', damaged);
     }
     const near = reading.isCached && this.#cache.bytesMax > 0 ? NEAR_CHUNKS : READ_AHEAD_CHUNKS;
-    // The chunk before this one may still be with the player.
+    // The player may still hold the previous chunk.
     const last = Math.min(reading.last, index + near - 2, index + (reading.aheadChunks ?? near) - 1);
     for (let ahead = index; ahead <= last; ahead++) {
       if (!this.#cache.hasChunk(payload, ahead)) await reading.want(ahead);
@@ -252,10 +256,10 @@ export class PayloadReader {
     // A fetch that failed may have been replaced by another.
     if (shared?.fetch !== fetch || --shared.users > 0) return;
     if (!lingers || this.#closed || !fetch.isFilling) return this.#end(payload);
-    // The last to be left is the last to end.
+    // Reinserting moves the fetch to the end, so the oldest is ended first.
     this.#fetches.delete(payload);
     this.#fetches.set(payload, shared);
-    // A player that takes a song piece by piece is back soon, and the machine that has it may be gone by then.
+    // A player that requests a song in ranges will be back soon, and the provider may be offline by then.
     shared.stay = this.#clock.after(LINGER_MS, () => this.#end(payload));
     const lingering = [...this.#fetches].filter(([, { users }]) => users === 0);
     if (lingering.length > LINGERING_MAX) this.#end((lingering[0] as [PayloadId, Shared])[0]);
@@ -285,12 +289,12 @@ interface ReadingOptions {
   readonly leave: (fetch: SongFetch, lingers: boolean) => void;
 }
 
-/** A reader's part in the fetch of a song. It joins the fetch with the first chunk that is not on this machine. */
+/** One reader's use of a shared fetch. It joins the fetch at the first chunk that isn't on this machine. */
 class Reading {
   readonly payload: PayloadId;
   readonly last: number;
   readonly aheadChunks: number | undefined;
-  /** May one's own disk have it? */
+  /** Whether the song may be in a local file. */
   isOwn = true;
   readonly #isUncached: boolean;
   readonly #join: () => Promise<SongFetch>;
@@ -326,7 +330,7 @@ class Reading {
     if (this.#chunks.has(index)) return;
     await (this.#joining ??= this.#begin());
     if (this.#fetch === undefined || this.#isClosed) throw cancelled();
-    // A song on one's own disk needs only its damaged chunks. A fill that nobody could serve goes on when somebody can.
+    // A local song only needs its damaged chunks. A fill that had no provider resumes when one appears.
     if (!this.isOwn && !this.#fetch.isFilling && this.isCached) {
       void this.#fetch.fill(index, { chunks: this.aheadChunks });
     }
@@ -341,7 +345,7 @@ class Reading {
     this.#fetch = fetch;
   }
 
-  /** Waits for a chunk that was wanted. @throws PeerError SONG_UNAVAILABLE */
+  /** Waits for a chunk that was requested with `want`. @throws PeerError SONG_UNAVAILABLE */
   async take(index: number): Promise<Uint8Array> {
     if (this.#fetch === undefined || this.#isClosed) throw cancelled();
     return this.#fetch.take(index);
@@ -351,7 +355,7 @@ class Reading {
     if (this.#chunks.delete(index)) this.#fetch?.release(index);
   }
 
-  /** @param isOver whether the player has taken all that it asked for. One that left in the middle does not come back for more. */
+  /** @param isOver whether the player read its whole range. A player that left halfway won't be back for more. */
   close({ isOver }: { readonly isOver: boolean }): void {
     this.#isClosed = true;
     for (const index of [...this.#chunks]) this.release(index);

@@ -1,24 +1,24 @@
-// One machine that gives music, as all songs see it that are fetched here: how fast it delivers, and whether to ask it first.
+// Statistics about one provider, shared by all fetches: its transfer rate, and its rank for the next request.
 import { CHUNK_BYTES } from '../../lib/limits.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Before anything is known: 20 Mbit/s, a modest Wi-Fi. */
+/** The initial estimate in bytes per millisecond: 20 Mbit/s, a modest Wi-Fi. */
 const RATE_GUESS = 2_500;
-/** Music that is asked for in advance. A jump in the song waits behind it. */
+/** The transfer time's worth of chunks to request in advance. A seek has to wait behind them. */
 const QUEUE_MS: Millis = 100;
 const CHUNKS_MIN = 2;
 const CHUNKS_MAX = 16;
 /** Chunks that arrive together are measured together. */
 const SAMPLE_MS: Millis = 10;
 const SAMPLE_WEIGHT = 0.3;
-/** A machine that fell silent is asked after the others for so long, twice as long each time until it gives something. */
+/** A provider that stops responding is ranked last for this long. The time doubles until it delivers again. */
 const DOUBT_MS: Millis = 1_000;
 const DOUBT_MS_MAX: Millis = 16_000;
 /** Longer than a round trip and a chunk over Wi-Fi. */
 export const SILENT_MS: Millis = 75;
-/** A chunk that waits behind others comes within so many times the time of a silence. */
+/** A chunk that is queued behind others should arrive within this multiple of the silence timeout. */
 const STUCK_FACTOR = 10;
-/** Other LANs are only asked after this long a silence at home, so that a hiccup of the Wi-Fi costs no mobile data. */
+/** Other LANs are only used after this long a silence on this LAN, so that a Wi-Fi hiccup costs no mobile data. */
 export const NEARBY_SILENT_MS: Millis = 1_000;
 /** The time for which other LANs then stand in before the silent computer gets another chance. */
 const STAND_IN_MS: Millis = 10_000;
@@ -27,9 +27,9 @@ export const DISTANT_PATIENCE = 8;
 const DISTRUST_MS: Millis = 600_000;
 
 export class Provider {
-  /** Chunks that it was asked for and has not given. */
+  /** The number of chunks in flight. */
   #underWay = 0;
-  /** When it gave anything last. */
+  /** The time of its last delivery. */
   heardAt: Millis = 0;
   #rate = RATE_GUESS;
   #isMeasured = false;
@@ -45,14 +45,14 @@ export class Provider {
     return this.#isMeasured ? this.#rate * 1_000 : undefined;
   }
 
-  /** Should more be asked of it now? */
+  /** Whether it can take another request now. */
   get hasRoom(): boolean {
     return (
       this.#underWay < Math.min(CHUNKS_MAX, Math.max(CHUNKS_MIN, Math.ceil((this.#rate * QUEUE_MS) / CHUNK_BYTES)))
     );
   }
 
-  /** When it would have delivered one more chunk. A machine that fell silent comes after all others. */
+  /** The estimated time to deliver one more chunk. Unresponsive providers rank after all others. */
   rankAt(now: Millis): number {
     const penalty = (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
     return ((this.#underWay + 1) * CHUNK_BYTES) / this.#rate + penalty;
@@ -63,7 +63,7 @@ export class Provider {
     return now < this.#silentUntil;
   }
 
-  /** A listener's request to this nearby computer is still unanswered. */
+  /** Call this while a listener's request to this nearby computer is unanswered. */
   stillWaiting(askedAt: Millis, now: Millis): void {
     if (now - Math.max(askedAt, this.heardAt) >= NEARBY_SILENT_MS) this.#silentUntil = now + STAND_IN_MS;
   }
@@ -72,8 +72,10 @@ export class Provider {
     return now < this.#distrustedUntil;
   }
 
-  /** Has it given nothing for longer than a chunk takes, though it was asked? Or is the chunk that it was asked for then stuck, though
-   *  others come? */
+  /**
+   * Whether a request is overdue: either the provider has delivered nothing for longer than a chunk takes, or this
+   * chunk is stuck while others arrive.
+   */
   isLate(askedAt: Millis, now: Millis, patience: number): boolean {
     const silentMs = patience * Math.max(SILENT_MS, (2 * CHUNK_BYTES) / this.#rate);
     return now - Math.max(askedAt, this.heardAt) >= silentMs || now - askedAt >= STUCK_FACTOR * silentMs;
@@ -87,7 +89,7 @@ export class Provider {
     this.#underWay += 1;
   }
 
-  /** A request has ended. @param bytes 0 where nothing came */
+  /** Records the end of a request. @param bytes 0 if nothing arrived */
   answered(bytes: number, now: Millis): void {
     this.#underWay -= 1;
     if (bytes === 0) return;
@@ -111,7 +113,7 @@ export class Provider {
     this.#doubtMs = Math.min(DOUBT_MS_MAX, 2 * this.#doubtMs);
   }
 
-  /** The machine sent a wrong chunk or manifest. */
+  /** Call this when the provider has sent a wrong chunk or manifest. */
   distrust(now: Millis): void {
     this.#distrustedUntil = now + DISTRUST_MS;
   }

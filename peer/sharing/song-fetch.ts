@@ -1,6 +1,6 @@
-// Brings the sound of one song from the machines that have it, chunk by chunk, each checked by its hash. What a reader waits for comes
-// first, from the machine that will deliver it soonest. The rest of the song follows into the cache, so that the music outlives the
-// machine that it comes from. Readers of one song share a fetch.
+// Fetches the audio of one song from its providers, chunk by chunk, and verifies each chunk's hash. Chunks that a
+// reader is waiting for come first, from the provider that will deliver soonest. The rest of the song is then cached,
+// so that playback survives the loss of the provider. All readers of a song share one fetch.
 import { codeOf, NO_MACHINE_HAS_IT, PeerError } from '../../lib/errors.ts';
 import type { PayloadId, PeerId } from '../../lib/ids.ts';
 import { MANIFEST_BYTES_MAX, PIECE_BYTES_MAX, READ_AHEAD_CHUNKS, REQUEST_TIMEOUT_MS } from '../../lib/limits.ts';
@@ -22,14 +22,14 @@ import {
   type Urgency,
 } from './requests.ts';
 
-/** A machine that could not give a chunk may have it a little later. */
+/** The retry delay after a provider fails to deliver a chunk. It may have it a little later. */
 const REFUSAL_MS: Millis = 1_000;
-/** Rest after a machine has said that it does not have the song. */
+/** The retry delay after a provider says that it doesn't have the song. */
 const FINAL_REFUSAL_MS: Millis = 10_000;
-/** Chunks on their way to the cache at once, for a listener and for a copy. */
+/** The most chunks in flight to the cache, for a listener and for a copy. */
 const FILL_AT_ONCE = 48;
 const COPY_AT_ONCE = 4;
-/** A chunk for the cache alone is asked of a second machine so many times later. */
+/** A chunk that only the cache needs waits this many times longer before a second provider is asked. */
 const FILL_PATIENCE = 4;
 
 export interface FetchEnvironment {
@@ -37,16 +37,16 @@ export interface FetchEnvironment {
   readonly cache: ChunkCache;
   readonly clock: Clock;
   readonly providerOf: (peer: PeerId) => Provider;
-  /** A peer sent a chunk or a manifest that is not what was asked for. */
+  /** Called when a peer sends a chunk or manifest that fails verification. */
   readonly onLiar: (peer: PeerId, payload: PayloadId) => void;
-  /** A late chunk was asked of a second provider. */
+  /** Called when a late chunk is requested from a second provider. */
   readonly onHedge: () => void;
 }
 
 export interface FetchedSong {
   readonly payload: PayloadId;
   readonly payloadBytes: number;
-  /** Verified, where it is known already. */
+  /** The verified manifest, if it is already known. */
   readonly manifest: Uint8Array | null;
   /** Applies until somebody listens. */
   readonly reach?: Reach | undefined;
@@ -69,15 +69,15 @@ interface Request {
 
 class Wanted {
   readonly index: number;
-  /** Readers that will come for it; without any it is for the cache alone. */
+  /** The number of readers that need this chunk. With none, it is only fetched for the cache. */
   readers = 0;
-  /** When a reader came for it and it was not here. */
+  /** When a reader started waiting for it. */
   awaitedAt: Millis | undefined;
   bytes: Uint8Array | undefined;
   readonly requests = new Set<Request>();
-  /** Machines that could not give this chunk, and until when they are not asked again. */
+  /** The providers that failed to deliver this chunk, and when each may be asked again. */
   readonly refusals = new Map<PeerId, Millis>();
-  /** The last of these. */
+  /** The time of the latest refusal. */
   refusedAt: Millis = 0;
   readonly waiting: { readonly resolve: (bytes: Uint8Array) => void; readonly reject: (error: PeerError) => void }[] =
     [];
@@ -97,28 +97,28 @@ export class SongFetch {
   #manifest: Promise<Uint8Array>;
   #hasManifest: boolean;
   #links: readonly ChunkLink[] = [];
-  /** Does the cache take it? Undefined until it has said so. */
+  /** Whether the cache accepts the song. Undefined until it has decided. */
   #cached: boolean | undefined;
-  /** The next chunk to be looked at for the cache, and how many are left. */
+  /** The next chunk to consider for the cache, and the number left. */
   #fillAt = 0;
   #fillLeft = 0;
   #fillsPart = false;
-  /** Chunks that the cache took since it was begun with the first. */
+  /** The number of chunks cached in the current pass over the song. */
   #kept = 0;
-  /** Chunks on their way to the disk. */
+  /** The chunks that are being written to disk. */
   readonly #writing = new Set<number>();
   readonly #fills: ((isWhole: boolean) => void)[] = [];
-  /** Time since which no machine that has the song can be asked. */
+  /** The time since which no provider has been reachable. */
   #aloneSince: Millis | undefined;
   #progressAt: Millis;
-  /** Has any chunk come? */
+  /** Whether any chunk has arrived. */
   #hasBegun = false;
   #lookedAt: Millis = 0;
   #skippedLook = false;
   #callOff: (() => void) | undefined;
-  /** Nobody gave a right manifest: then there is nothing to check chunks by. */
+  /** Set if no provider sent a valid manifest, without which chunks can't be verified. */
   #failure: PeerError | undefined;
-  /** Somebody listens; otherwise it is a copy, and everything goes before it. */
+  /** Whether somebody is listening. Otherwise this is a copy, which has the lowest priority. */
   #isHeard = false;
   #reach: Reach;
 
@@ -142,17 +142,17 @@ export class SongFetch {
     return this.#failure !== undefined;
   }
 
-  /** Is the rest of the song on its way to the cache? */
+  /** Whether the rest of the song is being fetched into the cache. */
   get isFilling(): boolean {
     return this.#fills.length > 0;
   }
 
-  /** False once the cache has refused it: then a reader has to keep in memory what lies ahead. */
+  /** False once the cache has refused the song. Readers then have to keep their read-ahead in memory. */
   get isCached(): boolean {
     return this.#cached !== false;
   }
 
-  /** Brings a chunk that a reader will come for. Each call is paired with one of `release`. */
+  /** Requests a chunk that a reader will need. Each call must be paired with `release`. */
   want(index: number): void {
     const wanted = this.#wanted.get(index) ?? new Wanted(index);
     this.#wanted.set(index, wanted);
@@ -161,7 +161,7 @@ export class SongFetch {
     this.#pump();
   }
 
-  /** @returns a chunk that was wanted, verified @throws PeerError SONG_UNAVAILABLE */
+  /** Waits for a verified chunk that was requested with `want`. @throws PeerError SONG_UNAVAILABLE */
   take(index: number): Promise<Uint8Array> {
     const wanted = this.#wanted.get(index);
     if (wanted === undefined) throw new Error(`chunk ${index} was never wanted`);
@@ -177,7 +177,7 @@ export class SongFetch {
   release(index: number): void {
     const wanted = this.#wanted.get(index);
     if (wanted === undefined || --wanted.readers > 0) return;
-    // A chunk that is on its way, or waits for the cache to make room, is still wanted there.
+    // The cache still needs a chunk that is in flight, or that is waiting for the cache to make room.
     const waits =
       wanted.bytes === undefined
         ? this.#fills.length > 0
@@ -185,11 +185,13 @@ export class SongFetch {
     if (!waits) this.#drop(wanted);
   }
 
-  /** Brings what is missing into the cache, from a chunk on and then what precedes it.
-   *  @returns whether all of it is there now */
+  /**
+   * Fetches the missing chunks into the cache, starting at `from` and wrapping around.
+   * @returns whether the whole song is now cached
+   */
   fill(from: number, { isCopy = false, evict = 'wanted', chunks }: FillOptions = {}): Promise<boolean> {
     if (!isCopy) this.#hear();
-    // The cache may have dropped the song since the last fill. It takes chunks again once the file is begun anew.
+    // The cache may have evicted the song since the last fill. It accepts chunks again once the file is recreated.
     if (!this.isFilling) this.#cached = undefined;
     this.#fillAt = from;
     this.#fillsPart = chunks !== undefined;
@@ -208,7 +210,7 @@ export class SongFetch {
     for (const wanted of [...this.#wanted.values()]) this.#drop(wanted);
   }
 
-  /** Somebody listens now. What was asked for as a copy waits at its provider for all others, and is asked for anew. */
+  /** Raises the priority when somebody starts listening. Requests made for a copy are queued last, so are resent. */
   #hear(): void {
     if (this.#isHeard) return;
     this.#isHeard = true;
@@ -222,7 +224,7 @@ export class SongFetch {
     return this.#environment.clock.now();
   }
 
-  /** Looks who can be asked now. */
+  /** Refreshes the list of reachable providers. */
   meet(): void {
     this.#links = this.#reach.links(this.#environment.providers.holdersOf(this.#song.payload));
     this.#aloneSince = this.#links.length > 0 ? undefined : (this.#aloneSince ?? this.#now);
@@ -241,7 +243,7 @@ export class SongFetch {
     for (const { reject } of wanted.waiting) reject(new PeerError('CANCELLED', 'the listener disconnected'));
   }
 
-  /** Machines to ask. One that lied is among them only where there is no other. */
+  /** The providers to ask. Those that sent bad data are only included if there are no others. */
   get #trusted(): readonly ChunkLink[] {
     const now = this.#now;
     const trusted = this.#links.filter(({ peer }) => !this.#environment.providerOf(peer).isDistrusted(now));
@@ -294,16 +296,16 @@ export class SongFetch {
     this.#pump();
   }
 
-  /** The cache gets no more chunks. Those that a reader wants are still fetched. */
+  /** Stops filling the cache. Chunks that a reader needs are still fetched. */
   #endFills(isWhole: boolean): void {
     for (const end of this.#fills.splice(0)) end(isWhole);
     for (const wanted of [...this.#wanted.values()]) if (wanted.readers === 0) this.#drop(wanted);
   }
 
-  /** Adds what the cache lacks, a few chunks at a time. */
+  /** Requests the chunks that the cache lacks, a few at a time. */
   #fillOn(): void {
     if (this.#cached !== true || this.#fills.length === 0) return;
-    // Nothing is fetched beside what the player waits for before its first chunk has come.
+    // Until the first chunk arrives, only the chunks that the player is waiting for are fetched.
     if (!this.#hasBegun && [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0)) return;
     const { cache } = this.#environment;
     const atOnce = this.#isHeard ? FILL_AT_ONCE : COPY_AT_ONCE;
@@ -325,7 +327,7 @@ export class SongFetch {
       this.#cached = false;
       return this.#endFills(false);
     }
-    // A disk that was too slow for some of it is tried again.
+    // Another pass retries the chunks that the disk was too slow for.
     this.#kept = 0;
     this.#fillLeft = this.#chunks;
     this.#fillOn();
@@ -340,14 +342,14 @@ export class SongFetch {
     const wanted = this.#wanted.get(index);
     if (wanted?.readers === 0) this.#wanted.delete(index);
     if (!cache.takes) {
-      // The disk is full. The music goes on.
+      // The disk is full. Playback continues without caching.
       this.#cached = false;
       this.#endFills(false);
     }
     this.#pump();
   }
 
-  // --- whom to ask for what
+  // --- scheduling requests
 
   #pump(): void {
     if (this.#over.signal.aborted) return;
@@ -367,7 +369,7 @@ export class SongFetch {
       this.#lookLater();
   }
 
-  /** @returns who would deliver it first, of those that were not asked for it */
+  /** @returns the provider that would deliver the chunk first, among those not yet asked for it */
   #bestFor(
     { requests, refusals }: Wanted,
     { mustHaveRoom }: { readonly mustHaveRoom: boolean },
@@ -385,7 +387,7 @@ export class SongFetch {
       best = link;
       bestRank = rank;
     }
-    // Where the best has enough to do the chunk waits for it: a slower one would bring it later still.
+    // If the best provider is busy, the chunk waits for it, because a slower one would deliver even later.
     return best !== undefined && (!mustHaveRoom || this.#environment.providerOf(best.peer).hasRoom) ? best : undefined;
   }
 
@@ -436,7 +438,7 @@ export class SongFetch {
     else if (wanted.readers === 0) this.#wanted.delete(wanted.index);
   }
 
-  // --- what time brings
+  // --- timeouts
 
   #lookLater(): void {
     this.#lookedAt = this.#now;
@@ -446,7 +448,7 @@ export class SongFetch {
   #look(): void {
     this.#callOff = undefined;
     const now = this.#now;
-    // To ask for a machine's connection has one made, and that may have failed.
+    // Asking for a provider's link opens a connection, which may have failed and needs a retry.
     if (this.#links.length === 0) this.meet();
     // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row: on a busy
     // computer every timer is late, and a silent provider would go unnoticed.

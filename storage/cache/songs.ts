@@ -1,5 +1,5 @@
-// The songs of one cache, in order of use, and which of them are evicted to make room. Songs that are being read or
-// filled are never evicted, nor are those that the judge calls the last copy.
+// The songs of one cache in LRU order, and the choice of which to evict. Songs that are being read or filled are never
+// evicted, nor are those classified as the last copy.
 import type { PayloadId } from '../../lib/ids.ts';
 import type { DiskSpace } from './disk-space.ts';
 import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
@@ -7,11 +7,11 @@ import { type CacheEntry, type Evictable, EVICTION_ORDER } from './entry.ts';
 /** The eviction class of a cached song, or `last` if it must stay. @param incoming the song that needs the space */
 export type EvictionClassifier = (payload: PayloadId, incoming?: PayloadId) => Evictable | 'last';
 
-/** Files beside the songs that go before any of them. */
+/** Other files in the cache, which are evicted before any song. */
 export interface Extras {
-  /** Disk space of those that may go now. */
+  /** The size of the extras that can be evicted now. */
   readonly freeBytes: number;
-  /** Lets so many bytes go, or all that may. Resolves when their files are gone. */
+  /** Evicts this many bytes, or as many as possible. Resolves when the files are deleted. */
   drop(bytes: number): Promise<void>;
 }
 
@@ -44,39 +44,39 @@ export class CachedSongs {
     this.#disk = disk;
   }
 
-  /** Is this song still here, and no other in its place? */
+  /** Whether this entry is still cached, and hasn't been replaced by another for the same song. */
   holds(song: CacheEntry): boolean {
     return this.all.get(song.payload) === song;
   }
 
-  /** All others go before it. */
+  /** Marks a song as the most recently used. */
   touch(song: CacheEntry): void {
     this.all.delete(song.payload);
     this.all.set(song.payload, song);
   }
 
-  /** @returns how to let it go */
+  /** Protects a song from eviction. @returns a function that releases it */
   hold(payload: PayloadId): () => void {
     const hold = Symbol('hold');
     this.#held.set(hold, payload);
     return () => void this.#held.delete(hold);
   }
 
-  /** Disk space that all have reserved. */
+  /** The total disk space reserved. */
   get bytes(): number {
     let bytes = this.edgesBytes + this.companionBytes + this.extraBytes;
     for (const song of this.all.values()) bytes += song.bytes;
     return bytes;
   }
 
-  /** Reserved bytes that are not written yet: the file system still takes them for free. */
+  /** Bytes that are reserved but not yet written, which the file system still counts as free. */
   get unwrittenBytes(): number {
     let bytes = 0;
     for (const song of this.all.values()) bytes += song.unwrittenBytes;
     return bytes;
   }
 
-  /** Bytes that could be taken by evicting songs up to that class. */
+  /** The space that would be available after evicting songs up to this class. */
   roomBytes(evict: Evictable, incoming?: PayloadId): number {
     return Math.max(
       0,
@@ -84,7 +84,7 @@ export class CachedSongs {
     );
   }
 
-  /** Bytes that could be taken if all extras went. Less than 0 where the cache has too much. */
+  /** The space that would be available after evicting all extras. Negative if the cache is over its limit. */
   get leftBytes(): number {
     return this.#untakenBytes + this.extras.freeBytes;
   }
@@ -93,13 +93,13 @@ export class CachedSongs {
     return Math.min(this.bytesMax - this.bytes, this.#disk.leftBytes);
   }
 
-  /** Extras go until there is room for so many bytes. */
+  /** Evicts extras until this many bytes fit. */
   async dropExtras(bytes: number): Promise<void> {
     const missing = bytes - this.#untakenBytes;
     if (missing > 0) await this.extras.drop(missing);
   }
 
-  /** @returns songs that have to go before so many bytes are written for `song`; null where that is not enough */
+  /** @returns the songs to evict before `bytes` can be written for `song`; null if eviction can't free enough */
   victimsFor(song: CacheEntry, bytes: number, evict: Evictable): CacheEntry[] | null {
     const { victims, missing } = this.#choose(bytes - this.leftBytes, evict, song);
     if (missing <= 0) return victims;
@@ -107,7 +107,7 @@ export class CachedSongs {
     return null;
   }
 
-  /** Songs that are too much, as far as they may go. */
+  /** The songs to evict to get back under the limit, as far as any can be evicted. */
   get excess(): CacheEntry[] {
     return this.#choose(-this.leftBytes, 'wanted').victims;
   }
@@ -127,7 +127,7 @@ export class CachedSongs {
     return { victims, missing };
   }
 
-  /** In the order in which they go. */
+  /** The evictable songs, in eviction order. */
   #candidates(evict: Evictable, incoming?: PayloadId): CacheEntry[] {
     const held = new Set(this.#held.values());
     const classes = EVICTION_ORDER.slice(0, EVICTION_ORDER.indexOf(evict) + 1);

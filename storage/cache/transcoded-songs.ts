@@ -1,10 +1,9 @@
-// Songs that were transcoded for music apps, kept so that the next request gets a file with a length and exact ranges.
+// Caches songs that were transcoded for music apps, so that the next request gets a known length and exact ranges.
+// Complete files are named `<SongId>.<format>-<kbit/s>.transcoded`. Files that are being written have a further
+// `.<number>`, and are removed at the next start after a crash.
 //
-//     <SongId>.<format>-<kbit/s>.transcoded     a whole one
-//     <the same>.transcoded.<number>            one that is being written; the start after a kill removes it
-//
-// They count towards the bound of the cache that they lie in, and go before any song of it: they can be made again. The
-// least recently used goes first. One that somebody reads or writes stays.
+// They count towards the size limit of the song cache, and are evicted before any song because they can be recreated.
+// The least recently used is evicted first, but never one that is being read or written.
 import * as nodeFileSystem from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,7 +16,7 @@ import type { Extras } from './songs.ts';
 import { rename } from '../rename.ts';
 
 export const TRANSCODED = '.transcoded';
-/** Room is taken in steps, because nobody knows how long a transcoded song becomes. */
+/** Space is reserved in steps, because the size of a transcoded song isn't known in advance. */
 const STEP_BYTES = 1024 * 1024;
 const READ_BYTES = 64 * 1024;
 
@@ -47,14 +46,14 @@ export class TranscodedSongs implements Extras {
     this.#fs = fs;
   }
 
-  /** @param cache that of the same folder */
+  /** @param cache the song cache in the same folder */
   static async open(
     folder: string,
     cache: Room,
     fs: TranscodedFileSystem = { ...nodeFileSystem, rename },
   ): Promise<TranscodedSongs> {
     const songs = new TranscodedSongs(folder, cache, fs);
-    // A cache that cannot be read has said so, and holds nothing.
+    // An unreadable folder counts as empty. The song cache has already reported it.
     await songs.#load().catch(() => undefined);
     await cache.keepExtras(songs);
     return songs;
@@ -74,7 +73,7 @@ export class TranscodedSongs implements Extras {
     }
   }
 
-  // --- room
+  // --- eviction
 
   get freeBytes(): number {
     return this.#free.reduce((sum, [, { bytes }]) => sum + blockBytes(bytes), 0);
@@ -102,19 +101,19 @@ export class TranscodedSongs implements Extras {
     this.#cache.countExtras(-blockBytes(kept.bytes));
   }
 
-  /** A file that stays is met again at the next start. */
+  /** Failures are ignored, because the next start finds the file again. */
   async #unlink(name: string): Promise<void> {
     await this.#fs.unlink(join(this.#folder, name)).catch(() => undefined);
   }
 
-  // --- whole ones
+  // --- reading
 
-  /** @returns undefined when it is not here */
+  /** @returns undefined if the song isn't cached */
   bytesOf(name: string): number | undefined {
     return this.#kept.get(name)?.bytes;
   }
 
-  /** Reads [start, end). Ends early when the file has gone, which nothing but a person does to one that is read. */
+  /** Reads [start, end). Ends early if the file has vanished, which only happens when a user deletes it. */
   async *read(name: string, start: number, end: number): AsyncGenerator<Uint8Array, void> {
     const kept = this.#kept.get(name);
     if (kept === undefined) return;
@@ -141,9 +140,9 @@ export class TranscodedSongs implements Extras {
     }
   }
 
-  // --- new ones
+  // --- writing
 
-  /** @param bytes expected @returns null where there is no room */
+  /** @param bytes the expected size @returns null if there is no space */
   async create(name: string, bytes: number): Promise<TranscodedFile | null> {
     if ((await this.#cache.extraRoom()) < bytes) return null;
     const unfinished = `${name}${TRANSCODED}.${(this.#created += 1)}`;
@@ -173,11 +172,11 @@ interface TranscodedFileOptions {
   readonly remove: () => Promise<void>;
 }
 
-/** A transcoded song on its way to the disk. Listeners read it meanwhile. */
+/** A transcoded song that is being written. Listeners can read it at the same time. */
 export class TranscodedFile {
   readonly #file: FileHandle;
   readonly #options: TranscodedFileOptions;
-  /** Room that it has, in the cache's bound. */
+  /** The space reserved for it in the cache. */
   #taken = 0;
   #written = 0;
   #isKept = false;
@@ -191,7 +190,7 @@ export class TranscodedFile {
     return this.#written;
   }
 
-  /** @returns false where the cache or the disk has no room for it */
+  /** @returns false if the cache or the disk has no space */
   async write(bytes: Uint8Array): Promise<boolean> {
     const { room } = this.#options;
     try {
@@ -208,13 +207,15 @@ export class TranscodedFile {
     }
   }
 
-  /** At most 64 KiB of what is written, from `position` on. */
+  /** Reads up to 64 KiB of the bytes written so far, starting at `position`. */
   read(position: number): Promise<Uint8Array> {
     return readAt(this.#file, position, Math.min(READ_BYTES, this.#written - position));
   }
 
-  /** The song is whole, and stays. A file without its bytes would be played for ever, so they are synced first.
-   *  @returns whether it worked */
+  /**
+   * Commits the finished song. It is synced first, or a crash could leave an incomplete file that is served for ever.
+   * @returns whether it succeeded
+   */
   async keep(): Promise<boolean> {
     const { room, keep } = this.#options;
     try {
@@ -229,7 +230,7 @@ export class TranscodedFile {
     }
   }
 
-  /** After the last reader. What was not kept is gone then. */
+  /** Call this after the last reader has finished. Deletes the file unless it was committed. */
   async close(): Promise<void> {
     await this.#file.close().catch(() => undefined); // a dying disk
     if (this.#isKept) return;

@@ -1,18 +1,18 @@
-// Which of several descriptions of one sound people see: the one that most was written into. It is a total order over what is described,
-// so that every machine chooses the same.
+// Chooses which of several descriptions of the same audio is shown: the one with the most complete tags. The order is
+// total, so that every machine chooses the same one.
 import type { FileDescription } from '../../lib/music/song.ts';
 
-/** Fields that people miss. Genre and year are junk too often to count. */
+/** Counts the filled fields that matter to users. Genre and year are too often junk to count. */
 const filledIn = ({ tags: { title, artist, album, track } }: FileDescription): number =>
   [title, artist, album, track].filter((value) => value !== '' && value !== 0).length;
 
-/** Release 0.1 marks no guesses: there a title without anything else is the name of its file. */
+/** Release 0.1 doesn't mark guesses. In its descriptions, a title without other fields came from the file name. */
 function guessedIn({ details: { guessed } }: FileDescription, filled: number): number {
   const fields = guessed.filter((field) => ['title', 'artist', 'album', 'track'].includes(field)).length;
   return fields > 0 ? fields : filled === 1 ? 1 : 0;
 }
 
-/** @returns below 0 when `a` is the fuller one: by what tags say, then by what names say, then by the latest edit */
+/** @returns a negative number if `a` is more complete: by tagged fields, then guessed fields, then the latest edit */
 export function compareCompleteness(a: FileDescription, b: FileDescription): number {
   const [filledA, filledB] = [filledIn(a), filledIn(b)];
   const [guessedA, guessedB] = [guessedIn(a, filledA), guessedIn(b, filledB)];

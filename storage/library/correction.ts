@@ -1,4 +1,4 @@
-// Tags that people put right for the whole house. Files keep theirs; the library shows the corrected ones.
+// Tag corrections, which apply to the whole network. The library shows the corrected tags, and files aren't modified.
 import type { SongId } from '../../lib/ids.ts';
 import type { FileDescription, Tags } from '../../lib/music/song.ts';
 import { albumsOfTags } from './names.ts';
@@ -21,11 +21,11 @@ export interface CorrectionOrigin {
 export interface CorrectionScope {
   /** The ids under which they may be stored. */
   readonly ids: readonly SongId[];
-  /** An audio's own id is shared by all albums that have the audio, so not everything under it belongs. */
+  /** An audio's own id is shared by all albums with that audio, so some corrections under it belong to others. */
   includes(id: SongId, origin: CorrectionOrigin): boolean;
 }
 
-/** Where corrections come from. */
+/** The source of corrections. */
 export interface Corrections {
   /** The newest correction of each field within the scope. */
   of(scope: CorrectionScope): Correction | undefined;
@@ -39,7 +39,7 @@ export function corrected(file: FileDescription, correction: Correction | undefi
   const { tags: before, details } = file;
   const tags = { ...before, ...fields };
   if (genre !== undefined) tags.genre = genre === '' ? [] : [genre];
-  // the artist of the song was that of the album too
+  // The album artist was the same as the song's artist, so it changes too.
   if (fields.artist !== undefined && before.albumArtist === before.artist) tags.albumArtist = fields.artist;
   const isMoved =
     tags.album !== before.album || tags.albumArtist !== before.albumArtist || tags.artist !== before.artist;

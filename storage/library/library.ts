@@ -1,4 +1,4 @@
-// The library: the song table, and the tracks, albums, artists and genres that it amounts to.
+// The library: the song table, and the tracks, albums, artists and genres derived from it.
 import type { PeerId, SongId } from '../../lib/ids.ts';
 import type { Album, Artist, Genre, LibrarySong } from './album-artist-genre.ts';
 import { type Correction, corrected, type Corrections, everythingUnder } from './correction.ts';
@@ -60,10 +60,10 @@ export class Library {
   readonly #unreplaced = new Set<LibrarySong>();
   #hasChanged = false;
 
-  /** Grows with every song that comes, goes or changes. */
+  /** Increases whenever a song is added, removed or changed. */
   version = ++latestVersion;
 
-  /** Grows whenever the holders of a song change. */
+  /** Increases whenever the holders of a song change. */
   holdersVersion = 0;
 
   constructor({ self, corrections }: LibraryOptions) {
@@ -202,7 +202,7 @@ export class Library {
     );
   }
 
-  /** The encodings whose holders are of interest. Each combination of holders is judged only once. */
+  /** The encodings whose holders match `isWanted`, which is called once for each combination of holders. */
   *encodings(isWanted: (holders: Holders) => boolean): Generator<HeldSong> {
     const wanted = new Set(this.holderCounts.flatMap(([holders]) => (isWanted(holders) ? [holders] : [])));
     if (wanted.size === 0) return;
@@ -246,7 +246,7 @@ export class Library {
     return [...heirsBefore, ...heirs].flatMap(([pair, heir]) => (heirsBefore.has(pair) && heirs.has(pair) ? [] : heir));
   }
 
-  /** Updates tracks, albums and artists after `put`. Yields the number of entries done, so the caller can take breaks. */
+  /** Updates tracks, albums and artists after `put`. Yields the number of entries done, so the caller can pause. */
   *regroup(): Generator<number> {
     if (!this.#hasChanged) return;
     this.#hasChanged = false;

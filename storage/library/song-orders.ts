@@ -1,5 +1,5 @@
-// Orders of all songs, each built when a list asks for it. Songs are numbers of the index, so an order takes 4 bytes
-// for each song. Equal songs stand in the catalog's order: by album artist, album, disc and track.
+// Sort orders of all songs, built on demand. Songs are represented by their numbers in the index, so an order takes 4
+// bytes per song. Ties keep the catalog's order: album artist, album, disc and track.
 import { setImmediate } from 'node:timers/promises';
 import type { SongId } from '../../lib/ids.ts';
 import { LETTERS, NAMELESS } from './search/letters.ts';
@@ -10,8 +10,10 @@ export type TextOrder = 'title' | 'artist' | 'album';
 
 export interface SongOrder {
   readonly songs: Uint32Array;
-  /** Offset of the first song of each letter in LETTERS, then of the nameless songs, then the end. Empty for orders
-   *  that are not by texts. */
+  /**
+   * The offset of the first song of each letter in LETTERS, then of the nameless songs, then of the end. Empty unless
+   * the order is alphabetical.
+   */
   readonly letters: readonly number[];
 }
 
@@ -26,12 +28,12 @@ export class SongOrders {
     this.#parts = index.parts;
   }
 
-  /** Grows with every song that comes, goes or changes. */
+  /** Increases whenever a song is added, removed or changed. */
   get version(): number {
     return this.index.version;
   }
 
-  /** One more than the greatest number of a song. */
+  /** The highest song number plus one. */
   get end(): number {
     return this.#parts.songs.end;
   }
@@ -53,12 +55,12 @@ export class SongOrders {
     return this.#parts.songs.addedAt(song);
   }
 
-  /** Moment for `areNumbersValid`. */
+  /** A marker to pass to `areNumbersValid` later. */
   get moment(): number {
     return this.#parts.songs.deletions;
   }
 
-  /** Whether the numbers of an earlier moment stand for no other songs now. */
+  /** Whether no song number from an earlier `moment` has since been reused for another song. */
   areNumbersValid(moment: number): boolean {
     return this.#parts.songs.areSame(moment);
   }
@@ -83,7 +85,7 @@ export class SongOrders {
     return { songs: ordered, letters: startsOf(letters) };
   }
 
-  /** @param valueOf a whole number below 2^32 */
+  /** @param valueOf returns an integer below 2^32 */
   byValue(valueOf: (song: number) => number, { descending }: { readonly descending: boolean }): SongOrder {
     const { songs, releases } = this.#parts;
     const all = releases.all(songs.size);
@@ -91,13 +93,13 @@ export class SongOrders {
   }
 }
 
-/** Songs by a value. Those of equal values stay in their order. */
+/** Sorts songs by a value. The sort is stable. */
 function reordered(songs: Uint32Array, valueOf: (song: number) => number): Uint32Array {
   const order = indexesBy(songs.length, (i) => valueOf(songs[i] as number));
   return numbersOf(songs.length, (i) => songs[order[i] as number] as number);
 }
 
-/** @param letters of the songs of a list, ascending */
+/** @param letters the letter of each song in a list, ascending */
 function startsOf(letters: Uint32Array): readonly number[] {
   const starts = new Array<number>(NAMELESS + 2).fill(0);
   for (const letter of letters) starts[letter + 1] = (starts[letter + 1] as number) + 1;
@@ -106,7 +108,7 @@ function startsOf(letters: Uint32Array): readonly number[] {
   return starts;
 }
 
-/** The same order from its end to its beginning, but for nameless songs: they stay last. */
+/** Reverses an order, except that nameless songs stay last. */
 export function reversed({ songs, letters }: SongOrder): SongOrder {
   const named = letters[NAMELESS] ?? songs.length;
   const turned = songs.slice();
@@ -114,8 +116,10 @@ export function reversed({ songs, letters }: SongOrder): SongOrder {
   return { songs: turned, letters };
 }
 
-/** Where each letter begins.
- *  @param order.descending whether it was reversed */
+/**
+ * The offset at which each letter starts.
+ * @param order.descending whether the order was reversed
+ */
 export function lettersOf(
   { letters }: SongOrder,
   { descending }: { readonly descending: boolean },

@@ -1,5 +1,6 @@
-// What is known of the files in the music folders: in memory, in the store, and as it was told to everybody. Store and callbacks get one
-// change after the other. A change that the store did not take is taken back, so that a later look finds it once more.
+// Keeps the state of the files in the music folders consistent between memory, the store and the listener that
+// announces them. Changes reach the store and the callbacks in order. If the store rejects a change, it is rolled back,
+// so that a later scan finds it again.
 import { LRUCache } from 'lru-cache';
 import type { SongId } from '../../lib/ids.ts';
 import { LOST_FILES_REMEMBERED_MAX } from '../../lib/limits.ts';
@@ -17,31 +18,31 @@ import type { ScannedFile } from './scan-file.ts';
 export type { FileStore, KnownFile };
 
 export interface Acceptance {
-  /** A person wants to keep the file as it is now, even if that looks like damage. */
+  /** The user has accepted the file as it is now, even if it looks damaged. */
   readonly isAccepted?: boolean;
 }
 
 export interface FileListener {
-  /** A song that was not there before. Files that the store knew at the start are not told again. The store has it already. */
+  /** Called for a new song, after it has been stored. Not called for files that the store had at startup. */
   onFound(file: KnownFile, manifest: Uint8Array): void | Promise<void>;
-  /** The same file with other tags, audio, cue tracks or path. `manifest` is null when its sound was not read again. */
+  /** Called when a file's tags, audio, cue tracks or path change. `manifest` is null if the audio wasn't reread. */
   onChanged(before: KnownFile, after: KnownFile, manifest: Uint8Array | null): void | Promise<void>;
-  /** Deleted, or no song any more. The store has forgotten it already. */
+  /** Called when a file is deleted or is no longer a song, after the store has been updated. */
   onLost(file: KnownFile): void | Promise<void>;
 }
 
 export interface KnownFilesOptions {
   readonly store: FileStore;
   readonly listener: FileListener;
-  /** How tags are read now. */
+  /** Identifies the current way of reading tags. */
   readonly readAs: string;
-  /** The store took the last change of these paths. */
+  /** Called when the latest change to these paths has been stored. */
   readonly onKept: (paths: readonly string[]) => void;
-  /** It did not, and they are known again as they were. */
+  /** Called when storing a change has failed, and these paths have been rolled back. */
   readonly onTakenBack: (paths: readonly string[], error: unknown) => void;
 }
 
-/** A file with new tags keeps the time when it came, and names its former albums and artists: apps remember those. */
+/** A retagged file keeps the time when it was added, and lists its former albums and artists, whose ids apps store. */
 function inheritHistory(description: FileDescription, before: FileDescription): FileDescription {
   const { details } = description;
   const addedMs = before.details.addedMs || details.addedMs;
@@ -56,7 +57,7 @@ function withHistory(file: KnownFile, before: FileDescription | null | undefined
   return { ...file, description: inheritHistory(description, before), ...(cue && { cue: { ...cue, tracks } }) };
 }
 
-/** What says the same needs no new word to all machines. */
+/** An unchanged description doesn't need to be announced again. */
 const isSameDescription = (a: FileDescription, b: FileDescription): boolean =>
   a.song === b.song && a.file === b.file && Buffer.compare(encodeHolding(a), encodeHolding(b)) === 0;
 
@@ -70,12 +71,12 @@ function isDescribedAlike(a: KnownFile, b: KnownFile): boolean {
 
 export class KnownFiles {
   readonly index = new FileIndex();
-  /** Why files are no songs; those the store knows, and those of this run. */
+  /** The reasons why files aren't songs, both from the store and from this run. */
   readonly problems = new Map<string, string>();
   /** Problems with cue sheets, by the path of the audio file whose scan found them. */
   readonly #cueProblems = new Map<string, readonly Problem[]>();
   readonly #options: KnownFilesOptions;
-  /** Taggers that rename a file write it anew: what was known of its song still holds. */
+  /** Recently deleted songs. Some taggers rename a file by rewriting it, and its history must carry over. */
   readonly #lost = new LRUCache<SongId, FileDescription>({ max: LOST_FILES_REMEMBERED_MAX });
   #queue: Promise<void> = Promise.resolve();
 
@@ -83,7 +84,7 @@ export class KnownFiles {
     this.#options = options;
   }
 
-  /** Resolves when everything so far was kept and told. */
+  /** Resolves when all changes so far have been stored and announced. */
   get settled(): Promise<void> {
     return this.#queue;
   }
@@ -97,7 +98,7 @@ export class KnownFiles {
     return [...byPath.values()];
   }
 
-  /** Takes in what the store knows. @param isOver stops in the middle */
+  /** Loads the files from the store. @param isOver stops the loading early */
   async load(isOver: () => boolean): Promise<void> {
     for await (const file of this.#options.store.all()) {
       if (isOver()) return;
@@ -109,7 +110,7 @@ export class KnownFiles {
     return this.#options.store.get(path);
   }
 
-  /** A file was read, and is a song. */
+  /** Records a file that was scanned as a song. */
   learn(seen: SeenFile, { description, manifest, hasUnreadSheets, ...scanned }: ScannedFile, how?: Acceptance): void {
     const { path, ctimeMs, disk } = seen;
     const sheetStamp = hasUnreadSheets ? UNREAD_SHEETS : seen.sheetStamp;
@@ -117,13 +118,13 @@ export class KnownFiles {
     this.#keep({ path, ctimeMs, disk, sheetStamp, ...scanned, description, readAs, problem: null }, manifest, how);
   }
 
-  /** A file was read, and as long as it does not change it is none. */
+  /** Records that a file isn't a song, so that it is skipped until it changes. */
   refuse({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk }: SeenFile, problem: string, how?: Acceptance): void {
     const { readAs } = this.#options;
     this.#keep({ path, sizeBytes, mtimeMs, ctimeMs, inode, disk, description: null, readAs, problem }, null, how);
   }
 
-  /** A song's tags cannot be read any more: it stays what it was, and is not read for that again. */
+  /** Keeps the description of a song whose tags can no longer be read, and doesn't retry them. */
   leave(before: KnownFile, { ctimeMs, disk, sheetStamp }: SeenFile): void {
     this.#keep({ ...before, ctimeMs, disk, sheetStamp, readAs: this.#options.readAs }, null);
   }
@@ -137,7 +138,7 @@ export class KnownFiles {
     });
   }
 
-  /** A file is gone, or could not be read. @param problem why it could not */
+  /** Removes a file that was deleted or is unreadable. @param problem why it couldn't be read */
   forget(path: string, problem?: string): void {
     this.index.delete(path);
     this.#cueProblems.delete(path);

@@ -1,5 +1,5 @@
-// Whether a file's sound has to be read again. After a change of its status, or an update that reads more of its tags, the two ends of
-// the file are enough: a whole disk then takes minutes instead of hours.
+// Decides whether a file's audio has to be hashed again. After a change to its status, or an update that reads more
+// tags, checking both ends of the file is enough. A whole disk then takes minutes instead of hours.
 import type { FileDescription } from '../../lib/music/song.ts';
 import type { ByteSource } from './byte-source.ts';
 import { type Between, type FileHashes, hashRange } from './hash-file.ts';
@@ -11,15 +11,15 @@ export interface OpenFile {
   readonly descriptor: number;
   readonly source: ByteSource;
   readonly layout: Layout;
-  /** Of an Ogg file. */
+  /** Set for Ogg files only. */
   readonly stream: OggStream | undefined;
 }
 
-/** Whether tags can lie in the ends of the file alone. Where no layout was understood they are among the sound. */
+/** Whether tags can only be at the ends of the file. If the layout wasn't recognised, they are part of the payload. */
 const hasTagsAtEnds = ({ container, payload }: Layout, size: number): boolean =>
   container === 'mp3' || container === 'aac' || payload.end - payload.start < size;
 
-/** Release 0.1 gave no length to FLAC from a pipe, and hours to recordings of internet radio. */
+/** Release 0.1 stored no duration for FLAC written to a pipe, and a duration of hours for internet radio recordings. */
 function isLengthKnown({ source, layout, stream }: OpenFile, known: FileDescription): boolean {
   if (known.details.changedMs > 0) return true;
   const page = stream && parseOggPage(source.read(layout.payload.start, OGG_HEADER_BYTES + 255));
@@ -27,8 +27,8 @@ function isLengthKnown({ source, layout, stream }: OpenFile, known: FileDescript
 }
 
 /**
- * @param known the file as it was described when it had this size and time
- * @returns its hashes, or undefined when they may be others now
+ * @param known the description from when the file last had this size and modification time
+ * @returns its hashes, or undefined if they may have changed
  * @throws PeerError FILE_CHANGED
  */
 export function knownHashes(

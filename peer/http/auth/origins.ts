@@ -1,6 +1,5 @@
-// Which names lead to this machine, and whose pages ask it. Browsers say both, in Host and Origin. A page may go on
-// here when the machine that served it has gone. So pages of other machines of this network may read the API, and
-// pages of all other sites read nothing.
+// Checks the Host and Origin headers of requests. A page can fail over to this machine when the one that served it goes
+// offline. So pages from other machines of this network may read the API, and pages from all other sites may not.
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import type { FastifyRequest } from 'fastify';
@@ -8,15 +7,19 @@ import { type Address, isLoopback, isPrivate } from '../../../discovery/address.
 import { ownAddresses } from '../../../discovery/interfaces.ts';
 import { forwardedAddresses } from './proxy.ts';
 
-/** Page that sends a request: `here` was served under the Host of the request, `house` by a machine of this network.
- *  Programs name no page, nor do browsers when a page reads from its own machine. */
+/**
+ * The origin of a request: `here` was served under the request's Host, and `house` by a machine of this network.
+ * Programs send no Origin, nor do browsers when a page reads from its own machine.
+ */
 export type PageOrigin = 'none' | 'here' | 'house' | 'foreign';
 
-/** Whether pages of other machines may use a path. Music apps have rules of their own, below /rest. */
+/** Whether pages from other machines may use a path. Music apps have their own rules, under /rest. */
 const isShared = (path: string): boolean => path.startsWith('/api/') || path.startsWith('/play/');
 
-/** Answer to a browser that asks before it sends a request from another machine's page. Chromium remembers the
- *  answer for two hours at most, and checks each request all the same. */
+/**
+ * The response to a CORS preflight from another machine's page. Chromium caches it for at most two hours, and still
+ * checks each request.
+ */
 export const PREFLIGHT = {
   'access-control-allow-methods': 'GET, POST',
   'access-control-allow-headers': 'authorization, content-type, range, if-range, if-match',
@@ -32,7 +35,7 @@ export function hostnameOf(host: string): string | undefined {
 const socketAddressOf = (request: FastifyRequest): string =>
   (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '');
 
-/** The client's address, for rate limits. Only a proxy on this computer is believed about whom it serves. */
+/** The client's address, for rate limits. Forwarded addresses are only trusted from a proxy on this computer. */
 export function addressOf(request: FastifyRequest): string {
   const address = socketAddressOf(request);
   return (isLoopback(address) ? forwardedAddresses(request).at(-1) : undefined) ?? address;
@@ -48,7 +51,7 @@ export function isLocalRequest(request: FastifyRequest): boolean {
   return isLoopback(address) || address === localAddressOf(request);
 }
 
-/** Address of an http page; undefined for an origin that no browser would send for one. */
+/** The address of an http origin; undefined if no browser would send this origin for an http page. */
 function pageAddress(origin: string): Address | undefined {
   const url = URL.canParse(origin) ? new URL(origin) : undefined;
   if (url?.protocol !== 'http:' || url.origin !== origin) return undefined;
@@ -58,7 +61,7 @@ function pageAddress(origin: string): Address | undefined {
 export interface OriginsOptions {
   /** Whether another machine of the network serves its page at exactly this address, or did within the last day. */
   readonly servesPageAt: (address: Address) => Promise<boolean>;
-  /** Names by which others reach this machine, beyond its own hostname, in lower case. */
+  /** The names by which others reach this machine, apart from its hostname, in lower case. */
   readonly names: () => readonly string[];
 }
 
@@ -96,7 +99,7 @@ export class Origins {
     return isPrivate(name) || ownAddresses().includes(name) || !isPrivate(socketAddressOf(request));
   }
 
-  /** Whether another page than those of this machine sends the request. Cookies of the browser do not count then. */
+  /** Whether the request is cross-origin. The browser's cookies are then ignored. */
   isElsewhere({ headers: { host, origin } }: FastifyRequest): boolean {
     if (origin === undefined) return false;
     const own = `http://${host}`;
@@ -111,10 +114,10 @@ export class Origins {
     return page && (await this.#isHouse(page, request)) ? 'house' : 'foreign';
   }
 
-  /** Headers that let a page of another machine read the answer, and no other page. */
+  /** The CORS headers that let pages from other machines of the network, and no other pages, read the response. */
   async headersFor(request: FastifyRequest): Promise<Readonly<Record<string, string>>> {
     if (!isShared(request.url)) return {};
-    // Browsers keep answers, and must not show one page what another page was allowed.
+    // Browsers cache responses, and must not reuse one origin's permission for another.
     const vary = { vary: 'Origin' };
     if ((await this.pageOf(request)) !== 'house') return vary;
     return {
@@ -129,7 +132,7 @@ export class Origins {
     const own = ownAddresses();
     const client = addressOf(request);
     const isFromHere = isLoopback(client) || own.includes(client);
-    // `localhost` is the machine of the browser.
+    // `localhost` refers to the browser's machine.
     const hosts = !isLoopback(host) ? [host] : isFromHere ? ['127.0.0.1', ...own] : [client];
     const isOwn = this.#names().includes(host) || hosts.some((one) => own.includes(one));
     if (port === request.socket.localPort && isOwn) return true;

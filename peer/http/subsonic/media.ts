@@ -25,7 +25,7 @@ const FOR_EVER = 'max-age=31536000, immutable';
 export const streamOfCall = ({ request, parameters }: Call): StreamRequest =>
   streamOf(request, `${parameters.maybeText('u')} ${parameters.maybeText('c')}`);
 
-/** The bytes of the file as its owner has it. @param options.exact whether only the id's own encoding will do */
+/** Sends the original file, unmodified. @param options.exact whether only the id's own encoding will do */
 export async function sendOriginal(
   call: Call,
   song: SongId,
@@ -61,7 +61,7 @@ async function download(call: Call): Promise<null> {
 
 const small = new Thumbnails();
 
-/** Id of the cover that an app means: apps also ask by the ids of songs, albums, artists and playlists. */
+/** Resolves an id to a cover id. Apps also request covers by the ids of songs, albums, artists and playlists. */
 async function resolveCoverId(call: Call, shown: string): Promise<string | null> {
   const { peer } = call;
   const thing = parseSubsonicId(shown);
@@ -76,7 +76,7 @@ async function resolveCoverId(call: Call, shown: string): Promise<string | null>
     case 'artist':
       return (await library.artist(thing.id))?.artist.cover ?? null;
     case 'playlist':
-      // A deleted playlist has the placeholder too.
+      // A deleted playlist also gets the placeholder.
       return coverOfPlaylist(call, playlistIdOf(shown)).catch(() => null);
     default:
       return null;
@@ -94,7 +94,7 @@ async function sendCover(call: Call): Promise<null> {
     id === null ? null : await (size === undefined ? read() : small.get(id, size, read)).catch(() => null);
   const type = picture === null ? undefined : pictureTypeOf(picture);
   const isMeant = picture !== null && type !== undefined;
-  // The placeholder of a cover whose machine is off is not kept: the cover comes back with the machine.
+  // The placeholder for a cover on an offline machine isn't cached, because the cover will be available again.
   if (isMeant || id === null) reply.header('cache-control', isMeant && shown === `co-${id}` ? FOR_EVER : A_DAY);
   if (isMeant) reply.type(type).send(picture);
   else reply.type('image/png').send(placeholder());
@@ -105,7 +105,7 @@ async function sendCover(call: Call): Promise<null> {
 
 async function lyricsOf({ peer, reply }: Call, song: SongId): Promise<LyricsJson | null> {
   return (await peer.session()).music.pictures.lyrics(song, goneSignal(reply)).catch((error: unknown) => {
-    // its machine is off: as good as none, and apps ask for them with each song
+    // Lyrics on an offline machine count as none, because apps request them for every song.
     if (error instanceof PeerError) return null;
     throw error;
   });

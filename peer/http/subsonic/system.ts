@@ -1,9 +1,9 @@
-// Calls about the server and who uses it.
+// Calls about the server and its users.
 import { comparable } from '../../../lib/typed-names.ts';
 import { Refusal } from './response.ts';
 import type { Call, Endpoints } from './endpoint.ts';
 
-/** Parts of the protocol that came later. An app uses one only if it is listed here. */
+/** OpenSubsonic extensions. An app only uses one if it is listed here. */
 const EXTENSIONS = {
   apiKeyAuthentication: [1],
   formPost: [1],
@@ -14,10 +14,10 @@ const EXTENSIONS = {
   topSongsByArtistId: [1],
 } as const;
 
-/** They take ffmpeg. */
+/** These extensions need ffmpeg. */
 const TRANSCODING = { transcodeOffset: [1], transcoding: [1] } as const;
 
-/** One folder holds everything: apps offer a choice where there are several. */
+/** A single folder holds everything, because apps would offer a choice between several. */
 export const FOLDER = { id: 0, name: 'Music' } as const;
 
 const shown = (username: string, { isGuest }: { readonly isGuest: boolean }): object => ({
@@ -68,7 +68,7 @@ export const system: Endpoints = {
   getUser,
   getUsers: (call) => ({ users: { user: [userNamed(call.who.name, call)] } }),
   getScanStatus: scanStatus,
-  // Machines notice changed files themselves.
+  // Machines detect changed files on their own, so no scan is started.
   startScan: scanStatus,
   getMusicFolders: () => ({ musicFolders: { musicFolder: [FOLDER] } }),
 };

@@ -1,26 +1,28 @@
-// Sorts very many texts without stopping the event loop for long. Texts are compared word by word. The first words of
-// most texts differ, so a sort of plain numbers does most of the work, and only texts that begin alike are compared.
+// Sorts a large number of texts without blocking the event loop for long. Texts are compared word by word. Most differ
+// in their first word, so a numeric sort does most of the work, and only texts with the same start are compared.
 import { setImmediate } from 'node:timers/promises';
 import { grown } from './arena.ts';
 import { NAMELESS } from './letters.ts';
 import type { Texts } from './texts.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** More than any list has entries. A value of 32 bits and an index below it still fit into one exact number. */
+/** Exceeds the length of any list. A 32-bit value and an index below this still fit into one safe integer. */
 const INDEXES = 2 ** 21;
-/** Texts compared before the event loop gets its turn: some 5 ms. */
+/** The number of texts to compare before yielding to the event loop: about 5 ms of work. */
 const TEXTS_PER_TURN = 8_192;
 const WORDS_OF_MOST_TEXTS = 6;
 
-/** Numbers that `numberOf` gives for the indexes from 0 on. Several times as quick as `Uint32Array.from`. */
+/** An array of `numberOf(i)` for each index. Several times faster than `Uint32Array.from`. */
 export function numbersOf(length: number, numberOf: (index: number) => number): Uint32Array {
   const numbers = new Uint32Array(length);
   for (let i = 0; i < length; i++) numbers[i] = numberOf(i);
   return numbers;
 }
 
-/** Indexes from 0 to `length - 1` in the order of their values. Equal values stay in the order of the indexes.
- *  @param valueOf a whole number below 2^32 */
+/**
+ * Sorts the indexes from 0 to `length - 1` by their values. The sort is stable.
+ * @param valueOf returns an integer below 2^32
+ */
 export function indexesBy(length: number, valueOf: (index: number) => number): Float64Array {
   const keys = new Float64Array(length);
   for (let i = 0; i < length; i++) keys[i] = valueOf(i) * INDEXES + i;
@@ -35,14 +37,16 @@ export interface SortedTexts {
   readonly letters: Uint32Array;
 }
 
-/** Sorts texts as people expect it of a list. Equal texts stay in the order in which they come. Texts that change
- *  meanwhile may end up in their former place. */
+/**
+ * Sorts texts in the order that users expect in a list. The sort is stable. Texts that change during the sort may end
+ * up in their old position.
+ */
 export async function sortTexts(
   ids: Uint32Array,
   { texts, vocabulary }: { readonly texts: Texts; readonly vocabulary: Vocabulary },
 ): Promise<SortedTexts> {
   const { length } = ids;
-  // Words of all texts one after the other, since comparing them in their packed form takes several times as long.
+  // The words of all texts are unpacked into one array, because comparing them packed takes several times as long.
   let words = new Uint32Array(length * WORDS_OF_MOST_TEXTS) as Uint32Array;
   const starts = new Uint32Array(length + 1);
   for (let i = 0; i < length; i++) {
@@ -63,7 +67,7 @@ export async function sortTexts(
   for (let i = 0; i < end; i++) words[i] = (places[words[i] as number] as number) + 1;
 
   await setImmediate();
-  /** Place of a word, 0 after the last one. */
+  /** The rank of a text's word in the vocabulary, or 0 past the end of the text. */
   const wordAt = (i: number, word: number): number =>
     word < lengthOf(i) ? (words[(starts[i] as number) + word] as number) : 0;
   const compare = (a: number, b: number): number => {
@@ -77,7 +81,7 @@ export async function sortTexts(
   };
   const order = indexesBy(length, (i) => wordAt(i, 0) || 2 ** 32 - 1);
   let compared = 0;
-  /** Sorts neighbours that have the same words before `word`. */
+  /** Sorts each run of texts whose words before `word` are equal. */
   const refine = async (from: number, until: number, word: number): Promise<void> => {
     for (let start = from, next = from; start < until; start = next) {
       const first = wordAt(order[start] as number, word - 1);

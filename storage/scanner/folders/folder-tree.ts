@@ -13,9 +13,9 @@ export interface FolderTreeOptions {
   readonly roots: readonly string[];
   readonly index: FileIndex;
   readonly stat?: StatOf;
-  /** Leave out files that seem to be stored only in the cloud. */
+  /** Skips files that seem to be stored only in the cloud. */
   readonly skipsPlaceholders?: boolean;
-  /** Called for a folder that is new or back again, before it is listed, so that a watch begun then misses nothing. */
+  /** Called before a new or returning folder is listed, so that a watcher started here misses nothing. */
   onFolder(folder: FoundFolder): void;
 }
 
@@ -30,7 +30,9 @@ export class FolderTree {
     this.#folders = new KnownFolders(this.#stat);
   }
 
-  /** Adds the folders whose songs may take their cover from one of these: the album around scans, and its discs. */
+  /**
+   * Adds the folders whose songs may take their cover from these: the parent of an artwork folder, and disc folders.
+   */
   withCoverUsers(folders: ReadonlySet<string>): Set<string> {
     const albums = new Set([...folders].map((path) => (ARTWORK_FOLDER.test(basename(path)) ? dirname(path) : path)));
     const discs = this.#options.index
@@ -46,15 +48,15 @@ export class FolderTree {
     );
   }
 
-  /** @param asked folders to look at, without those below that are known; undefined looks at all */
+  /** @param asked the folders to scan, without their known subfolders; undefined scans everything */
   look(asked?: ReadonlySet<string>): Promise<Look> {
     return new FolderLook({ ...this.#options, stat: this.#stat, folders: this.#folders, asked }).run();
   }
 
   /**
-   * Looks at music folders and at the disks below them only. It is cheap, and takes nothing in.
-   * @returns whether one cannot be read now, or is empty where a disk was; undefined where one is not what it was at the last
-   *   look, and the next one has to say more
+   * Checks only the music folders and the disks mounted below them. This is cheap, and changes no state.
+   * @returns whether one is unreadable, or is an empty mount point; undefined if one has changed since the last scan,
+   * so that only the next scan can tell
    */
   async isRootMissing(): Promise<boolean | undefined> {
     const { roots, index } = this.#options;
@@ -64,7 +66,7 @@ export class FolderTree {
       .filter((disk) => roots.some((root) => isBelow(disk, root)));
     const populated = index.populated();
     let same = true;
-    // one after the other: where they hang, one thread does
+    // Checked in sequence, so that hanging mounts block only one thread.
     for (const folder of new Set([...roots, ...disks])) {
       try {
         const identity = identityOf(await this.#stat(folder));
@@ -80,7 +82,7 @@ export class FolderTree {
   }
 }
 
-/** Absolute real paths; a folder inside another one is named once. */
+/** Resolves folders to absolute real paths, and drops those inside another one. */
 export async function rootsOf(folders: readonly string[]): Promise<string[]> {
   const paths = new Set<string>();
   for (const folder of folders)

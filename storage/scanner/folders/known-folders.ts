@@ -1,12 +1,12 @@
-// The folders that were found by the last looks. A folder that several paths lead to belongs to the first of them.
+// The folders found by previous scans. A folder that is reachable by several paths belongs to the first of them.
 import { dirname } from 'node:path';
 import { identityOf, type Place, type StatOf } from './folder.ts';
 
 export class KnownFolders {
   readonly #places = new Map<string, Place>();
-  /** Path of a folder by its identity. */
+  /** Maps a folder's identity to its path. */
   readonly #owners = new Map<string, string>();
-  /** Folders that could not be read at the last look, with the reason. They stay known as they were before. */
+  /** Folders that the last scan couldn't read, with the reason. Their previous state is kept. */
   missing: ReadonlyMap<string, string> = new Map();
   readonly #stat: StatOf;
 
@@ -34,7 +34,7 @@ export class KnownFolders {
     return this.#owners.get(identity);
   }
 
-  /** Whether a folder is there and is the one that was found under its path. */
+  /** Whether the path still leads to the folder that was found there. */
   async isUnchanged(path: string): Promise<boolean> {
     const known = this.#places.get(path);
     return (
@@ -46,7 +46,7 @@ export class KnownFolders {
     );
   }
 
-  /** All of them, by the folder around them. */
+  /** All folders, grouped by parent. */
   byParent(): Map<string, string[]> {
     const children = new Map<string, string[]>();
     for (const path of new Set([...this.#places.keys(), ...this.missing.keys()])) {

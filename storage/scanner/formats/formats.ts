@@ -1,12 +1,12 @@
-// The one table of audio formats. A new format is a row here, and a walk in a `layout-….ts` where a tagger changes more of its
-// files than both ends.
+// The table of audio formats. A new format needs a row here. If taggers change more than the two ends of its files, it
+// also needs a parser in a `layout-….ts`.
 
 export type Container = keyof typeof CONTAINERS;
 
 interface ContainerFormat {
-  /** How such a file begins behind its leading tags; '.' is any byte. Without one the container is found by its frames. */
+  /** Signatures that follow any leading tags; '.' matches any byte. Other containers are detected by their frames. */
   readonly starts: readonly string[];
-  /** By which the tag parser knows it: it would otherwise guess by the file's name. */
+  /** The MIME type for the tag parser, which would otherwise guess from the file name. */
   readonly parser: string;
 }
 
@@ -17,7 +17,7 @@ export const CONTAINERS = {
   ogg: { starts: ['OggS'], parser: 'audio/ogg' },
   wav: { starts: ['RIFF....WAVE', 'RF64....WAVE', 'BW64....WAVE'], parser: 'audio/wav' },
   aiff: { starts: ['FORM....AIFF', 'FORM....AIFC'], parser: 'audio/aiff' },
-  // `ftyp` comes first today; files of QuickTime's ancestors begin with any of the others
+  // Modern files start with `ftyp`. Old QuickTime files may start with any of the other boxes.
   mp4: {
     starts: ['ftyp', 'moov', 'mdat', 'free', 'skip', 'wide', 'pnot'].map((box) => `....${box}`),
     parser: 'audio/mp4',
@@ -37,14 +37,14 @@ export const CONTAINERS = {
 export interface Format {
   readonly container: Container;
   readonly codec: string;
-  /** What the parser calls the codec, where a container can hold several. */
+  /** Matches the parser's name for the codec, if the container can hold several. */
   readonly parsed?: RegExp;
-  /** A file's usual extension; the first of those that are looked at in a music folder. */
+  /** The extensions that the scanner accepts. The first is the usual one. */
   readonly extensions: readonly [suffix: string, ...others: string[]];
   readonly contentType: string;
 }
 
-/** A codec without a row in its container is called by its own name, and the container's first row gives the rest. */
+/** A codec without a row keeps its own name, and takes the other fields from its container's first row. */
 const FORMATS: readonly Format[] = [
   { container: 'mp3', codec: 'mp3', parsed: /layer 3/i, extensions: ['mp3', 'mpga'], contentType: 'audio/mpeg' },
   { container: 'mp3', codec: 'mp2', parsed: /layer 2/i, extensions: ['mp2', 'mpa', 'm2a'], contentType: 'audio/mpeg' },
@@ -78,19 +78,19 @@ const BY_EXTENSION: ReadonlyMap<string, Format> = new Map(
   [...FORMATS].reverse().flatMap((format) => format.extensions.map((extension) => [extension, format])),
 );
 
-/** Whether a file of this extension, without its dot, is looked at at all. What is in it decides the rest. */
+/** Whether the scanner opens files with this extension (without the dot). Their contents determine the format. */
 export const isAudioExtension = (extension: string): boolean => BY_EXTENSION.has(extension.toLowerCase());
 
-/** @param suffix a file's usual extension, as a description has it */
+/** @param suffix the usual extension, as stored in a file description */
 export const contentTypeOf = (suffix: string): string =>
   BY_EXTENSION.get(suffix)?.contentType ?? 'application/octet-stream';
 
-/** @param suffix as a description has it */
+/** @param suffix the usual extension, as stored in a file description */
 export const containerOf = (suffix: string): Container => BY_EXTENSION.get(suffix)?.container ?? 'mp3';
 
 export const isMatroska = (container: Container): boolean => container === 'matroska' || container === 'webm';
 
-/** @param codec as the parser calls it; '' when it does not say. One without a row keeps its name */
+/** @param codec the parser's name for it, or '' if unknown. A codec without a row keeps this name. */
 export function formatOf(container: Container, codec: string): Format {
   const formats = FORMATS.filter((format) => format.container === container);
   const [first] = formats as [Format];
@@ -101,7 +101,10 @@ export function formatOf(container: Container, codec: string): Format {
 const startsLike = (head: Buffer, start: string): boolean =>
   head.byteLength >= start.length && [...start].every((byte, i) => byte === '.' || head[i] === byte.charCodeAt(0));
 
-/** @param head a file's first bytes behind its tags @returns undefined for frames without a container, and for anything else */
+/**
+ * @param head the first bytes after any leading tags
+ * @returns undefined for raw frames and for unknown formats
+ */
 export function containerAt(head: Buffer): Container | undefined {
   const [found] =
     Object.entries(CONTAINERS).find(([, { starts }]) => starts.some((start) => startsLike(head, start))) ?? [];

@@ -1,11 +1,13 @@
-// How long the streams of an Ogg file play, by the granule positions of their pages. A position is the number of samples
-// up to a page's end, so that the last one is the length. A recording of internet radio begins in mid-stream, hours above zero:
-// there the position at which it begins is taken off.
+// Computes the duration of an Ogg file from the granule positions of its pages. A position counts the samples up to the
+// end of a page, so the last one is the length. A recording of internet radio starts mid-stream, hours above zero, so
+// its starting position is subtracted.
 import type { OggPage } from './layout-ogg.ts';
 
 const GRANULE_NONE = -1n;
 
-/** Whether a stream whose first page with sound is this one was captured after it had begun: its packets cannot reach that far. */
+/**
+ * Whether a stream was captured mid-stream: the position of its first audio page is too high for that page's packets.
+ */
 export const isInMidStream = (
   { granule, packetsEnded }: Pick<OggPage, 'granule' | 'packetsEnded'>,
   packetSamplesMax: number,
@@ -13,15 +15,15 @@ export const isInMidStream = (
 
 export class OggLength {
   readonly #packetSamplesMax: number;
-  /** Samples of the streams before this one, where several are chained in a file. */
+  /** The samples of earlier streams in a chained file. */
   #before = 0;
-  /** The first page that is above zero: headers are at zero. */
+  /** The first page with a position above zero. Header pages are at zero. */
   #first: OggPage | undefined;
   #granule = 0;
-  /** Packets behind the first page. */
+  /** The number of packets after the first page. */
   #packets = 0;
 
-  /** @param packetSamplesMax samples of the longest packet that the codec allows */
+  /** @param packetSamplesMax the number of samples in the longest packet that the codec allows */
   constructor(packetSamplesMax: number) {
     this.#packetSamplesMax = packetSamplesMax;
   }
@@ -34,7 +36,7 @@ export class OggLength {
     this.#packets = 0;
   }
 
-  /** Call for each page that is whole: one that is cut off does not play. */
+  /** Call for each complete page. A truncated page doesn't play. */
   addPage(page: OggPage): void {
     if (page.granule === GRANULE_NONE) return;
     this.#granule = Number(page.granule);
@@ -46,13 +48,13 @@ export class OggLength {
     return this.#before + this.#granule - this.#start();
   }
 
-  /** The position at which the stream begins: 0 unless its first page is farther on than its packets can reach. */
+  /** The stream's starting position: 0 unless it was captured mid-stream. */
   #start(): number {
     if (this.#first === undefined || !isInMidStream(this.#first, this.#packetSamplesMax)) return 0;
     const [granule, packets] = [Number(this.#first.granule), this.#first.packetsEnded];
-    // Positions that fall are damaged, and tell nothing about the start.
+    // Decreasing positions are corrupt, and say nothing about the start.
     if (this.#granule < granule) return 0;
-    // The first page's packets are taken to be as long as the others are on average.
+    // The packets of the first page are assumed to be of average length.
     const average = this.#packets === 0 ? this.#packetSamplesMax : (this.#granule - granule) / this.#packets;
     return granule - Math.min(packets * this.#packetSamplesMax, Math.round(average * packets));
   }

@@ -3,7 +3,7 @@
 import type { CodePage } from './page-reader.ts';
 
 export interface Sample {
-  /** Code pages in which this language was written; UTF-8 goes without saying. */
+  /** The code pages that were used for this language, apart from UTF-8. */
   readonly pages: readonly CodePage[];
   readonly text: string;
 }

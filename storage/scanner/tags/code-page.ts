@@ -1,6 +1,6 @@
-// The code page of tags that claim to be Latin-1. Old Windows taggers wrote the page of their country instead. The texts of a folder
-// are read in every page, and the page wins in which they look most like a language. Western text keeps a lead: a right tag that
-// is "repaired" is worse than a wrong one that stays.
+// Detects the code page of tags that claim to be Latin-1. Old Windows taggers wrote their local code page instead. The
+// texts of a folder are decoded with every code page, and the one that looks most like a language wins. Western text
+// gets a head start, because "repairing" a correct tag is worse than leaving a wrong one.
 import { readWindows1252 } from '../../../lib/path-bytes.ts';
 import { SAMPLES } from './code-page-samples.ts';
 import { Language } from './language.ts';
@@ -8,13 +8,14 @@ import { type CodePage, readIn } from './page-reader.ts';
 
 export { type CodePage, codePageNamed } from './page-reader.ts';
 
-/** Bounds of the work for one folder: about 6 KB say enough. */
+/** Limits on the work per folder. About 6 KB of text is enough to decide. */
 const TEXTS_MAX = 64;
 const TEXT_BYTES_MAX = 96;
 
 /**
- * Bits by which a page has to beat windows-1252. UTF-8 needs none, since hardly any other text is valid in it. More is asked of
- * pages that are seldom seen in tags, and most of those that share their letters with windows-1252.
+ * The margin in bits by which a code page has to beat windows-1252. UTF-8 needs none, since hardly any other text is
+ * valid UTF-8. The margin is higher for pages that are rare in tags, and highest for those that share letters with
+ * windows-1252.
  */
 const LEAD_BITS: Record<CodePage, number> = {
   'windows-1252': 0,
@@ -35,19 +36,22 @@ const LEAD_BITS: Record<CodePage, number> = {
 };
 /** Two pages that are closer than this cannot be told apart. */
 const AMBIGUITY_BITS = 3;
-/** Lead of the page that a person named, over all others: enough for what cannot be told, and too little for plain western text. */
+/**
+ * The bonus for the code page that the user configured: enough to settle ambiguous text, but not to override clearly
+ * western text.
+ */
 const NAMED_BITS = 20;
-/** Price of a text in UTF-8 or windows-1252 among texts of another page, such as one French song in a Chinese folder. */
+/** The penalty for a UTF-8 or windows-1252 text among those of another page, like a French song in a Chinese folder. */
 const OUTLIER_BITS = 10;
 
-/** For each byte of a text that a page cannot have written: more than any real text costs. */
+/** The cost per byte of a text that is invalid in a code page. It exceeds the cost of any real text. */
 const UNREADABLE_BITS = 20;
-/** For each byte of valid UTF-8 in one script, whatever its language: a long text is not valid by chance. */
+/** The cost per byte of valid UTF-8 in a single script, in any language. A long text isn't valid by chance. */
 const UTF8_BITS = 5.5;
-/** For half a character at the end: it may as well be a whole one of another page. */
+/** The cost of a truncated last character, which could equally be a complete one in another code page. */
 const CUT_BITS = 12;
 
-/** First and last character of the rows that hold a page's everyday characters. */
+/** The range of codes that holds the common characters of each multibyte code page. */
 const EVERYDAY_ROWS: Partial<Record<CodePage, readonly [number, number]>> = {
   gbk: [0xb0a1, 0xd7f9],
   big5: [0xa440, 0xc67e],
@@ -69,7 +73,7 @@ interface Reader {
 }
 let readers: readonly Reader[] | undefined;
 
-/** Learnt when the first such tag comes: most libraries have none. */
+/** Trains the language models on first use, because most libraries have no such tags. */
 function allReaders(): readonly Reader[] {
   if (readers) return readers;
   const known = SAMPLES.map(({ pages, text }) => ({
@@ -106,7 +110,7 @@ function costIn({ page, languages }: Reader, bytes: Uint8Array): number {
 const isAscii = (bytes: Uint8Array): boolean => bytes.every((byte) => byte < 0x80);
 const headOf = (bytes: Uint8Array): Uint8Array => bytes.subarray(0, TEXT_BYTES_MAX);
 
-/** What each page costs for one text. In every page, a text may be a stranger. */
+/** The cost of one text in each code page, capped at its cost as an outlier. */
 function costsOf(bytes: Uint8Array): Map<CodePage, number> {
   const costs = new Map(allReaders().map((reader) => [reader.page, costIn(reader, bytes)]));
   const stranger = Math.min(costs.get('utf-8') ?? Infinity, costs.get('windows-1252') ?? Infinity) + OUTLIER_BITS;
@@ -114,9 +118,9 @@ function costsOf(bytes: Uint8Array): Map<CodePage, number> {
 }
 
 /**
- * The code page of one folder's titles, artists and albums: the raw bytes, without padding. 'windows-1252' when in doubt.
- * A single short title is often enough; an album nearly always is.
- * @param named a person's answer for what cannot be told
+ * Detects the code page of one folder's titles, artists and albums, given as raw bytes without padding. Returns
+ * 'windows-1252' when in doubt. A single short title is often enough; an album nearly always is.
+ * @param named the code page that the user configured for ambiguous text
  */
 export function codePageOf(texts: readonly Uint8Array[], named?: CodePage): CodePage {
   // A name that all songs share counts once.
@@ -140,7 +144,7 @@ export function codePageOf(texts: readonly Uint8Array[], named?: CodePage): Code
   return best[0];
 }
 
-/** Never throws. A text of the folder that is not in the folder's page is read as UTF-8 or windows-1252, whichever it is. */
+/** Never throws. A text that doesn't fit the folder's code page is decoded as UTF-8 or windows-1252 instead. */
 export function decodeText(bytes: Uint8Array, page: CodePage): string {
   if (isAscii(bytes)) return readWindows1252(bytes);
   const head = headOf(bytes);

@@ -1,4 +1,4 @@
-// What a file's tags and headers say beyond title, artist and album: read once with them, for everything that is built on songs.
+// Extracts a file's metadata beyond title, artist and album. It is read in the same pass, for all features that use it.
 import { coverId } from '../../../lib/music/sidecars.ts';
 import type { Cover, FileDetails, MusicBrainzIds } from '../../../lib/music/file-details.ts';
 import { TAG_VALUES_MAX } from '../../../lib/limits.ts';
@@ -57,7 +57,7 @@ function musicBrainzIds({ common }: ParsedTags): MusicBrainzIds {
   };
 }
 
-/** The front cover, else the first picture. */
+/** The front cover, or else the first picture. */
 export function pictureIn({ common }: ParsedTags): Uint8Array | undefined {
   const pictures = (common.picture ?? []).filter(({ data }) => data.byteLength > 0);
   return (pictures.find(({ type }) => type === 'Cover (front)') ?? pictures[0])?.data;
@@ -76,7 +76,7 @@ function creditIn(
   const { native } = texts;
   const { frames, list, sorts } = CREDIT_NAMES[field];
   const parsed = texts.all(field);
-  // The parser has cut the names in ID3v2.3 at every '/', and dropped the spaces that tell "A / B" from "AC/DC".
+  // The parser splits ID3v2.3 names at every '/', and drops the spaces that distinguish "A / B" from "AC/DC".
   const written = (parsed.joint === '/' ? native.find(frames) : parsed).texts.filter((text) => !isUnknownArtist(text));
   const isSeveral = written.length > 1 || written[0]?.includes('/') === true;
   const credits = isSeveral ? written : [shown];
@@ -87,7 +87,7 @@ export interface DetailsWith {
   readonly texts: TagTexts;
   readonly silence: Silence;
   readonly shown: { readonly artist: string; readonly albumArtist: string };
-  /** What lies beside the file. */
+  /** The cover and lyrics from sidecar files. */
   readonly beside: Pick<FileDetails, 'cover' | 'lyricsFile'>;
   /** Whether the tags hold lyrics. */
   readonly hasLyrics: boolean;

@@ -1,5 +1,5 @@
-// What the other files of a folder say about a music file: the code page of its old tags, a picture beside it, lyrics, and how the
-// files are named. Asked once for a folder, since its files are read one after the other.
+// Information about a music file that comes from the rest of its folder: the code page of legacy tags, sidecar covers
+// and lyrics, and the naming pattern. It is computed once per folder, since a folder's files are scanned consecutively.
 import { closeSync, openSync, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import { lyricsId } from '../../../lib/music/sidecars.ts';
@@ -15,7 +15,7 @@ import { type FolderNames, folderNamesOf } from './guess-tags.ts';
 import { type Id3v2, readId3v2 } from './id3v2.ts';
 import { type Latin1Texts, latin1TextsOf } from './latin1-texts.ts';
 
-/** A file that is read, and the ID3v2 tag at its start. */
+/** A file that is being scanned, and the ID3v2 tag at its start. */
 export interface TaggedFile {
   readonly source: ByteSource;
   readonly id3v2: Id3v2 | undefined;
@@ -25,7 +25,7 @@ class FolderFacts {
   readonly covers: FolderCovers;
   readonly #folder: string;
   readonly #names: readonly string[];
-  /** By the names of the songs that they belong to. */
+  /** Lyrics files, keyed by the name of their song. */
   readonly #lyrics: ReadonlyMap<string, string>;
   #songs: readonly Latin1Texts[] | undefined;
   #songNames: FolderNames | undefined;
@@ -38,7 +38,7 @@ class FolderFacts {
     this.#lyrics = lyricsAmong(names);
   }
 
-  /** For files without tags alone: a large folder takes some milliseconds. */
+  /** Computed only for untagged files, because a large folder takes several milliseconds. */
   get songNames(): FolderNames {
     return (this.#songNames ??= folderNamesOf(this.#audioFiles));
   }
@@ -47,26 +47,29 @@ class FolderFacts {
     return this.#names.filter((name) => !name.startsWith('.') && isAudioExtension(extname(name).slice(1)));
   }
 
-  /** The id of the lyrics that lie beside a file; empty when there are none. */
+  /** The id of a file's sidecar lyrics; empty when there are none. */
   async lyricsFor(path: string): Promise<string> {
     const bytes = await lyricsFor(path, this.#lyrics);
     return bytes === undefined || bytes.byteLength === 0 ? '' : lyricsId(bytes);
   }
 
-  /** @param named the code page that a person named for what cannot be told @returns reads the tags of one file that do not say theirs */
+  /**
+   * @param named the code page that the user configured for ambiguous text
+   * @returns a decoder for those of the file's tags that don't declare their encoding
+   */
   decoderFor({ source, id3v2 }: TaggedFile, named: CodePage | undefined): (bytes: Uint8Array) => string {
     let page: CodePage | undefined;
     return (bytes) => {
       if (page === undefined) {
         const { album, texts } = latin1TextsOf(source, id3v2);
-        // The tags of WAV files are not among these.
+        // `latin1TextsOf` doesn't cover the tags of WAV files.
         page = this.#codePageOf({ album, texts: texts.length > 0 ? texts : [bytes] }, named);
       }
       return decodeText(bytes, page);
     };
   }
 
-  /** An album was tagged by one program on one computer, so that its songs together show what a single title cannot. */
+  /** An album is tagged by one program on one computer, so its songs together give more evidence than one title. */
   #codePageOf(song: Latin1Texts, named: CodePage | undefined): CodePage {
     if (song.album === '') return codePageOf(song.texts, named);
     const known = this.#pages.get(song.album);
@@ -103,7 +106,7 @@ function readLatin1Texts(path: string): Latin1Texts | undefined {
 
 const changedAt = (path: string): number => statSync(pathOnDisk(path), { throwIfNoEntry: false })?.ctimeMs ?? 0;
 
-/** The facts of the folder that was asked for last, as long as nothing came to it or left it. */
+/** Caches the facts of the most recent folder, until a file is added to it or removed. */
 export class FolderFactsCache {
   #last: { readonly folder: string; readonly stamp: number; readonly facts: FolderFacts } | undefined;
 

@@ -1,7 +1,8 @@
-// What a path says of a song, for files without tags: "Nora Feld/Blue Hour (2011)/01 - Lantern Street.mp3".
+// Guesses the tags of an untagged file from its path: "Nora Feld/Blue Hour (2011)/01 - Lantern Street.mp3".
 //
-// Some guesses are wrong. Two rules keep those harmless: a doubtful number stays in the title, and a folder's name ends up as artist
-// or album, so that a search finds the song by it. The names of all files in a folder decide together what the folder is.
+// Some guesses are wrong. Two rules keep those harmless: an ambiguous number stays in the title, and a folder's name
+// ends up as the artist or album, so that searching for it finds the song. The names of all files in a folder together
+// decide what kind of folder it is.
 import {
   DISC,
   GENRES,
@@ -18,38 +19,41 @@ import {
   withoutGuests,
 } from './path-words.ts';
 
-/** Texts are '' and numbers 0 where the path says nothing. */
+/** Fields that the path doesn't provide are '' or 0. */
 export interface Guess {
   /** Never empty. */
   readonly title: string;
   readonly artist: string;
   readonly album: string;
-  /** Empty when it is the artist. */
+  /** Empty when it equals the artist. */
   readonly albumArtist: string;
   readonly track: number;
   readonly disc: number;
   readonly year: number;
 }
 
-/** What the names of a folder's files say together. */
+/** The naming pattern of a folder's files. */
 export interface FolderNames {
-  /** Numbers in front of names, as they are written: "01", "12", "A1". None where most names have no number. */
+  /** The leading numbers as written: "01", "12", "A1". Empty unless most names have one. */
   readonly numbers: ReadonlySet<string>;
   readonly isNumbered: boolean;
-  /** Artists in front of titles, by `keyOf`. */
+  /** The artists that precede titles, normalised with `keyOf`. */
   readonly artists: ReadonlySet<string>;
-  /** The artist of the whole folder: one for all songs, or VARIOUS_ARTISTS. Empty when the names do not say. */
+  /** The artist of the whole folder: the one that all songs share, or VARIOUS_ARTISTS. Empty if unknown. */
   readonly artist: string;
 }
 
-/** What the folders say: nothing, one name that may be an artist or an album, or the album. Some numbers count in a folder alone. */
+/**
+ * How much the folders reveal: nothing, one name that may be an artist or an album, or the album. Some number patterns
+ * only count as track numbers inside a folder.
+ */
 const LOOSE = 0;
 const IN_FOLDER = 1;
 const ON_ALBUM = 2;
-/** Other numbers count only where more files of the folder are numbered like them. */
+/** Other patterns only count if further files in the folder are numbered in the same way. */
 const AMONG_OTHERS = 'among others';
 
-/** "Track 03", as rippers call a song that they do not know, and "Track 03 - Title". */
+/** Matches "Track 03", a ripper's name for an unknown song, and "Track 03 - Title". */
 const TRACK =
   /^(?:audio ?)?(?:track|titel|piste|pista|traccia|faixa|spår|трек|トラック)[ .#-]?(?:no\.?)? ?(?<track>\d{1,3})(?:\.cdda|(?: [-–—]|[.:]) (?<title>.+))?$/i;
 export function isTrackNumber(title: string): boolean {
@@ -57,7 +61,7 @@ export function isTrackNumber(title: string): boolean {
   return found !== null && found.groups?.['title'] === undefined;
 }
 
-/** Numbers in front of titles; the first pattern that fits counts. "99 Luftballons", "7 Seconds" and "1-800-273-8255" fit none. */
+/** Patterns for track numbers; the first match wins. "99 Luftballons", "7 Seconds" and "1-800-273-8255" match none. */
 const NUMBERS: readonly (readonly [
   examples: string,
   needs: typeof LOOSE | typeof IN_FOLDER | typeof AMONG_OTHERS,
@@ -74,15 +78,15 @@ const NUMBERS: readonly (readonly [
   ],
   ['01-Title; 01.Title; 01Title', LOOSE, /^(?<track>0\d)(?:[-.]|(?=[\p{Lu}\p{Lo}]))(?<title>.+)$/u],
   ['5. Title; 12 - Title; [12] Title', IN_FOLDER, /^[([]?(?<track>\d{1,3})(?:[)\].]| [-–—]) (?<title>.+)$/],
-  // Alone these are "21 Guns", "21 Savage - Title", "101 Dalmatians" and "A1 - Take on Me".
+  // On their own, these could be "21 Guns", "21 Savage - Title", "101 Dalmatians" and "A1 - Take on Me".
   ['12 Title; 12 Artist - Title', AMONG_OTHERS, /^(?<track>[12]\d)[ .-](?<title>\D.*)$/],
   ['103 Title', AMONG_OTHERS, /^(?<disc>[1-4])(?<track>0[1-9]|[12]\d) (?<title>\D.*)$/],
-  // Each side of a record is a disc here: nobody knows how many songs the sides before it have.
+  // Each side of a record counts as a disc, because the number of songs on earlier sides is unknown.
   ['A1 Title', AMONG_OTHERS, /^(?<side>[A-H])(?<track>\d)(?:\.| [-–—])? (?<title>.+)$/],
 ];
 const numberAt = (text: string): string => /^[([]?([A-H]?\d+)/.exec(text)?.[1] ?? '';
 
-/** Whether the folder has another file with one of the first numbers: 01 or 02 for 12, 101 or 102 for 103, A1, A2 or B1 for B3. */
+/** Whether another file in the folder starts the sequence: 01 or 02 for 12, 101 or 102 for 103, A1, A2 or B1 for B3. */
 function isAmongOthers(text: string, numbers: ReadonlySet<string>): boolean {
   const number = numberAt(text);
   const hundreds = number.slice(0, -2);
@@ -90,17 +94,17 @@ function isAmongOthers(text: string, numbers: ReadonlySet<string>): boolean {
   return first.some((other) => other !== number && numbers.has(other));
 }
 
-/** "05 Title" behind an artist or an album, as Bandcamp names files. */
+/** Matches "05 Title" after an artist or an album, as Bandcamp names files. */
 const NUMBER_INSIDE = /^(?<track>[0-2]\d)(?:\.? (?<title>.+))?$/;
 
 const SEPARATOR = / [-–—] /;
 const BRACKETS = /[([{]([^()[\]{}]*)[)\]}]/g;
 const YEAR = /^((?:19|20)\d\d)(?:[-.]\d\d){0,2}$/;
-/** "Lantern Street - Live" names no artist. */
+/** Version suffixes. "Lantern Street - Live" doesn't name an artist. */
 const VERSION =
   /^(?:live|demo|acoustic|instrumental|radio edit|live (?:at|in|from) .*)$|\b(?:remaster(?:ed)?|version)(?: \d{4})?$/i;
 
-/** One line of composed characters (macOS keeps accents apart), without the brackets that `isNoise`. */
+/** Normalises a name to one line in NFC (macOS decomposes accents), and removes brackets that match `isNoise`. */
 function clean(name: string, isNoise: (bracketed: string) => boolean): string {
   const line = name.normalize('NFC').replace(/[\p{Cc}\u2028\u2029]/gu, ' ');
   const text = line.includes(' ') ? line : line.replaceAll('_', ' ');
@@ -134,7 +138,7 @@ function placeOf(path: readonly string[]): Place {
   const last = folders.pop();
   if (last === undefined || UNKNOWN_ARTIST.has(last.key) || VARIOUS.has(last.key))
     return { artist: '', album: '', disc, year, says: LOOSE };
-  // Shelves as in "Rock/Artist", "2003/Artist" and "A/Artist" are passed over.
+  // Skips category folders, as in "Rock/Artist", "2003/Artist" and "A/Artist".
   const above = folders.findLast(
     ({ key }) => !GENRES.has(key) && !YEAR.test(key) && !(key.length === 1 && last.key.startsWith(key)),
   );
@@ -154,7 +158,7 @@ function placeOf(path: readonly string[]): Place {
   return { artist: named, album: album.join(' - ') || last.name, disc, year, says: isAlbum ? ON_ALBUM : IN_FOLDER };
 }
 
-/** The disc that a file's folder names, as "CD2" and "Blue Hour (Disc 2)" do; otherwise 0. */
+/** The disc number in the name of a file's folder, as in "CD2" and "Blue Hour (Disc 2)"; otherwise 0. */
 export function discOfFolder(path: string): number {
   const folders = path.split(/[\\/]/).slice(0, -1);
   return /\d/.test(folders.slice(-2).join()) ? placeOf(folders).disc : 0;
@@ -167,7 +171,7 @@ interface Names {
   readonly track: number;
 }
 
-/** Takes "Artist - Album - 05 Title" and "Artist - 05 - Title" apart. */
+/** Parses "Artist - Album - 05 Title" and "Artist - 05 - Title". */
 function aroundNumber(name: string, numbers: ReadonlySet<string>): Names | undefined {
   const parts = name.split(SEPARATOR);
   const at = parts.findIndex((part, i) => (i === 2 || (i === 1 && part.startsWith('0'))) && NUMBER_INSIDE.test(part));
@@ -184,7 +188,7 @@ function aroundNumber(name: string, numbers: ReadonlySet<string>): Names | undef
   };
 }
 
-/** Takes "Artist - Title" apart. */
+/** Parses "Artist - Title". */
 function namesIn(text: string, { artist, album }: Place): Names {
   const parts = text.split(SEPARATOR);
   const [first, last] = [parts[0] as string, parts.at(-1) as string];
@@ -192,16 +196,16 @@ function namesIn(text: string, { artist, album }: Place): Names {
   const isArtist = isBy(first, artist);
   if (parts.length === 1) return whole;
   if (!isArtist && isSame(last, artist)) return { ...whole, artist: last, title: parts.slice(0, -1).join(' - ') };
-  // "Love - Hate" stays whole where the folder has no artists in front of titles, and so does "22 - Over Soon".
+  // "Love - Hate" isn't split unless the folder calls for artists before titles. "22 - Over Soon" isn't split either.
   const hasArtists = (artist === '' && album === '') || VARIOUS.has(keyOf(artist));
   if (!isArtist && (!hasArtists || VERSION.test(last) || /^\d\d?$/.test(first))) return whole;
   const title = parts.slice(parts.length > 2 && isSame(parts[1] as string, album) ? 2 : 1);
   return { ...whole, artist: first, title: title.join(' - ') };
 }
 
-/** What a file's name says by itself, in a folder that is known. */
+/** Parses a file name, given what is known about its folder. */
 function readName(name: string, place: Place, numbers: ReadonlySet<string>): Names & { readonly disc: number } {
-  // Of three names the first is a number sooner than an artist: "12 - Artist - Title".
+  // The first of three parts is more likely a track number than an artist: "12 - Artist - Title".
   const says = name.split(SEPARATOR).length > 2 ? Math.max(place.says, IN_FOLDER) : place.says;
   const fitting = NUMBERS.find(
     ([, needs, pattern]) =>
@@ -221,7 +225,7 @@ function nameOf(file: string): string {
   return clean(name, isFileAnnotation) || clean(name, () => false) || 'Untitled';
 }
 
-/** Whether so many names decide what a folder is: a few odd ones do not. */
+/** Whether enough names agree to classify a folder. A few outliers aren't enough. */
 const areEnough = (count: number, files: number): boolean => count > 0 && count >= files / 3;
 
 /** @param files the names of all music files in one folder */
@@ -233,14 +237,14 @@ export function folderNamesOf(files: readonly string[]): FolderNames {
       .map(numberAt)
       .filter((number) => number !== ''),
   );
-  // One "01" from an album does not make a track of "21 Guns".
+  // A single "01" in the folder mustn't turn "21 Guns" into track 21.
   const numbers = new Set(written.filter(({ length }) => length > 0).length > names.length / 2 ? written.flat() : []);
   const songs = names.map((name) =>
     readName(name, { artist: '', album: '', disc: 0, year: 0, says: IN_FOLDER }, numbers),
   );
   const credits = songs.map(({ artist }) => artist).filter((artist) => artist !== '');
   const hosts = credits.map(withoutGuests);
-  // "Simon & Garfunkel" are one artist where no song is by Simon alone.
+  // "Simon & Garfunkel" is one artist unless a song is by Simon alone.
   const [ofAll] = [credits, hosts].find((each) => new Set(each.map(keyOf)).size === 1) ?? [];
   return {
     numbers,
@@ -255,14 +259,14 @@ export function folderNamesOf(files: readonly string[]): FolderNames {
   };
 }
 
-/** Settles what a folder is whose artist no folder names: an artist, or an album of one artist, of several, or of nobody known. */
+/** Classifies a folder whose path names no artist: it is an artist, or an album by one, various or unknown artists. */
 function settle(place: Place, { isNumbered, artists, artist }: FolderNames): Place {
   if (place.artist !== '' || place.album === '') return place;
   const isArtist = place.says === IN_FOLDER && (artists.has(keyOf(place.album)) || (artist === '' && !isNumbered));
   return isArtist ? { ...place, artist: place.album, album: '' } : { ...place, artist };
 }
 
-/** @param names what those of all music files in the folder say together */
+/** @param names the naming pattern of all music files in the folder */
 export function guessTags(path: string, names: FolderNames): Guess {
   const folders = path.split(/[\\/]/);
   const file = folders.pop() as string;

@@ -1,14 +1,14 @@
-// Lyrics in ID3v2 frames: USLT has a text, SYLT has a time for each line or syllable. music-metadata is shown neither
-// of those that it stumbles over.
+// Reads lyrics from ID3v2 frames: USLT has plain text, and SYLT has a time for each line or syllable. Frames that would
+// make music-metadata fail are hidden from it, and only read here.
 import { LYRICS_BYTES_MAX } from '../../../lib/limits.ts';
 import type { Frame } from './id3v2-frames.ts';
 import { type TimedText, wordsOf } from './lrc-line.ts';
 import { type Lyrics, type LyricsLine, parseLyrics } from './lyrics.ts';
 import { readPlainText } from './plain-text.ts';
 
-/** Unit of the times in SYLT. The other one is MPEG frames, which no tagger writes that people use. */
+/** The SYLT time format for milliseconds. The alternative is MPEG frames, which no common tagger writes. */
 const MILLISECONDS = 2;
-/** Kinds of text in SYLT that are sung: unnamed, lyrics, a transcription. The others are chords, events and links. */
+/** The SYLT content types that are sung: other, lyrics and transcription. The rest include chords, events and links. */
 const SUNG_KINDS = [0, 1, 2];
 
 class FrameText {
@@ -26,7 +26,7 @@ class FrameText {
     return this.#at >= this.#bytes.byteLength;
   }
 
-  /** The text up to the next zero, or to the end. */
+  /** Reads up to the next null terminator, or to the end. */
   text(): string {
     const width = this.#encoding === 1 || this.#encoding === 2 ? 2 : 1;
     let end = this.#at;
@@ -48,7 +48,7 @@ class FrameText {
 
 function unsynced(content: Buffer): Lyrics | undefined {
   const frame = new FrameText(content, 4);
-  // a description
+  // Skips the content descriptor.
   frame.text();
   return parseLyrics(frame.text(), content.toString('latin1', 1, 4));
 }
@@ -65,7 +65,7 @@ function synced(content: Buffer): Lyrics | undefined {
   frame.text();
   const parts: TimedText[] = [];
   while (!frame.isOver) parts.push({ text: frame.text(), startMs: frame.timeMs() });
-  // Where lines are marked, what has no mark is the next syllable of one.
+  // If line breaks are marked, a part without one is the next syllable of the current line.
   const areSyllables = parts.slice(1).some(({ text }) => /^[\r\n]/.test(text));
   const lines: TimedText[][] = [];
   for (const part of parts) {
@@ -78,7 +78,7 @@ function synced(content: Buffer): Lyrics | undefined {
   return plain && content[4] === MILLISECONDS ? { ...plain, synced: true, lines: sung } : plain;
 }
 
-/** @param frames those of `Id3v2.lyrics` @returns each text that can be read */
+/** @param frames from `Id3v2.lyrics` @returns the lyrics of each readable frame */
 export const id3Lyrics = (frames: readonly Frame[]): Lyrics[] =>
   frames.flatMap(
     ({ id, content }) => (id.startsWith('S') ? synced : unsynced)(content().subarray(0, LYRICS_BYTES_MAX)) ?? [],

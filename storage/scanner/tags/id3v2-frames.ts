@@ -1,20 +1,20 @@
-// The frames of an ID3v2 tag (id3.org, versions 2.2 to 2.4), found as leniently as mutagen and TagLib find them. A frame whose
-// size is wrong costs no other frame that can still be found.
+// Parses the frames of an ID3v2 tag (id3.org, versions 2.2 to 2.4) as leniently as mutagen and TagLib do. After a frame
+// with a wrong size, the parser recovers every later frame that it can find.
 import { CONTAINER_PARTS_MAX, FRAME_SEARCH_BYTES, TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import { bufferSource, type ByteSource } from '../byte-source.ts';
 import { ID3V2_HEADER_BYTES, type LeadingTag, synchsafe } from '../formats/layout-tags.ts';
 
 export interface Frame {
   readonly id: string;
-  /** What the frame says, without unsynchronisation or other wrapping. */
+  /** The frame's data, without unsynchronisation or extra header fields. */
   content(): Buffer;
 }
 
 export interface Frames {
   readonly frames: readonly Frame[];
-  /** Whether music-metadata finds the same frames in the tag as it is. */
+  /** Whether music-metadata would find the same frames in the unmodified tag. */
   readonly intact: boolean;
-  /** Those that hold lyrics, also where music-metadata must not see them. */
+  /** The frames with lyrics, including those that are hidden from music-metadata. */
   readonly lyrics: readonly Frame[];
 }
 
@@ -28,14 +28,14 @@ const FRAME_FLAGS = {
   4: { compressed: 0x08, encrypted: 0x04, grouped: 0x40, unsynchronised: 0x02, measured: 0x01 },
 };
 
-/** All texts of a tag. Real ones have some kilobytes, of which a fingerprint is the longest. */
+/** The limit for all texts of a tag. Real tags have a few kilobytes, of which a fingerprint is the longest. */
 const TEXT_BYTES_MAX = 128 * 1024;
-/** Padding that music-metadata may see. It takes two warnings and 5 µs for each ten bytes of it. */
+/** The most padding to pass to music-metadata. Every ten bytes cost it two warnings and 5 µs. */
 const PADDING_BYTES_MAX = 4 * 1024;
 
 /**
- * Undoes unsynchronisation, which writes a zero behind each 0xff. Some taggers set the flag and write plain bytes. Those show
- * by a pair that unsynchronisation never leaves, and stay as they are.
+ * Reverses unsynchronisation, which inserts a zero after each 0xff. Some taggers set the flag but write plain bytes.
+ * Such data contains a byte pair that unsynchronisation never produces, and is returned unchanged.
  */
 function resynchronise(bytes: Buffer): Buffer {
   const plain = Buffer.allocUnsafe(bytes.byteLength);
@@ -50,22 +50,22 @@ function resynchronise(bytes: Buffer): Buffer {
   return plain.subarray(0, length);
 }
 
-/** The part of a tag that holds frames. Offsets count from its start, and nothing behind it can be read. */
+/** The part of a tag that holds frames. Offsets are relative to its start, and reads stop at its end. */
 function bodyOf(source: ByteSource, { version, flags, start, bodyBytes }: LeadingTag): ByteSource {
   const from = start + ID3V2_HEADER_BYTES;
   const size = Math.min(bodyBytes, TAG_READ_BYTES_MAX);
-  // Before ID3v2.4 unsynchronisation includes the frames' headers.
+  // Before ID3v2.4, unsynchronisation also covers the frame headers.
   if (version < 4 && (flags & UNSYNCHRONISED) !== 0) return bufferSource(resynchronise(source.read(from, size)));
   return { size, read: (offset, length) => source.read(from + offset, Math.max(0, Math.min(length, size - offset))) };
 }
 
-/** A text in UTF-16 with half a character at its end would be lost, or cost the whole tag. */
+/** Trims half a UTF-16 character from the end, which would make the parser lose the text or the whole tag. */
 const wholeCharacters = (text: Buffer): Buffer =>
   (text[0] === 1 || text[0] === 2) && text.byteLength % 2 === 0 ? text.subarray(0, -1) : text;
 
 /**
- * Frames in which a small fault makes music-metadata drop the whole tag: synchronised lyrics and chapters always, others in
- * big-endian UTF-16. They are left out, since nobody reads them here.
+ * Frames in which a small fault makes music-metadata drop the whole tag: synchronised lyrics and chapters always,
+ * others when in big-endian UTF-16. They are hidden from it, since we don't need it to read them.
  */
 const isHazard = (id: string, content: () => Buffer): boolean =>
   /^(SYLT|SLT|CHAP|CTOC)$/.test(id) || (/^(COMM?|ULT|USLT|GEOB|WXXX|WFE?D)$/.test(id) && isBigEndian(content()));
@@ -81,9 +81,9 @@ class FrameReader {
   readonly #frames: Frame[] = [];
   #intact: boolean;
   readonly #lyrics: Frame[] = [];
-  /** Bytes that may still be searched for a frame behind a malformed one. */
+  /** The remaining budget, in bytes, for searching for the next frame after a malformed one. */
   #searchable = FRAME_SEARCH_BYTES;
-  /** Bytes of text that are still taken. A text that is longer is dropped. */
+  /** The remaining budget for text, in bytes. A longer text is dropped. */
   #textBytes = TEXT_BYTES_MAX;
 
   constructor(source: ByteSource, tag: LeadingTag) {
@@ -111,10 +111,10 @@ class FrameReader {
 
   #firstFrame(): number {
     const { version, flags } = this.#tag;
-    // Some taggers set the flag, and write no extended header.
+    // Some taggers set the flag without writing an extended header.
     if (version === 2 || (flags & EXTENDED) === 0 || this.#isFrame(0) || this.#body.size < 4) return 0;
     const size = this.#body.read(0, 4);
-    // The size counts itself in ID3v2.4 only.
+    // The size includes its own field only in ID3v2.4.
     return version === 4 ? (synchsafe(size) ?? 0) : size.readUInt32BE() + 4;
   }
 
@@ -122,18 +122,18 @@ class FrameReader {
     return this.#body.read(at, this.#idBytes).toString('latin1');
   }
 
-  /** Whether a frame's id stands here. The size behind it begins with a small byte, which capitals in a text do not have. */
+  /** Whether a frame id starts here. The size after it starts with a low byte, unlike capital letters in a text. */
   #isFrame(at: number): boolean {
     const start = this.#body.read(at, this.#idBytes + 1).toString('latin1');
     return /^[A-Z][A-Z0-9]{2,3}[ \0]?[\0-\x1f]$/.test(start) && at + this.#headerBytes <= this.#body.size;
   }
 
-  /** Whether no frame follows: zeros, or less than a frame's header. */
+  /** Whether only zeros follow, or fewer bytes than a frame header. */
   #isPadding(at: number): boolean {
     return at + this.#headerBytes > this.#body.size || /^\0+$/.test(this.#id(at));
   }
 
-  /** Bytes of a frame's content, as its header says. */
+  /** The size of a frame's content, according to its header. */
   #sizeAt(at: number): number {
     const field = this.#body.read(at + this.#idBytes, this.#idBytes);
     const plain = field.readUIntBE(0, this.#idBytes);
@@ -144,7 +144,7 @@ class FrameReader {
     return plain;
   }
 
-  /** Old versions of iTunes write plain sizes into ID3v2.4. What follows the frame tells which size is meant. */
+  /** Old versions of iTunes write plain instead of synchsafe sizes in ID3v2.4. The next bytes show which is meant. */
   #isPlainSize(start: number, { safe, plain }: { readonly safe: number; readonly plain: number }): boolean {
     if (safe === plain || this.#isFrame(start + safe)) return false;
     if (this.#isFrame(start + plain)) return true;
@@ -167,7 +167,7 @@ class FrameReader {
     return next;
   }
 
-  /** Where the next text frame begins behind bytes that are no frame, or the end of the tag. */
+  /** Searches past malformed bytes for the next text frame. Returns its offset, or the end of the tag. */
   #findText(from: number): number {
     const bytes = this.#body.read(from, this.#searchable);
     for (let index = bytes.indexOf('T'); index >= 0; index = bytes.indexOf('T', index + 1)) {
@@ -181,14 +181,14 @@ class FrameReader {
     return this.#body.size;
   }
 
-  /** Takes the frame whose header is at `at`, if it can be read. */
+  /** Collects the frame whose header is at `at`, if it is readable. */
   #take(at: number, { start, end }: { readonly start: number; readonly end: number }): void {
     const id = this.#id(at);
     const { version, flags: tagFlags } = this.#tag;
     const flags = version === 2 ? 0 : (this.#body.read(at + 9, 1)[0] as number);
     const { compressed, encrypted, grouped, unsynchronised, measured } = FRAME_FLAGS[version === 4 ? 4 : 3];
     const content = (): Buffer => {
-      // A group's number and the content's length stand in front of it.
+      // The group id and the data length may precede the content.
       const from = start + ((flags & grouped) === 0 ? 0 : 1) + ((flags & (compressed | measured)) === 0 ? 0 : 4);
       const bytes = this.#body.read(from, Math.max(0, end - from));
       return version === 4 && ((flags & unsynchronised) | (tagFlags & UNSYNCHRONISED)) !== 0
@@ -196,7 +196,7 @@ class FrameReader {
         : bytes;
     };
     if (flags !== 0) this.#intact = false;
-    // Packed frames are in the specification, and in no tagger that people use.
+    // Compressed and encrypted frames are in the specification, but no common tagger writes them.
     if ((flags & (encrypted | compressed)) === 0) {
       if (/^(USLT|ULT|SYLT|SLT)$/.test(id)) this.#lyrics.push({ id, content });
       if (id.startsWith('T') && end - start <= this.#textBytes) return this.#takeText(id, content());
@@ -213,7 +213,7 @@ class FrameReader {
   }
 }
 
-/** @returns the frames of `tag` that can be read; none of a version that nobody knows */
+/** @returns the readable frames of `tag`; none if its version is unknown */
 export function framesOf(source: ByteSource, tag: LeadingTag): Frames {
   return tag.version >= 2 && tag.version <= 4
     ? new FrameReader(source, tag).read()

@@ -1,5 +1,5 @@
-// ID3v2 tags for music-metadata, which maps frames to fields, but reads some tags wrongly: those with unsynchronisation, an
-// extended header, wrapped or malformed frames, or a code page that no frame can name. It is handed a tag without any of these.
+// Rewrites ID3v2 tags for music-metadata. It maps frames to fields, but misreads tags with unsynchronisation, an
+// extended header, wrapped or malformed frames, or an undeclared code page. The rewritten tag has none of these.
 import type { ByteSource } from '../byte-source.ts';
 import { type Frame, type Frames, framesOf } from './id3v2-frames.ts';
 import { type TagText, textsOfFrame } from './id3v2-texts.ts';
@@ -7,27 +7,27 @@ import { readPlainText } from './plain-text.ts';
 import { ID3V2_HEADER_BYTES, type LeadingTag, leadingTags } from '../formats/layout-tags.ts';
 
 export interface Id3v2 {
-  /** Of all ID3v2 tags at the file's start, headers included: the audio follows. */
+  /** The size of all ID3v2 tags at the start of the file, including headers. The audio follows them. */
   readonly bytes: number;
-  /** Texts that claim to be Latin-1 and have bytes above 0x7f: titles, names, genres and TXXX, each value by itself. */
+  /** Texts that claim to be Latin-1 and have bytes above 0x7f: each value of the titles, names, genres and TXXX. */
   readonly latin1: readonly Uint8Array[];
-  /** Bytes of the album's name, as they stand in the tag: equal for the songs of one album. */
+  /** The raw bytes of the album name, which are the same for all songs of an album. */
   readonly album: Uint8Array;
-  /** Frames with lyrics, some of which music-metadata is not shown. */
+  /** Frames with lyrics, some of which are hidden from music-metadata. */
   readonly lyrics: readonly Frame[];
   /**
-   * The tag as music-metadata reads it right. A tag that needs no change is not copied.
-   * @param decode called for each of `latin1`, whose code page the caller knows better
+   * The tag in a form that music-metadata reads correctly. A tag that needs no change isn't rewritten.
+   * @param decode called for each text in `latin1`, because only the caller knows the real code page
    */
   plain(decode: (bytes: Uint8Array) => string): Buffer;
   /** The tag's texts as they were written, and its type as music-metadata names it. */
   written(decode: (bytes: Uint8Array) => string): { readonly type: string; readonly texts: readonly TagText[] };
 }
 
-/** Frames that say what a song is. */
+/** The frames that identify a song. */
 const NAMES = new Set(['TIT2', 'TPE1', 'TALB', 'TT2', 'TP1', 'TAL']);
 
-/** Frames with texts that people read, in ID3v2.3 and 2.4, then in 2.2. Others may have a © that says nothing of a code page. */
+/** Frames with displayed text, in ID3v2.3 and 2.4, then in 2.2. A © in other frames doesn't indicate a code page. */
 const TEXTS = new Set([
   ...[
     'TIT1',
@@ -72,7 +72,7 @@ const TEXTS = new Set([
 /** Encoding byte and byte order mark of a text in UTF-16. */
 const UTF16 = Buffer.from([1, 0xff, 0xfe]);
 
-/** The frame's content, with what claims to be Latin-1 and is no ASCII written as UTF-16. */
+/** The frame's content, with non-ASCII text that claims to be Latin-1 converted to UTF-16. */
 function unicodeOf({ id, content }: Frame, decode: (bytes: Uint8Array) => string): Buffer {
   const bytes = content();
   if (!TEXTS.has(id) || bytes[0] !== 0 || bytes.every((byte) => byte < 0x80)) return bytes;
@@ -97,11 +97,11 @@ function writeTag(version: number, frames: readonly { readonly id: string; reado
     content,
   ]);
   const bodyBytes = parts.reduce((sum, part) => sum + part.byteLength, 0);
-  // The tag's own size is written as ID3v2.4 writes those of frames.
+  // The size of the tag itself is always synchsafe, like frame sizes in ID3v2.4.
   return Buffer.concat([Buffer.from('ID3'), Buffer.from([version, 0, 0]), sizeField(bodyBytes, 4), ...parts]);
 }
 
-/** The first tag that names the song: a tagger that did not find the old tag puts the new one in front of it. */
+/** The first tag that names the song. A tagger that overlooks the old tag writes the new one before it. */
 function primaryTag(
   source: ByteSource,
   tags: readonly LeadingTag[],
@@ -115,7 +115,7 @@ function primaryTag(
   return first;
 }
 
-/** @returns what the ID3v2 tags at the file's start say; undefined where there is none, or the file ends within the first */
+/** Reads the ID3v2 tags at the start of a file. @returns undefined if there is none, or the first is truncated */
 export function readId3v2(source: ByteSource): Id3v2 | undefined {
   const { tags, end } = leadingTags(source);
   const counts = primaryTag(source, tags);
@@ -142,7 +142,7 @@ export function readId3v2(source: ByteSource): Id3v2 | undefined {
       );
     },
     written(decode) {
-      // Where all names are ASCII, a © in a comment must not decide the code page of the album.
+      // If all names are ASCII, a © in a comment must not decide the album's code page.
       const read = latin1.length > 0 ? decode : readPlainText;
       return { type: `ID3v2.${tag.version}`, texts: frames.flatMap((frame) => textsOfFrame(frame, read)) };
     },

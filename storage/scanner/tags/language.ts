@@ -1,21 +1,21 @@
-// How much a text looks like a language: the cost of its characters in bits, learnt from a sample. A text of the language costs
-// few bits. The same bytes read in a wrong code page are rare characters in odd company, and cost many.
+// A character bigram model of a language, trained on a sample. It scores a text by its cost in bits. Text in the
+// language is cheap. The same bytes decoded with the wrong code page give rare characters and pairs, and are expensive.
 
-/** An ASCII character next to another one. All languages pay the same: such text says nothing about the code page. */
+/** The cost of an ASCII character after another. It is equal in all languages, since ASCII reveals no code page. */
 const ASCII_BITS = 4.5;
-/** A mark that all languages share, such as a quotation mark. */
+/** The highest cost of a symbol that all languages share, such as a quotation mark. */
 const MARK_BITS = 8;
-/** A mark in the middle of a word, or among other marks. */
+/** The penalty for a symbol in the middle of a word, or among other symbols. */
 const MARK_INSIDE_BITS = 6;
-/** A capital after small letters of the same word, or a small letter after several capitals. */
+/** The penalty for a capital after a lowercase letter, or a lowercase letter after several capitals. */
 const MIXED_CASE_BITS = 7;
-/** A capital after another one: titles in capitals exist, but are fewer. */
+/** The penalty for consecutive capitals. Titles in capitals exist, but are less common. */
 const CAPITALS_BITS = 1;
-/** A Latin letter that touches a letter of another script. Titles in Chinese, Japanese and Korean do that often. */
+/** The penalty for a Latin letter next to one of another script. This is common in Chinese, Japanese and Korean. */
 const MIXED_SCRIPT_BITS = { alphabet: 12, characters: 5 };
-/** Share of the characters that a language hardly uses, and how many they are. */
+/** The total probability of the characters that a language hardly uses, and their number. */
 const UNUSUAL = { share: 0.05, count: 10_000 };
-/** A pair of characters counts in full from about this many on; below, the single characters decide. */
+/** Smoothing: pair counts dominate from about this many samples, and single-character counts below that. */
 const PAIRS_ENOUGH = 5;
 
 const MARKS = new Set('“”„‘’«»–—…•·№™©®°€£¥§¡¿ªº±²³½×÷µ´¨†、。・「」『』（）《》【】！？：；～');
@@ -30,7 +30,7 @@ const isDense = (character: string): boolean => isLetter(character) || NEVER_INS
 const isCapital = (character: string): boolean => character !== character.toLowerCase();
 const isSmall = (character: string): boolean => character !== character.toUpperCase();
 
-/** A character as its neighbour sees it: ASCII marks, digits and spaces only end a word. */
+/** Normalises a character for the model: lowercase, with ASCII punctuation, digits and spaces as word boundaries. */
 const asNeighbour = (character: string): string =>
   isAscii(character) && !isLatin(character) ? ' ' : character.toLowerCase();
 
@@ -43,7 +43,7 @@ export class Language {
   readonly #mixedScriptBits: number;
   #length = 0;
 
-  /** `usual` are characters to expect although the sample lacks them. Only languages with thousands of characters need it. */
+  /** @param usual common characters that the sample may lack. Only scripts with thousands of characters need this. */
   constructor(sample: string, usual = '') {
     let before = ' ';
     for (const character of sample.replace(/\s+/g, ' ')) {
@@ -57,7 +57,7 @@ export class Language {
     this.#mixedScriptBits = this.#characters.has('a') ? 0 : MIXED_SCRIPT_BITS[usual === '' ? 'alphabet' : 'characters'];
   }
 
-  /** How surprising `now` is after `before`. Each estimate leaves a share for what the sample has not seen. */
+  /** The surprisal of `now` after `before`. Each estimate reserves some probability for what the sample lacks. */
   #surprise(before: string, now: string): number {
     const kinds = this.#characters.size;
     const anywhere = this.#usual.has(now) ? (1 - UNUSUAL.share) / this.#usual.size : UNUSUAL.share / UNUSUAL.count;
@@ -67,7 +67,7 @@ export class Language {
     );
   }
 
-  /** In bits; less is more like this language. Comparable between languages and code pages for the same bytes. */
+  /** The cost in bits; lower is a better fit. Comparable across languages and code pages for the same bytes. */
   costOf(text: string): number {
     let bits = 0;
     let capitals = 0;

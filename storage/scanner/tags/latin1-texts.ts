@@ -1,16 +1,16 @@
-// Texts that claim to be Latin-1, or claim nothing, as old taggers wrote them in the code page of their computer.
+// Collects the texts that claim to be Latin-1 or declare no encoding. Old taggers wrote them in the local code page.
 import type { ByteSource } from '../byte-source.ts';
 import type { Id3v2 } from './id3v2.ts';
 
 export interface Latin1Texts {
   /** The same for all songs of an album; empty when the tags name none. */
   readonly album: string;
-  /** Those with bytes that ASCII does not have. */
+  /** The texts that contain non-ASCII bytes. */
   readonly texts: readonly Uint8Array[];
 }
 
 const ID3V1_BYTES = 128;
-/** Where title, artist and album begin. */
+/** The offsets of title, artist and album. */
 const ID3V1_TEXTS = [3, 33, 63];
 const ID3V1_TEXT_BYTES = 30;
 
@@ -27,7 +27,7 @@ function id3v1Texts(source: ByteSource): Buffer[] {
 /** @param front the ID3v2 tag of the same file, if it has one */
 export function latin1TextsOf(source: ByteSource, front: Id3v2 | undefined): Latin1Texts {
   const end = id3v1Texts(source);
-  // ID3v1 has room for the first 30 bytes of a name.
+  // ID3v1 only stores the first 30 bytes of a name.
   const album = Buffer.from(front?.album ?? end[2] ?? []).toString('latin1', 0, ID3V1_TEXT_BYTES);
   return {
     album: album.trim(),

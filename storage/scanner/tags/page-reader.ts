@@ -1,4 +1,4 @@
-// Bytes read in one code page, strictly: a text that this page cannot have written has no reading.
+// Decodes bytes strictly in one code page. Bytes that are invalid in it give no result.
 import { readWindows1252 } from '../../../lib/path-bytes.ts';
 
 /** Labels of TextDecoder. KOI8-U has all letters of KOI8-R. */
@@ -19,10 +19,10 @@ export type CodePage =
   | 'shift_jis'
   | 'euc-kr';
 
-/** ID3v1 cuts a text at 30 bytes, and some taggers end it with a zero: from this length on, half a character may stand at the end. */
+/** ID3v1 truncates at 30 bytes, or 29 with a terminator. A text this long may end in half a character. */
 const CUT_TEXT_BYTES = 29;
 
-/** Controls and private characters stand for bytes that the page leaves free. */
+/** Control and private-use characters indicate bytes that the code page leaves unassigned. */
 const NO_TEXT = /[\u0080-\u009f\ufffd\p{Co}]/u;
 
 function decode(page: CodePage, bytes: Uint8Array, options: { readonly stream: boolean }): string | undefined {
@@ -37,20 +37,20 @@ function decode(page: CodePage, bytes: Uint8Array, options: { readonly stream: b
 
 export interface Reading {
   readonly text: string;
-  /** Half a character stood at the end, and is not in the text. */
+  /** Whether a truncated last character was dropped. */
   readonly isCut: boolean;
 }
 
-/** Undefined if the bytes are no text in this page. */
+/** @returns undefined if the bytes aren't valid text in this code page */
 export function readIn(page: CodePage, bytes: Uint8Array): Reading | undefined {
   const whole = decode(page, bytes, { stream: false });
   if (whole !== undefined) return { text: whole, isCut: false };
-  // A decoder that expects more bytes keeps the half character to itself.
+  // In streaming mode, the decoder holds back an incomplete last character.
   const start = bytes.length >= CUT_TEXT_BYTES ? decode(page, bytes, { stream: true }) : undefined;
   return start === undefined ? undefined : { text: start, isCut: true };
 }
 
-/** In small letters, without hyphens and without a 'cp' or 'windows' before the number. */
+/** Names are lowercase, without hyphens and without 'cp' or 'windows' before the number. */
 const NAMES: Record<string, CodePage> = {
   utf8: 'utf-8',
   latin1: 'windows-1252',
@@ -82,7 +82,7 @@ const NAMES: Record<string, CodePage> = {
   949: 'euc-kr',
 };
 
-/** The code page that a person means: 'gbk', 'cp1251', 'Shift-JIS', 'EUC-KR'. Undefined when unknown. */
+/** Parses a code page name as users type it: 'gbk', 'cp1251', 'Shift-JIS', 'EUC-KR'. Undefined when unknown. */
 export function codePageNamed(text: string): CodePage | undefined {
   const name = text
     .toLowerCase()

@@ -1,5 +1,5 @@
-// Reads a file's tags by music-metadata, through the few blocks that a parser looks at. A parser that throws half-way still yields
-// what it had read.
+// Parses a file's tags with music-metadata, reading only the blocks that it asks for. If the parser throws halfway, the
+// tags read so far are kept.
 import type { IAudioMetadata, IFormat, IOptions } from 'music-metadata';
 import { TAG_READ_BYTES_MAX } from '../../../lib/limits.ts';
 import { asfPictures } from './asf-pictures.ts';
@@ -12,7 +12,7 @@ import type { Layout } from '../formats/layout.ts';
 import type { OggStream } from '../formats/layout-ogg.ts';
 import { flacHeadOf } from '../formats/ogg-flac.ts';
 
-/** The part of a Blob that music-metadata reads through, over a file from byte `start` on. */
+/** Implements the part of Blob that music-metadata uses, over a file from byte `start`. */
 function blobOf(source: ByteSource, { start, type }: { readonly start: number; readonly type: string }): Blob {
   const size = source.size - start;
   const blob = {
@@ -32,15 +32,15 @@ export interface ParsedTags {
   /** The lyrics in an ID3v2 tag that is not at the start of the file. */
   readonly lyricsFrames?: Id3v2['lyrics'];
   readonly format: Partial<IFormat>;
-  /** One value for each field, whatever the kind of tag. */
+  /** The normalised fields, regardless of tag format. */
   readonly common: Partial<IAudioMetadata['common']>;
-  /** Each tag as it stands in the file. */
+  /** The raw tags, as they appear in the file. */
   readonly native: IAudioMetadata['native'];
   /** The ID3v2 tag at the start of the file, without the parser's changes. */
   readonly id3v2?: ReturnType<Id3v2['written']>;
 }
 
-/** Loaded when the first file comes: a peer that scans nothing does not pay for it. */
+/** Loaded on first use, so that a peer that scans nothing doesn't pay for it. */
 let library: Promise<typeof import('music-metadata')> | undefined;
 
 /** Never throws: a file whose tags cannot be read has none. */
@@ -66,7 +66,7 @@ async function parse(
 export interface ParsedFile {
   readonly source: ByteSource;
   readonly layout: Pick<Layout, 'container' | 'payload'>;
-  /** Of an Ogg file. */
+  /** Set for Ogg files only. */
   readonly stream: OggStream | undefined;
 }
 
@@ -96,10 +96,11 @@ async function parseMatroska({ source, layout }: ParsedFile, start: number): Pro
 }
 
 /**
- * The tags of a file, in a form that music-metadata reads right: the first ID3v2 tag alone, and FLAC without its Ogg pages.
- * @param options.start where the file begins behind its leading tags
- * @param options.id3v2 the tag that counts among them
- * @param options.decode reads what claims to be Latin-1
+ * Parses the tags of a file, after converting them to a form that music-metadata reads correctly: a single ID3v2 tag,
+ * and FLAC without its Ogg pages.
+ * @param options.start the offset after the leading tags
+ * @param options.id3v2 the primary one among those tags
+ * @param options.decode decodes text that claims to be Latin-1
  */
 export async function parseTags(
   { source, layout, stream }: ParsedFile,
@@ -114,7 +115,7 @@ export async function parseTags(
     const parsed = await parse(source, { container, start });
     return { ...parsed, common: { ...parsed.common, picture: asfPictures(source, start) } };
   }
-  // Other parsers than these must not see ID3v2 in front.
+  // Only these parsers can handle a leading ID3v2 tag.
   if (container !== 'mp3' && container !== 'aac' && container !== 'flac') return parse(source, { container, start });
   if (id3v2 === undefined) return parse(source, { container, start: 0 });
   const parsed = await parse(replaceStart(source, id3v2.plain(decode), id3v2.bytes), { container, start: 0 });

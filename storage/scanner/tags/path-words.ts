@@ -1,13 +1,13 @@
-// Names of folders, and words in brackets, that say nothing of a song. Add those of your language.
+// Folder names and bracketed words that carry no information about a song. Add those of your language.
 import { fold } from '../../library/search/fold.ts';
 
-/** A name without what people and file systems write differently: "AC_DC" is "AC/DC". A band called "!!!" keeps its marks. */
+/** Normalises a name so that "AC_DC" equals "AC/DC". A name with only punctuation, such as "!!!", keeps it. */
 export const keyOf = (name: string): string => fold(name).replace(/[^\p{L}\p{N}]+/gu, '') || fold(name).trim();
-/** What follows in "New Folder (2)" and "Unknown Album (12-3-2009 4-11-32 PM)" does not matter. */
+/** Ignores the suffix in "New Folder (2)" and "Unknown Album (12-3-2009 4-11-32 PM)". */
 export const keyBeforeBrackets = (name: string): string => keyOf(name.split(' (')[0] as string);
 const keys = (names: string): ReadonlySet<string> => new Set(names.split(', ').map(keyOf));
 
-/** Folders that only store. */
+/** Folder names that are neither an artist nor an album. */
 export const GENERIC_FOLDERS = keys(
   'music, my music, musik, meine musik, musique, musica, muziek, muzyka, музыка, 音乐, 音楽, 음악, songs, lieder, chansons, canciones, ' +
     'mp3, mp3s, flac, m4a, aac, ogg, wav, wma, audio, albums, alben, artists, künstler, itunes, itunes media, itunes music, youtube, ' +
@@ -16,7 +16,7 @@ export const GENERIC_FOLDERS = keys(
 );
 /** The folder of one disc of an album: "CD1", "Disc.2", "CD 4 - Live", but not "Disco 80s". */
 export const DISC = /^(?:cd|dis[ck]|disque|disco(?! ?[5-9]\d)|диск)(?:[ .#_-]| - )?(\d{1,2})(?!\d)/i;
-/** Folders that sort artists. Right above a song the same word is an album: Queen made one called "Jazz". */
+/** Genre folders that group artists. Directly above a song, the same word is an album: Queen made one called "Jazz". */
 export const GENRES = keys(
   'rock, pop, jazz, blues, metal, punk, folk, country, classical, klassik, classique, electronic, techno, house, hip hop, rap, soul, reggae, indie',
 );
@@ -33,7 +33,7 @@ export const VARIOUS = keys(
   'various artists, various, va, compilations, compilation, soundtracks, verschiedene interpreten, diverse, artistes divers, varios artistas, artisti vari',
 );
 
-/** Never for two empty names. */
+/** Whether two names match after normalising. Empty names never match. */
 export const isSame = (one: string, other: string): boolean => keyOf(one) !== '' && keyOf(one) === keyOf(other);
 export const withoutGuests = (artist: string): string =>
   artist.split(/,| (?:feat|ft|featuring|with|and|&|x|vs)[. ]/i)[0] as string;
@@ -46,10 +46,10 @@ const FILE_WORDS = keys(
     'official, officiel, oficial, ufficiale, offizielles, music, video, musikvideo, videoclip, clip, audio, lyric, lyrics, visualizer, visualiser, hd, hq, 4k',
 );
 
-/** YouTube's ids mix small letters and capitals, as no word of eleven letters does. */
+/** YouTube ids mix lowercase and capitals in a way that no eleven-letter word does. */
 const isVideoId = (text: string): boolean => /^[\w-]{11}$/.test(text) && /[a-z].*[A-Z]/.test(text);
 
-/** Whether brackets speak of the file alone: "[FLAC 24bit]", "(Official Video)", "[dQw4w9WgXcQ]". */
+/** Whether bracketed text only describes the file: "[FLAC 24bit]", "(Official Video)", "[dQw4w9WgXcQ]". */
 export function isFileAnnotation(bracketed: string): boolean {
   const words = fold(bracketed).split(/[^\p{L}\p{N}]+/u);
   return (

@@ -1,14 +1,14 @@
-// Text whose encoding nobody names, as text files and old tags have it.
+// Decodes text without a declared encoding, as in text files and old tags.
 import { isUtf8 } from 'node:buffer';
 import { readWindows1252 } from '../../../lib/path-bytes.ts';
 import { codePageOf, decodeText } from './code-page.ts';
 
-/** Bytes that show whether every second one is a zero, as in western text in UTF-16. */
+/** The number of bytes checked for alternating zeros, which indicate western text in UTF-16. */
 const LOOKED_AT_BYTES = 64;
 
 const utf16 = (bytes: Uint8Array, order: 'le' | 'be'): string => new TextDecoder(`utf-16${order}`).decode(bytes);
 
-/** The order of bytes in UTF-16, or undefined for every other encoding. */
+/** Detects the byte order of UTF-16; undefined for any other encoding. */
 export function utf16OrderOf(bytes: Uint8Array): 'le' | 'be' | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'be';
@@ -20,7 +20,7 @@ export function utf16OrderOf(bytes: Uint8Array): 'le' | 'be' | undefined {
   return even > head.byteLength / 8 && odd === 0 ? 'be' : undefined;
 }
 
-/** Whether a few damaged bytes are all that is wrong. In another code page hardly any character is valid UTF-8. */
+/** Whether the text is UTF-8 with a few corrupt bytes. In another code page, hardly any character is valid UTF-8. */
 function isMostlyUtf8(text: string): boolean {
   let [damaged, good] = [0, 0];
   for (let i = 0; i < text.length; i++) {
@@ -31,8 +31,10 @@ function isMostlyUtf8(text: string): boolean {
   return good > 2 * damaged;
 }
 
-/** Lines of which each is judged by itself, at a tenth of a millisecond. Lyrics have fewer. Playlists of thousands are
- *  written by one program in one code page. */
+/**
+ * The most lines to decode individually, at 0.1 ms each. Lyrics have fewer. A playlist with thousands of lines was
+ * written by one program in one code page.
+ */
 const JUDGED_LINES_MAX = 1_000;
 
 /** The first lines for which `isMeant` is true. */
@@ -48,7 +50,7 @@ function firstLines(bytes: Uint8Array, most: number, isMeant: (line: Uint8Array)
   return lines;
 }
 
-/** Never throws. A text in an old code page is read line by line, so that one damaged line costs no other. */
+/** Never throws. Text in a legacy code page is decoded line by line, so that a corrupt line affects no other. */
 export function readPlainText(bytes: Uint8Array): string {
   const order = utf16OrderOf(bytes);
   if (order !== undefined) return utf16(bytes, order);

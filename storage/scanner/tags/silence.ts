@@ -1,22 +1,22 @@
-// Encoders put silent samples in front of a song and behind it. Whoever plays an album without gaps drops them, so their number is
-// read from where each format keeps it.
+// Reads the encoder delay and padding: silent samples that encoders add before and after a song. Gapless playback has
+// to trim them, and each format stores their number in a different place.
 import type { ByteSource, Range } from '../byte-source.ts';
 import { boxesIn } from '../formats/layout-mp4.ts';
 import type { OpenFile } from '../known-hashes.ts';
 import type { ParsedTags } from './parse-tags.ts';
 
-/** In samples; both 0 when the file does not say. */
+/** In samples; both are 0 when the file doesn't specify them. */
 export interface Silence {
   readonly encoderDelay: number;
   readonly encoderPadding: number;
 }
 
-/** Of the first frame's header, checksum and side information. */
+/** The largest combined size of the first frame's header, checksum and side information. */
 const SIDE_INFO_END_MAX = 38;
 
 const NONE: Silence = { encoderDelay: 0, encoderPadding: 0 };
 
-/** The first frame of an MP3 by LAME or FFmpeg is silent and carries a 'Xing' or 'Info' header with what its encoder did. */
+/** LAME and FFmpeg start an MP3 with a silent frame, whose 'Xing' or 'Info' header has the delay and padding. */
 function silenceOfMp3(source: ByteSource, payload: Range): Silence {
   const frame = source.read(payload.start, Math.min(256, payload.end - payload.start));
   const at = ['Xing', 'Info']
@@ -35,7 +35,7 @@ function silenceOfMp3(source: ByteSource, payload: Range): Silence {
   return { encoderDelay: both >> 12, encoderPadding: both & 0xfff };
 }
 
-/** iTunes writes both as hexadecimal numbers into a tag of its own: ' 00000000 00000840 000001CA 00000000003F31F6'. */
+/** iTunes writes both in hexadecimal into its own tag: ' 00000000 00000840 000001CA 00000000003F31F6'. */
 function silenceInTags({ native }: ParsedTags): Silence {
   for (const tags of Object.values(native)) {
     const tag = tags.find(
@@ -50,7 +50,7 @@ function silenceInTags({ native }: ParsedTags): Silence {
   return NONE;
 }
 
-/** The body of the first box that the names lead to, one in the other. */
+/** The body of the first box at this path of nested box names. */
 function find(source: ByteSource, range: Range, [name, ...inner]: readonly string[]): Range | undefined {
   for (const box of boxesIn(source, range)) {
     if (box === undefined) return undefined;
@@ -59,7 +59,7 @@ function find(source: ByteSource, range: Range, [name, ...inner]: readonly strin
   return undefined;
 }
 
-/** A time in a box: 4 bytes at `short`, or 8 at `long` where the box is of version 1. */
+/** Reads a time from a box: 4 bytes at `short`, or 8 bytes at `long` in a version 1 box. */
 function timeAt(
   source: ByteSource,
   body: Range,
@@ -72,7 +72,7 @@ function timeAt(
   return isLong ? Number(bytes.readBigUInt64BE(long)) : bytes.readUInt32BE(short);
 }
 
-/** An MP4 file has an edit list: which part of its audio is the song. */
+/** The edit list of an MP4 file says which part of the audio is the song. */
 function silenceOfMp4(source: ByteSource): Silence {
   const moov = find(source, { start: 0, end: source.size }, ['moov']);
   const track = moov && find(source, moov, ['trak']);
@@ -80,7 +80,7 @@ function silenceOfMp4(source: ByteSource): Silence {
   const media = track && find(source, track, ['mdia', 'mdhd']);
   const movie = moov && find(source, moov, ['mvhd']);
   if (!edits || !media || !movie) return NONE;
-  // version and flags, then creation and change, the time scale, and the length
+  // The header has version and flags, creation and modification times, the time scale, and the duration.
   const scaleOf = (header: Range): number => {
     const bytes = source.read(header.start, 24);
     const at = bytes[0] === 1 ? 20 : 12;
@@ -91,7 +91,7 @@ function silenceOfMp4(source: ByteSource): Silence {
   const edited = timeAt(source, edits, { short: 8, long: 8 });
   const delay = timeAt(source, edits, { short: 12, long: 16 });
   const padding = movieScale > 0 ? samples - delay - Math.round((edited * samplesPerSecond) / movieScale) : 0;
-  // An edit that leaves out more than a second is no encoder's.
+  // An edit that skips more than a second isn't encoder delay or padding.
   const isSane = (value: number): boolean => value >= 0 && value < samplesPerSecond;
   return isSane(delay) && delay > 0 ? { encoderDelay: delay, encoderPadding: isSane(padding) ? padding : 0 } : NONE;
 }

@@ -6,8 +6,9 @@ import { PLAYLIST_COMMENT_CHARACTERS_MAX, PLAYLIST_ITEMS_MAX, PLAYLIST_NAME_CHAR
 import type { WallClock } from '../../lib/time.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { type AlbumId, artistIdOf, plainName, withoutEdition } from '../../storage/library/names.ts';
-import { mergePlaylist } from '../recovery/backup/merge-playlist.ts';
-import type { BackupRecord, ItemRecord, MarkRecord, PlaylistRecord } from '../recovery/backup/records.ts';
+import type { BackupRecord } from '../recovery/backup/records.ts';
+import type { MarkRecord } from '../user-data/mark-backup.ts';
+import { type ItemRecord, mergePlaylist, type PlaylistRecord } from '../user-data/playlists/playlist-backup.ts';
 import { calledBy, tidy } from '../user-data/playlists/files/entries.ts';
 import { type CalledSong, calledItem } from '../user-data/playlists/playlist-records.ts';
 import { type Position, positionsBetween } from '../user-data/playlists/position.ts';

@@ -10,10 +10,12 @@ import { BOOKMARK_COMMENT_CHARACTERS_MAX, VALUE_BYTES_MAX } from '../../lib/limi
 import type { Value } from '../../lib/protocol/operation.ts';
 import type { Millis, WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
-import { defineKind, defineRegister } from './base/kind.ts';
+import { type Backup, parse } from './base/backup.ts';
+import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
 import { newest, setWithin } from './base/merge.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 import type { Writer } from './base/writer.ts';
+import type { profiles } from './profiles.ts';
 
 interface BookmarkValue {
   readonly positionMs: Millis;
@@ -47,7 +49,7 @@ function parseBookmarkKey(key: string): BookmarkKey | undefined {
   return profile && { profile, song: song as SongId };
 }
 
-export const encodeBookmark = ({ positionMs, comment, createdAt, changedAt, rest }: BookmarkValue): Value =>
+const encodeBookmark = ({ positionMs, comment, createdAt, changedAt, rest }: BookmarkValue): Value =>
   encode([positionMs, comment, createdAt, changedAt, ...rest]);
 
 function decodeBookmark(value: Value): BookmarkValue {
@@ -149,3 +151,51 @@ export const bookmarks = defineKind({
   empty: (): AllBookmarks => new Map(),
   actions: (writer, all) => new Bookmarks(writer, all),
 });
+
+interface BookmarkRecord {
+  readonly type: 'bookmark';
+  readonly profile: Profile;
+  readonly song: SongId;
+  readonly positionMs: number;
+  readonly comment: string;
+  readonly createdAtMs: WallClock;
+  readonly changedAtMs: WallClock;
+}
+
+interface People {
+  readonly bookmarks: Bookmarks;
+  readonly profiles: ActionsOf<typeof profiles>;
+}
+
+export const bookmarkBackup: Backup<People, BookmarkRecord> = {
+  parsers: {
+    bookmark: (line) => ({
+      type: 'bookmark',
+      profile: checkProfile(line['profile']),
+      song: parse.id(line['song']),
+      positionMs: parse.count(line['positionMs']),
+      comment: parse.text(line['comment'], BOOKMARK_COMMENT_CHARACTERS_MAX),
+      createdAtMs: parse.count(line['createdAtMs']),
+      changedAtMs: parse.count(line['changedAtMs']),
+    }),
+  },
+  // The oldest first, because an audiobook continues in the chapter whose bookmark was written last.
+  *export({ people }) {
+    for (const { profile } of people.profiles.all()) {
+      for (const { song, positionMs, comment, createdAt, changedAt } of people.bookmarks.of(profile).toReversed()) {
+        const times = { createdAtMs: createdAt, changedAtMs: changedAt };
+        yield { type: 'bookmark', profile, song: people.recordings().idToStore(song), positionMs, comment, ...times };
+      }
+    }
+  },
+  merger:
+    ({ people, idOf, count }) =>
+    (record) => {
+      const { profile, createdAtMs: createdAt, changedAtMs: changedAt } = record;
+      const song = idOf(record.song);
+      if (people.bookmarks.positionOf(profile, song) !== undefined) return [];
+      count('bookmarks');
+      const value = encodeBookmark({ ...record, createdAt, changedAt, rest: [] });
+      return [{ key: bookmarkKey({ profile, song }), value }];
+    },
+};

@@ -1,16 +1,22 @@
 // The implementation of each kind that lib/user-data-kinds.ts declares.
-import type { KindName, RegisterOf } from '../../lib/user-data-kinds.ts';
+import type { KindName, KindWith, RegisterOf } from '../../lib/user-data-kinds.ts';
 import { accounts } from './accounts/account.ts';
-import { bookmarks } from './bookmark.ts';
+import type { Backup } from './base/backup.ts';
+import { bookmarkBackup, bookmarks } from './bookmark.ts';
+import { correctionBackup } from './correction-backup.ts';
 import { corrections } from './correction.ts';
 import { devices } from './device.ts';
 import { hidden } from './hidden.ts';
-import type { Kind, Register } from './base/kind.ts';
-import { lateLikes } from './late-likes.ts';
+import type { ActionsOf, Kind, Register } from './base/kind.ts';
+import { lateLikeBackup, lateLikes } from './late-likes.ts';
+import { hiddenBackup, ratingBackup, starBackup } from './mark-backup.ts';
 import { party } from './party.ts';
+import { playBackup } from './play-backup.ts';
 import { plays } from './play.ts';
+import { playlistBackup } from './playlists/playlist-backup.ts';
 import { playlists } from './playlists/playlist.ts';
 import { privacy } from './privacy.ts';
+import { profileBackup } from './profile-backup.ts';
 import { profiles } from './profiles.ts';
 import { queues } from './queues/queues.ts';
 import { ratings } from './rating.ts';
@@ -34,7 +40,26 @@ export const KINDS = {
 } satisfies { readonly [Name in KindName]: Kind<unknown, unknown, RegisterOf<Name>> };
 
 /** Commands and queries of every kind. */
-export type Actions = { readonly [Name in KindName]: ReturnType<(typeof KINDS)[Name]['actions']> };
+export type Actions = { readonly [Name in KindName]: ActionsOf<(typeof KINDS)[Name]> };
+
+/** Backup code for exactly the kinds that are declared as backed up. */
+export type BackupTable = {
+  readonly [Name in KindWith<{ backup: { counts: object } }>]: Backup<Actions, { readonly type: string }, never>;
+};
+
+/** In the order of the backup file. Profiles come first, so that private listening is private before it is restored. */
+export const BACKUPS = {
+  profiles: profileBackup,
+  privacy: profileBackup,
+  playlists: playlistBackup,
+  stars: starBackup,
+  ratings: ratingBackup,
+  hidden: hiddenBackup,
+  lateLikes: lateLikeBackup,
+  corrections: correctionBackup,
+  plays: playBackup,
+  bookmarks: bookmarkBackup,
+} satisfies BackupTable;
 
 export interface RegisterEntry {
   readonly kind: KindName;

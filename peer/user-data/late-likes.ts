@@ -11,11 +11,12 @@ import type { Value } from '../../lib/protocol/operation.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { Acknowledgement } from '../replication/acknowledgement.ts';
 import type { Change } from '../replication/transaction.ts';
-import { defineKind, defineRegister } from './base/kind.ts';
+import { type Backup, parse, parseTags } from './base/backup.ts';
+import { type ActionsOf, defineKind, defineRegister } from './base/kind.ts';
 import { encodeMark, markKey } from './marks.ts';
 import { isDeleted, newest, setOrDelete } from './base/merge.ts';
 import { type CalledSong, calledItem } from './playlists/playlist-records.ts';
-import { type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
+import { checkProfile, type NamedProfile, parseProfilePart, type Profile, profilePart } from './base/profile.ts';
 
 export interface LateLike {
   readonly song: CalledSong;
@@ -127,3 +128,27 @@ export const lateLikes = defineKind({
     };
   },
 });
+
+interface LateLikeRecord {
+  readonly type: 'lateLike';
+  readonly profile: Profile;
+  readonly tags: CalledSong;
+  readonly atMs: WallClock;
+}
+
+export const lateLikeBackup: Backup<{ readonly lateLikes: ActionsOf<typeof lateLikes> }, LateLikeRecord> = {
+  parsers: {
+    lateLike: (line) => ({
+      type: 'lateLike',
+      profile: checkProfile(line['profile']),
+      tags: parseTags(line['tags']),
+      atMs: parse.count(line['atMs']),
+    }),
+  },
+  export: ({ people }) =>
+    people.lateLikes.waiting().map(({ profile, song, at }) => ({ type: 'lateLike', profile, tags: song, atMs: at })),
+  merger:
+    ({ people }) =>
+    ({ profile, tags, atMs }) =>
+      people.lateLikes.changesFor(profile, [{ song: tags, at: atMs }]),
+};

@@ -22,6 +22,8 @@ export const defineKind = <Data, Actions, Name extends string>(
   kind: Kind<Data, Actions, Name>,
 ): Kind<Data, Actions, Name> => kind;
 
+export type ActionsOf<Of extends Kind<unknown, unknown>> = ReturnType<Of['actions']>;
+
 export interface Register<Data, Parts extends object = object> {
   /** Splits a key into named parts. Undefined for keys of another form: these are kept and passed on, but not shown. */
   parts(key: string): Parts | undefined;

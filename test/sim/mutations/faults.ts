@@ -5,7 +5,6 @@ import type { Mutation } from '../mutation.ts';
 const TRASH = 'peer/copies/trash.js';
 const EMPTYINGS = 'peer/copies/emptyings.js';
 const TARGET_FOLDER = 'peer/recovery/target-folder.js';
-const BACKUP_MERGE = 'peer/recovery/backup/merge.js';
 const VIEWER = 'peer/user-data/viewer.js';
 
 const RECOVERY: readonly Mutation[] = [
@@ -103,7 +102,13 @@ const RECOVERY: readonly Mutation[] = [
   {
     name: 'backup-overwrites-rating',
     why: 'A restored backup replaces a rating that was changed since.',
-    patches: [{ file: BACKUP_MERGE, find: 'people.ratings.ratingOf(profile, id) !== undefined', replace: 'false' }],
+    patches: [
+      {
+        file: 'peer/user-data/mark-backup.js',
+        find: 'people.ratings.ratingOf(profile, id) !== undefined',
+        replace: 'false',
+      },
+    ],
     trace: { file: 'recovery/backup-merge', claim: 'restoring a backup changes and removes nothing' },
   },
 ];
@@ -113,7 +118,11 @@ const PRIVACY: readonly Mutation[] = [
     name: 'backup-exposes-listening',
     why: 'A restored backup makes private listening public.',
     patches: [
-      { file: BACKUP_MERGE, find: 'setListeningPrivate(who, true)', replace: 'setListeningPrivate(who, false)' },
+      {
+        file: 'peer/user-data/profile-backup.js',
+        find: 'setListeningPrivate(who, true)',
+        replace: 'setListeningPrivate(who, false)',
+      },
     ],
     trace: { file: 'recovery/backup-merge', claim: 'restoring a backup never makes private listening public' },
   },

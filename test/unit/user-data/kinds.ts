@@ -10,7 +10,7 @@ import {
   RESTORE_COUNTS,
   USER_DATA_KINDS,
 } from '../../../lib/user-data-kinds.ts';
-import { KINDS } from '../../../peer/user-data/kinds.ts';
+import { BACKUPS, type BackupTable, KINDS } from '../../../peer/user-data/kinds.ts';
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
@@ -73,6 +73,14 @@ t.test('a restore reports the released numbers in their order', async (t) => {
   t.strictSame(among(released, names), released);
 });
 
+t.test('backups omit the kinds that hold secrets, and no two kinds share a type of record', async (t) => {
+  const omitted = Object.keys(USER_DATA_KINDS).filter((name) => !Object.hasOwn(BACKUPS, name));
+  t.strictSame(namesIn(omitted), words('accounts devices party queues'));
+  const types = [...new Set(Object.values(BACKUPS))].flatMap(({ parsers }) => Object.keys(parsers));
+  const all = [...types, 'header', 'end', 'song', 'cover'];
+  t.strictSame(all, [...new Set(all)]);
+});
+
 // The compiler checks the rest of this file: each marked line must be an error.
 const undecided = { registers: ['alarm'], event: 'none', logged: [], keepsNetworksApart: true } as const;
 const [privacy, backup] = ['listening', { counts: {} }] as const;
@@ -85,3 +93,14 @@ declareKind({ ...undecided, privacy });
 declareKind({ ...undecided, privacy, backup: {} });
 // @ts-expect-error logs a register that it doesn't have
 declareKind({ ...undecided, privacy, backup, logged: ['alarms'] });
+
+const { bookmarks, ...others } = BACKUPS;
+const { merger: _, ...exportOnly } = bookmarks;
+const register = (table: BackupTable): BackupTable => table;
+register({ ...others, bookmarks });
+// @ts-expect-error declared as backed up, without backup code
+register(others);
+// @ts-expect-error exported, but never restored
+register({ ...others, bookmarks: exportOnly });
+// @ts-expect-error backup code for a kind that backups omit
+register({ ...BACKUPS, accounts: bookmarks });

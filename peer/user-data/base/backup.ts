@@ -1,0 +1,116 @@
+// The contract between a kind of user data and backups. docs/reference/backup-format.md describes the records for
+// other programs.
+import { checker } from '../../../lib/check.ts';
+import { isHalfId, isId, type SongId } from '../../../lib/ids.ts';
+import { TAG_CHARACTERS_MAX } from '../../../lib/limits.ts';
+import type { Operation } from '../../../lib/protocol/operation.ts';
+import type { Millis } from '../../../lib/time.ts';
+import type { RestoreCount } from '../../../lib/user-data-kinds.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { OperationStore } from '../../../storage/operation-store.ts';
+import type { Acknowledgement } from '../../replication/acknowledgement.ts';
+import type { Change } from '../../replication/transaction.ts';
+import type { Winners } from './merge.ts';
+import type { SongRelations } from './song-relations.ts';
+
+/** @template People the kinds that this code uses, such as `{ bookmarks: Bookmarks }` */
+export interface Backup<People, Saved extends { readonly type: string }, Restored = Saved> {
+  /** Validates a line of the file, for each type of record. */
+  readonly parsers: Readonly<Record<Saved['type'], (line: Fields) => Saved>>;
+  readonly export: (source: BackupSource<People>) => Iterable<Saved | CoverRecord> | AsyncIterable<Saved | CoverRecord>;
+  /** Starts a restore. The result returns the changes that add a record, and none if the library has it already. */
+  readonly merger: (context: MergeContext<People>) => Merger<Restored>;
+  /** The songs whose tags the backup must include, apart from the record's `song`. */
+  readonly songsIn?: (record: Restored) => readonly SongId[];
+  /** Whether a restore must warn that the record would be public on a network without accounts. Default: false. */
+  readonly isPrivate?: (record: Restored) => boolean;
+}
+
+export type Merger<Restored> = (record: Restored) => readonly Change[] | Promise<readonly Change[]>;
+
+export interface BackupSource<People> {
+  readonly people: People & { recordings(): SongRelations };
+  readonly store: Pick<OperationStore, 'registers'>;
+  readonly library: Library;
+}
+
+export interface MergeTarget<People> {
+  readonly people: People;
+  readonly library: Library;
+  /** The id that a song of the backup has in this library. */
+  readonly idOf: (song: SongId) => SongId;
+  /** The tags of the songs that this library doesn't know. */
+  readonly unknown: ReadonlyMap<SongId, SongTags>;
+}
+
+export interface MergeContext<People> extends MergeTarget<People> {
+  /** Adds to a number that the restore reports. Default: 1. */
+  readonly count: (name: RestoreCount, amount?: number) => void;
+  /** Changes are written in batches, and `people` doesn't show those that are pending. */
+  readonly isPending: (key: string) => boolean;
+  readonly flush: () => Promise<void>;
+  /** Reports a write that the merger made itself. */
+  readonly acknowledge: (acknowledgement: Acknowledgement) => void;
+}
+
+export interface SongTags {
+  readonly artist: string;
+  readonly title: string;
+  readonly album: string;
+  readonly durationMs: Millis;
+}
+
+/** A chosen cover. Any kind may export one, before the record that refers to it. */
+export interface CoverRecord {
+  readonly type: 'cover';
+  readonly base64: string;
+}
+
+export const coverRecord = (picture: Uint8Array): CoverRecord => ({
+  type: 'cover',
+  base64: Buffer.from(picture).toString('base64'),
+});
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+const check = checker('BAD_FILE');
+
+/** Validators for the fields of a record. They throw PeerError BAD_FILE. */
+export const parse = {
+  ...check,
+  object: (value: unknown): Fields =>
+    typeof value === 'object' && value !== null ? (value as Fields) : check.fail('an object'),
+  id: <T extends string>(value: unknown): T => (isId(value) ? (value as T) : check.fail('an ID')),
+  halfId: <T extends string>(value: unknown): T => (isHalfId(value) ? (value as T) : check.fail('an ID')),
+  tag: (value: unknown): string => check.text(value, TAG_CHARACTERS_MAX),
+  /** A name that is made from several tags, such as a list of artists, can be longer than a tag. */
+  label: (value: unknown): string => check.text(value, Infinity).slice(0, TAG_CHARACTERS_MAX).toWellFormed(),
+  flag: (value: unknown): boolean => (typeof value === 'boolean' ? value : check.fail('true or false')),
+  optional: <T>(value: unknown, read: (value: unknown) => T): T | undefined =>
+    value == null ? undefined : read(value),
+};
+
+export function parseTags(value: unknown): SongTags {
+  const { artist, title, album, durationMs } = parse.object(value);
+  return {
+    artist: parse.label(artist),
+    title: parse.label(title),
+    album: parse.label(album),
+    durationMs: parse.count(durationMs),
+  };
+}
+
+/** The values that all computers have written under each key of a kind. */
+export async function* winnersByKey(
+  store: Pick<OperationStore, 'registers'>,
+  kind: string,
+): AsyncGenerator<readonly [string, Winners]> {
+  const winners: Operation[] = [];
+  for await (const operations of store.registers(`${kind}/`)) {
+    for (const operation of operations) {
+      if (winners[0] && winners[0].key !== operation.key) yield [winners[0].key, winners.splice(0)];
+      winners.push(operation);
+    }
+  }
+  if (winners[0]) yield [winners[0].key, winners];
+}

@@ -1,0 +1,73 @@
+// Backs up edits of songs, with the covers that they chose.
+import type { SongId } from '../../lib/ids.ts';
+import type { WallClock } from '../../lib/time.ts';
+import { type Backup, coverRecord, type Fields, parse } from './base/backup.ts';
+import type { ActionsOf } from './base/kind.ts';
+import { checkProfile, type Profile } from './base/profile.ts';
+import {
+  correctionKey,
+  type corrections,
+  decodeCorrection,
+  encodeCorrection,
+  type Field,
+  parseCorrectionKey,
+} from './correction.ts';
+
+interface EditRecord {
+  readonly type: 'edit';
+  readonly song: SongId;
+  readonly field: Field;
+  readonly value: string | number;
+  readonly profile: Profile;
+  readonly atMs: WallClock;
+  readonly track?: SongId | undefined;
+}
+
+function parseEdit(line: Fields): EditRecord {
+  const { song, field } =
+    parseCorrectionKey(`correction/${parse.tag(line['song'])}/${parse.tag(line['field'])}`) ?? parse.fail('a field');
+  const stored = {
+    value: line['value'] as string,
+    by: checkProfile(line['profile']),
+    at: parse.count(line['atMs']),
+    rest: [],
+  };
+  const { value, by, at } = decodeCorrection(field, encodeCorrection(stored));
+  return {
+    type: 'edit',
+    song,
+    field,
+    value,
+    profile: by,
+    atMs: at,
+    track: parse.optional(line['track'], parse.id<SongId>),
+  };
+}
+
+export const correctionBackup: Backup<{ readonly corrections: ActionsOf<typeof corrections> }, EditRecord> = {
+  parsers: { edit: parseEdit },
+  async *export({ people }) {
+    const all = [...people.corrections.all()].flatMap(([song, fields]) =>
+      [...fields].map(([field, edit]) => ({ song, field, ...edit })),
+    );
+    for (const id of new Set(all.flatMap(({ field, value }) => (field === 'cover' ? String(value) : [])))) {
+      const picture = await people.corrections.cover(id);
+      if (picture) yield coverRecord(picture);
+    }
+    for (const { song, field, value, by, at, madeFor } of all.sort((a, b) => a.lamport - b.lamport))
+      yield { type: 'edit', song, field, value, profile: by, atMs: at, track: madeFor };
+  },
+  merger:
+    ({ people, library, idOf, count }) =>
+    (record) => {
+      const { song: backedUp, field, value, profile: by, atMs: at, track } = record;
+      const { id: song, madeFor } =
+        idOf(backedUp) === backedUp
+          ? { id: backedUp, madeFor: track }
+          : library.recordings.correctionTarget(idOf(backedUp));
+      if (people.corrections.all().get(song)?.has(field) || library.correctionOf(song)?.[field] !== undefined)
+        return [];
+      count('edits');
+      return [{ key: correctionKey({ song, field }), value: encodeCorrection({ value, by, at, madeFor, rest: [] }) }];
+    },
+};

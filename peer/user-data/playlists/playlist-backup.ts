@@ -1,0 +1,183 @@
+// Backs up playlists, and works out what a playlist in a backup adds to the library.
+import { VISIBILITIES, type Visibility } from '../../../lib/api/playlists.ts';
+import { encode } from '../../../lib/codec.ts';
+import { contentId, idToBytes, type ItemId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
+import {
+  BACKUP_PLAYLIST_ITEMS_MAX,
+  PLAYLIST_COMMENT_CHARACTERS_MAX,
+  PLAYLIST_ITEMS_MAX,
+  SMART_RULES_BYTES_MAX,
+} from '../../../lib/limits.ts';
+import type { WallClock } from '../../../lib/time.ts';
+import type { Library } from '../../../storage/library/library.ts';
+import type { Change } from '../../replication/transaction.ts';
+import { type Backup, coverRecord, type Fields, type MergeTarget, parse, parseTags } from '../base/backup.ts';
+import type { ActionsOf } from '../base/kind.ts';
+import { checkProfile, type Profile } from '../base/profile.ts';
+import {
+  adderOf,
+  calledItem,
+  type CalledSong,
+  calledSongOf,
+  encodeItem,
+  itemKey,
+  pickedTrackOf,
+  playlistName,
+} from './playlist-records.ts';
+import type { Item, playlists as playlistKind } from './playlist.ts';
+import { isPosition, type Position } from './position.ts';
+
+export interface ItemRecord {
+  readonly id: ItemId;
+  readonly song: SongId;
+  readonly position: Position;
+  readonly addedAtMs: WallClock;
+  readonly addedBy?: Profile | undefined;
+  readonly track?: SongId | undefined;
+  readonly tags?: CalledSong | undefined;
+}
+
+export interface PlaylistRecord {
+  readonly type: 'playlist';
+  readonly id: PlaylistId;
+  readonly profile: Profile;
+  readonly name: string;
+  readonly createdAtMs: WallClock;
+  readonly visibility: Visibility;
+  readonly comment: string;
+  /** Id of the picture in a cover record; empty for none. */
+  readonly cover: string;
+  readonly rules: object | null;
+  readonly items: readonly ItemRecord[];
+}
+
+interface People {
+  readonly playlists: ActionsOf<typeof playlistKind>;
+  readonly corrections: { cover(id: string): Promise<Uint8Array | null> };
+}
+
+function parseItem(value: unknown): ItemRecord {
+  const item = parse.object(value);
+  return {
+    id: parse.halfId(item['id']),
+    song: parse.id(item['song']),
+    position: isPosition(item['position']) ? item['position'] : parse.fail('a position'),
+    addedAtMs: parse.count(item['addedAtMs']),
+    addedBy: parse.optional(item['addedBy'], checkProfile),
+    track: parse.optional(item['track'], parse.id<SongId>),
+    tags: parse.optional(item['tags'], parseTags),
+  };
+}
+
+function parsePlaylist(line: Fields): PlaylistRecord {
+  const items = parse.list(line['items']);
+  const rules = parse.optional(line['rules'], parse.object) ?? null;
+  if (items.length > BACKUP_PLAYLIST_ITEMS_MAX || encode(rules).byteLength > SMART_RULES_BYTES_MAX)
+    parse.fail('too large');
+  return {
+    type: 'playlist',
+    id: parse.id(line['id']),
+    profile: checkProfile(line['profile']),
+    name: playlistName(parse.tag(line['name'])),
+    createdAtMs: parse.count(line['createdAtMs']),
+    visibility: VISIBILITIES.find((known) => known === line['visibility']) ?? 'private',
+    comment: parse.text(line['comment'], PLAYLIST_COMMENT_CHARACTERS_MAX),
+    cover: line['cover'] ? parse.id(line['cover']) : '',
+    rules,
+    items: items.map(parseItem),
+  };
+}
+
+/** A removal is final, so an item that returns needs a new id. Every merge derives the same one. */
+const usableId = (people: People, playlist: PlaylistId, item: ItemId): ItemId =>
+  people.playlists.isRemoved(playlist, item)
+    ? usableId(people, playlist, contentId('restored', item).slice(0, item.length) as ItemId)
+    : item;
+
+function toItem(record: ItemRecord, playlist: PlaylistId, { people, idOf, unknown }: MergeTarget<People>): Item {
+  const song = idOf(record.song);
+  const tags = record.tags ?? unknown.get(song);
+  const track = song === record.song && record.track ? idToBytes(record.track) : null;
+  const rest = [tags ? calledItem(tags).rest[0] : null, record.addedBy ?? null, track];
+  while (rest.at(-1) === null) rest.pop();
+  return {
+    id: usableId(people, playlist, record.id),
+    song,
+    position: record.position,
+    addedAt: record.addedAtMs,
+    rest,
+  };
+}
+
+/** The items that the playlist lacks. A song that was removed and added again is not added a second time. */
+function lacking(items: readonly Item[], present: readonly Item[], { recordings }: Library): Item[] {
+  const [wantedIds, presentIds] = [new Set(items.map(({ id }) => id)), new Set(present.map(({ id }) => id))];
+  const added = new Map<SongId, number>();
+  for (const { id, song } of present)
+    if (!wantedIds.has(id)) added.set(recordings.idOf(song), (added.get(recordings.idOf(song)) ?? 0) + 1);
+  return items.filter(({ id, song }) => {
+    if (presentIds.has(id)) return false;
+    const count = added.get(recordings.idOf(song)) ?? 0;
+    added.set(recordings.idOf(song), Math.max(0, count - 1));
+    return count === 0;
+  });
+}
+
+/** A playlist that exists keeps its name, settings and order. One that was deleted returns under a derived id. */
+export function mergePlaylist(
+  record: PlaylistRecord,
+  context: MergeTarget<People>,
+): { readonly changes: readonly Change[]; readonly isNew: boolean; readonly songs: number } {
+  const { playlists } = context.people;
+  const id = playlists.currentId(record.id);
+  const items = record.items.map((item) => toItem(item, id, context));
+  if (!playlists.find(id)) {
+    const playlist = { ...record, createdAt: record.createdAtMs, rest: record.rules ? [record.rules] : [] };
+    return { changes: playlists.recreation(id, playlist, items), isNew: true, songs: items.length };
+  }
+  const present = playlists.items(id);
+  const added = lacking(items, present, context.library).slice(0, Math.max(0, PLAYLIST_ITEMS_MAX - present.length));
+  const changes = added.map((item) => ({ key: itemKey(id, item.id), value: encodeItem(item) }));
+  return { changes, isNew: false, songs: added.length };
+}
+
+export const playlistBackup: Backup<People, PlaylistRecord> = {
+  parsers: { playlist: parsePlaylist },
+  async *export({ people }) {
+    for (const { id, profile, name, createdAt, visibility, comment, cover, rules } of people.playlists.all()) {
+      const items = people.playlists.items(id).map((item) => ({
+        id: item.id,
+        song: item.song,
+        position: item.position,
+        addedAtMs: item.addedAt,
+        addedBy: adderOf(item),
+        track: pickedTrackOf(item),
+        tags: calledSongOf(item),
+      }));
+      const picture = cover === '' ? null : await people.corrections.cover(cover);
+      if (picture) yield coverRecord(picture);
+      yield {
+        type: 'playlist',
+        id,
+        profile,
+        name,
+        createdAtMs: createdAt,
+        visibility,
+        comment,
+        cover: picture ? cover : '',
+        rules: rules as object | null,
+        items,
+      };
+    }
+  },
+  merger: (context) => async (record) => {
+    // A new playlist's register names the logical time at which it is written.
+    await context.flush();
+    const { changes, isNew, songs } = mergePlaylist(record, context);
+    context.count('playlists', Number(isNew));
+    context.count('playlistSongs', songs);
+    return changes;
+  },
+  songsIn: ({ items }) => items.map(({ song }) => song),
+  isPrivate: ({ visibility }) => visibility === 'private',
+};

@@ -2,8 +2,9 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { AddedJson, MergedJson } from '../../../lib/api/recovery.ts';
+import type { MergedJson } from '../../../lib/api/recovery.ts';
 import { BACKUP_BYTES_MAX } from '../../../lib/limits.ts';
+import { RESTORE_COUNTS } from '../../../lib/user-data-kinds.ts';
 import { apiHere, uploadHere, urlOf } from '../../api/client.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
@@ -14,11 +15,15 @@ import { Part } from '../../components/forms/part.tsx';
 import { words } from '../../recovery/words.ts';
 
 function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged: MergedJson }): VNode {
-  const kinds = (Object.keys(words.added) as (keyof AddedJson)[]).filter((kind) => added[kind] > 0);
+  // A number without a translated label gets the English name from the table of kinds.
+  const labels: Readonly<Record<string, string>> = words.added;
+  const counts = RESTORE_COUNTS.flatMap(({ name, many }) =>
+    added[name] > 0 ? `${labels[name] ?? many}: ${number(added[name])}` : [],
+  );
   return (
     <div class="setting-note" role="status">
-      <b>{kinds.length > 0 ? words.merged : words.nothingNew}</b>
-      {kinds.length > 0 && <p>{kinds.map((kind) => `${words.added[kind]}: ${number(added[kind])}`).join(' · ')}</p>}
+      <b>{counts.length > 0 ? words.merged : words.nothingNew}</b>
+      {counts.length > 0 && <p>{counts.join(' · ')}</p>}
       {unknownSongs > 0 && <p>{words.unknown(unknownSongs)}</p>}
       {exposed && <p class="setting-fault">{words.exposed}</p>}
     </div>

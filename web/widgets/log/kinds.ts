@@ -1,12 +1,15 @@
 // Kinds of events that the log can be narrowed to. Kinds of newer versions are in none of them, and are not asked for.
+import { type KindName, USER_DATA_KINDS } from '../../../lib/user-data-kinds.ts';
+
+const logged = (...names: readonly KindName[]): string[] => names.flatMap((name) => [...USER_DATA_KINDS[name].logged]);
 
 export const CHOICES = {
-  playlists: ['playlist', 'item'],
-  listening: ['play', 'skip'],
-  loved: ['star', 'rating', 'hidden'],
-  corrections: ['correction'],
+  playlists: logged('playlists'),
+  listening: logged('plays'),
+  loved: logged('stars', 'ratings', 'hidden'),
+  corrections: logged('corrections'),
   jobs: ['election', 'handover', 'forget'],
-  settings: ['setting', 'profile', 'account', 'removed', 'password', 'app'],
+  settings: ['setting', ...logged('profiles', 'accounts')],
 } as const;
 
 export type Choice = keyof typeof CHOICES;

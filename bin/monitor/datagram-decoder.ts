@@ -1,4 +1,4 @@
-// Reads what a datagram says. Some come from sockets and some out of a recording; from here on both are the same.
+// Decodes datagrams. Those from live sockets and those from a recording are treated alike from here on.
 import { groupAddress } from '../../discovery/group.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { messageOf } from '../../lib/errors.ts';
@@ -19,8 +19,10 @@ export interface Datagram {
 }
 
 export const LIVE_PLACES = ['members', 'catalog', 'names'] as const;
-/** The last two come out of recordings of other programs only. The monitor joins neither the group of `doctor`, which
- *  measures what switches do with it, nor takes anybody's unicast. */
+/**
+ * The last two only occur in captures made by other programs. The monitor receives no unicast, and doesn't join the
+ * group of `doctor`, which measures how switches treat that group.
+ */
 export const PLACES = [...LIVE_PLACES, 'checks', 'unicast'] as const;
 export type Place = (typeof PLACES)[number];
 
@@ -49,16 +51,16 @@ export interface DecodedDatagram {
   readonly place: Place;
   readonly from: string;
   readonly size: number;
-  readonly said: DatagramContent;
+  readonly content: DatagramContent;
 }
 
 export interface DatagramDecoderOptions {
   readonly keys: Keyring;
-  /** Base address of the groups, and their port. */
+  /** The base address of the multicast groups, and their port. */
   readonly group: { readonly host: string; readonly port: number };
 }
 
-/** Opens and decodes datagrams. Never throws, whatever the bytes, and remembers a bounded number of senders. */
+/** Decrypts and decodes datagrams. Never throws on any input, and remembers a bounded number of senders. */
 export class DatagramDecoder {
   readonly #opener: Opener;
   readonly #places: ReadonlyMap<string, Place>;
@@ -73,13 +75,13 @@ export class DatagramDecoder {
     ]);
   }
 
-  /** @returns undefined for traffic of other programs, which recordings are full of */
+  /** @returns undefined for the traffic of other programs, which is common in captures */
   read({ at, from, fromPort, to, toPort, bytes }: Datagram): DecodedDatagram | undefined {
     const place =
       this.#places.get(`${to}:${toPort}`) ?? (fromPort === MDNS_PORT || toPort === MDNS_PORT ? 'names' : 'unicast');
-    const said = place === 'names' ? readNames(bytes) : this.#open(bytes);
-    if (place === 'unicast' && isOfOthers(said)) return undefined;
-    return { at, place, from, size: bytes.byteLength, said };
+    const content = place === 'names' ? readNames(bytes) : this.#open(bytes);
+    if (place === 'unicast' && isOtherProgram(content)) return undefined;
+    return { at, place, from, size: bytes.byteLength, content };
   }
 
   #open(bytes: Uint8Array): DatagramContent {
@@ -104,9 +106,9 @@ export class DatagramDecoder {
   }
 }
 
-/** Not even the first bytes are those of a peer. */
-const isOfOthers = (said: DatagramContent): boolean =>
-  said.kind === 'dropped' && ['foreign', 'cut', 'oversized'].includes(said.reason) && !said.elsewhere;
+/** Whether the datagram doesn't even start like one from a peer. */
+const isOtherProgram = (content: DatagramContent): boolean =>
+  content.kind === 'dropped' && ['foreign', 'cut', 'oversized'].includes(content.reason) && !content.elsewhere;
 
 function readNames(bytes: Uint8Array): DatagramContent {
   try {
@@ -116,6 +118,6 @@ function readNames(bytes: Uint8Array): DatagramContent {
   }
 }
 
-/** Word that `--kind` knows a datagram by. */
-export const kindOfDatagram = ({ said }: DecodedDatagram): string =>
-  said.kind === 'message' ? said.message.kind : said.kind === 'names' ? said.packet.kind : said.kind;
+/** The name by which `--kind` selects a datagram. */
+export const kindOfDatagram = ({ content }: DecodedDatagram): string =>
+  content.kind === 'message' ? content.message.kind : content.kind === 'names' ? content.packet.kind : content.kind;

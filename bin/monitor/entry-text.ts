@@ -1,4 +1,4 @@
-// Datagrams as lines for people, and as objects for programs.
+// Formats datagrams as text and as JSON.
 import { passedWords } from '../output/coordination-words.ts';
 import { plural } from '../output/text.ts';
 import type { NameOf } from './coordination-text.ts';
@@ -14,44 +14,44 @@ export function clusterEventText(news: ClusterEvent, nameOf: NameOf): string {
   return passedWords([news.role], { from: news.from && nameOf(news.from), to: nameOf(news.peer) });
 }
 
-/** Sender of an entry: its name, or its address where no name can be known. */
-export const senderName = ({ said, from }: Entry, nameOf: NameOf): string =>
-  'sender' in said && said.sender ? nameOf(said.sender.peer) : from;
+/** The name of an entry's sender, or its address if the datagram doesn't identify it. */
+export const senderName = ({ content, from }: Entry, nameOf: NameOf): string =>
+  'sender' in content && content.sender ? nameOf(content.sender.peer) : from;
 
-export function entryText({ said, overtaken }: Entry, nameOf: NameOf): string {
-  if (said.kind === 'names') return namesText(said.packet);
-  if (said.kind !== 'message') return rejectionReason(said) as string;
+export function entryText({ content, overtaken }: Entry, nameOf: NameOf): string {
+  if (content.kind === 'names') return namesText(content.packet);
+  if (content.kind !== 'message') return rejectionReason(content) as string;
   const late = overtaken > 0 ? ` (arrived after ${plural(overtaken, 'newer operation')})` : '';
-  return messageText(said.message, said.sender.peer, nameOf) + late;
+  return messageText(content.message, content.sender.peer, nameOf) + late;
 }
 
-/** JSON of one datagram. Scripts rely on these fields: new ones may come, and none goes. */
-export function entryJson({ at, place, from, size, said, news, overtaken }: Entry): JsonFields {
-  const sender = 'sender' in said && said.sender ? { peer: said.sender.peer, counter: said.sender.counter } : {};
+/** The JSON for one datagram. Scripts rely on these fields, so fields may be added but never removed. */
+export function entryJson({ at, place, from, size, content, news, overtaken }: Entry): JsonFields {
+  const sender = 'sender' in content && content.sender ? { peer: content.sender.peer, counter: content.sender.counter } : {};
   return {
     at: Math.round(at),
     group: place,
     from,
     bytes: size,
     ...sender,
-    ...saidFacts(said),
+    ...contentJson(content),
     ...(news.length > 0 && { news }),
     ...(overtaken > 0 && { overtaken }),
   };
 }
 
-function saidFacts(said: DatagramContent): JsonFields {
-  switch (said.kind) {
+function contentJson(content: DatagramContent): JsonFields {
+  switch (content.kind) {
     case 'message':
-      return messageJson(said.message);
+      return messageJson(content.message);
     case 'names':
-      return namesJson(said.packet);
+      return namesJson(content.packet);
     case 'unknown':
-      return { kind: said.kind };
+      return { kind: content.kind };
     case 'malformed':
-      return { kind: said.kind, why: said.why };
+      return { kind: content.kind, why: content.why };
     case 'dropped': {
-      const { reason, version, elsewhere } = said;
+      const { reason, version, elsewhere } = content;
       return { dropped: reason, ...(version !== undefined && { version }), ...(elsewhere && { elsewhere }) };
     }
   }

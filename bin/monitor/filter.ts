@@ -45,11 +45,11 @@ export function filterOf(
 ): (reading: DecodedDatagram) => boolean {
   checkWords('--in', places, replay === undefined ? LIVE_PLACES : PLACES);
   checkWords('--kind', kinds, Object.keys(KINDS));
-  const isOfMachine = ({ said, from }: DecodedDatagram): boolean => {
+  const isOfMachine = ({ content, from }: DecodedDatagram): boolean => {
     if (machine.includes(from)) return true;
-    if (said.kind === 'names') return isNamed(said.packet, machine);
-    if (!('sender' in said) || !said.sender) return false;
-    const { peer: id } = said.sender;
+    if (content.kind === 'names') return isNamed(content.packet, machine);
+    if (!('sender' in content) || !content.sender) return false;
+    const { peer: id } = content.sender;
     return machine.some((asked) => isMeant({ id, name: names.of(id), state: 'alive' }, asked));
   };
   return (reading) =>

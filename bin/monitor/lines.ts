@@ -23,7 +23,7 @@ const WHO_COLUMNS = 12;
 export const linesFor =
   (nameOf: NameOf, { copies = false } = {}): ToLines =>
   (entry, missed) => {
-    if (!copies && missed === 0 && isDuplicate(entry.said)) return '';
+    if (!copies && missed === 0 && isDuplicate(entry.content)) return '';
     const time = clockText(entry.at);
     const lines = [
       ...(missed > 0 ? [`* the monitor fell behind and missed ${plural(missed, 'datagram')}`] : []),

@@ -74,9 +74,9 @@ function entryLines(
   const indent = time.length + WHO_COLUMNS + 2;
   const paint = news
     ? colors.cyan
-    : isDuplicate(entry.said)
+    : isDuplicate(entry.content)
       ? colors.dim
-      : rejectionReason(entry.said)
+      : rejectionReason(entry.content)
         ? colors.yellow
         : String;
   // Beats come too fast to be read whole, unless the list stands still.
@@ -108,7 +108,7 @@ function orderLines(view: View, { heard: { names }, look }: ListOptions): readon
 }
 
 function troubleLines(view: View, { look }: ListOptions): readonly string[] {
-  const rows = view.lists.troubles
+  const rows = view.lists.rejections
     .toReversed()
     .map(({ at, from, count, why }) => [clockText(at, 0), from, count.toLocaleString('en'), why])
     .filter((row) => has(row.join(' '), view));

@@ -1,4 +1,4 @@
-// Messages of peers as the monitor tells them: facts for programs, words for people.
+// Formats protocol messages for the monitor, as JSON and as text.
 import { decodeElection, decodeHandover } from '../../lib/protocol/coordination-events.ts';
 import { type PeerId, shortId } from '../../lib/ids.ts';
 import { isEvent, kindOf } from '../../lib/protocol/kinds.ts';
@@ -10,7 +10,7 @@ import { coordinationText, type NameOf, pulseText } from './coordination-text.ts
 
 export type JsonFields = Record<string, unknown>;
 
-/** Nobody reads bytes: hashes are in hex, values are told by their lengths and by what the event log says of them. */
+/** Contains no raw bytes: hashes are in hex, and values are given by their length and their event log fields. */
 export function messageJson(message: Message): JsonFields {
   switch (message.kind) {
     case 'beat': {
@@ -19,7 +19,7 @@ export function messageJson(message: Message): JsonFields {
     }
     case 'operations': {
       const { kind, network, operations } = message;
-      return { kind, network, origin: operations[0]?.origin, operations: operations.map(operationFacts) };
+      return { kind, network, origin: operations[0]?.origin, operations: operations.map(operationJson) };
     }
     case 'challenge':
       return { kind: message.kind, nonce: hexOf(message.nonce) };
@@ -35,7 +35,7 @@ export function messageJson(message: Message): JsonFields {
 
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-function operationFacts({ epoch, seq, lamport, key, value }: Operation): JsonFields {
+function operationJson({ epoch, seq, lamport, key, value }: Operation): JsonFields {
   const own = { epoch, seq, lamport, key, bytes: value?.byteLength ?? null };
   return isEvent(key) ? { ...describeEvent({ key, value }), ...own } : own;
 }
@@ -75,7 +75,7 @@ function beatText({ pulse, lamport, head, root, heard, asks }: Beat, sender: Pee
   return `beat: ${pulseText(pulse, sender, nameOf)}; ${parts.join('; ')}`;
 }
 
-/** Operations that one line names. */
+/** The most operations to list in one line. */
 const NAMED_MAX = 4;
 
 function operationsText(operations: readonly Operation[], sender: PeerId, nameOf: NameOf): string {
@@ -88,13 +88,13 @@ function operationsText(operations: readonly Operation[], sender: PeerId, nameOf
   return `operation${operations.length === 1 ? '' : 's'}${whose} ${[...named, ...more].join('; ')}`;
 }
 
-/** Long ids in keys, of which the beginning is enough. */
+/** Matches long ids in keys, which are shortened for display. */
 const LONG_ID = /([0-9a-f]{8})[0-9a-f]{24}/g;
 
 /** Longest text of a value. */
 const VALUE_MAX = 60;
 
-/** Key and value, or the sentence of an election or a hand-over. */
+/** Formats an operation as its key and value, or as a sentence for an election or a hand-over. */
 export function operationText({ key, value }: Pick<Operation, 'key' | 'value'>, nameOf: NameOf): string {
   const short = key.replace(LONG_ID, '$1');
   if (value === null) return `${short} deleted`;
@@ -105,7 +105,7 @@ export function operationText({ key, value }: Pick<Operation, 'key' | 'value'>, 
   }
 }
 
-/** Facts of the event log about a value, such as the name of a playlist. Other values are told by their size. */
+/** Describes a value by its event log fields, such as the name of a playlist, or else by its size. */
 function valueText({ key, value }: Pick<Operation, 'key'> & { readonly value: Uint8Array }): string {
   const {
     kind: _,

@@ -1,11 +1,11 @@
-// Datagrams that say nothing to a member of this network: why, and who sent them.
+// Counts the datagrams that a member of this network would reject, by sender and reason.
 import { LRUCache } from 'lru-cache';
 import { shortId } from '../../lib/ids.ts';
 import type { DropReason } from '../../lib/crypto/seal.ts';
 import type { WallClock } from '../../lib/time.ts';
 import type { DecodedDatagram, DatagramContent } from './datagram-decoder.ts';
 
-const TROUBLES_MAX = 200;
+const REJECTIONS_MAX = 200;
 
 export interface Rejection {
   readonly from: string;
@@ -24,29 +24,29 @@ const REASONS: Readonly<Record<DropReason, string>> = {
   own: 'sent by this computer',
 };
 
-/** @returns undefined for what can be read */
-export function rejectionReason(said: DatagramContent): string | undefined {
-  if (said.kind === 'malformed') return `malformed: ${said.why}`;
-  if (said.kind === 'unknown') return 'message from another version';
-  if (said.kind !== 'dropped') return undefined;
-  const { reason, version, elsewhere } = said;
+/** @returns undefined for a valid datagram */
+export function rejectionReason(content: DatagramContent): string | undefined {
+  if (content.kind === 'malformed') return `malformed: ${content.why}`;
+  if (content.kind === 'unknown') return 'message from another version';
+  if (content.kind !== 'dropped') return undefined;
+  const { reason, version, elsewhere } = content;
   if (elsewhere) return `from another network (${elsewhere.networkHash}), computer ${shortId(elsewhere.peer)}`;
   return version === undefined ? REASONS[reason] : `${REASONS[reason]}: ${version}`;
 }
 
-/** Copies are no trouble: a machine with two interfaces in one LAN hears everything twice. */
-export const isDuplicate = (said: DatagramContent): boolean => said.kind === 'dropped' && said.reason === 'replayed';
+/** Duplicates are harmless: a machine with two interfaces on one LAN receives everything twice. */
+export const isDuplicate = (content: DatagramContent): boolean => content.kind === 'dropped' && content.reason === 'replayed';
 
 export class Rejections {
-  readonly #known = new LRUCache<string, Rejection>({ max: TROUBLES_MAX });
+  readonly #known = new LRUCache<string, Rejection>({ max: REJECTIONS_MAX });
 
-  /** The latest first. */
+  /** Newest first. */
   get all(): readonly Rejection[] {
     return [...this.#known.values()];
   }
 
-  hear({ said, from, at }: DecodedDatagram): void {
-    const why = isDuplicate(said) ? undefined : rejectionReason(said);
+  hear({ content, from, at }: DecodedDatagram): void {
+    const why = isDuplicate(content) ? undefined : rejectionReason(content);
     if (why === undefined) return;
     const key = `${from} ${why}`;
     this.#known.set(key, { from, why, at, count: (this.#known.get(key)?.count ?? 0) + 1 });

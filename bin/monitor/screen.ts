@@ -99,7 +99,7 @@ function tabLine({ tab, frozen, all, find, lists }: View, { width, colors }: Scr
   const names = TABS.map((name, i) => {
     const text = texts[i] as string;
     if (name === tab) return colors.inverse(text);
-    return name === 'trouble' && lists.troubles.length > 0 ? colors.yellow(text) : text;
+    return name === 'trouble' && lists.rejections.length > 0 ? colors.yellow(text) : text;
   });
   const notes = [
     ...(frozen ? ['paused'] : []),

@@ -1,4 +1,4 @@
-// Everything that was heard, in bounded tables for all views of the monitor. Pure: datagrams bring their time.
+// Stores received traffic in bounded tables for all views of the monitor. Pure: each datagram carries its time.
 import { SERVICE_TYPE } from '../../discovery/instance.ts';
 import { kindOf } from '../../lib/protocol/kinds.ts';
 import type { WallClock } from '../../lib/time.ts';
@@ -8,44 +8,44 @@ import { Machines, type ClusterEvent } from './machines.ts';
 import type { Datagram, DatagramDecoder, DecodedDatagram } from './datagram-decoder.ts';
 import { isDuplicate, type Rejection, Rejections } from './rejections.ts';
 
-/** Messages of each list: many screens to scroll back. */
+/** The length of each list: many screens of scrollback. */
 const ENTRIES_MAX = 2_000;
 
 /** A datagram with what the monitor noticed about it. */
 export interface Entry extends DecodedDatagram {
   readonly news: readonly ClusterEvent[];
-  /** Operations heard before that come after the first of these in the order of all machines. */
+  /** The number of operations that arrived earlier but come after this entry's first one in the total order. */
   readonly overtaken: number;
-  /** Operations that were heard before. Peers say each several times. */
+  /** Whether all its operations were received before. Peers send each several times. */
   readonly isRepeated: boolean;
 }
 
-/** Messages of elections and hand-overs. The one that says who coordinates is left out: it is news already. */
-const ELECTION_TALK = ['election', 'answer', 'suspect', 'promised', 'grant', 'revoke', 'release', 'died'];
+/** Messages about elections and hand-overs. The coordinator's announcement is omitted, because it is a ClusterEvent. */
+const ELECTION_MESSAGES = ['election', 'answer', 'suspect', 'promised', 'grant', 'revoke', 'release', 'died'];
 
-/** Datagrams that tell of an election or a hand-over. */
-function isDuty({ said, news, isRepeated }: Entry): boolean {
+/** Whether a datagram is about an election or a hand-over. */
+function isDuty({ content, news, isRepeated }: Entry): boolean {
   if (news.length > 0) return true;
-  if (said.kind !== 'message' || isRepeated) return false;
-  const { message } = said;
-  if (message.kind !== 'operations') return ELECTION_TALK.includes(message.kind);
+  if (content.kind !== 'message' || isRepeated) return false;
+  const { message } = content;
+  if (message.kind !== 'operations') return ELECTION_MESSAGES.includes(message.kind);
   return message.operations.some(({ key }) => ['election', 'handover'].includes(kindOf(key)));
 }
 
-/** Beats, pulses, copies, repetitions, a neighbour's network, and the names of printers come all the time. */
+/** Whether a datagram is routine: a beat, pulse, duplicate or repeat, another network, or unrelated mDNS traffic. */
 function isBackground(entry: Entry): boolean {
-  const { said, news, isRepeated } = entry;
+  const { content, news, isRepeated } = entry;
   if (news.length > 0) return false;
   if (isRepeated) return true;
-  if (said.kind === 'message') return said.message.kind === 'beat' || said.message.kind === 'pulse';
-  if (said.kind !== 'names') return isDuplicate(said) || (said.kind === 'dropped' && said.elsewhere !== undefined);
-  const { questions, records } = said.packet;
+  if (content.kind === 'message') return content.message.kind === 'beat' || content.message.kind === 'pulse';
+  if (content.kind !== 'names') return isDuplicate(content) || (content.kind === 'dropped' && content.elsewhere !== undefined);
+  const { questions, records } = content.packet;
   return ![...questions, ...records].some(({ name, data = '' }: { name: string; data?: string }) =>
     `${name} ${data}`.includes(SERVICE_TYPE),
   );
 }
 
-/** The latest entries. Old ones go many at a time, which costs less. */
+/** The latest entries. Old ones are dropped in batches, which is cheaper. */
 class Latest {
   readonly #entries: Entry[] = [];
 
@@ -59,20 +59,20 @@ class Latest {
   }
 }
 
-/** Lists of all views at one moment. */
+/** A snapshot of the lists for all views. */
 export interface Lists {
   readonly everything: readonly Entry[];
-  /** Without what comes all the time. */
+  /** Excludes background traffic. */
   readonly messages: readonly Entry[];
   readonly duties: readonly Entry[];
   readonly arrivals: readonly Arrival[];
-  readonly troubles: readonly Rejection[];
+  readonly rejections: readonly Rejection[];
 }
 
 export interface TrafficLogOptions {
   readonly reader: DatagramDecoder;
   readonly names: MachineNames;
-  /** Choice of messages for the lists. Tables of machines, operations and troubles are about all. */
+  /** Filters the message lists. The tables of machines, operations and rejections are never filtered. */
   readonly isWanted: (reading: DecodedDatagram) => boolean;
 }
 
@@ -80,7 +80,7 @@ export class TrafficLog {
   readonly names: MachineNames;
   readonly machines = new Machines();
   readonly arrivals = new Arrivals();
-  readonly troubles = new Rejections();
+  readonly rejections = new Rejections();
   /** Time of the latest datagram. */
   at: WallClock = 0;
   count = 0;
@@ -94,7 +94,7 @@ export class TrafficLog {
     this.names = options.names;
   }
 
-  /** @returns undefined for what is not wanted */
+  /** @returns undefined if the datagram is filtered out */
   hear(datagram: Datagram): Entry | undefined {
     const { reader, isWanted } = this.#options;
     const reading = reader.read(datagram);
@@ -115,19 +115,19 @@ export class TrafficLog {
       messages: this.#messages.all,
       duties: this.#duties.all,
       arrivals: this.arrivals.inOrder,
-      troubles: this.troubles.all,
+      rejections: this.rejections.all,
     };
   }
 
   #learn(reading: DecodedDatagram): Entry {
-    const { at, place, from, size, said } = reading;
-    this.troubles.hear(reading);
-    if (said.kind === 'names') this.names.learn(said.packet);
-    const news = said.kind === 'message' ? this.machines.hear(said.message, { sender: said.sender, from, at }) : [];
-    const operations = said.kind === 'message' && said.message.kind === 'operations' ? said.message.operations : [];
+    const { at, place, from, size, content } = reading;
+    this.rejections.hear(reading);
+    if (content.kind === 'names') this.names.learn(content.packet);
+    const news = content.kind === 'message' ? this.machines.hear(content.message, { sender: content.sender, from, at }) : [];
+    const operations = content.kind === 'message' && content.message.kind === 'operations' ? content.message.operations : [];
     const arrivals = operations.flatMap((operation) => this.arrivals.hear(operation) ?? []);
     const isRepeated = operations.length > 0 && arrivals.length === 0;
-    // Each field by its name: a spread takes thirty times as long, and thousands come in a second.
-    return { at, place, from, size, said, news, overtaken: arrivals[0]?.overtaken ?? 0, isRepeated };
+    // The fields are listed because a spread takes thirty times as long, and thousands arrive each second.
+    return { at, place, from, size, content, news, overtaken: arrivals[0]?.overtaken ?? 0, isRepeated };
   }
 }

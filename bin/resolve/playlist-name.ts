@@ -1,4 +1,4 @@
-// Parts a playlist's name from the words behind it, so that `playlist add Road trip first bus` needs no quotes.
+// Splits a playlist's name from the words after it, so that `playlist add Road trip first bus` needs no quotes.
 import { PeerError } from '../../lib/errors.ts';
 import { program } from '../program.ts';
 import { printable, quoted } from '../output/text.ts';
@@ -10,16 +10,18 @@ export interface PlaylistArguments {
 }
 
 export interface SplitOptions {
-  /** Tells whether the listener has a playlist of this name or id. */
+  /** Whether the user has a playlist with this name or id. */
   readonly isPlaylist: (name: string) => boolean;
-  /** Whether a person reads the answer. */
+  /** Whether the command is run interactively. */
   readonly isTerminal: boolean;
 }
 
-/** Takes the first words that are a playlist together and leave a song to add. If several names would do, a person is
- *  told what to type. A script gets the playlist of its first word, because releases before 0.3 took only that one.
- *  @returns undefined if no first words are a playlist
- *  @throws PeerError BAD_USAGE */
+/**
+ * Finds the leading words that name a playlist and leave a song to add. If several names match, an interactive user is
+ * told what to type. A script gets the playlist named by the first word, because releases before 0.3 only used that.
+ * @returns undefined if no leading words name a playlist
+ * @throws PeerError BAD_USAGE
+ */
 export function splitPlaylistName(
   typed: readonly string[],
   { isPlaylist, isTerminal }: SplitOptions,

@@ -1,4 +1,4 @@
-// Evidence that an examination has gathered, and the sentences that a rule makes of it.
+// The evidence that an examination gathers, and the diagnosis that a rule derives from it.
 import { kindOfInterface } from '../../discovery/interface-kind.ts';
 import type { Interface } from '../../discovery/interfaces.ts';
 import type { LanJson } from '../../lib/api/network.ts';
@@ -19,27 +19,27 @@ export interface Evidence {
   readonly untrusted?: readonly LanJson[];
   readonly portsTaken: readonly PortTaken[];
   readonly wrongWays: readonly WrongRoute[];
-  /** Datagrams for the peer here that came while its buffer was full. */
+  /** Datagrams for the local peer that were dropped because its receive buffer was full. */
   readonly dropped: number;
   readonly firewall: FirewallAdvice | undefined;
   /** Networks on which Windows Firewall blocks this program. */
   readonly blocked: readonly BlockedNetwork[];
-  /** Own multicasts, and how many came back by the address of their interface. */
+  /** The number of multicast probes sent, and how many looped back, by the address of their interface. */
   readonly calls: number;
   readonly echoes: ReadonlyMap<string, number>;
   /** The error code of each interface on which the system refused to send them, by the interface's address. */
   readonly sendErrors: ReadonlyMap<string, string>;
-  /** Multicasts that reached this computer meanwhile; undefined where the system does not count them. */
+  /** Multicasts that reached this computer meanwhile; undefined if the system doesn't count them. */
   readonly arrived: number | undefined;
   /** Machines of this network, without those on this computer. */
   readonly machines: readonly ProbedMachine[];
-  /** Members that others are connected to while the peer here is not. */
+  /** Members that others are connected to, but the local peer isn't. */
   readonly unreachable?: readonly UnreachableJson[];
-  /** Peers here that are in another network. */
+  /** Nearby peers that belong to another network. */
   readonly elsewhere: ReadonlySet<PeerId>;
-  /** Devices that ARP found, and whether any took or refused a connection; undefined where nobody looked. */
+  /** Devices found by ARP, and whether any accepted or refused a connection; undefined if not checked. */
   readonly neighbours: { readonly addresses: readonly string[]; readonly isAnyReached: boolean } | undefined;
-  /** Time after which the network no longer passed a group that had been joined. */
+  /** The time after which the network stopped forwarding a multicast group that had been joined. */
   readonly forgottenAfterMs: Millis | undefined;
 }
 
@@ -55,7 +55,7 @@ export interface Diagnosis {
 /** Looks for one cause. */
 export type Rule = (evidence: Evidence) => Diagnosis | undefined;
 
-/** Unanswered calls that are no accident, at the losses of multicast on a busy Wi-Fi. */
+/** The number of unanswered probes that the multicast loss of a busy Wi-Fi can't explain. */
 export const CALLS_MIN = 6;
 
 export const lanOf = ({ interfaces }: Evidence): readonly Interface[] =>

@@ -87,7 +87,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
     process.platform === 'win32' ? nodePath().then(blockedNetworks) : [],
   ]);
   const arrivedBefore = await multicastsArrived();
-  const wireOptions = {
+  const proberOptions = {
     keys: new Keyring(network, { wall: Date.now }),
     network: network.name,
     group,
@@ -95,20 +95,20 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
     self,
     now,
   };
-  const wire = await Prober.open(wireOptions);
+  const prober = await Prober.open(proberOptions);
   try {
-    for (const { peer, name, address } of known) wire.know(peer, address, name);
-    await callEverybody(wire);
+    for (const { peer, name, address } of known) prober.know(peer, address, name);
+    await callEverybody(prober);
     const arrived = arrivedBefore === undefined ? undefined : ((await multicastsArrived()) ?? 0) - arrivedBefore;
-    const others = (): ProbedMachine[] => [...wire.machines.values()].filter((machine) => !isHere(machine));
+    const others = (): ProbedMachine[] => [...prober.machines.values()].filter((machine) => !isHere(machine));
     await Promise.all(others().map((machine) => locate(machine, distant?.has(machine.peer) ?? false)));
     // Somebody else's LAN is not ours to scan.
     const isAway = untrusted.length > 0;
     if (!isAway && (others().length === 0 || others().some(({ answers, isDistant }) => !answers && !isDistant)))
-      await search(wire, interfaces);
+      await search(prober, interfaces);
     const isAlone = !others().some((machine) => machine.answers || machine.isHeard);
     const neighbours = isAlone && !isAway && interfaces.length > 0 ? await lookForNeighbours(others()) : undefined;
-    await measure(wire, others());
+    await measure(prober, others());
     const machines = others();
     const hosts = [
       ...interfaces.filter((one) => kindOfInterface(one) === 'lan').flatMap(sampleHosts),
@@ -125,22 +125,22 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       dropped: await datagramsDropped([group.port, ...ports]),
       firewall,
       blocked,
-      calls: wire.calls,
-      echoes: wire.echoes,
-      sendErrors: wire.sendErrors,
+      calls: prober.calls,
+      echoes: prober.echoes,
+      sendErrors: prober.sendErrors,
       arrived,
       machines,
       unreachable,
-      elsewhere: wire.elsewhere,
+      elsewhere: prober.elsewhere,
       neighbours,
       forgottenAfterMs:
         long && machines.some((machine) => machine.aloud.checks.arrived > 0)
-          ? await lookLong(wireOptions, machines, long)
+          ? await lookLong(proberOptions, machines, long)
           : undefined,
     };
-    return { findings: findingsOf(evidence), mesh: machines.map((machine) => meshRow(machine, wire.calls)) };
+    return { findings: findingsOf(evidence), mesh: machines.map((machine) => meshRow(machine, prober.calls)) };
   } finally {
-    await wire.close();
+    await prober.close();
   }
 }
 
@@ -150,9 +150,9 @@ async function lookLong(
   machines: readonly ProbedMachine[],
   tell: (leftMs: Millis) => void,
 ): Promise<Millis | undefined> {
-  const wire = await Prober.open(options, { rejoins: false });
-  for (const { peer, address } of machines) if (address) wire.know(peer, address);
-  return measureMulticastTimeout(wire, { now, tell }).finally(() => wire.close());
+  const prober = await Prober.open(options, { rejoins: false });
+  for (const { peer, address } of machines) if (address) prober.know(peer, address);
+  return measureMulticastTimeout(prober, { now, tell }).finally(() => prober.close());
 }
 
 /** Another peer on this computer says nothing about the network. Addresses of earlier runs do not count: this computer
@@ -162,23 +162,23 @@ const isHere = ({ answersAt, heardAt }: ProbedMachine): boolean => {
   return [answersAt, heardAt].some((address) => address && own.includes(address.host));
 };
 
-async function callEverybody(wire: Prober): Promise<void> {
+async function callEverybody(prober: Prober): Promise<void> {
   for (let i = 0; i < CALLS; i += 1) {
-    wire.call();
-    for (const { answers, addresses } of wire.machines.values())
-      if (!answers) for (const address of addresses) wire.greet(address);
+    prober.call();
+    for (const { answers, addresses } of prober.machines.values())
+      if (!answers) for (const address of addresses) prober.greet(address);
     await sleep(CALL_EVERY_MS);
   }
   await sleep(SETTLE_MS);
 }
 
 /** Asks every address of the home's network, since multicast may be what is broken. */
-async function search(wire: Prober, interfaces: readonly Interface[]): Promise<void> {
+async function search(prober: Prober, interfaces: readonly Interface[]): Promise<void> {
   const tunnels = tunnelNames();
   const hosts = interfaces
     .filter((one) => kindOfInterface(one) === 'lan' && !tunnels.includes(one.name) && isPrivate(one.address))
     .flatMap(hostsAround);
-  const end = await wire.search(hosts.map((host) => ({ host, port: PEER_PORT_DEFAULT })));
+  const end = await prober.search(hosts.map((host) => ({ host, port: PEER_PORT_DEFAULT })));
   await sleep(SEARCH_SETTLE_MS);
   await end();
 }
@@ -220,30 +220,30 @@ function isReached(host: string): Promise<boolean> {
   });
 }
 
-async function measure(wire: Prober, machines: readonly ProbedMachine[]): Promise<void> {
+async function measure(prober: Prober, machines: readonly ProbedMachine[]): Promise<void> {
   const reached = machines.filter(({ answers }) => answers);
   if (reached.length === 0) return;
   for (let i = 0; i < QUESTIONS; i += 1) {
     for (const [at, machine] of reached.entries()) {
-      wire.ask(machine);
+      prober.ask(machine);
       const size = SIZES[i % 5];
-      if (size) wire.ask(machine, { size });
-      else if (at < ALOUD_MAX && !machine.isDistant) wire.ask(machine, { answer: i % 5 === 3 ? 'members' : 'checks' });
+      if (size) prober.ask(machine, { size });
+      else if (at < ALOUD_MAX && !machine.isDistant) prober.ask(machine, { answer: i % 5 === 3 ? 'members' : 'checks' });
     }
     await sleep(QUESTION_EVERY_MS);
   }
   // Answers that are still crossing a slow link must not count as lost.
   const slowestMs = Math.max(0, ...reached.flatMap(({ isDistant, roundTripsMs }) => (isDistant ? roundTripsMs : [])));
   await sleep(SETTLE_MS + slowestMs);
-  await retryLargeProbes(wire, reached);
+  await retryLargeProbes(prober, reached);
 }
 
 /** A weak connection can lose all of the first few large probes by chance, which would look like a small MTU. */
-async function retryLargeProbes(wire: Prober, machines: readonly ProbedMachine[]): Promise<void> {
+async function retryLargeProbes(prober: Prober, machines: readonly ProbedMachine[]): Promise<void> {
   const unanswered = (): ProbedMachine[] =>
     machines.filter(({ questions, sizes }) => questions.arrived > 0 && sizes[1_232].arrived === 0);
   for (let i = 0; i < LARGE_RETRIES && unanswered().length > 0; i += 1) {
-    for (const machine of unanswered()) wire.ask(machine, { size: 1_232 });
+    for (const machine of unanswered()) prober.ask(machine, { size: 1_232 });
     await sleep(QUESTION_EVERY_MS);
   }
 }

@@ -1,23 +1,25 @@
-// A long look for switches that forget who has joined a group, since nobody reminds them. Joins a group once, and has
-// other machines speak to it until it falls silent.
+// A long test for switches whose multicast memberships expire because nothing refreshes them. Joins a group once, and
+// has other machines send to it until their datagrams stop arriving.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
 import type { ProbedMachine } from './probed-machine.ts';
 import type { Prober } from './prober.ts';
 
-/** Switches forget after 260 s, unless they are told otherwise. */
+/** By default, a switch expires a membership after 260 s. */
 export const LOOK_MS: Millis = 330_000;
 const ROUND_MS: Millis = 2_000;
 const QUESTIONS = 3;
 const SPEAKERS_MAX = 3;
-/** Silent rounds in a row that are no accident. */
+/** The number of consecutive silent rounds that packet loss can't explain. */
 const SILENT_ROUNDS = 3;
 
-/** @param wire one that has just joined and does not join again
- *  @param tell called in each round with the time that is left
- *  @returns the time from the join to the silence; undefined if the group was heard to the end */
+/**
+ * @param prober must have just joined, and must not rejoin
+ * @param tell called in each round with the remaining time
+ * @returns the time from the join to the last multicast received; undefined if they never stopped
+ */
 export async function measureMulticastTimeout(
-  wire: Prober,
+  prober: Prober,
   {
     now,
     tell,
@@ -29,12 +31,12 @@ export async function measureMulticastTimeout(
   let silent = 0;
   while (now() < joinedAt + lookMs) {
     tell(joinedAt + lookMs - now());
-    const speakers = [...wire.machines.values()].filter(({ address }) => address).slice(0, SPEAKERS_MAX);
+    const speakers = [...prober.machines.values()].filter(({ address }) => address).slice(0, SPEAKERS_MAX);
     const before = countsOf(speakers);
     for (let i = 0; i < QUESTIONS; i += 1) {
       for (const machine of speakers) {
-        wire.ask(machine, { answer: 'checks' });
-        wire.ask(machine);
+        prober.ask(machine, { answer: 'checks' });
+        prober.ask(machine);
       }
       await sleep(ROUND_MS / QUESTIONS);
     }

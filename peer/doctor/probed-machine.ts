@@ -1,26 +1,26 @@
-// Another machine as an examination sees it: where it is, and how much of what was sent arrived, each way.
+// The measurements of one other machine: its addresses, and the packet loss in each direction.
 import { type Address, formatAddress } from '../../discovery/address.ts';
 import { type PeerId, shortId } from '../../lib/ids.ts';
 import type { Millis } from '../../lib/time.ts';
 
-/** Things that were sent, and those that arrived. */
+/** The number of datagrams sent, and how many of them arrived. */
 export interface DeliveryCounts {
   sent: number;
   arrived: number;
 }
 
-/** Sizes of datagrams: small, the longest of everyday work, and one in several fragments. */
+/** The datagram sizes to test: small, the largest in normal use, and one that is fragmented. */
 export const SIZES = [400, 1_232, 4_000] as const;
 export type Size = (typeof SIZES)[number];
 
 const share = (): DeliveryCounts => ({ sent: 0, arrived: 0 });
 
-/** At a loss of 30%, four are lost once in 120 times. */
+/** At 30% loss, four datagrams are all lost once in 120 times. */
 const ALOUD_MIN = 4;
 
 export class ProbedMachine {
   readonly peer: PeerId;
-  /** Empty where nothing said it. */
+  /** Empty if unknown. */
   name = '';
   /** Address that it answered from. */
   answersAt: Address | undefined;
@@ -32,19 +32,19 @@ export class ProbedMachine {
   heardAt: Address | undefined;
   /** Addresses known from before, and from other machines. */
   readonly knownAt = new Map<string, Address>();
-  /** DNS-SD shows it. */
+  /** Whether it was found by DNS-SD. */
   isNamed = false;
-  /** Version of the protocol by DNS-SD; 0 where nothing said it. */
+  /** Its protocol version according to DNS-SD; 0 if unknown. */
   version = 0;
-  /** True for an earlier version, which answers pings and no probes. Most of it cannot be measured. */
+  /** True for an earlier version, which answers pings but not probes, so that little can be measured. */
   isOlder = false;
-  /** Multicasts that it sent of its own accord and that arrived here. */
+  /** The number of unsolicited multicasts received from it. */
   beats = 0;
-  /** Our calls to the group, as it counted them; undefined where it does not count. */
+  /** The number of our multicast probes that it received; undefined if it doesn't count them. */
   callsHeard: number | undefined;
-  /** Its answers to the groups, for which we asked. */
+  /** The replies that we asked it to send to each multicast group. */
   readonly aloud = { members: share(), checks: share() };
-  /** Small questions by unicast. */
+  /** Small unicast probes. */
   readonly questions = share();
   readonly roundTripsMs: Millis[] = [];
   readonly sizes: Readonly<Record<Size, DeliveryCounts>> = { 400: share(), 1_232: share(), 4_000: share() };
@@ -53,7 +53,7 @@ export class ProbedMachine {
     this.peer = peer;
   }
 
-  /** Name for people. */
+  /** The display name. */
   get label(): string {
     return this.name || (this.address ? formatAddress(this.address) : shortId(this.peer));
   }
@@ -72,7 +72,7 @@ export class ProbedMachine {
     return this.beats > 0 || this.aloud.members.arrived > 0;
   }
 
-  /** None of its multicasts arrived, though it sent enough to tell. */
+  /** Whether none of its multicasts arrived, although it sent enough to be sure. */
   get isUnheard(): boolean {
     return !this.isDistant && !this.isHeard && (this.isOlder ? !this.isNamed : this.aloud.members.sent >= ALOUD_MIN);
   }

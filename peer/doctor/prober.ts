@@ -1,5 +1,5 @@
-// The wire as an examination uses it: calls to the group, questions to single addresses, and a record of every machine
-// that was heard. The sender is a made-up peer that proves nothing, so no machine takes it for a member.
+// Sends the doctor's multicast and unicast probes, and records every machine that is heard. The sender is a random peer
+// id that never answers challenges, so no machine mistakes it for a member.
 import { randomInt } from 'node:crypto';
 import type { RemoteInfo } from 'node:dgram';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -17,12 +17,12 @@ import type { Millis } from '../../lib/time.ts';
 import { ProbedMachine, type Size } from './probed-machine.ts';
 
 const RUN_MAX = 2 ** 32;
-/** Bytes of a question beside its padding. */
+/** The size of a probe without its padding. */
 const QUESTION_BYTES = SEAL_BYTES + 20;
-/** Addresses that are asked in a row when all of a network are. */
+/** The number of addresses per batch when searching a whole subnet. */
 const SEARCH_BATCH = 64;
 const SEARCH_EVERY_MS: Millis = 20;
-/** More machines than any house has; whoever makes peers up must not fill the memory. */
+/** More than any home has. Forged peers must not be able to fill the memory. */
 const MACHINES_MAX = 512;
 
 export interface ProberOptions {
@@ -31,23 +31,23 @@ export interface ProberOptions {
   readonly network: string;
   readonly group: Address;
   readonly interfaces: readonly Interface[];
-  /** Peer of this machine, which is no neighbour. */
+  /** This machine's own peer, which is ignored. */
   readonly self: PeerId;
   readonly now: () => Millis;
 }
 
 interface Question {
   readonly at: Millis;
-  /** Undefined for a small one. */
+  /** Undefined for a small probe. */
   readonly size: Size | undefined;
   readonly machine: ProbedMachine | undefined;
 }
 
 export class Prober {
   readonly machines = new Map<PeerId, ProbedMachine>();
-  /** Peers here that are in another network, or hold another key. */
+  /** Nearby peers that belong to another network or have another key. */
   readonly elsewhere = new Set<PeerId>();
-  /** Own calls that came back from the group, by the address of the interface that sent them. */
+  /** The number of our multicast probes that looped back, by the address of the sending interface. */
   readonly echoes = new Map<string, number>();
   calls = 0;
   readonly #options: ProberOptions;
@@ -88,15 +88,15 @@ export class Prober {
     });
   }
 
-  /** @param how.rejoins false: the groups are joined once, to see whether the network forgets that */
+  /** @param how.rejoins false joins the groups only once, to test whether the membership expires */
   static async open(options: ProberOptions, how = { rejoins: true }): Promise<Prober> {
-    const wire = new Prober(options, await Unicast.open({ port: 0 }), how);
-    await Promise.all([...wire.#groups, wire.#names].map(({ ready }) => ready));
-    wire.#names.browse();
-    return wire;
+    const prober = new Prober(options, await Unicast.open({ port: 0 }), how);
+    await Promise.all([...prober.#groups, prober.#names].map(({ ready }) => ready));
+    prober.#names.browse();
+    return prober;
   }
 
-  /** The error code of each interface on which the system refuses to send calls, by the interface's address. */
+  /** The error code of each interface on which the system refuses to multicast, by the interface's address. */
   get sendErrors(): ReadonlyMap<string, string> {
     return new Map(this.#groups[0]?.sendErrors);
   }
@@ -105,7 +105,7 @@ export class Prober {
     await Promise.all([this.#unicast.close(), this.#names.stop(), ...this.#groups.map((group) => group.close())]);
   }
 
-  /** A peer may be at this address. */
+  /** Records a possible address of a peer. */
   know(peer: PeerId, address: Address, name = ''): void {
     const machine = this.#machine(peer);
     if (!machine) return;
@@ -113,22 +113,25 @@ export class Prober {
     machine.knownAt.set(formatAddress(address), address);
   }
 
-  /** Asks all machines at once, by multicast. */
+  /** Probes all machines at once, by multicast. */
   call(): void {
     this.calls += 1;
-    // each of its own, or what comes by a second interface would count as a repetition
+    // Each interface gets its own datagram, or the second to arrive would be dropped as a replay.
     for (const { address } of this.#options.interfaces)
       this.#groups[0]?.send(this.#question({ answer: 'sender' }), address);
   }
 
-  /** Asks whoever is at an address. Older versions know only the ping. */
+  /** Probes an address. Also sends a ping, because older versions don't know probes. */
   greet({ host, port }: Address): void {
     this.#unicast.send(this.#question({ answer: 'sender' }), host, port);
     this.#unicast.send(this.#sealer.seal(encodeMessage({ kind: 'ping', nonce: this.#run })), host, port);
   }
 
-  /** Asks addresses where probably nobody is, each once. The search has sockets of its own, since what is sent to
-   *  nobody waits in its socket for seconds. @returns ends the search */
+  /**
+   * Pings addresses that are probably unused, once each. The search uses its own sockets, because a datagram for an
+   * unused address stays in its socket for seconds.
+   * @returns a function that ends the search
+   */
   async search(addresses: readonly Address[]): Promise<() => Promise<void>> {
     const ping = (): Buffer => this.#sealer.seal(encodeMessage({ kind: 'ping', nonce: this.#run }));
     const sockets: Unicast[] = [];
@@ -144,7 +147,7 @@ export class Prober {
     };
   }
 
-  /** Asks one machine, and counts whether the answer comes. */
+  /** Probes one machine, and counts whether the reply arrives. */
   ask(
     machine: ProbedMachine,
     { answer = 'sender', size }: { readonly answer?: ProbeAnswer; readonly size?: Size } = {},
@@ -182,7 +185,7 @@ export class Prober {
     return machine;
   }
 
-  /** @param group undefined for what came to the own port */
+  /** @param group undefined for unicast */
   #heard(bytes: Buffer, { address: host, port }: RemoteInfo, group: GroupName | undefined): void {
     const opened = this.#opener.open(bytes);
     if (opened.kind === 'dropped') {
@@ -199,7 +202,7 @@ export class Prober {
       this.echoes.set(host, (this.echoes.get(host) ?? 0) + 1);
       return;
     }
-    // another examination, and no machine
+    // A probe comes from another examination, not from a member.
     if (message?.kind === 'probe') return;
     const machine = this.#machine(opened.sender);
     if (!machine) return;
@@ -230,7 +233,7 @@ export class Prober {
     const question = this.#questions[number - 1];
     if (!question) return;
     if (group) {
-      // calls are sent from the group's sockets, so their answers come there too
+      // Multicast probes are sent from the group's sockets, so their replies arrive there too.
       machine.heardAt ??= from;
       return;
     }

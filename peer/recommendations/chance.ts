@@ -1,4 +1,4 @@
-// Chance for lists of songs, from a source that a test or a day can repeat.
+// Shuffling and sampling, with a random source that can be seeded by a test or by the date.
 import type { Random } from '../../lib/random.ts';
 
 export function shuffled<T>(items: readonly T[], random: Random): T[] {
@@ -13,8 +13,10 @@ export function shuffled<T>(items: readonly T[], random: Random): T[] {
 export const draw = <T>(items: readonly T[], count: number, random: Random): T[] =>
   shuffled(items, random).slice(0, count);
 
-/** Mixes up the first `choice` of a ranking. The best ones mostly stay in front, all the more so with a small `spread`.
- *  @param spread from 0 to 1 */
+/**
+ * Shuffles the first `choice` items of a ranking. The best mostly stay in front, more so with a small `spread`.
+ * @param spread from 0 to 1
+ */
 export function shuffleTop<T>(
   ranked: readonly T[],
   { choice, spread, random }: { readonly choice: number; readonly spread: number; readonly random: Random },

@@ -1,16 +1,16 @@
-// Songs that people hear together: played in one go, put into one playlist, or loved about the same time.
+// Finds songs that occur together: played in one sitting, added to one playlist, or liked at about the same time.
 import type { SongId } from '../../lib/ids.ts';
 import type { Profile } from '../user-data/base/profile.ts';
 import type { SongLists } from './song-lists.ts';
 
-/** Ways of hearing songs together, with the weight of each, and how near two songs have to stand there. */
+/** The kinds of co-occurrence, each with its weight and the greatest distance between two songs in a list. */
 const WAYS = {
   played: { weight: 1, reach: 8 },
   playlists: { weight: 2, reach: 50 },
   loved: { weight: 0.5, reach: 10 },
 } as const;
 
-/** With so much evidence, chance is half ruled out. */
+/** With this much evidence, the confidence is one half. */
 const HALF_SURE = 4;
 
 export interface Group {
@@ -18,16 +18,16 @@ export interface Group {
   readonly person: Profile;
 }
 
-/** Some sittings, the playlists or the loved songs of one person. */
+/** One person's sittings, playlists or liked songs. */
 export interface Evidence extends Group {
   readonly lists: SongLists;
 }
 
-/** Ties between two songs. */
+/** The co-occurrences of two songs. */
 export interface Shared {
-  /** Sittings, playlists and people's loved songs that have both. */
+  /** The sittings, playlists and lists of liked songs that contain both. */
   readonly groups: readonly Group[];
-  /** From 0 to 1. Songs that everything is played with get little. */
+  /** From 0 to 1. Songs that are played with everything score low. */
   readonly affinity: number;
 }
 
@@ -38,7 +38,7 @@ export class Cooccurrence {
     this.evidence = evidence;
   }
 
-  /** Songs that people hear together with this one. */
+  /** The songs that occur together with this one. */
   with(song: SongId): ReadonlyMap<SongId, Shared> {
     const meetings = new Map<SongId, Group[]>();
     for (const group of this.evidence) {

@@ -1,12 +1,15 @@
-// Likeness of the tags of a song to those of some others: genre above all, then artist and year. Rare genres say more.
+// Scores how similar a song's tags are to those of a set of songs: mostly by genre, then by artist and year. Rare
+// genres weigh more.
 import type { SongId } from '../../lib/ids.ts';
 import type { Collection, Track, TrackArtist, TrackGenre } from './collection.ts';
 
 const PARTS = { genre: 0.6, artist: 0.2, year: 0.2 } as const;
 /** Weight of a genre that all songs have. */
 const COMMON_GENRE = 0.4;
-/** Songs that are so many years apart have nothing in common. Near years found the right genre a little more often,
- *  also for artists that this was not chosen on (bench/RESULTS.md). */
+/**
+ * Songs this many years apart get no score for the year. Using the year found the right genre slightly more often, even
+ * for artists that it wasn't tuned on (bench/RESULTS.md).
+ */
 const YEARS = 15;
 
 export class TagSimilarity {

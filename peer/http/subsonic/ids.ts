@@ -1,6 +1,6 @@
-// Ids as apps get them. Some apps take an id without letters for a number or a folder, and others cut it at any sign
-// but a dash. So each begins with two letters that say what it is: so- a song, al- an album, ar- an artist,
-// pl- a playlist, co- a cover.
+// The ids that music apps see. Some apps treat an id without letters as a number or a folder, and others truncate it at
+// any punctuation except a dash. So each has a prefix for its kind: so- song, al- album, ar- artist, pl- playlist, co-
+// cover.
 import { isId, type PlaylistId, type SongId } from '../../../lib/ids.ts';
 import { Refusal } from './response.ts';
 
@@ -18,14 +18,14 @@ const KINDS: ReadonlyMap<string, Kind> = new Map([
   ['so', 'song'],
 ]);
 
-/** Something that an app names by its id. */
+/** An id received from an app. */
 export interface ParsedId {
   readonly kind: Kind;
-  /** Id as the rest of the program has it: albums and artists keep their two letters. */
+  /** The internal id. Albums and artists keep their prefix. */
   readonly id: string;
 }
 
-/** @returns undefined for what was never an id of ours */
+/** @returns undefined if the id isn't in our format */
 export function parseSubsonicId(shown: string): ParsedId | undefined {
   const kind = KINDS.get(shown.slice(0, 2));
   const id = shown.slice(3);

@@ -1,11 +1,11 @@
-// Answers of the Subsonic protocol: one envelope around every success and every refusal, in XML or JSON.
+// Subsonic responses: the envelope around every result and error, in XML or JSON.
 import { httpErrorOf } from '../errors.ts';
 import { xmlOf } from './xml.ts';
 
-/** What an answer contains, besides the envelope. Fields that are undefined are left out. */
+/** The content of a response, without the envelope. Undefined fields are omitted. */
 export type Content = Readonly<Record<string, unknown>>;
 
-/** Version of the protocol that apps are told. Some refuse anything but three whole numbers. */
+/** The protocol version reported to apps. Some reject anything but three integers. */
 const PROTOCOL_VERSION = '1.16.1';
 
 export const REFUSAL = {
@@ -28,8 +28,10 @@ export class Refusal extends Error {
   }
 }
 
-/** An error as apps are told it. They delete what they are told is not found, so that is said only of what is gone for
- *  good, and never of a song whose machine is off. */
+/**
+ * Converts an error for apps. They delete whatever is reported as not found, so that code is only used for things that
+ * are permanently gone, and never for a song whose machine is offline.
+ */
 function errorOf(error: unknown): { readonly code: number; readonly message: string } {
   if (error instanceof Refusal) return { code: error.code, message: error.message };
   const { status, body } = httpErrorOf(error);
@@ -43,7 +45,7 @@ export interface SerializedResponse {
 }
 
 export class Responses {
-  /** Apps learn from these fields which kind of server they speak to, from a refusal too. */
+  /** Apps identify the server by these fields, so errors include them too. */
   readonly #about: Content;
 
   constructor(serverVersion: string) {
@@ -61,7 +63,7 @@ export class Responses {
 
 export interface Format {
   readonly kind: 'json' | 'jsonp' | 'xml';
-  /** Name of the function that a page of the old kind wants to be called. */
+  /** The name of the JSONP callback. */
   readonly callback?: string;
 }
 

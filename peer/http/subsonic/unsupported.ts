@@ -1,5 +1,4 @@
-// Things that this program does not have. Reading gives an empty list, since some apps stop at an error. Making one is
-// refused.
+// Subsonic features that we don't support. Lists are empty, because some apps stop at an error. Changes are refused.
 import { PeerError } from '../../../lib/errors.ts';
 import { Refusal } from './response.ts';
 import type { Endpoint, Endpoints } from './endpoint.ts';

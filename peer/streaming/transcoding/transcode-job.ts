@@ -1,55 +1,57 @@
-// One song on its way through ffmpeg to the disk, and those who listen to it meanwhile, each at its own speed.
+// Transcodes one song with ffmpeg into a file, which any number of listeners can read meanwhile at their own pace.
 import type { Millis } from '../../../lib/time.ts';
 import type { TranscodedFile } from '../../../storage/cache/transcoded-songs.ts';
 
-/** From here on it is finished, although nobody listens any more. */
-const NEARLY = 0.8;
-/** What ffmpeg read may be this much shorter than the song claims to be. */
+/** Beyond this fraction, the job runs to completion even without listeners. */
+const NEARLY_DONE = 0.8;
+/** The tolerance by which ffmpeg's input may be shorter than the song's stated duration. */
 const SHORTER_MS: Millis = 1_000;
 
-interface MakingOptions {
+interface TranscodeJobOptions {
   readonly file: TranscodedFile;
   readonly durationMs: Millis;
   readonly expectedBytes: number;
-  /** Starts ffmpeg, until the signal aborts. */
+  /** Runs ffmpeg until it finishes or the signal aborts. */
   readonly run: (signal: AbortSignal) => AsyncGenerator<Uint8Array, Millis>;
 }
 
-/** `kept`: the whole song is on the disk. `noRoom`: only a part of it is, because the disk or the cache is full.
- *  `short`: all that could be read is there, and it is too little to keep. */
+/**
+ * `kept`: the whole song is cached. `noRoom`: only part of it was written, because the disk or the cache is full.
+ * `short`: everything readable was written, but it is too short to cache.
+ */
 export type Outcome = 'kept' | 'noRoom' | 'short';
 
 export class TranscodeJob {
-  /** Rejects where ffmpeg cannot read the song. */
+  /** Rejects if ffmpeg can't read the song. */
   readonly outcome: Promise<Outcome>;
-  readonly #options: MakingOptions;
+  readonly #options: TranscodeJobOptions;
   readonly #stop = new AbortController();
   readonly #waiting = new Set<() => void>();
   #listeners = 0;
   #isOver = false;
   #closed: Promise<void> | undefined;
 
-  constructor(options: MakingOptions) {
+  constructor(options: TranscodeJobOptions) {
     this.#options = options;
-    this.outcome = this.#make().finally(() => {
+    this.outcome = this.#transcode().finally(() => {
       this.#isOver = true;
       this.#wake();
       this.#closeUnused();
     });
-    this.outcome.catch(() => undefined); // told to whoever listens
+    this.outcome.catch(() => undefined); // listeners handle the error
   }
 
-  /** May somebody else listen? Not once it was given up. */
+  /** Whether another listener can join: false once the job has finished or was aborted. */
   get isOpen(): boolean {
     return !this.#isOver && !this.#stop.signal.aborted;
   }
 
-  async #make(): Promise<Outcome> {
+  async #transcode(): Promise<Outcome> {
     const { file, durationMs, run } = this.#options;
     const output = run(this.#stop.signal);
     for (;;) {
       const { done, value } = await output.next();
-      // A machine that goes while its song is read makes the result too short to keep.
+      // If the provider goes offline mid-song, the result is too short to cache.
       if (done && value < durationMs - SHORTER_MS) return 'short';
       if (done) return (await file.keep()) ? 'kept' : 'short';
       if (!(await file.write(value))) {
@@ -68,7 +70,7 @@ export class TranscodeJob {
   #leave(): void {
     this.#listeners--;
     const { file, expectedBytes } = this.#options;
-    if (this.#listeners === 0 && file.bytes < NEARLY * expectedBytes) this.#stop.abort();
+    if (this.#listeners === 0 && file.bytes < NEARLY_DONE * expectedBytes) this.#stop.abort();
     this.#closeUnused();
   }
 
@@ -76,14 +78,14 @@ export class TranscodeJob {
     if (this.#isOver && this.#listeners === 0) this.#closed ??= this.#options.file.close();
   }
 
-  /** Resolves when nothing of it is open any more. */
+  /** Aborts the job and waits for it to clean up. */
   async close(): Promise<void> {
     this.#stop.abort();
     await this.outcome.catch(() => undefined);
     await this.#closed;
   }
 
-  /** All that is written, from the beginning, and then what comes. `outcome` tells whether that was everything. */
+  /** Streams the output from the start, following it as it grows. `outcome` says whether it was complete. */
   async *read(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     const { file } = this.#options;
     this.#listeners++;

@@ -28,7 +28,7 @@ export interface Original {
 export class Transcoder {
   readonly #kept: TranscodedSongs;
   readonly #ffmpeg: Ffmpeg;
-  readonly #makings = new Map<string, TranscodeJob>();
+  readonly #jobs = new Map<string, TranscodeJob>();
 
   constructor(kept: TranscodedSongs, ffmpeg = new Ffmpeg()) {
     this.#kept = kept;
@@ -56,15 +56,15 @@ export class Transcoder {
 
   /** A whole song from its beginning, while it is made. @throws PeerError UNREADABLE */
   async *stream(original: Original, target: Target, signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
-    const making = await this.#making(original, target);
+    const job = await this.#startJob(original, target);
     let given = 0;
-    if (making) {
-      for await (const part of making.read(signal)) {
+    if (job) {
+      for await (const part of job.read(signal)) {
         given += part.byteLength;
         yield part;
       }
       if (signal.aborted) return;
-      const outcome = await making.outcome;
+      const outcome = await job.outcome;
       const file = outcome === 'kept' ? this.file(original.song, target) : undefined;
       if (file && given < file.bytes) yield* file.read(given, file.bytes, signal);
       if (outcome !== 'noRoom') return;
@@ -79,9 +79,9 @@ export class Transcoder {
   /** A whole song as a file, made first if need be. @returns undefined where there is no room to keep it
    *  @throws PeerError UNREADABLE */
   async whole(original: Original, target: Target, signal: AbortSignal): Promise<AudioSource | undefined> {
-    const making = await this.#making(original, target);
-    for await (const _ of making?.read(signal) ?? []) signal.throwIfAborted();
-    await making?.outcome;
+    const job = await this.#startJob(original, target);
+    for await (const _ of job?.read(signal) ?? []) signal.throwIfAborted();
+    await job?.outcome;
     return this.file(original.song, target);
   }
 
@@ -95,11 +95,11 @@ export class Transcoder {
   }
 
   /** @returns undefined where there is no room to keep the result */
-  async #making({ song, durationMs, url }: Original, target: Target): Promise<TranscodeJob | undefined> {
+  async #startJob({ song, durationMs, url }: Original, target: Target): Promise<TranscodeJob | undefined> {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
     const open = (): TranscodeJob | undefined =>
-      this.#makings.get(name)?.isOpen ? this.#makings.get(name) : undefined;
+      this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined;
     const file = open() ? null : await this.#kept.create(name, expectedBytes);
     const other = open();
     if (other || file === null) {
@@ -108,20 +108,20 @@ export class Transcoder {
     }
     const run = (signal: AbortSignal): AsyncGenerator<Uint8Array, Millis> =>
       this.#ffmpeg.run(ffmpegArguments({ input: url(), fromSeconds: 0, output: transcoded(target) }), signal);
-    const making = new TranscodeJob({ file, durationMs, expectedBytes, run });
-    this.#makings.set(name, making);
+    const job = new TranscodeJob({ file, durationMs, expectedBytes, run });
+    this.#jobs.set(name, job);
     const forget = (): void => {
-      if (this.#makings.get(name) === making) this.#makings.delete(name);
+      if (this.#jobs.get(name) === job) this.#jobs.delete(name);
     };
-    making.outcome.then(forget, forget);
-    return making;
+    job.outcome.then(forget, forget);
+    return job;
   }
 
   /** Ends every ffmpeg. */
   async close(): Promise<void> {
-    const makings = [...this.#makings.values()];
+    const jobs = [...this.#jobs.values()];
     await this.#ffmpeg.close();
-    await Promise.all(makings.map((making) => making.close()));
+    await Promise.all(jobs.map((job) => job.close()));
   }
 }
 

@@ -1,4 +1,4 @@
-// Views of the monitor on datagrams: machines, order, changes and troubles, on a screen and in lines.
+// Views of the monitor on datagrams: machines, order, changes and rejections, on a screen and in lines.
 import { type Answer, encode } from 'dns-packet';
 import fc from 'fast-check';
 import t from 'tap';
@@ -126,7 +126,7 @@ t.test('what cannot be read is told with reason and sender', async (t) => {
   ])
     heard.hear(datagram(bytes));
   heard.hear(datagram(Buffer.from('no dns'), 0, 'names'));
-  const why = heard.troubles.all.map(({ from, why }) => `${from} ${why}`).toReversed();
+  const why = heard.rejections.all.map(({ from, why }) => `${from} ${why}`).toReversed();
   t.match(why, [
     '10.99.0.1 tampered with, or sent without the network key',
     /^10\.99\.0\.1 from another network \([0-9a-f]{8}\), computer [0-9a-f]{8}$/,
@@ -225,11 +225,11 @@ t.test('messages are chosen by machine, place and kind', async (t) => {
   t.same([finds('kitchen'), finds('study')], [true, false], 'mDNS names machines in its text');
 });
 
-t.test('a network of the neighbours is counted among troubles, and fills no list', async (t) => {
+t.test('a network of the neighbours is counted among rejections, and fills no list', async (t) => {
   const heard = listener();
   heard.hear(datagram(new Talker({ network: openNetwork('cottage') }).beat()));
-  const { everything, messages, troubles } = heard.lists();
-  t.same([everything.length, messages.length, troubles.length], [1, 0, 1]);
+  const { everything, messages, rejections } = heard.lists();
+  t.same([everything.length, messages.length, rejections.length], [1, 0, 1]);
 });
 
 t.test('a machine that said goodbye has left', async (t) => {

@@ -14,7 +14,7 @@ import { PEER_PORT_DEFAULT } from '../../peer/transport/ports.ts';
 import { type StoredLan, TrustedLans } from '../../peer/transport/trusted-lans.ts';
 import { Client } from '../client.ts';
 import { dataFolder, type DataOptions } from '../options/data-folder.ts';
-import { listeningOf, type ListenOptions, settingsHere } from '../options/network.ts';
+import { listeningOf, type ListenOptions, existingSettings } from '../options/network.ts';
 import { elsewhereLines } from '../output/copies.ts';
 import { findingLines, healthLine, meshTable } from '../output/doctor.ts';
 import { privateNetworkHint } from '../output/locations.ts';
@@ -30,7 +30,7 @@ export interface DoctorOptions extends DataOptions, ListenOptions {
 export async function doctor({ json, long, ...options }: DoctorOptions): Promise<void> {
   const folder = dataFolder(options);
   const { group, names, interfaces } = await listeningOf(folder, options);
-  const settings = await settingsHere(folder);
+  const settings = await existingSettings(folder);
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
   const self = settings?.identity.peer ?? randomId<PeerId>();
   const say = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));

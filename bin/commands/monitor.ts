@@ -5,7 +5,7 @@ import { Keyring } from '../../lib/crypto/keyring.ts';
 import { DEFAULT_NETWORK_NAME, type Network, openNetwork } from '../../lib/crypto/network-key.ts';
 import { Client } from '../client.ts';
 import { type DataOptions, dataFolder } from '../options/data-folder.ts';
-import { type ListenOptions, listeningOf, settingsHere } from '../options/network.ts';
+import { type ListenOptions, listeningOf, existingSettings } from '../options/network.ts';
 import { type FilterOptions, filterOf } from '../monitor/filter.ts';
 import { TrafficLog } from '../monitor/traffic-log.ts';
 import { jsonLine, linesFor } from '../monitor/lines.ts';
@@ -25,7 +25,7 @@ export interface MonitorOptions extends DataOptions, FilterOptions, ListenOption
 export async function monitor({ json = false, ...options }: MonitorOptions): Promise<void> {
   const folder = dataFolder(options);
   const { group, names: interfaces } = await listeningOf(folder, options);
-  const settings = await settingsHere(folder);
+  const settings = await existingSettings(folder);
   const network = settings?.network ?? openNetwork(DEFAULT_NETWORK_NAME);
   const names = new MachineNames(await namesHere(folder, network, settings?.identity.peer));
   const reader = new DatagramDecoder({ keys: new Keyring(network, { wall: () => Date.now() }), group });

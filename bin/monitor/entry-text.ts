@@ -27,7 +27,8 @@ export function entryText({ content, overtaken }: Entry, nameOf: NameOf): string
 
 /** The JSON for one datagram. Scripts rely on these fields, so fields may be added but never removed. */
 export function entryJson({ at, place, from, size, content, news, overtaken }: Entry): JsonFields {
-  const sender = 'sender' in content && content.sender ? { peer: content.sender.peer, counter: content.sender.counter } : {};
+  const sender =
+    'sender' in content && content.sender ? { peer: content.sender.peer, counter: content.sender.counter } : {};
   return {
     at: Math.round(at),
     group: place,

@@ -4,7 +4,7 @@ import { socketDropsIn } from '../../discovery/kernel-drops.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** Time between two questions. */
-export const LOSSES_EVERY_MS: Millis = 1_000;
+export const LOSS_POLL_MS: Millis = 1_000;
 
 /** Inodes of this process's sockets. */
 function ownSockets(): ReadonlySet<string> {

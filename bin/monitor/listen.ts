@@ -3,7 +3,7 @@ import { Group, groupAddress } from '../../discovery/group.ts';
 import { InterfaceWatcher, interfaceTowards } from '../../discovery/interfaces.ts';
 import { MDNS_ADDRESS, MDNS_PORT } from '../../discovery/mdns-socket.ts';
 import { MulticastSocket } from '../../discovery/multicast-socket.ts';
-import { kernelLosses, LOSSES_EVERY_MS } from './kernel-losses.ts';
+import { kernelLosses, LOSS_POLL_MS } from './kernel-losses.ts';
 import type { Datagram } from './datagram-decoder.ts';
 
 export interface ListenOptions {
@@ -56,7 +56,7 @@ export async function listen({
     if (now > losses) missed(now - losses);
     losses = now;
   };
-  const asking = setInterval(ask, LOSSES_EVERY_MS);
+  const asking = setInterval(ask, LOSS_POLL_MS);
   return {
     where: () => {
       const deaf = all.filter(({ socket }) => !socket.listening);

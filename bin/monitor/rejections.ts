@@ -35,7 +35,8 @@ export function rejectionReason(content: DatagramContent): string | undefined {
 }
 
 /** Duplicates are harmless: a machine with two interfaces on one LAN receives everything twice. */
-export const isDuplicate = (content: DatagramContent): boolean => content.kind === 'dropped' && content.reason === 'replayed';
+export const isDuplicate = (content: DatagramContent): boolean =>
+  content.kind === 'dropped' && content.reason === 'replayed';
 
 export class Rejections {
   readonly #known = new LRUCache<string, Rejection>({ max: REJECTIONS_MAX });

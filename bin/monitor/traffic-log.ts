@@ -38,7 +38,8 @@ function isBackground(entry: Entry): boolean {
   if (news.length > 0) return false;
   if (isRepeated) return true;
   if (content.kind === 'message') return content.message.kind === 'beat' || content.message.kind === 'pulse';
-  if (content.kind !== 'names') return isDuplicate(content) || (content.kind === 'dropped' && content.elsewhere !== undefined);
+  if (content.kind !== 'names')
+    return isDuplicate(content) || (content.kind === 'dropped' && content.elsewhere !== undefined);
   const { questions, records } = content.packet;
   return ![...questions, ...records].some(({ name, data = '' }: { name: string; data?: string }) =>
     `${name} ${data}`.includes(SERVICE_TYPE),
@@ -123,8 +124,10 @@ export class TrafficLog {
     const { at, place, from, size, content } = reading;
     this.rejections.hear(reading);
     if (content.kind === 'names') this.names.learn(content.packet);
-    const news = content.kind === 'message' ? this.machines.hear(content.message, { sender: content.sender, from, at }) : [];
-    const operations = content.kind === 'message' && content.message.kind === 'operations' ? content.message.operations : [];
+    const news =
+      content.kind === 'message' ? this.machines.hear(content.message, { sender: content.sender, from, at }) : [];
+    const operations =
+      content.kind === 'message' && content.message.kind === 'operations' ? content.message.operations : [];
     const arrivals = operations.flatMap((operation) => this.arrivals.hear(operation) ?? []);
     const isRepeated = operations.length > 0 && arrivals.length === 0;
     // The fields are listed because a spread takes thirty times as long, and thousands arrive each second.

@@ -16,7 +16,7 @@ export interface ListenOptions {
 }
 
 /** Settings of this machine. One that has never started spotify-peer has none, and stays as it is. */
-export const settingsHere = async (folder: string): Promise<Settings | undefined> =>
+export const existingSettings = async (folder: string): Promise<Settings | undefined> =>
   existsSync(folder) ? Settings.open(folder) : undefined;
 
 /** @returns names of the interfaces that were chosen, and those that are there

@@ -3,7 +3,7 @@
 /** Steps may be longer by this than the time between two looks: the clocks of the sound and of the page differ. */
 const SLACK_SECONDS = 2;
 
-export class Listened {
+export class ListeningTime {
   #position = 0;
   #at = 0;
 

@@ -13,7 +13,7 @@ import type { Random } from '../../lib/random.ts';
 import { type Coordinatorship, type FencingToken, type Role, ROLES, type Term } from '../../lib/protocol/roles.ts';
 import type { Millis } from '../../lib/time.ts';
 import { Claims, type HeardClaim } from './claims.ts';
-import { Deafness } from './deafness.ts';
+import { DeafnessDetector } from './deafness.ts';
 import { Election, type ElectionEffect, type ElectionInput, type ElectionReason, type ElectionTimer } from './election.ts';
 import { type Offerer, rolesWithout, type Succession } from './assignment.ts';
 import { FAILED_MS, type GrantEffect, Grants, type GrantTimer, type HandOverReason, type HeardPulse } from './grants.ts';
@@ -95,7 +95,7 @@ export class Coordination {
   readonly #election: Election;
   readonly #leases: Leases;
   readonly #claims = new Claims();
-  readonly #deafness = new Deafness();
+  readonly #deafness = new DeafnessDetector();
   readonly #offers = new Map<PeerId, Offerer>();
   readonly #pulses = new Map<PeerId, HeardPulse>();
   readonly #failedAt = new Map<Role, Millis>();

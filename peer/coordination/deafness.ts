@@ -7,7 +7,7 @@ import type { Millis } from '../../lib/time.ts';
  *  holder that doesn't follow it (UNCONFIRMED_MS in grants.ts), so that a deaf one releases its roles first. */
 const GRACE_MS: Millis = 2_500;
 
-export class Deafness {
+export class DeafnessDetector {
   /** Time spent with streams but without datagrams. It adds up, because a deaf peer's streams close and reconnect. */
   #totalMs: Millis = 0;
   /** The time of the latest observation, if it found streams but no datagrams. */

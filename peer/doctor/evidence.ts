@@ -18,7 +18,7 @@ export interface Evidence {
   /** The LANs that this computer is on, if the network is open and it trusts none of them. */
   readonly untrusted?: readonly LanJson[];
   readonly portsTaken: readonly PortTaken[];
-  readonly wrongWays: readonly WrongRoute[];
+  readonly wrongRoutes: readonly WrongRoute[];
   /** Datagrams for the local peer that were dropped because its receive buffer was full. */
   readonly dropped: number;
   readonly firewall: FirewallAdvice | undefined;
@@ -56,7 +56,7 @@ export interface Diagnosis {
 export type Rule = (evidence: Evidence) => Diagnosis | undefined;
 
 /** The number of unanswered probes that the multicast loss of a busy Wi-Fi can't explain. */
-export const CALLS_MIN = 6;
+export const PROBES_MIN = 6;
 
 export const lanOf = ({ interfaces }: Evidence): readonly Interface[] =>
   interfaces.filter((one) => kindOfInterface(one) === 'lan');
@@ -67,7 +67,7 @@ export const isAbroad = ({ machines }: Evidence): boolean =>
   machines.every(({ isDistant, answers, isHeard }) => isDistant || !(answers || isHeard));
 
 /** Up to three names, and how many more there are: "attic, kitchen and studio". */
-export function named(machines: readonly ProbedMachine[]): string {
+export function machineNames(machines: readonly ProbedMachine[]): string {
   const names = machines.slice(0, 3).map(({ label }) => label);
   const all = [...names.sort(), ...(machines.length > 3 ? [`${machines.length - 3} more`] : [])];
   return all.length < 2 ? all.join('') : `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;

@@ -121,7 +121,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       interfaces,
       untrusted,
       portsTaken: taken,
-      wrongWays: await wrongRoutes(interfaces, hosts),
+      wrongRoutes: await wrongRoutes(interfaces, hosts),
       dropped: await datagramsDropped([group.port, ...ports]),
       firewall,
       blocked,
@@ -134,7 +134,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
       elsewhere: prober.elsewhere,
       neighbours,
       forgottenAfterMs:
-        long && machines.some((machine) => machine.aloud.checks.arrived > 0)
+        long && machines.some((machine) => machine.multicastReplies.checks.arrived > 0)
           ? await lookLong(proberOptions, machines, long)
           : undefined,
     };
@@ -228,7 +228,8 @@ async function measure(prober: Prober, machines: readonly ProbedMachine[]): Prom
       prober.ask(machine);
       const size = SIZES[i % 5];
       if (size) prober.ask(machine, { size });
-      else if (at < ALOUD_MAX && !machine.isDistant) prober.ask(machine, { answer: i % 5 === 3 ? 'members' : 'checks' });
+      else if (at < ALOUD_MAX && !machine.isDistant)
+        prober.ask(machine, { answer: i % 5 === 3 ? 'members' : 'checks' });
     }
     await sleep(QUESTION_EVERY_MS);
   }

@@ -1,7 +1,7 @@
 // Faults between this computer and the others: of switches, access points, routers and connections.
 import { isOnLink } from '../../discovery/interfaces.ts';
 import { PROTOCOL_VERSION } from '../transport/stream/hello.ts';
-import { CALLS_MIN, commandLine, type Evidence, named, type Rule } from './evidence.ts';
+import { PROBES_MIN, commandLine, type Evidence, machineNames, type Rule } from './evidence.ts';
 import { type ProbedMachine, percentLost } from './probed-machine.ts';
 import { unreachableAdvice, unreachableEvidence, unreachableName } from './unreachable-text.ts';
 import { command } from '../../lib/command.ts';
@@ -56,14 +56,14 @@ export const isolated: Rule = ({ machines, neighbours }) => {
 
 export const forgetfulSwitch: Rule = ({ machines, forgottenAfterMs }) => {
   const forgotten = machines.filter(
-    (machine) => machine.answers && machine.isUnheard && machine.aloud.checks.arrived > 0,
+    (machine) => machine.answers && machine.isUnheard && machine.multicastReplies.checks.arrived > 0,
   );
   if (forgotten.length === 0 && forgottenAfterMs === undefined) return undefined;
   return {
     cause: 'A switch or access point stops forwarding multicast after a while.',
     evidence:
       forgottenAfterMs === undefined
-        ? `A newly joined multicast group receives traffic from ${named(forgotten)}, but the group joined earlier does not.`
+        ? `A newly joined multicast group receives traffic from ${machineNames(forgotten)}, but the group joined earlier does not.`
         : `A multicast group stopped receiving traffic after ${Math.round(forgottenAfterMs / 1_000)} s.`,
     advice: `In the switch or router settings, turn "IGMP querier" on or "IGMP snooping" off.${(forgottenAfterMs ?? 0) > REMINDED_MS ? ' Playback is not affected, because spotify-peer rejoins the group every minute. Other programs do not.' : ''}`,
   };
@@ -76,16 +76,16 @@ export const oneWay: Rule = ({ machines, calls }) => {
   const told = (those: readonly ProbedMachine[], cause: string, evidence: string) => ({
     cause,
     evidence,
-    advice: `Run "${command()} doctor" on ${named(those)} too: the usual cause is a firewall there.`,
+    advice: `Run "${command()} doctor" on ${machineNames(those)} too: the usual cause is a firewall there.`,
   });
   const notHeardBy = (those: readonly ProbedMachine[]): string =>
-    `This computer receives traffic from ${named(those)}, but its own traffic does not get through.`;
+    `This computer receives traffic from ${machineNames(those)}, but its own traffic does not get through.`;
   if (unanswered.length > 0) return told(unanswered, notHeardBy(unanswered), 'Nothing it sends gets a reply.');
-  if (deaf.length > 0 && calls >= CALLS_MIN) {
+  if (deaf.length > 0 && calls >= PROBES_MIN) {
     return told(deaf, notHeardBy(deaf), `None of its ${calls} multicast packets arrived.`);
   }
   if (unheard.length === 0) return undefined;
-  const cause = `This computer can reach ${named(unheard)}, but receives nothing back.`;
+  const cause = `This computer can reach ${machineNames(unheard)}, but receives nothing back.`;
   return told(
     unheard,
     cause,
@@ -107,8 +107,8 @@ export const multicastBlocked: Rule = (evidence) => {
   return {
     cause: isEverywhere
       ? 'This network blocks multicast, which computers use to find each other.'
-      : `Multicast, which computers use to find each other, is blocked between this computer and ${named(cut)}.`,
-    evidence: `${named(cut)} replied to direct requests, but none of ${calls} multicast packets got through in either direction.`,
+      : `Multicast, which computers use to find each other, is blocked between this computer and ${machineNames(cut)}.`,
+    evidence: `${machineNames(cut)} replied to direct requests, but none of ${calls} multicast packets got through in either direction.`,
     advice: `Allow multicast in the router or access point settings.${insideAdvice(evidence)} Until then, computers find each other by address about 15 seconds after starting, or immediately with:${joinLine(first)}`,
   };
 };
@@ -119,7 +119,7 @@ export const smallFrames: Rule = ({ machines }) => {
   );
   if (cut.length === 0) return undefined;
   return {
-    cause: `Large packets are being lost on the way to ${named(cut)}.`,
+    cause: `Large packets are being lost on the way to ${machineNames(cut)}.`,
     evidence: 'Small packets get a reply, but 1,232-byte packets do not.',
     advice: areAllDistant(cut)
       ? "Lower the VPN's MTU on both computers, for example to 1280, so that large packets are split instead of dropped."
@@ -134,7 +134,7 @@ export const weakConnection: Rule = ({ machines }) => {
   const [first] = weak;
   if (!first) return undefined;
   return {
-    cause: `The connection to ${named(weak)} is weak.`,
+    cause: `The connection to ${machineNames(weak)} is weak.`,
     evidence: `${percentLost(first.questions)}% of packets are being lost.`,
     advice: areAllDistant(weak)
       ? 'Check the internet connection at both locations.'
@@ -164,7 +164,7 @@ export const otherLan: Rule = ({ interfaces, machines }) => {
   if (!first || machines.some((machine) => !isSilent(machine))) return undefined;
   const own = interfaces.map(({ address }) => address).join(', ');
   return {
-    cause: `This computer is on a different subnet from ${named(far)}.`,
+    cause: `This computer is on a different subnet from ${machineNames(far)}.`,
     evidence: `Its address is ${own}, and ${first.label} is at ${first.address?.host}.`,
     advice:
       'Connect both to the same router. A second router behind the first creates a separate network. If you are away from home, connect your VPN instead.',
@@ -176,7 +176,7 @@ export const otherVersion: Rule = ({ machines }) => {
   const [first] = others;
   if (!first) return undefined;
   return {
-    cause: `An incompatible version of spotify-peer is running on ${named(others)}.`,
+    cause: `An incompatible version of spotify-peer is running on ${machineNames(others)}.`,
     evidence: `${first.label} uses protocol version ${first.version}, and this computer uses version ${PROTOCOL_VERSION}.`,
     advice: 'Update spotify-peer on all computers.',
   };
@@ -189,7 +189,7 @@ export const otherNetwork: Rule = ({ machines, elsewhere }) => {
   if (elsewhere.size === 0 || !isOurs || machines.some((machine) => !isSilent(machine))) return undefined;
   return {
     cause: 'The other computers are in a different spotify-peer network.',
-    evidence: `Computers with a different network name or key: ${moved.length > 0 ? named(moved) : elsewhere.size}.`,
+    evidence: `Computers with a different network name or key: ${moved.length > 0 ? machineNames(moved) : elsewhere.size}.`,
     advice: `If they are yours, run the first command on a computer whose network is private, then run the second on the others with the join code it shows:${commandLine(`${command()} network show`)}${commandLine(`${command()} network join`)}`,
   };
 };
@@ -200,7 +200,7 @@ export const nobodyAnswers: Rule = (evidence) => {
   if (areAllDistant(machines)) {
     return {
       cause: 'No other computer is responding.',
-      evidence: `No replies from ${named(machines)}, in another location.`,
+      evidence: `No replies from ${machineNames(machines)}, in another location.`,
       advice: 'Check that the VPN is connected at both ends, and that spotify-peer is running there.',
     };
   }
@@ -210,7 +210,7 @@ export const nobodyAnswers: Rule = (evidence) => {
   const where = interfaces.map(({ name, address }) => `${name} (${address})`).join(', ');
   return {
     cause: 'No other computer is responding.',
-    evidence: `No replies to ${calls} requests on ${where}.${present.length > 0 ? ` The address of ${named(present)} is visible on the network.` : ''}`,
+    evidence: `No replies to ${calls} requests on ${where}.${present.length > 0 ? ` The address of ${machineNames(present)} is visible on the network.` : ''}`,
     advice: `Start spotify-peer on another computer in your home. If it is already running, check that the firewall there allows it, that both computers are on the same network, and that neither is on a guest Wi-Fi. If you are away from home, check that your VPN is connected.${insideAdvice(evidence)}`,
   };
 };

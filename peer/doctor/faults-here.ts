@@ -2,7 +2,7 @@
 import { interfaceTowards } from '../../discovery/interfaces.ts';
 import { command } from '../../lib/command.ts';
 import { quotePowerShell } from '../../lib/powershell.ts';
-import { CALLS_MIN, commandLine, isAbroad, lanOf, type Rule } from './evidence.ts';
+import { PROBES_MIN, commandLine, isAbroad, lanOf, type Rule } from './evidence.ts';
 
 /** Datagrams dropped in the life of a peer that nobody notices. */
 const DROPPED_MIN = 100;
@@ -64,7 +64,7 @@ export const hostFirewall: Rule = (evidence) => {
   const { calls, echoes, arrived, firewall, sendErrors } = evidence;
   // A multicast that was never sent cannot come back.
   const lan = lanOf(evidence).filter(({ address }) => !sendErrors.has(address));
-  const isDeaf = calls >= CALLS_MIN && lan.length > 0 && lan.every(({ address }) => !echoes.get(address));
+  const isDeaf = calls >= PROBES_MIN && lan.length > 0 && lan.every(({ address }) => !echoes.get(address));
   if (!isDeaf || (arrived !== undefined && arrived < calls / 2)) return undefined;
   return {
     cause: 'A firewall on this computer is blocking traffic from other computers.',
@@ -80,7 +80,7 @@ export const hostFirewall: Rule = (evidence) => {
 
 /** Away from home, a VPN may rightly take all traffic, or the home's subnet where the local one is the same. */
 export const wrongInterface: Rule = (evidence) => {
-  const [way] = evidence.wrongWays;
+  const [way] = evidence.wrongRoutes;
   if (!way || isAbroad(evidence)) return undefined;
   return {
     cause: `Traffic for your home network is going through ${way.by} instead of ${way.insteadOf}.`,

@@ -36,7 +36,7 @@ export const meshRow = (machine: ProbedMachine, calls: number): MeshJson => ({
       machine.isDistant || machine.callsHeard === undefined
         ? null
         : percentLost({ sent: calls, arrived: machine.callsHeard }),
-    here: machine.isDistant || machine.isOlder ? null : percentLost(machine.aloud.members),
+    here: machine.isDistant || machine.isOlder ? null : percentLost(machine.multicastReplies.members),
   },
   bytesMax: SIZES.findLast((size) => machine.sizes[size].arrived > 0) ?? null,
   answers: machine.answers,

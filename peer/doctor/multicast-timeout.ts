@@ -6,7 +6,7 @@ import type { ProbedMachine } from './probed-machine.ts';
 import type { Prober } from './prober.ts';
 
 /** By default, a switch expires a membership after 260 s. */
-export const LOOK_MS: Millis = 330_000;
+export const LONG_TEST_MS: Millis = 330_000;
 const ROUND_MS: Millis = 2_000;
 const QUESTIONS = 3;
 const SPEAKERS_MAX = 3;
@@ -23,7 +23,7 @@ export async function measureMulticastTimeout(
   {
     now,
     tell,
-    lookMs = LOOK_MS,
+    lookMs = LONG_TEST_MS,
   }: { readonly now: () => Millis; readonly tell: (leftMs: Millis) => void; readonly lookMs?: Millis },
 ): Promise<Millis | undefined> {
   const joinedAt = now();
@@ -51,6 +51,6 @@ export async function measureMulticastTimeout(
 }
 
 const countsOf = (machines: readonly ProbedMachine[]): { readonly aloud: number; readonly answered: number } => ({
-  aloud: machines.reduce((sum, { aloud }) => sum + aloud.checks.arrived, 0),
+  aloud: machines.reduce((sum, { multicastReplies: aloud }) => sum + aloud.checks.arrived, 0),
   answered: machines.reduce((sum, { questions }) => sum + questions.arrived, 0),
 });

@@ -13,10 +13,10 @@ export interface DeliveryCounts {
 export const SIZES = [400, 1_232, 4_000] as const;
 export type Size = (typeof SIZES)[number];
 
-const share = (): DeliveryCounts => ({ sent: 0, arrived: 0 });
+const emptyCounts = (): DeliveryCounts => ({ sent: 0, arrived: 0 });
 
 /** At 30% loss, four datagrams are all lost once in 120 times. */
-const ALOUD_MIN = 4;
+const MULTICAST_REPLIES_MIN = 4;
 
 export class ProbedMachine {
   readonly peer: PeerId;
@@ -43,11 +43,15 @@ export class ProbedMachine {
   /** The number of our multicast probes that it received; undefined if it doesn't count them. */
   callsHeard: number | undefined;
   /** The replies that we asked it to send to each multicast group. */
-  readonly aloud = { members: share(), checks: share() };
+  readonly multicastReplies = { members: emptyCounts(), checks: emptyCounts() };
   /** Small unicast probes. */
-  readonly questions = share();
+  readonly questions = emptyCounts();
   readonly roundTripsMs: Millis[] = [];
-  readonly sizes: Readonly<Record<Size, DeliveryCounts>> = { 400: share(), 1_232: share(), 4_000: share() };
+  readonly sizes: Readonly<Record<Size, DeliveryCounts>> = {
+    400: emptyCounts(),
+    1_232: emptyCounts(),
+    4_000: emptyCounts(),
+  };
 
   constructor(peer: PeerId) {
     this.peer = peer;
@@ -69,12 +73,16 @@ export class ProbedMachine {
   }
 
   get isHeard(): boolean {
-    return this.beats > 0 || this.aloud.members.arrived > 0;
+    return this.beats > 0 || this.multicastReplies.members.arrived > 0;
   }
 
   /** Whether none of its multicasts arrived, although it sent enough to be sure. */
   get isUnheard(): boolean {
-    return !this.isDistant && !this.isHeard && (this.isOlder ? !this.isNamed : this.aloud.members.sent >= ALOUD_MIN);
+    return (
+      !this.isDistant &&
+      !this.isHeard &&
+      (this.isOlder ? !this.isNamed : this.multicastReplies.members.sent >= MULTICAST_REPLIES_MIN)
+    );
   }
 
   get answers(): boolean {

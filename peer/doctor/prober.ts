@@ -154,7 +154,8 @@ export class Prober {
   ): void {
     const { address } = machine;
     if (!address) return;
-    const share = answer !== 'sender' ? machine.aloud[answer] : size ? machine.sizes[size] : machine.questions;
+    const share =
+      answer !== 'sender' ? machine.multicastReplies[answer] : size ? machine.sizes[size] : machine.questions;
     share.sent += 1;
     this.#unicast.send(this.#question({ answer, size, machine }), address.host, address.port);
   }
@@ -227,7 +228,7 @@ export class Prober {
     machine.isOlder = false;
     machine.callsHeard = Math.max(machine.callsHeard ?? 0, heard);
     if (answer !== 'sender') {
-      machine.aloud[answer].arrived += 1;
+      machine.multicastReplies[answer].arrived += 1;
       return;
     }
     const question = this.#questions[number - 1];

@@ -16,7 +16,7 @@ import type { NamedProfile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
 import type { Collected, CollectedPlaylist, Collection, LikedName } from './collected.ts';
 import { type Play, playsNotIn, timesForCount, withPlays } from './new-plays.ts';
-import { type EntryIds, Namesakes } from './same-playlist.ts';
+import { type EntryIds, SameNamePlaylists } from './same-playlist.ts';
 
 export interface PlanOptions {
   readonly who: NamedProfile;
@@ -167,7 +167,7 @@ export class Plan {
     const { people, library, who, now } = this.#options;
     const idAt = (index: number): PlaylistId => contentId('import', JSON.stringify([who.profile, name, index]));
     const idsOf = ({ id, song }: { id: ItemId; song: SongId }): EntryIds => [id, library.recordings.idOf(song)];
-    const namesakes = new Namesakes();
+    const namesakes = new SameNamePlaylists();
     let used = 0;
     for (; ; used += 1) {
       const id = people.playlists.currentId(idAt(used));

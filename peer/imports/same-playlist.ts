@@ -5,7 +5,7 @@ import type { PlaylistId } from '../../lib/ids.ts';
 export type EntryIds = readonly string[];
 
 /** The playlists that were imported under one name. */
-export class Namesakes {
+export class SameNamePlaylists {
   readonly #sizes = new Map<PlaylistId, number>();
   readonly #holders = new Map<string, Set<PlaylistId>>();
   readonly #empty = new Set<PlaylistId>();

@@ -6,7 +6,7 @@ import { isAudiobook } from '../../storage/library/audiobooks.ts';
 import type { Library } from '../../storage/library/library.ts';
 import { PARTY, type Profile } from '../user-data/base/profile.ts';
 import type { People } from '../user-data/user-data.ts';
-import type { Place } from './position.ts';
+import type { QueuePosition } from './position.ts';
 import { isAtEnd, isResumable } from './resume.ts';
 
 /** The most that a listener has to hear again after a power cut. */
@@ -23,7 +23,7 @@ export interface WatchedQueue {
   readonly device: DeviceId;
   readonly devices: readonly DeviceId[];
   readonly queue: { readonly songs: readonly SongId[] };
-  readonly place: Place;
+  readonly place: QueuePosition;
   readonly now: Millis;
 }
 

@@ -13,7 +13,7 @@ import { type Activity, encodeActivity, type Listener, decodeActivity } from './
 import { HouseClock, type Others } from './house-clock.ts';
 import { OpenDevices } from './open-devices.ts';
 import { Players } from './players.ts';
-import { type LengthOf, placeNow, queueOfEach } from './position.ts';
+import { type LengthOf, positionAt, queuesByDevice } from './position.ts';
 import { Resting } from './resting.ts';
 
 const ACTIVITY_METHOD = 'activity';
@@ -144,12 +144,12 @@ export class House {
 
   /** Devices here that make sound. */
   #listening({ queues, profiles }: HouseSession['people'], lengthOf: LengthOf): readonly Listener[] {
-    const followed = queueOfEach(queues.all());
+    const followed = queuesByDevice(queues.all());
     return this.devices.all().flatMap(({ id, person, isHere, network }) => {
       if (network?.isDriven === false) return [];
       const { profile, queue } = followed.get(id) ?? {};
       if (profile === undefined || queue === undefined) return [];
-      const { index, playing } = placeNow(queue, this.time.now(), lengthOf);
+      const { index, playing } = positionAt(queue, this.time.now(), lengthOf);
       const song = queue.songs[index];
       if (!playing || song === undefined) return [];
       const sinceMs = Math.max(0, this.#options.clock.wall() - queue.at);

@@ -7,7 +7,7 @@ import type { OwnedQueue, Queue, QueueState } from '../user-data/queues/queue.ts
 /** Length of a song: 0 if its tags don't say, and undefined if the library doesn't have it. */
 export type LengthOf = (song: SongId) => Millis | undefined;
 
-export interface Place {
+export interface QueuePosition {
   readonly index: number;
   readonly positionMs: Millis;
   readonly playing: boolean;
@@ -33,7 +33,7 @@ const LOST_MS: Millis = 30_000;
  * position is negative until then.
  * @param now the time on the shared clock
  */
-export function placeNow(queue: Queue, now: Millis, lengthOf: LengthOf): Place {
+export function positionAt(queue: Queue, now: Millis, lengthOf: LengthOf): QueuePosition {
   const { songs, index, positionMs, playing, at, sounding } = queue;
   const passed = positionMs + now - (sounding?.placeAt ?? at);
   const song = songs[index];
@@ -50,7 +50,7 @@ const isChosenAfter = (a: OwnedQueue, b: OwnedQueue): boolean => {
 };
 
 /** The queue that each device follows: the one that selected it most recently. Every machine gets the same result. */
-export function queueOfEach(queues: readonly OwnedQueue[]): ReadonlyMap<DeviceId, OwnedQueue> {
+export function queuesByDevice(queues: readonly OwnedQueue[]): ReadonlyMap<DeviceId, OwnedQueue> {
   const found = new Map<DeviceId, OwnedQueue>();
   for (const queue of queues) {
     for (const device of devicesOf(queue)) {

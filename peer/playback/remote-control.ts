@@ -14,7 +14,7 @@ import {
   type Sleep,
 } from '../user-data/queues/queue.ts';
 import { type Contents, editedContents, withFeedback } from './edit-queue.ts';
-import { devicesOf, indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
+import { devicesOf, indexAfter, type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
 
 /** Times that differ by less are the same. */
 const SAME_MS: Millis = 1;
@@ -83,7 +83,7 @@ function sleepAfter(update: QueueUpdate, before: Queue, entry: number | undefine
 }
 
 /** A radio learns from a song of its choice that the listener leaves in its first half. */
-function afterSkip(contents: Contents, before: Queue, place: Place, lengthOf: LengthOf): Contents {
+function afterSkip(contents: Contents, before: Queue, place: QueuePosition, lengthOf: LengthOf): Contents {
   const { radio } = contents.source;
   const left = before.entries[before.index];
   if (radio === undefined || left?.reason === undefined || left.reason.kind === 'start') return contents;
@@ -100,7 +100,7 @@ function updated(
 ): QueueState {
   const { lamport, now, lengthOf, first } = moment;
   const before = own?.queue ?? EMPTY;
-  const place = placeNow(before, now, lengthOf);
+  const place = positionAt(before, now, lengthOf);
   const contents = editedContents(before, update, { now: Math.round(now), first });
   const isOtherSong = currentOf(contents) !== currentOf(before);
   if (own && !isOtherSong && PRESSES.every((field) => update[field] === undefined)) return { ...before, ...contents };
@@ -139,14 +139,14 @@ export function changesFor(
   const { now, lengthOf } = moment;
   const own = all.find((one) => one.profile === owner.who.profile && one.device === owner.device);
   const before = own?.queue ?? EMPTY;
-  const { playing, positionMs } = placeNow(before, now, lengthOf);
+  const { playing, positionMs } = positionAt(before, now, lengthOf);
   const { ifBeganAtMs, ended } = asked;
   if (ifBeganAtMs !== undefined && !(playing && Math.abs(now - positionMs - ifBeganAtMs) < SAME_MS)) return [];
   if (ended !== undefined && ended !== currentOf(before)) return [];
   const update = ended === undefined ? asked : afterEnd(before, owner, lengthOf);
   const changed = { ...owner, queue: updated(update, own, owner.device, moment), moved: update.move?.entry };
   if (update.devices === undefined) return [changed];
-  const followed = queueOfEach(all);
+  const followed = queuesByDevice(all);
   const taken = new Set([...(own ? devicesOf(own).filter((id) => followed.get(id) === own) : []), ...update.devices]);
   const others = all.filter((one) => one !== own && one.queue.playing && devicesOf(one).some((id) => taken.has(id)));
   return [changed, ...others.map((one) => withoutDevices(one, taken, moment))];
@@ -160,7 +160,7 @@ export function withoutDevices(
 ): QueueChange {
   const devices = devicesOf({ profile, device, queue, ...rest });
   const left = devices.filter((id) => !taken.has(id));
-  const { index, positionMs, playing } = placeNow(queue, now, lengthOf);
+  const { index, positionMs, playing } = positionAt(queue, now, lengthOf);
   return {
     who: { profile, name: nameOf(profile) },
     device,

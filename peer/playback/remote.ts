@@ -16,7 +16,7 @@ import { type Contents, isEndless, sourceOf } from './edit-queue.ts';
 import type { MoreSongs } from './more-songs.ts';
 import { onlineDevices } from './online-devices.ts';
 import type { OpenDevice } from './open-devices.ts';
-import { indexAfter, type LengthOf, type Place, placeNow, queueOfEach } from './position.ts';
+import { indexAfter, type LengthOf, type QueuePosition, positionAt, queuesByDevice } from './position.ts';
 import { changesFor, type Owner, withoutDevices } from './remote-control.ts';
 import { resumePosition } from './resume.ts';
 
@@ -45,7 +45,7 @@ export interface HouseQueue extends QueueOwner {
   readonly person: string;
   readonly queue: Queue;
   /** Place of the queue at the time `now` of the house's clock. */
-  readonly place: Place;
+  readonly place: QueuePosition;
   readonly now: Millis;
   /** Index of the song that will play next by itself. */
   readonly next: number | undefined;
@@ -81,7 +81,7 @@ export class Remote {
     return this.#options.people((people) => {
       const { profiles } = people;
       const all = queuesOf(people);
-      const followed = queueOfEach(all);
+      const followed = queuesByDevice(all);
       const devices = new Map<Queue, DeviceId[]>();
       for (const [device, { queue }] of followed) devices.set(queue, [...(devices.get(queue) ?? []), device]);
       const shown = all.map(({ profile, device, queue }) => ({
@@ -89,7 +89,7 @@ export class Remote {
         device,
         queue,
         person: profiles.nameOf(profile),
-        place: placeNow(queue, now, lengthOf),
+        place: positionAt(queue, now, lengthOf),
         now,
         next: queue.sleep?.kind === 'song' ? undefined : indexAfter(queue, lengthOf),
         devices: inOrder(devices.get(queue) ?? [], queue),
@@ -157,7 +157,7 @@ export class Remote {
   async release(device: DeviceId, now = this.#options.now()): Promise<void> {
     const lengthOf = await this.#lengths();
     await this.#options.people(async ({ queues, profiles }) => {
-      const followed = queueOfEach(queues.all()).get(device);
+      const followed = queuesByDevice(queues.all()).get(device);
       if (followed === undefined || (followed.device === device && !followed.queue.playing)) return;
       await queues.change(() => [
         withoutDevices(followed, new Set([device]), { now, lengthOf, nameOf: profiles.nameOf }),

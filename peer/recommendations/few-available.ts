@@ -8,7 +8,7 @@ import type { Sources } from './ranking.ts';
 /** Copies can make a song available without changing the state that callers pass. */
 const KEPT_MS: Millis = 10_000;
 
-export class FewAvailable {
+export class AvailableSongsCache {
   #kept: { readonly state: string; readonly until: Millis; readonly songs: readonly SongId[] } | undefined;
 
   /** Callers stop when they have enough songs, so the search only ends, and is only kept, if it finds few. */

@@ -27,7 +27,7 @@ import { Builder } from './builder.ts';
 import { chartsOf } from './charts.ts';
 import { DailyMixes } from './daily-mixes.ts';
 import { Describing } from './describing.ts';
-import { FewAvailable } from './few-available.ts';
+import { AvailableSongsCache } from './few-available.ts';
 import { Idle } from './idle.ts';
 import { type Mix, reasonIn, SONGS_MIN, tasteOf } from './mixes.ts';
 import { pathBetween } from './path.ts';
@@ -106,7 +106,7 @@ export class Suggestions {
   readonly #startedAt = performance.now();
   readonly #savedSounds: SavedSounds;
   readonly #together: CooccurrenceModel;
-  readonly #fewAvailable = new FewAvailable();
+  readonly #fewAvailable = new AvailableSongsCache();
   readonly builder = new Builder();
   /** Answers other computers while this one holds the role. */
   readonly service: ProcessService;

@@ -67,7 +67,7 @@ export class EdgeReader {
   }
 
   /** Prefetches an edge, unless it is too large to cache. Never rejects. @returns whether it is now cached */
-  async bring(file: FileDescription, edge: Edge, signal?: AbortSignal): Promise<boolean> {
+  async prefetch(file: FileDescription, edge: Edge, signal?: AbortSignal): Promise<boolean> {
     if (this.holds(file, edge)) return true;
     if (partOf(file, edge).bytes > EDGES_CACHED_BYTES) return false;
     return this.read(file, edge, { signal }).then(
@@ -87,7 +87,7 @@ export class EdgeReader {
 
   async #readHere(file: FileDescription, edge: Edge): Promise<Uint8Array | undefined> {
     const { local, cache } = this.#options;
-    const own = await whole(file, edge, (offset) => local.readEdge(file.file, edge, offset)).catch(() => undefined);
+    const own = await assemble(file, edge, (offset) => local.readEdge(file.file, edge, offset)).catch(() => undefined);
     if (own !== undefined && isEdge(file, edge, own)) return own;
     const copied = await cache.readEdge(file.file, edge);
     return copied !== null && isEdge(file, edge, copied) ? copied : undefined;
@@ -103,7 +103,7 @@ export class EdgeReader {
       signal,
       ask: async (link, stop, heard) => {
         if (link.distant) onDistant?.();
-        const bytes = await whole(file, edge, async (offset) => {
+        const bytes = await assemble(file, edge, async (offset) => {
           const piece = await link.requestBytes(EDGE_METHOD, edgeParams(file.file, edge, offset), {
             signal: stop,
             timeoutMs: REQUEST_TIMEOUT_MS,
@@ -120,7 +120,7 @@ export class EdgeReader {
 }
 
 /** Assembles an edge from its pieces. @returns undefined if a piece is missing or has the wrong length */
-async function whole(
+async function assemble(
   file: FileDescription,
   edge: Edge,
   ask: (offset: number) => Promise<Uint8Array | null>,

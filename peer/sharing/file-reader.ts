@@ -49,12 +49,12 @@ export class FileReader {
 
   /** Brings the edges that a player needs, if they can be had, and keeps them for a while. Never rejects. */
   async bringEdges(file: FileDescription): Promise<void> {
-    await Promise.all(edgesPlayed(file).map((edge) => this.#edges.bring(file, edge)));
+    await Promise.all(edgesPlayed(file).map((edge) => this.#edges.prefetch(file, edge)));
   }
 
   /** Brings what a player needs of a file before its sound, and keeps it for a while. Never rejects. @returns whether it is here */
   async bringStart(file: FileDescription, signal: AbortSignal): Promise<boolean> {
-    return !edgesPlayed(file).includes('prefix') || this.#edges.bring(file, 'prefix', signal);
+    return !edgesPlayed(file).includes('prefix') || this.#edges.prefetch(file, 'prefix', signal);
   }
 
   /** Is all that a player needs of it beside its sound on this machine, apart from own files? */

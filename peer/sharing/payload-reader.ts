@@ -64,7 +64,7 @@ interface Shared {
   readonly fetch: SongFetch;
   users: number;
   /** Cancels the timer that ends the fetch if no reader returns. */
-  stay: (() => void) | undefined;
+  cancelLinger: (() => void) | undefined;
 }
 
 export class PayloadReader {
@@ -240,13 +240,13 @@ export class PayloadReader {
       shared = {
         fetch: new SongFetch({ payload, payloadBytes, manifest, reach }, this.#environment),
         users: 0,
-        stay: undefined,
+        cancelLinger: undefined,
       };
       this.#fetches.set(payload, shared);
     }
-    shared.stay?.();
-    shared.stay = undefined;
-    shared.fetch.meet();
+    shared.cancelLinger?.();
+    shared.cancelLinger = undefined;
+    shared.fetch.refreshProviders();
     shared.users += 1;
     return shared.fetch;
   }
@@ -260,7 +260,7 @@ export class PayloadReader {
     this.#fetches.delete(payload);
     this.#fetches.set(payload, shared);
     // A player that requests a song in ranges will be back soon, and the provider may be offline by then.
-    shared.stay = this.#clock.after(LINGER_MS, () => this.#end(payload));
+    shared.cancelLinger = this.#clock.after(LINGER_MS, () => this.#end(payload));
     const lingering = [...this.#fetches].filter(([, { users }]) => users === 0);
     if (lingering.length > LINGERING_MAX) this.#end((lingering[0] as [PayloadId, Shared])[0]);
   }
@@ -268,7 +268,7 @@ export class PayloadReader {
   #end(payload: PayloadId): void {
     const shared = this.#fetches.get(payload);
     this.#fetches.delete(payload);
-    shared?.stay?.();
+    shared?.cancelLinger?.();
     shared?.fetch.close();
   }
 

@@ -28,7 +28,7 @@ const DISTRUST_MS: Millis = 600_000;
 
 export class Provider {
   /** The number of chunks in flight. */
-  #underWay = 0;
+  #inFlight = 0;
   /** The time of its last delivery. */
   heardAt: Millis = 0;
   #rate = RATE_GUESS;
@@ -48,14 +48,14 @@ export class Provider {
   /** Whether it can take another request now. */
   get hasRoom(): boolean {
     return (
-      this.#underWay < Math.min(CHUNKS_MAX, Math.max(CHUNKS_MIN, Math.ceil((this.#rate * QUEUE_MS) / CHUNK_BYTES)))
+      this.#inFlight < Math.min(CHUNKS_MAX, Math.max(CHUNKS_MIN, Math.ceil((this.#rate * QUEUE_MS) / CHUNK_BYTES)))
     );
   }
 
   /** The estimated time to deliver one more chunk. Unresponsive providers rank after all others. */
   rankAt(now: Millis): number {
     const penalty = (now < this.#doubtedUntil ? 1e6 : 0) + (this.isSilent(now) ? 1e7 : 0);
-    return ((this.#underWay + 1) * CHUNK_BYTES) / this.#rate + penalty;
+    return ((this.#inFlight + 1) * CHUNK_BYTES) / this.#rate + penalty;
   }
 
   /** Whether this nearby computer has been silent for so long that distant ones stand in for it. */
@@ -82,16 +82,16 @@ export class Provider {
   }
 
   asked(now: Millis): void {
-    if (this.#underWay === 0) {
+    if (this.#inFlight === 0) {
       this.#sampleSince = now;
       this.#sampleBytes = 0;
     }
-    this.#underWay += 1;
+    this.#inFlight += 1;
   }
 
   /** Records the end of a request. @param bytes 0 if nothing arrived */
   answered(bytes: number, now: Millis): void {
-    this.#underWay -= 1;
+    this.#inFlight -= 1;
     if (bytes === 0) return;
     this.heardAt = now;
     this.#doubtedUntil = 0;

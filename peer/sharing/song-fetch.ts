@@ -113,13 +113,13 @@ export class SongFetch {
   #progressAt: Millis;
   /** Whether any chunk has arrived. */
   #hasBegun = false;
-  #lookedAt: Millis = 0;
-  #skippedLook = false;
-  #callOff: (() => void) | undefined;
+  #checkedAt: Millis = 0;
+  #skippedCheck = false;
+  #cancelTimer: (() => void) | undefined;
   /** Set if no provider sent a valid manifest, without which chunks can't be verified. */
   #failure: PeerError | undefined;
   /** Whether somebody is listening. Otherwise this is a copy, which has the lowest priority. */
-  #isHeard = false;
+  #hasListener = false;
   #reach: Reach;
 
   /** @throws PeerError TOO_LARGE */
@@ -132,8 +132,8 @@ export class SongFetch {
     this.#hasManifest = song.manifest !== null;
     this.#environment = environment;
     this.#progressAt = environment.clock.now();
-    this.#stopWatching = environment.providers.watch(song.payload, () => this.meet());
-    this.meet();
+    this.#stopWatching = environment.providers.watch(song.payload, () => this.refreshProviders());
+    this.refreshProviders();
     this.#manifest = song.manifest === null ? this.#fetchManifest() : Promise.resolve(song.manifest);
     this.#manifest.catch((error: PeerError) => this.#fail(error));
   }
@@ -157,7 +157,7 @@ export class SongFetch {
     const wanted = this.#wanted.get(index) ?? new Wanted(index);
     this.#wanted.set(index, wanted);
     wanted.readers += 1;
-    this.#hear();
+    this.#raisePriority();
     this.#pump();
   }
 
@@ -190,7 +190,7 @@ export class SongFetch {
    * @returns whether the whole song is now cached
    */
   fill(from: number, { isCopy = false, evict = 'wanted', chunks }: FillOptions = {}): Promise<boolean> {
-    if (!isCopy) this.#hear();
+    if (!isCopy) this.#raisePriority();
     // The cache may have evicted the song since the last fill. It accepts chunks again once the file is recreated.
     if (!this.isFilling) this.#cached = undefined;
     this.#fillAt = from;
@@ -205,19 +205,19 @@ export class SongFetch {
   close(): void {
     this.#over.abort();
     this.#stopWatching();
-    this.#callOff?.();
+    this.#cancelTimer?.();
     this.#endFills(false);
     for (const wanted of [...this.#wanted.values()]) this.#drop(wanted);
   }
 
   /** Raises the priority when somebody starts listening. Requests made for a copy are queued last, so are resent. */
-  #hear(): void {
-    if (this.#isHeard) return;
-    this.#isHeard = true;
+  #raisePriority(): void {
+    if (this.#hasListener) return;
+    this.#hasListener = true;
     for (const { requests } of this.#wanted.values()) for (const { stop } of requests) stop.abort();
     if (this.#reach === ANYWHERE) return;
     this.#reach = ANYWHERE;
-    this.meet();
+    this.refreshProviders();
   }
 
   get #now(): Millis {
@@ -225,7 +225,7 @@ export class SongFetch {
   }
 
   /** Refreshes the list of reachable providers. */
-  meet(): void {
+  refreshProviders(): void {
     this.#links = this.#reach.links(this.#environment.providers.holdersOf(this.#song.payload));
     this.#aloneSince = this.#links.length > 0 ? undefined : (this.#aloneSince ?? this.#now);
     this.#pump();
@@ -308,7 +308,7 @@ export class SongFetch {
     // Until the first chunk arrives, only the chunks that the player is waiting for are fetched.
     if (!this.#hasBegun && [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0)) return;
     const { cache } = this.#environment;
-    const atOnce = this.#isHeard ? FILL_AT_ONCE : COPY_AT_ONCE;
+    const atOnce = this.#hasListener ? FILL_AT_ONCE : COPY_AT_ONCE;
     for (; this.#fillLeft > 0 && this.#wanted.size + this.#writing.size < atOnce; this.#fillLeft--) {
       const index = this.#fillAt;
       this.#fillAt = (index + 1) % this.#chunks;
@@ -365,8 +365,8 @@ export class SongFetch {
         else if (!isForReader) break;
       }
     }
-    if (this.#callOff === undefined && [...this.#wanted.values()].some(({ bytes }) => bytes === undefined))
-      this.#lookLater();
+    if (this.#cancelTimer === undefined && [...this.#wanted.values()].some(({ bytes }) => bytes === undefined))
+      this.#scheduleCheck();
   }
 
   /** @returns the provider that would deliver the chunk first, among those not yet asked for it */
@@ -398,7 +398,7 @@ export class SongFetch {
     const provider = this.#environment.providerOf(peer);
     const distant = link.distant === true;
     const request: Request = { peer, distant, provider, askedAt: this.#now, stop: new AbortController() };
-    const urgency: Urgency = wanted.readers > 0 ? 'soon' : this.#isHeard ? 'later' : 'background';
+    const urgency: Urgency = wanted.readers > 0 ? 'soon' : this.#hasListener ? 'later' : 'background';
     wanted.requests.add(request);
     provider.asked(request.askedAt);
     let arrived = 0;
@@ -440,33 +440,33 @@ export class SongFetch {
 
   // --- timeouts
 
-  #lookLater(): void {
-    this.#lookedAt = this.#now;
-    this.#callOff = this.#environment.clock.after(LOOK_MS, () => this.#look());
+  #scheduleCheck(): void {
+    this.#checkedAt = this.#now;
+    this.#cancelTimer = this.#environment.clock.after(LOOK_MS, () => this.#checkTimeouts());
   }
 
-  #look(): void {
-    this.#callOff = undefined;
+  #checkTimeouts(): void {
+    this.#cancelTimer = undefined;
     const now = this.#now;
     // Asking for a provider's link opens a connection, which may have failed and needs a retry.
-    if (this.#links.length === 0) this.meet();
+    if (this.#links.length === 0) this.refreshProviders();
     // After this process has stalled, answers may be waiting to be read, so one check is skipped. Never two in a row: on a busy
     // computer every timer is late, and a silent provider would go unnoticed.
-    this.#skippedLook = !this.#skippedLook && now - this.#lookedAt >= 2 * LOOK_MS;
-    if (!this.#skippedLook) for (const wanted of this.#wanted.values()) this.#lookAt(wanted, now);
+    this.#skippedCheck = !this.#skippedCheck && now - this.#checkedAt >= 2 * LOOK_MS;
+    if (!this.#skippedCheck) for (const wanted of this.#wanted.values()) this.#checkChunk(wanted, now);
     const isAwaited = [...this.#wanted.values()].some(({ waiting }) => waiting.length > 0);
     if (!isAwaited && now - this.#progressAt >= (this.#aloneSince === undefined ? STALL_MS : PROVIDERS_WAIT_MS))
       this.#endFills(false);
     this.#pump();
   }
 
-  #lookAt(wanted: Wanted, now: Millis): void {
+  #checkChunk(wanted: Wanted, now: Millis): void {
     if (wanted.bytes !== undefined) return;
     const last = [...wanted.requests].at(-1);
     const patience = 3 ** (wanted.requests.size - 1) * (wanted.readers > 0 ? 1 : FILL_PATIENCE);
     for (const { distant, provider, askedAt } of wanted.requests) {
       // A copy may wait behind other people's music, which is no sign of a fault.
-      if (!distant && this.#isHeard) provider.stillWaiting(askedAt, now);
+      if (!distant && this.#hasListener) provider.stillWaiting(askedAt, now);
     }
     if (last?.provider.isLate(last.askedAt, now, patience * (last.distant ? DISTANT_PATIENCE : 1))) {
       last.provider.doubt(now);

@@ -13,7 +13,7 @@ interface Sighting {
   readonly expiry: NodeJS.Timeout;
 }
 
-export class Nearby {
+export class NearbyNetworks {
   readonly #onChange: () => void;
   readonly #sightings = new LRUCache<PeerId, Sighting>({
     max: PEERS_REMEMBERED_MAX,

@@ -34,7 +34,7 @@ import { Datagrams, type Received } from './datagrams.ts';
 import { WEB_ADDRESSES_METHOD, webHosts, WebPages } from './http-addresses.ts';
 import type { Known, KnownMachine } from './known-peers.ts';
 import { Links } from './links.ts';
-import { Nearby } from './nearby.ts';
+import { NearbyNetworks } from './nearby.ts';
 import { otherVersionFacts, type OtherVersionFacts, OtherVersions, type Sight } from './other-versions.ts';
 import type { OwnNames } from './own-names.ts';
 import { Paths } from './paths.ts';
@@ -130,7 +130,7 @@ export class Neighbourhood extends EventEmitter<NeighbourhoodEvents> {
   readonly names: Names;
   readonly paths: Paths;
   readonly webPages: WebPages;
-  readonly nearby: Nearby = new Nearby(() => this.emit('nearby'));
+  readonly nearby: NearbyNetworks = new NearbyNetworks(() => this.emit('nearby'));
   readonly #perimeter: Perimeter;
   readonly #beacon: Beacon;
   /** The interfaces on which this peer multicasts and announces its name. */

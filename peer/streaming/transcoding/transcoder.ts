@@ -98,8 +98,7 @@ export class Transcoder {
   async #startJob({ song, durationMs, url }: Original, target: Target): Promise<TranscodeJob | undefined> {
     const name = nameOf(song, target);
     const expectedBytes = estimatedBytes(target, durationMs);
-    const open = (): TranscodeJob | undefined =>
-      this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined;
+    const open = (): TranscodeJob | undefined => (this.#jobs.get(name)?.isOpen ? this.#jobs.get(name) : undefined);
     const file = open() ? null : await this.#kept.create(name, expectedBytes);
     const other = open();
     if (other || file === null) {

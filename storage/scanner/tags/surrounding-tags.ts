@@ -9,13 +9,13 @@ import { type Id3v2, readId3v2 } from './id3v2.ts';
 import { type ParsedTags, parseTags } from './parse-tags.ts';
 import { readPlainText } from './plain-text.ts';
 
-export interface Surrounding {
+export interface FileEdges {
   readonly prefix: Uint8Array;
   readonly suffix: Uint8Array;
 }
 
 /** A file with zeros in place of its sound. */
-function silentSource({ prefix, suffix }: Surrounding, payloadBytes: number): ByteSource {
+function silentSource({ prefix, suffix }: FileEdges, payloadBytes: number): ByteSource {
   const suffixAt = prefix.byteLength + payloadBytes;
   const size = suffixAt + suffix.byteLength;
   return {
@@ -40,7 +40,7 @@ export interface SurroundingTags {
 
 export async function surroundingTags(
   file: Pick<FileDescription, 'payloadBytes' | 'suffix'>,
-  surrounding: Surrounding,
+  surrounding: FileEdges,
 ): Promise<SurroundingTags> {
   const container = containerOf(file.suffix);
   // MPEG frames have no length in front by which a parser could pass over them.

@@ -46,8 +46,8 @@ function machine(
   seen.answersAt = { host: '192.168.1.20', port: 17_784 };
   seen.callsHeard = 'calls' in arriving ? arriving.calls : calls;
   seen.beats = multicasts > 0 ? 3 : 0;
-  Object.assign(seen.aloud.members, { sent: 10, arrived: multicasts });
-  Object.assign(seen.aloud.checks, { sent: 10, arrived: newGroup });
+  Object.assign(seen.multicastReplies.members, { sent: 10, arrived: multicasts });
+  Object.assign(seen.multicastReplies.checks, { sent: 10, arrived: newGroup });
   Object.assign(seen.questions, { sent: 10, arrived: questions });
   Object.assign(seen.sizes[1_232], { sent: 10, arrived: large });
   Object.assign(seen.sizes[4_000], { sent: 10, arrived: fragmented });
@@ -59,7 +59,7 @@ const healthy: Evidence = {
   inside: undefined,
   interfaces: [wifi],
   portsTaken: [],
-  wrongWays: [],
+  wrongRoutes: [],
   dropped: 0,
   firewall: undefined,
   blocked: [],
@@ -116,12 +116,12 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
     },
   ],
   ['a remote machine whose subnet is the same as ours', undefined, { machines: [distant(machine(blocked))] }],
-  ['a VPN that takes all traffic abroad', undefined, { machines: [distant(machine(blocked))], wrongWays: captured }],
+  ['a VPN that takes all traffic abroad', undefined, { machines: [distant(machine(blocked))], wrongRoutes: captured }],
   ["a VPN's kill switch abroad", undefined, { ...refused, machines: [distant(machine(blocked))] }],
   [
     'a VPN that takes the traffic for a neighbour',
     'wrong-interface',
-    { machines: [machine(), distant(machine(blocked))], wrongWays: captured },
+    { machines: [machine(), distant(machine(blocked))], wrongRoutes: captured },
   ],
   [
     'a silent home, seen from a hotel that isolates its guests',
@@ -135,7 +135,7 @@ const cases: readonly (readonly [what: string, id: FindingId | undefined, eviden
   [
     'a VPN that takes the route',
     'wrong-interface',
-    { wrongWays: [{ to: '192.168.1.20', by: 'tun0', insteadOf: 'wlan0' }] },
+    { wrongRoutes: [{ to: '192.168.1.20', by: 'tun0', insteadOf: 'wlan0' }] },
   ],
   ['sends that the system refuses', 'send-blocked', { ...refused, arrived: 0 }],
   ['refused sends, where the system does not count', 'send-blocked', { ...refused, arrived: undefined }],

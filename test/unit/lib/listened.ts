@@ -1,8 +1,8 @@
 // How much of a song counts as heard.
 import t from 'tap';
-import { Listened } from '../../../lib/music/listened.ts';
+import { ListeningTime } from '../../../lib/music/listened.ts';
 
-const listened = new Listened();
+const listened = new ListeningTime();
 
 t.test('a song that plays is heard, also while nobody looks', async (t) => {
   listened.from(0, 100);

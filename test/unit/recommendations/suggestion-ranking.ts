@@ -11,7 +11,7 @@ import type { Profile } from '../../../peer/user-data/base/profile.ts';
 import { UNRELATED } from '../../../peer/user-data/base/song-relations.ts';
 import { chartsOf } from '../../../peer/recommendations/charts.ts';
 import { type Mix, mixesFor, reasonIn, tasteOf } from '../../../peer/recommendations/mixes.ts';
-import { FewAvailable } from '../../../peer/recommendations/few-available.ts';
+import { AvailableSongsCache } from '../../../peer/recommendations/few-available.ts';
 import { LibraryCopy, partsOf } from '../../../peer/recommendations/library-copy.ts';
 import { pathBetween } from '../../../peer/recommendations/path.ts';
 import { nextOfRadio, type RadioState } from '../../../peer/recommendations/radio.ts';
@@ -283,7 +283,7 @@ t.test('the copy of a library ranks songs exactly like the library', async (t) =
 t.test('a few available songs are searched for once, until the state changes or time passes', async (t) => {
   const available = new Set([7]);
   const house = await houseOf({ isHere: (i) => available.has(i) });
-  const few = new FewAvailable();
+  const few = new AvailableSongsCache();
   const found = (state: string, now: number) =>
     Array.from(
       few.songs(house, state, () => now),

@@ -1,7 +1,7 @@
 // Has the house record what this page plays, and what its listener skips.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { HeardSong } from '../../../lib/music/play-rule.ts';
-import { Listened } from '../../../lib/music/listened.ts';
+import { ListeningTime } from '../../../lib/music/listened.ts';
 import { api } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 
@@ -9,7 +9,7 @@ import { profile } from '../../api/session.ts';
 export class Heard {
   #song: SongJson | undefined;
   #heard = new HeardSong();
-  readonly #listened = new Listened();
+  readonly #listened = new ListeningTime();
 
   /** A song begins. The one before was skipped if its listener left it early.
    *  @param isLeft whether the listener chose to go on */

@@ -3,7 +3,7 @@ import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ErrorBoundary, lazy, LocationProvider, Route, Router, useLocation } from 'preact-iso';
 import { Side, Tabs } from './widgets/layout/side.tsx';
-import { frame as words } from './layout/words.ts';
+import { frame as words } from './locales/texts.ts';
 import { isConnected } from './api/live.ts';
 import { needsLogin, session } from './api/session.ts';
 import { later } from './components/later.ts';
@@ -25,8 +25,10 @@ function page<T extends string>(load: () => Promise<{ readonly [K in T]: Compone
   return lazy(() => loaded().then((module) => module[name]));
 }
 
-const Home = page(() => import('./pages/home/home.tsx'), 'Home');
-const Login = page(() => import('./pages/home/login.tsx'), 'Login');
+// These two are in the first file, so they don't wait for anything that loads later.
+const Home = lazy(() => import('./pages/home/home.tsx').then((module) => module.Home));
+const Login = lazy(() => import('./pages/home/login.tsx').then((module) => module.Login));
+
 const Refused = page(() => import('./pages/home/refused.tsx'), 'Refused');
 const Albums = page(() => import('./pages/library/albums.tsx'), 'Albums');
 const Album = page(() => import('./pages/library/album.tsx'), 'Album');

@@ -9,7 +9,7 @@ import { entered, openSession } from './api/session.ts';
 import { followMediaKeys, nameSongInTitle } from './state/player/media-keys.ts';
 import { loadParts } from './components/later.ts';
 import { restorePlace } from './state/player/now.ts';
-import { language } from './i18n/language.ts';
+import { language } from './locales/language.ts';
 import './style/tokens.css';
 import './style/base.css';
 import './style/controls.css';

@@ -1,7 +1,7 @@
 // Builds the web app into build/web, from where every peer serves it. For work on the app, `npm run web` serves it with
 // live reloading and asks the peer on this machine.
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 import { notices } from '../scripts/notices.mjs';
 
 const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
@@ -9,11 +9,36 @@ const PEER = process.env['SPOTIFY_PEER_URL'] ?? 'http://127.0.0.1:7700';
 /** The peer answers changes of its own pages only, and takes these for such. */
 const peer = { target: PEER, changeOrigin: true, headers: { origin: PEER } };
 
+/** Lists the app's first scripts and style in the page, so that they download while boot.ts loads the language. */
+const preloadApp: Plugin = {
+  name: 'preload-app',
+  transformIndexHtml: (_html, { bundle = {} }) =>
+    Object.keys(bundle)
+      .filter((file) => /^assets\/(first|rolldown-runtime)-/.test(file))
+      .map((file) => ({
+        tag: 'link',
+        attrs: { rel: file.endsWith('.css') ? 'stylesheet' : 'modulepreload', crossorigin: true, href: `/${file}` },
+        injectTo: 'head',
+      })),
+};
+
+/** Gives each language but English one file for this part of its texts, such as texts-es-first. */
+function textFiles(part: 'first' | 'later'): { debugName: string; name: (moduleId: string) => string | undefined } {
+  const entry = new RegExp(`/locales/(?!en/)(\\w+)/${part}\\.ts$`);
+  return {
+    debugName: `texts-${part}`,
+    name(moduleId) {
+      const code = entry.exec(moduleId)?.[1];
+      return code && `texts-${code}-${part}`;
+    },
+  };
+}
+
 export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
   publicDir: 'public',
   logLevel: 'warn',
-  plugins: [notices()],
+  plugins: [notices(), preloadApp],
   build: {
     outDir: '../build/web',
     emptyOutDir: true,
@@ -30,7 +55,11 @@ export default defineConfig({
         postBanner: '/*! Third-party licences: /LICENSES.txt */',
         codeSplitting: {
           groups: [
-            { name: 'first', test: /web[\\/](index\.html|pages[\\/]home[\\/](home|login)\.tsx)$/, priority: 1 },
+            // Texts load before the app runs, so whatever they share with it belongs to the boot script.
+            { name: 'boot', test: /web[\\/](index\.html|locales[\\/]shared[\\/])|lib[\\/]command\.ts$/, priority: 4 },
+            { ...textFiles('first'), priority: 3 },
+            { ...textFiles('later'), priority: 2 },
+            { name: 'first', test: /web[\\/](main\.tsx|pages[\\/]home[\\/](home|login)\.tsx)$/, priority: 1 },
             { name: 'rest' },
           ],
         },

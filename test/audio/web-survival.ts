@@ -96,7 +96,7 @@ t.test(
     /** Name of the machine that the page uses. */
     const used = (): Promise<string> => page.locator('.source b').innerText();
     /** All parts of the app have to be there before the machine that sends them dies. */
-    const appParts = readdirSync('build/web/assets').length;
+    const appParts = readdirSync('build/web/assets').filter((name) => !name.startsWith('texts-')).length;
     const playTone = async (): Promise<void> => {
       await page.getByRole('button', { name: 'Play One Tone' }).first().click();
       await page.locator('.source').waitFor();

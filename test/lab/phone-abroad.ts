@@ -92,7 +92,7 @@ export async function openPhoneAbroad(t: Test, name: string) {
     return code;
   };
 
-  const appParts = readdirSync('build/web/assets').length;
+  const appParts = readdirSync('build/web/assets').filter((name) => !name.startsWith('texts-')).length;
   const logIn = async (url: string): Promise<Page> => {
     const page = await openPage(browser, PHONE);
     await until(

@@ -1,6 +1,6 @@
 // Buttons that consist of a drawing.
 import type { ButtonHTMLAttributes, ComponentChildren } from 'preact';
-import { common } from '../i18n/common.ts';
+import { common } from '../locales/texts.ts';
 import { Icon, type IconName } from './icon.tsx';
 
 type ButtonProps = Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'children' | 'icon' | 'label'>;

@@ -1,8 +1,8 @@
 // Turns an error into a sentence for the user.
 import { Refusal } from '../api/client.ts';
 import { NoAnswer } from '../api/machines.ts';
-import { common } from '../i18n/common.ts';
-import { errorText } from '../i18n/errors.ts';
+import { common } from '../locales/texts.ts';
+import { errorText } from '../locales/error-text.ts';
 
 export function reasonOf(error: unknown): string {
   if (error instanceof Refusal) return errorText(error);

@@ -1,5 +1,5 @@
 // A text in which the beginnings of searched words are marked.
-import { partsOf } from '../i18n/found.ts';
+import { partsOf } from './search-matches.ts';
 
 export const Marked = ({ text, words }: { readonly text: string; readonly words: string }) => (
   <>{partsOf(text, words).map(({ text: part, isFound }, i) => (isFound ? <mark key={i}>{part}</mark> : part))}</>

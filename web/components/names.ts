@@ -1,7 +1,7 @@
 // Display names of songs and profiles, with translated placeholders for missing tags and for the guest.
 import type { SongJson } from '../../lib/api/songs.ts';
 import { NOBODY } from '../api/session.ts';
-import { common } from '../i18n/common.ts';
+import { common } from '../locales/texts.ts';
 
 export const titleOf = ({ title }: SongJson): string => title || common.unknownTitle;
 export const artistOf = ({ artist }: SongJson): string => artist || common.unknownArtist;

@@ -1,7 +1,7 @@
 // The empty state of a filtered list, with a link that searches the whole library instead.
 import { Icon } from './icon.tsx';
 import { Nothing } from './nothing.tsx';
-import { lists as words } from '../library/words.ts';
+import { lists as words } from '../locales/later-texts.ts';
 
 export const NoneWith = ({ text }: { readonly text: string }) => (
   <Nothing title={words.noneWith(text)} text={words.noneWithMore}>

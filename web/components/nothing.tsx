@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { isGone } from '../api/client.ts';
 import { reasonOf } from './error-message.ts';
 import { changes, userDataChanged } from '../api/live.ts';
-import { common } from '../i18n/common.ts';
+import { common } from '../locales/texts.ts';
 import { Button } from './controls.tsx';
 import { Icon } from './icon.tsx';
 import './nothing.css';

@@ -1,5 +1,5 @@
 // A window whose lit panes say on how many computers some music is. A single red pane: only on one.
-import { common } from '../i18n/common.ts';
+import { common } from '../locales/texts.ts';
 import './panes.css';
 
 export const Panes = ({ computers }: { readonly computers: number }) => (

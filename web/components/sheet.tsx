@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useId, useRef } from 'preact/hooks';
-import { common } from '../i18n/common.ts';
+import { common } from '../locales/texts.ts';
 import { useCloseOnBack } from './close-on-back.ts';
 import { IconButton } from './controls.tsx';
 import './sheet.css';

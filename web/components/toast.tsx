@@ -1,6 +1,6 @@
 // One short message at a time, with a way to undo what it tells.
 import { signal } from '@preact/signals';
-import { common } from '../i18n/common.ts';
+import { common } from '../locales/texts.ts';
 import { Refusal } from '../api/client.ts';
 import { reasonOf } from './error-message.ts';
 import { NoAnswer } from '../api/machines.ts';

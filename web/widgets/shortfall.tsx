@@ -2,8 +2,8 @@
 import type { VNode } from 'preact';
 import type { ShortfallJson } from '../../lib/api/copies.ts';
 import type { StatusJson } from '../../lib/api/status.ts';
-import { size } from '../i18n/language.ts';
-import { copies as words } from '../settings/words/copies.ts';
+import { size } from '../locales/format.ts';
+import { copies as words } from '../locales/later-texts.ts';
 
 const COMPUTERS_SHOWN = 3;
 

@@ -1,6 +1,6 @@
 // The error messages of the web app, in both languages.
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule } from '../../fixtures/web-module.ts';
 
 const setLanguage = (language: string) =>
   Object.defineProperty(globalThis, 'navigator', { value: { languages: [language] }, configurable: true });
@@ -37,7 +37,7 @@ for (const language of ['en', 'es'] as const) {
   t.test(`errors are explained by their code and route (${language})`, async (t) => {
     setLanguage(language);
     t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
-    const { errorText } = await webModule('i18n/errors.ts');
+    const { errorText } = await translatedWebModule('locales/error-text.ts');
     for (const { error, ...expected } of CASES) t.equal(errorText(error), expected[language]);
   });
 }

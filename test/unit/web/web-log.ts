@@ -1,7 +1,7 @@
 // The log of the web app: sentences of events, lists that follow what happens, and notices that come once.
 import fc from 'fast-check';
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
 
 // Node 20 has no navigator.
 const speaks = (language: string): void =>
@@ -150,7 +150,7 @@ t.test('no sentence has an empty place, in either language', async (t) => {
   };
   for (const language of ['en', 'es']) {
     speaks(language);
-    const { entriesOf } = await webModule(`log/tale.ts`);
+    const { entriesOf } = await translatedWebModule('widgets/log/tale.ts');
     for (const [kind, fields] of Object.entries(kinds)) {
       for (const deleted of [undefined, true]) {
         const [entry] = entriesOf([event(kind, { ...song('Tide'), ...ANNA, ...fields, deleted })]);

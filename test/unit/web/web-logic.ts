@@ -1,7 +1,7 @@
 // What the web app computes without a browser: its queue, loudness, marked words, times, and questions in turn.
 import fc from 'fast-check';
 import t from 'tap';
-import { webModule } from '../../fixtures/web-module.ts';
+import { translatedWebModule, webModule } from '../../fixtures/web-module.ts';
 
 // Node 20 has no navigator.
 const speaks = (...languages: readonly string[]): void =>
@@ -71,7 +71,7 @@ t.test('songs of one album keep their differences, and no sample gets louder tha
 });
 
 t.test('beginnings of words are marked, whatever their accents, and no letter is lost', async (t) => {
-  const { partsOf } = await webModule('i18n/found.ts');
+  const { partsOf } = await webModule('components/search-matches.ts');
   const marked = (text: string, words: string): string =>
     partsOf(text, words)
       .map((part: any) => (part.isFound ? `[${part.text}]` : part.text))
@@ -95,10 +95,10 @@ t.test('beginnings of words are marked, whatever their accents, and no letter is
 
 t.test('times and days are written as people say them, in their language', async (t) => {
   speaks('en-GB');
-  const { clock, day } = await webModule('i18n/language.ts');
-  const { common } = await webModule('i18n/common.ts');
+  const { clock, day } = await webModule('locales/format.ts');
+  const { common } = await webModule('locales/texts.ts');
   speaks('ca', 'es-MX');
-  const spanish = await webModule('songs/words.ts');
+  const spanish = await translatedWebModule('locales/texts.ts');
   t.teardown(() => Reflect.deleteProperty(globalThis, 'navigator'));
   t.equal(clock(187.9), '3:07');
   t.equal(clock(3_723), '1:02:03');

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { Button } from '../controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../sheet.tsx';
 import { useAttempt } from './attempt.tsx';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 import './forms.css';
 
 interface Question {

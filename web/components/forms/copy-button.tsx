@@ -1,7 +1,7 @@
 // Puts a text on the clipboard. Browsers keep their newer way for pages with a certificate, which a house has not.
 import { Button, IconButton } from '../controls.tsx';
 import { tell } from '../toast.tsx';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 
 function copyBeside(button: HTMLElement, text: string): void {
   const field = document.createElement('textarea');

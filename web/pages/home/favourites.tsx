@@ -2,7 +2,7 @@
 import { CHART_TOPICS } from '../../api/live.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { ChartSongs } from '../../widgets/recommendations/chart-songs.tsx';
-import { charts as words } from '../../recommendations/words.ts';
+import { charts as words } from '../../locales/texts.ts';
 
 const SONGS = 6;
 const DAYS = 30;

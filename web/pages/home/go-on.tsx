@@ -24,10 +24,9 @@ import {
   shown,
   sounding,
 } from '../../state/player/shared-queue.ts';
-import { common } from '../../i18n/common.ts';
-import { clock, day } from '../../i18n/language.ts';
+import { common, home as words } from '../../locales/texts.ts';
+import { clock, day } from '../../locales/format.ts';
 import './go-on.css';
-import { home as words } from '../../home/words.ts';
 
 const FOLLOWING = 2;
 

@@ -3,7 +3,7 @@ import { Cover } from '../../components/cover.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
 import './join-banner.css';
 import { party } from '../../state/player/party.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 export function JoinBanner() {
   const { queue, playing, isPaused } = party.value;

@@ -6,7 +6,7 @@ import { logIn } from '../../api/session.ts';
 import { Icon } from '../../components/icon.tsx';
 import { hueOf } from '../../components/hue.ts';
 import './login.css';
-import { login as words } from '../../home/words.ts';
+import { login as words } from '../../locales/texts.ts';
 import { command } from '../../../lib/command.ts';
 
 const Door = ({

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { command } from '../../../lib/command.ts';
 import { openSession, session } from '../../api/session.ts';
-import { access as words } from '../../layout/network-words.ts';
+import { access as words } from '../../locales/texts.ts';
 
 const RETRY_MS = 3_000;
 

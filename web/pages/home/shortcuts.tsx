@@ -4,7 +4,7 @@ import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { isGuest, profile } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Icon } from '../../components/icon.tsx';
-import { common } from '../../i18n/common.ts';
+import { common } from '../../locales/texts.ts';
 import './shortcuts.css';
 
 const PLAYLISTS_SHOWN = 5;

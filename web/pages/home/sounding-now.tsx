@@ -12,9 +12,8 @@ import { canSync, deviceWith } from '../../state/player/devices.ts';
 import { playWhenHere } from '../../state/player/player.ts';
 import { listenAlong } from '../../state/player/play-there.ts';
 import { queues, sounding } from '../../state/player/shared-queue.ts';
-import { common } from '../../i18n/common.ts';
+import { common, home as words } from '../../locales/texts.ts';
 import './sounding-now.css';
-import { home as words } from '../../home/words.ts';
 
 /** More of them stand on the page of the house. */
 const SHOWN = 3;

@@ -9,7 +9,7 @@ import { useAnswer } from '../../api/use-query.ts';
 import { Button, Lamp } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import { NameField } from '../../widgets/profiles/name-field.tsx';
-import { number } from '../../i18n/language.ts';
+import { number } from '../../locales/format.ts';
 import { openJoin } from '../../widgets/accounts/network-sheets.tsx';
 import { playWhenHere } from '../../state/player/player.ts';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
@@ -17,7 +17,7 @@ import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { finishFirstRun } from '../../state/first-run.ts';
 import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import './welcome.css';
-import { devices, welcome as words } from '../../setup/words.ts';
+import { addDevices as devices, welcome as words } from '../../locales/later-texts.ts';
 
 /** A dark house. The lit windows are the computers that are on. */
 const DarkHouse = ({ lit }: { readonly lit: number }): VNode => (

@@ -5,11 +5,10 @@ import { status } from '../../api/status.ts';
 import { LatestEvents } from '../../widgets/log/latest-events.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
-import { common } from '../../i18n/common.ts';
-import { number } from '../../i18n/language.ts';
+import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { number } from '../../locales/format.ts';
 import { JOB_ICONS } from './window.tsx';
-import { jobs as jobNames } from '../../i18n/jobs.ts';
-import { words } from '../../house-page/words.ts';
 import { Protection } from '../../widgets/shortfall.tsx';
 
 function Keeps() {

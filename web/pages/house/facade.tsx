@@ -4,7 +4,7 @@ import { status } from '../../api/status.ts';
 import { RoomWindow } from './window.tsx';
 import { rowsOf, Wires } from './wires.tsx';
 import type { Picture } from './rehearsal.ts';
-import { words } from '../../house-page/words.ts';
+import { house as words } from '../../locales/later-texts.ts';
 
 /** From so many computers on, the windows are small. */
 const MANY = 9;

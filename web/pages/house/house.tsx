@@ -4,7 +4,8 @@ import { useEffect } from 'preact/hooks';
 import { status } from '../../api/status.ts';
 import { type Room, rooms, wires } from '../../api/rooms.ts';
 import { Person } from '../../components/person.tsx';
-import { common } from '../../i18n/common.ts';
+import { copies as copyWords, house as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { Cellar } from './cellar.tsx';
 import { Facade } from './facade.tsx';
 import './house.css';
@@ -12,9 +13,7 @@ import { without } from './rehearsal.ts';
 import { NetworkTrouble } from './trouble.tsx';
 import { Unreachable } from './unreachable.tsx';
 import { useOff, WhatIf } from './what-if.tsx';
-import { words } from '../../house-page/words.ts';
-import { size } from '../../i18n/language.ts';
-import { copies as copyWords } from '../../settings/words/copies.ts';
+import { size } from '../../locales/format.ts';
 
 const peopleIn = (all: readonly Room[]): readonly string[] => [
   ...new Set(all.flatMap(({ listeners }) => listeners.map(({ person }) => person))),

@@ -9,12 +9,10 @@ import { profile } from '../../api/session.ts';
 import { computers, nameOf, status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { common } from '../../i18n/common.ts';
+import { copies as copyWords, house as words, jobs as jobNames } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { jobsAfter } from './rehearsal.ts';
-import { jobs as jobNames } from '../../i18n/jobs.ts';
-import { words } from '../../house-page/words.ts';
-import { size } from '../../i18n/language.ts';
-import { copies as copyWords } from '../../settings/words/copies.ts';
+import { size } from '../../locales/format.ts';
 
 /** What would happen without this computer, asked again whenever the house changes. */
 export function useOff(id: string): OutageJson | undefined {

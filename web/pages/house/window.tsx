@@ -6,10 +6,9 @@ import { Cover } from '../../components/cover.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { Panes } from '../../components/panes.tsx';
 import { Person } from '../../components/person.tsx';
-import { common } from '../../i18n/common.ts';
-import { number, timeOfDay } from '../../i18n/language.ts';
-import { jobs as jobNames } from '../../i18n/jobs.ts';
-import { words } from '../../house-page/words.ts';
+import { house as words, jobs as jobNames } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { number, timeOfDay, transferRate } from '../../locales/format.ts';
 
 export const JOB_ICONS = {
   gateway: 'door',
@@ -45,7 +44,7 @@ function Rate({ id, wires }: { readonly id: string; readonly wires: readonly Wir
     : (source?.isCopy ? words.copiesFrom : words.fromOne)(nameOf(source?.from ?? '') ?? '');
   return (
     <span class="window-rate number">
-      <b>{words.rate(isSending ? sum(goes) : sum(comes))}</b>
+      <b>{transferRate(isSending ? sum(goes) : sum(comes))}</b>
       <span class="small">{where}</span>
     </span>
   );

@@ -1,7 +1,7 @@
 // Wires between the windows. Each leaves its window, takes a lane of the shaft, and enters the other one. Dots are songs,
 // squares are copies.
 import type { Room, Wire } from '../../api/rooms.ts';
-import { words } from '../../house-page/words.ts';
+import { house as words } from '../../locales/later-texts.ts';
 
 /** More lines than that nobody can follow. */
 const WIRES_MAX = 5;

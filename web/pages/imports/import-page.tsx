@@ -11,7 +11,7 @@ import '../../components/forms/forms.css';
 import './import-page.css';
 import { addFiles, addMusicFolders, apply, current, isBusy, problems, reading, startOver } from './session.ts';
 import { hasAnythingNew, Summary } from './summary.tsx';
-import { words } from '../../imports/words.ts';
+import { imports as words } from '../../locales/later-texts.ts';
 
 function DropZone(): VNode {
   const picker = useRef<HTMLInputElement>(null);

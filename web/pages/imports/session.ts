@@ -7,8 +7,9 @@ import { apiHere, Refusal, uploadHere } from '../../api/client.ts';
 import { reasonOf } from '../../components/error-message.ts';
 import { profile } from '../../api/session.ts';
 import { store, stored } from '../../api/stored.ts';
-import { language, size } from '../../i18n/language.ts';
-import { words } from '../../imports/words.ts';
+import { showsServerMessages } from '../../locales/error-text.ts';
+import { size } from '../../locales/format.ts';
+import { imports as words } from '../../locales/later-texts.ts';
 
 const POLL_MS = 300;
 const STORAGE_KEY = 'open-import';
@@ -27,7 +28,7 @@ export function startOver(): void {
 
 /** The server's message names the file and says what is wrong with it, but is always in English. */
 function describe(error: unknown, name: string): string {
-  if (!(error instanceof Refusal) || language !== 'en') return `${name}: ${reasonOf(error)}`;
+  if (!(error instanceof Refusal) || !showsServerMessages) return `${name}: ${reasonOf(error)}`;
   return error.message.includes(name) ? `${error.message}.` : `${name}: ${error.message}.`;
 }
 

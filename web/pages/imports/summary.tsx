@@ -1,8 +1,8 @@
 // What an import would add or has added, and the songs that the library doesn't have.
 import type { VNode } from 'preact';
 import type { ImportSummaryJson } from '../../../lib/api/imports.ts';
-import { number } from '../../i18n/language.ts';
-import { words } from '../../imports/words.ts';
+import { number } from '../../locales/format.ts';
+import { imports as words } from '../../locales/later-texts.ts';
 
 const KINDS = ['playlists', 'playlistSongs', 'likes', 'ratings', 'hidden', 'plays'] as const;
 

@@ -2,8 +2,8 @@
 import type { AlbumPageJson, TrackJson } from '../../../lib/api/library.ts';
 import { computers, nameOf } from '../../api/status.ts';
 import { Panes } from '../../components/panes.tsx';
-import { day, number } from '../../i18n/language.ts';
-import { albumPage as words } from '../../library/words.ts';
+import { day, number } from '../../locales/format.ts';
+import { albumPage as words } from '../../locales/later-texts.ts';
 
 /** Names of the computers that are on and have every song. */
 const holdersOf = (tracks: readonly TrackJson[]): string[] =>

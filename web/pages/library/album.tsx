@@ -12,7 +12,8 @@ import { Missing } from '../../components/nothing.tsx';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { resumeChapter, resumeSeconds } from '../../state/player/bookmarks.ts';
 import { playSongs } from '../../state/player/player.ts';
-import { common } from '../../i18n/common.ts';
+import { albumPage as words } from '../../locales/later-texts.ts';
+import { common, songMenu } from '../../locales/texts.ts';
 import { AlbumFacts } from './album-facts.tsx';
 import { albumMenuOf, sourceOf } from '../../widgets/library/album-play.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
@@ -22,7 +23,6 @@ import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { addToPlaylist, addToQueue } from '../../widgets/song-list/song-menu.ts';
-import { albumPage as words, songMenu } from '../../library/words.ts';
 import { usePinItems } from '../../state/library/pins.ts';
 import { ArtistLinks } from '../../widgets/song-list/links.tsx';
 

@@ -1,11 +1,11 @@
 // All albums of the house.
 import { Nothing } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
+import { lists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoneWith } from '../../components/no-matches.tsx';
-import { lists as words } from '../../library/words.ts';
 
 const ORDERS = ['newest', 'artist', 'name', 'year', 'played'] as const;
 

@@ -1,7 +1,7 @@
 // An artist as a tile: people are doors.
 import type { ArtistJson } from '../../../lib/api/library.ts';
 import { Tile } from '../../components/lists/tile.tsx';
-import { common } from '../../i18n/common.ts';
+import { common } from '../../locales/texts.ts';
 
 export const ArtistTile = ({ artist: { id, name, albums, songs, cover } }: { readonly artist: ArtistJson }) => (
   <Tile

@@ -14,14 +14,14 @@ import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { Tiles } from '../../components/lists/tile.tsx';
 import { playSongs } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { common } from '../../i18n/common.ts';
+import { artistPage as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import './artist.css';
 import { LoveButton } from '../../widgets/library/love-button.tsx';
 import { isLoved, recordingOf, withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { artistPage as words } from '../../library/words.ts';
 import { AlbumLink } from '../../widgets/song-list/links.tsx';
 
 /** The most that one answer holds. */

@@ -1,11 +1,11 @@
 // All artists of the house, by name.
 import { Nothing } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
+import { lists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { ArtistTile } from './artist-tile.tsx';
 import { type Choice, useChoice, useChosen } from './choice.ts';
 import { ListPage } from './list-page.tsx';
 import { NoneWith } from '../../components/no-matches.tsx';
-import { lists as words } from '../../library/words.ts';
 
 const NoArtists = ({ q, only }: Choice) => {
   if (q) return <NoneWith text={q} />;

@@ -10,14 +10,14 @@ import { allOf, LongTiles } from '../../components/lists/long-tiles.tsx';
 import { Missing } from '../../components/nothing.tsx';
 import { playWhenHere } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { common } from '../../i18n/common.ts';
-import { number } from '../../i18n/language.ts';
+import { genrePages as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { number } from '../../locales/format.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
 import './shelf.css';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
-import { genrePages as words } from '../../library/words.ts';
 
 /** The most albums that one answer holds. */
 const ALL = 10_000;

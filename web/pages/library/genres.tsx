@@ -6,9 +6,9 @@ import { useAnswer } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { hueOf } from '../../components/hue.ts';
 import { Nothing, Trouble } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
+import { genrePages as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import './shelf.css';
-import { genrePages as words } from '../../library/words.ts';
 
 /** The most that one answer holds. */
 const ALL = 10_000;

@@ -4,11 +4,11 @@ import { Shelves } from '../../widgets/layout/side.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { LongTiles } from '../../components/lists/long-tiles.tsx';
 import { Trouble } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
-import { number } from '../../i18n/language.ts';
+import { lists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { number } from '../../locales/format.ts';
 import { type Chosen, useChoice } from './choice.ts';
 import './list-page.css';
-import { lists as words } from '../../library/words.ts';
 
 interface ListPageProps<T> extends Chosen<T> {
   readonly title: string;

@@ -4,12 +4,12 @@ import type { RecentJson } from '../../../lib/api/plays.ts';
 import { profile } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Nothing, Trouble } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
-import { day, timeOfDay } from '../../i18n/language.ts';
+import { history as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { day, timeOfDay } from '../../locales/format.ts';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import './history.css';
 import { MostPlayed } from './most-played.tsx';
-import { history as words } from '../../listening/words.ts';
 
 const RECENT_SONGS = 100;
 

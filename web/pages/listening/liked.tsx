@@ -1,6 +1,7 @@
 // Liked Songs, most recently liked first.
 import { Nothing, Trouble } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
+import { liked as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { Shelves } from '../../widgets/layout/side.tsx';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayButtons } from '../../widgets/library/play-lamp.tsx';
@@ -10,7 +11,6 @@ import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
 import { Waiting } from '../../widgets/playlists/states.tsx';
 import { useLikedSongs } from './use-liked-songs.ts';
-import { liked as words } from '../../listening/words.ts';
 
 const source = { name: common.likedPage, href: '/liked' };
 

@@ -6,12 +6,11 @@ import { profile } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Trouble } from '../../components/nothing.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
-import { common } from '../../i18n/common.ts';
+import { history as words } from '../../locales/later-texts.ts';
+import { charts, common } from '../../locales/texts.ts';
 import { AlbumTile } from '../../widgets/library/album-tile.tsx';
 import { SongList } from '../../widgets/song-list/song-list.tsx';
 import { monthsAgo, type Period, PeriodSelect, yearsAgo } from '../../widgets/recommendations/period-select.tsx';
-import { charts } from '../../recommendations/words.ts';
-import { history as words } from '../../listening/words.ts';
 
 /** Length of each list. */
 const TOP = 12;

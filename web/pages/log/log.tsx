@@ -10,12 +10,12 @@ import { computers, status } from '../../api/status.ts';
 import { LongList } from '../../components/lists/long-list.tsx';
 import { withQuery } from '../../components/navigate.ts';
 import { Nothing, Trouble } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
+import { log as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { EntryLine } from '../../widgets/log/entry.tsx';
 import { CHOICES, type Choice, kindsOf } from '../../widgets/log/kinds.ts';
 import { LogEvents } from './log-events.ts';
 import './log.css';
-import { log as words } from '../../log/words.ts';
 
 const ROW_PIXELS = 48;
 const PHONE_ROW_PIXELS = 66;

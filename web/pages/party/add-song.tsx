@@ -8,7 +8,7 @@ import { artistOf, titleOf } from '../../components/names.ts';
 import { SongNames } from '../../components/song-names.tsx';
 import { act } from './act.ts';
 import { addToParty } from '../../state/player/party.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 export function AddSong() {
   const typed = useSignal('');

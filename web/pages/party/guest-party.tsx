@@ -8,7 +8,7 @@ import { Mark } from '../../widgets/layout/mark.tsx';
 import { PartyPage } from './party-page.tsx';
 import { party } from '../../state/player/party.ts';
 import { Porch } from './porch.tsx';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 /** Guests hear no news of the house, so their page asks. */
 const LOOK_MS = 2_000;

@@ -5,7 +5,7 @@ import { IconButton } from '../../components/controls.tsx';
 import { Person } from '../../components/person.tsx';
 import { act } from './act.ts';
 import { party } from '../../state/player/party.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 export function Guests() {
   if (party.value.guests.length === 0) return null;

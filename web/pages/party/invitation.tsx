@@ -2,7 +2,7 @@
 import { originForPhones } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import { mayChange, party } from '../../state/player/party.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 export function Invitation() {
   if (!mayChange.value) return null;

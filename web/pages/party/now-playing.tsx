@@ -9,7 +9,7 @@ import { control } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { isAtParty, mayChange, party, partyQueue } from '../../state/player/party.ts';
 import { Resume } from './resume.tsx';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 function Follow() {
   const queue = partyQueue.value;

@@ -14,7 +14,7 @@ import './party.css';
 import { Porch } from './porch.tsx';
 import { StartParty } from './start-party.tsx';
 import { Upcoming } from './upcoming.tsx';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 function Header() {
   const { startedBy, people } = party.value;

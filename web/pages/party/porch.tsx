@@ -1,7 +1,7 @@
 // Asks for a name, so that requests and votes can be told apart.
 import { useSignal } from '@preact/signals';
 import { reasonOf } from '../../components/error-message.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 interface PorchProps {
   /** Takes the name, and throws if somebody else has it. */

@@ -14,7 +14,7 @@ import { isAtParty, party, partyQueue } from '../../state/player/party.ts';
 import { Resume } from './resume.tsx';
 import './screen.css';
 import { EntryNames } from './upcoming.tsx';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 const NEXT_SHOWN = 4;
 

@@ -9,7 +9,7 @@ import { sounding } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange } from '../../state/player/party.ts';
 import { NameForm } from './porch.tsx';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 /** How many songs of the current queue a new party starts with. */
 const STARTING_SONGS_MAX = 50;

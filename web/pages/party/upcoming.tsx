@@ -5,12 +5,12 @@ import { profile } from '../../api/session.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { number } from '../../i18n/language.ts';
+import { number } from '../../locales/format.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { act } from './act.ts';
 import { mayChange, party, takeOut, vote } from '../../state/player/party.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 type Entry = PartyJson['songs'][number];
 

@@ -5,11 +5,11 @@ import { isGuest } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
-import { date } from '../../i18n/language.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { date } from '../../locales/format.ts';
 import '../../components/forms/forms.css';
 import { restorePlaylist } from '../../state/playlists/making.ts';
-import { playlists as words } from '../../playlists/words.ts';
 
 export function DeletedPlaylists(): VNode | null {
   const deleted = useAnswer('GET /api/playlists/deleted', isGuest.value ? null : {}, PLAYLIST_TOPICS).value.value ?? [];

@@ -8,10 +8,11 @@ import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { addTo, use } from '../../state/playlists/last-used.ts';
+import { use } from '../../state/playlists/last-used.ts';
 import { addSongs, takeOut } from '../../state/playlists/making.ts';
 import '../../widgets/playlists/sheets.css';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { songMenu } from '../../locales/texts.ts';
 
 const SHOWN = 30;
 
@@ -46,7 +47,7 @@ export function FindSheet({ playlist: { id, name } }: { readonly playlist: Playl
     }
   };
   return (
-    <Sheet title={addTo(name)} onClose={closeSheet}>
+    <Sheet title={songMenu.addTo(name)} onClose={closeSheet}>
       <label class="field">
         <Icon name="search" />
         <input

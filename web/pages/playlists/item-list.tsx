@@ -4,7 +4,8 @@ import { useMemo } from 'preact/hooks';
 import type { ItemJson, PlaylistJson } from '../../../lib/api/playlists.ts';
 import { Person } from '../../components/person.tsx';
 import { tell, tellTrouble } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { titleOf } from '../../components/names.ts';
 import { AlbumCell } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems, Move } from '../../widgets/song-list/list.ts';
@@ -12,7 +13,6 @@ import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
 import './item-list.css';
 import type { OpenPlaylist } from './opened.ts';
 import { playPlaylist } from './play.ts';
-import { playlists as words } from '../../playlists/words.ts';
 
 /** Moves in quick succession are undone together. */
 const MOVES_MS = 6_000;

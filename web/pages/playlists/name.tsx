@@ -1,6 +1,6 @@
 // The name of a playlist, which is edited where it stands. Enter saves it, Escape takes it back.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 interface NameProps {
   readonly name: string;

@@ -9,7 +9,7 @@ import { profile } from '../../api/session.ts';
 import { tell } from '../../components/toast.tsx';
 import { addable, addSongs, takeOut } from '../../state/playlists/making.ts';
 import { isDefault, savedView, saveView, type View, type ViewedPlaylist } from './view.ts';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 /** Items that are asked for together, and kept beyond both edges of the screen. */
 const BLOCK = 100;

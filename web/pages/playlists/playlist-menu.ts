@@ -4,7 +4,8 @@ import { api } from '../../api/client.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
 import { startRadio } from '../../state/player/radio.ts';
-import { radio } from '../../recommendations/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { radio } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { openSheet } from '../../components/sheet.tsx';
@@ -15,7 +16,6 @@ import { canEdit, removePlaylist, restorePlaylist } from '../../state/playlists/
 import { editName } from './name.tsx';
 import { allItems } from './play.ts';
 import { saveFile } from './save-file.ts';
-import { playlists as words } from '../../playlists/words.ts';
 import { comparable } from '../../../lib/typed-names.ts';
 import { profile } from '../../api/session.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';

@@ -12,7 +12,8 @@ import { later } from '../../components/later.ts';
 import { openMenu } from '../../components/menu.tsx';
 import { Nothing } from '../../components/nothing.tsx';
 import { openSheet } from '../../components/sheet.tsx';
-import { common } from '../../i18n/common.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { ExposingComputers } from '../../widgets/accounts/privacy.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { detailsSheet } from '../../widgets/playlists/details-sheet.tsx';
@@ -28,7 +29,6 @@ import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
 import { inWords } from './rule-words.tsx';
 import type { ViewedPlaylist } from './view.ts';
 import { ViewBar } from './view-bar.tsx';
-import { playlists as words } from '../../playlists/words.ts';
 import { usePinItems } from '../../state/library/pins.ts';
 
 const editor = later(() => import('./smart-editor.tsx'));

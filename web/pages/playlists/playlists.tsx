@@ -9,7 +9,8 @@ import { Icon } from '../../components/icon.tsx';
 import { Nothing, Trouble } from '../../components/nothing.tsx';
 import { Person } from '../../components/person.tsx';
 import { openSheet } from '../../components/sheet.tsx';
-import { common } from '../../i18n/common.ts';
+import { imports, playlists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { ArchedTile } from '../../widgets/playlists/arched-tile.tsx';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import { DeletedPlaylists } from './deleted.tsx';
@@ -17,8 +18,6 @@ import { isOwn, peopleOf } from '../../state/playlists/making.ts';
 import { newSheet } from '../../widgets/playlists/new-sheet.tsx';
 import './playlists.css';
 import '../../widgets/playlists/states.css';
-import { playlists as words } from '../../playlists/words.ts';
-import { words as imports } from '../../imports/words.ts';
 
 const Tile = ({ playlist }: { readonly playlist: PlaylistJson }) => (
   <li class={playlist.cover === undefined ? undefined : 'own-cover'}>

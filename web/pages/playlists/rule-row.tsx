@@ -2,8 +2,7 @@
 import { PLAYLIST_TOPICS } from '../../api/live.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
-import { number } from '../../i18n/language.ts';
-import { ruleWords } from './rule-words.tsx';
+import { number } from '../../locales/format.ts';
 import {
   type Condition,
   conditionFor,
@@ -20,7 +19,7 @@ import {
   type Rule,
   rulesIn,
 } from './rules.ts';
-import { smart as words } from '../../playlists/words.ts';
+import { smart as words, smartRules } from '../../locales/later-texts.ts';
 
 /** How many songs are left after each condition, and how many there are. */
 export interface Counts {
@@ -108,7 +107,7 @@ interface ConditionRowProps {
 
 function ConditionRow({ condition, counts, onChange, onRemove }: ConditionRowProps) {
   const { field, op, value } = condition;
-  const { fields, operators, units, days } = ruleWords;
+  const { fields, operators, units, days } = smartRules;
   const known = OPERATORS[KINDS[field]];
   const left = counts?.left.get(condition);
   const values = [value].flat() as Value[];

@@ -12,13 +12,14 @@ import { Button, Lamp } from '../../components/controls.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { playWhenHere } from '../../state/player/player.ts';
-import { common } from '../../i18n/common.ts';
-import { number } from '../../i18n/language.ts';
+import { smart as words, smartRules } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { number } from '../../locales/format.ts';
 import { makePlaylist } from '../../state/playlists/making.ts';
 import { editName, Name } from './name.tsx';
 import { rename } from './playlist-menu.ts';
 import { type Counts, GenreNames, JointChoice, RuleList } from './rule-row.tsx';
-import { inWords, ruleWords } from './rule-words.tsx';
+import { inWords } from './rule-words.tsx';
 import {
   conditionFor,
   conditionsOf,
@@ -33,7 +34,6 @@ import {
 } from './rules.ts';
 import './smart-editor.css';
 import { NoPlaylist, Waiting } from '../../widgets/playlists/states.tsx';
-import { smart as words } from '../../playlists/words.ts';
 
 /** Rules to begin with. */
 const FIRST: Rules = {
@@ -181,7 +181,7 @@ function Most({
         {name === undefined && <option value="">{words.ownOrder}</option>}
         {(Object.keys(ORDERS) as OrderName[]).map((one) => (
           <option key={one} value={one}>
-            {ruleWords.orders[one]}
+            {smartRules.orders[one]}
           </option>
         ))}
       </select>

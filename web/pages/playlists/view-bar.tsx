@@ -4,7 +4,7 @@ import { QUERY_CHARACTERS_MAX } from '../../../lib/limits.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import type { OpenPlaylist } from './opened.ts';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 export function ViewBar({ playlist, isSmart }: { readonly playlist: OpenPlaylist; readonly isSmart: boolean }) {
   const view = playlist.view.value;

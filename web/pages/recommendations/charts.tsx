@@ -5,10 +5,9 @@ import { CHART_TOPICS } from '../../api/live.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Trouble } from '../../components/nothing.tsx';
 import { Tile, Tiles } from '../../components/lists/tile.tsx';
-import { common } from '../../i18n/common.ts';
+import { charts as words, common } from '../../locales/texts.ts';
 import { ChartSongs, Listeners } from '../../widgets/recommendations/chart-songs.tsx';
 import { monthsAgo, PeriodSelect, yearsAgo } from '../../widgets/recommendations/period-select.tsx';
-import { charts as words } from '../../recommendations/words.ts';
 
 const MONTHS = 12;
 const YEARS = 4;

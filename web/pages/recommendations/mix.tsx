@@ -7,7 +7,7 @@ import { hasName, isGuest, profile } from '../../api/session.ts';
 import { withoutHidden } from '../../state/library/marks.ts';
 import { PlayLamp } from '../../widgets/library/play-lamp.tsx';
 import { addToQueue, playNext } from '../../widgets/song-list/song-menu.ts';
-import { songMenu } from '../../library/words.ts';
+import { common, mixes as words, radio, songMenu } from '../../locales/texts.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { Missing } from '../../components/nothing.tsx';
@@ -15,14 +15,12 @@ import { playSongs } from '../../state/player/player.ts';
 import { ArchedWindow } from '../../widgets/playlists/arched-window.tsx';
 import '../../widgets/playlists/playlist.css';
 import { Waiting } from '../../widgets/playlists/states.tsx';
-import { common } from '../../i18n/common.ts';
 import { Because } from './because.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
 import { keep } from '../../state/playlists/keep.ts';
 import './mix.css';
 import { iconOf, nameOf } from '../../widgets/recommendations/mixes-shelf.tsx';
 import { RadioButton } from '../../widgets/recommendations/radio-button.tsx';
-import { mixes as words, radio } from '../../recommendations/words.ts';
 
 const Basis = ({ mix, described }: MixJson) => (
   <section class="basis">

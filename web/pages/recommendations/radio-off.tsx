@@ -1,8 +1,7 @@
 // A radio that does not play: somebody comes back to it, or opens its address on another device.
 import { Lamp } from '../../components/controls.tsx';
-import { common } from '../../i18n/common.ts';
+import { common, radio as words } from '../../locales/texts.ts';
 import { type Beginning, startRadio } from '../../state/player/radio.ts';
-import { radio as words } from '../../recommendations/words.ts';
 
 export const RadioOff = (beginning: Beginning) => (
   <section>

@@ -14,14 +14,13 @@ import { useRowKeys } from '../../components/lists/row-keys.ts';
 import { isPlaying, queue } from '../../state/player/now.ts';
 import { jump, toggle } from '../../state/player/player.ts';
 import type { Entry } from '../../state/player/queue.ts';
-import { common } from '../../i18n/common.ts';
-import { clock } from '../../i18n/language.ts';
+import { common, radio as words, reasons } from '../../locales/texts.ts';
+import { clock } from '../../locales/format.ts';
 import { keep } from '../../state/playlists/keep.ts';
 import { chooseAgain, playLessLike } from '../../state/player/radio.ts';
 import { RadioOff } from './radio-off.tsx';
 import './radio-page.css';
 import { Why, WhyThis } from '../../widgets/recommendations/why.tsx';
-import { radio as words, reasons } from '../../recommendations/words.ts';
 
 /** Songs to show of those that were played. */
 const HEARD_SHOWN = 3;

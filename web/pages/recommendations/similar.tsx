@@ -12,10 +12,9 @@ import { tellTrouble } from '../../components/toast.tsx';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { current } from '../../state/player/now.ts';
 import { playSongs } from '../../state/player/player.ts';
-import { common } from '../../i18n/common.ts';
+import { common, near as words, radio } from '../../locales/texts.ts';
 import { Because } from './because.tsx';
 import { startSongRadio } from '../../state/player/radio.ts';
-import { near as words, radio } from '../../recommendations/words.ts';
 
 const SONGS = 30;
 /** Songs of a path, both ends included. */

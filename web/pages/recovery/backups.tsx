@@ -9,10 +9,10 @@ import { apiHere, uploadHere, urlOf } from '../../api/client.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { tell } from '../../components/toast.tsx';
-import { date, number, size } from '../../i18n/language.ts';
+import { date, number, size } from '../../locales/format.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { words } from '../../recovery/words.ts';
+import { recovery as words } from '../../locales/later-texts.ts';
 
 function Merged({ merged: { added, unknownSongs, exposed } }: { readonly merged: MergedJson }): VNode {
   // A number without a translated label gets the English name from the table of kinds.

@@ -8,11 +8,11 @@ import { apiHere } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { date } from '../../i18n/language.ts';
+import { date } from '../../locales/format.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { words } from '../../recovery/damage-words.ts';
+import { damage as words } from '../../locales/later-texts.ts';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 20;

@@ -6,12 +6,12 @@ import { session } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { Trouble } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
-import { date } from '../../i18n/language.ts';
+import { recovery as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { date } from '../../locales/format.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
 import { Part } from '../../components/forms/part.tsx';
 import { askWhereToRestore } from './restore.tsx';
-import { words } from '../../recovery/words.ts';
 
 type Album = readonly [DeletedSongJson, ...DeletedSongJson[]];
 

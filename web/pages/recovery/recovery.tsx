@@ -6,7 +6,8 @@ import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
-import { common } from '../../i18n/common.ts';
+import { recovery as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { Part } from '../../components/forms/part.tsx';
 import '../../components/forms/forms.css';
 import { Backups } from './backups.tsx';
@@ -14,7 +15,6 @@ import { DamagedFiles } from './damaged-files.tsx';
 import { DeletedSongs } from './deleted-songs.tsx';
 import './recovery.css';
 import { askWhereToRestore, RestoreProgress } from './restore.tsx';
-import { words } from '../../recovery/words.ts';
 
 function Computers({ computers }: { readonly computers: readonly ComputerJson[] }): VNode {
   return (

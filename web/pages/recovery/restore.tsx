@@ -9,10 +9,10 @@ import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { size } from '../../i18n/language.ts';
+import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { words } from '../../recovery/words.ts';
+import { recovery as words } from '../../locales/later-texts.ts';
 
 const POLL_MS = 500;
 const PROBLEMS_SHOWN = 200;

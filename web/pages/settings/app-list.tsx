@@ -4,9 +4,9 @@ import { api } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { tell } from '../../components/toast.tsx';
-import { day } from '../../i18n/language.ts';
+import { day } from '../../locales/format.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
-import { apps as words } from '../../settings/words/apps.ts';
+import { apps as words } from '../../locales/later-texts.ts';
 
 /** @param isChangeable whether this browser may take passwords back */
 export const AppList = ({ user, isChangeable }: { readonly user: UserJson; readonly isChangeable: boolean }) => (

@@ -7,7 +7,7 @@ import { AppList } from './app-list.tsx';
 import { NewApp } from '../../widgets/accounts/new-app.tsx';
 import { Part } from '../../components/forms/part.tsx';
 import { useUsers } from '../../state/users.ts';
-import { apps as words } from '../../settings/words/apps.ts';
+import { apps as words } from '../../locales/later-texts.ts';
 
 /** Passwords of the person who is logged in. */
 function OwnApps() {

@@ -5,14 +5,14 @@ import { useAnswer } from '../../api/use-query.ts';
 import { session } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { Trouble } from '../../components/nothing.tsx';
-import { number } from '../../i18n/language.ts';
+import { number } from '../../locales/format.ts';
 import { apiHere } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { tell } from '../../components/toast.tsx';
 import { FolderList, HowToLogIn, ScanProgress } from '../../widgets/setup/folder-list.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { folders as words } from '../../settings/words/folders.ts';
+import { folders as words } from '../../locales/later-texts.ts';
 import { command } from '../../../lib/command.ts';
 
 const SHOWN_MAX = 100;

@@ -1,7 +1,7 @@
 // The list of parts beside the settings. It marks the part that is being read.
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 
 interface Place {
   readonly id: string;

@@ -1,27 +1,25 @@
 // The language setting of this browser.
-import { chooseLanguage, chosenLanguage, type Language } from '../../i18n/language.ts';
+import { store } from '../../api/stored.ts';
+import { chosenLanguage, LANGUAGE_KEY } from '../../locales/language.ts';
+import { LANGUAGES } from '../../locales/languages.ts';
 import { Part } from '../../components/forms/part.tsx';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 
-/** Each language is named in itself, so that people can find theirs whatever the page is showing. */
-const CHOICES: readonly (readonly [Language | undefined, string])[] = [
-  [undefined, words.automatic],
-  ['en', 'English'],
-  ['es', 'Español'],
-];
+const CHOICES = [{ code: undefined, name: words.automatic }, ...LANGUAGES];
+
+/** Reloads the page, because modules read their texts when they load. */
+function chooseLanguage(code: string | undefined): void {
+  store(LANGUAGE_KEY, code ?? '');
+  location.reload();
+}
 
 export const LanguageSetting = () => (
   <Part id="language" title={words.language} about={words.languageMore}>
     <fieldset class="line wrap">
       <legend class="unseen">{words.language}</legend>
-      {CHOICES.map(([value, name]) => (
-        <label key={name} class="chip" lang={value}>
-          <input
-            type="radio"
-            name="language"
-            checked={chosenLanguage === value}
-            onChange={() => chooseLanguage(value)}
-          />
+      {CHOICES.map(({ code, name }) => (
+        <label key={name} class="chip" lang={code}>
+          <input type="radio" name="language" checked={chosenLanguage === code} onChange={() => chooseLanguage(code)} />
           {name}
         </label>
       ))}

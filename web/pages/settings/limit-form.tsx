@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { Button } from '../../components/controls.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { copies as words } from '../../settings/words/copies.ts';
+import { copies as words } from '../../locales/later-texts.ts';
 
 interface LimitFormProps {
   readonly label: string;

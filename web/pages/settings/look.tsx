@@ -3,7 +3,7 @@ import { showKeys } from '../../widgets/layout/keys.tsx';
 import { type Look as Choice, look } from '../../api/look.ts';
 import { Button } from '../../components/controls.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 
 const LOOKS: readonly (readonly [Choice, string])[] = [
   ['device', words.device],

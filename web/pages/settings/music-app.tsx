@@ -6,8 +6,8 @@ import { type AppLogin, linkedLogin, linkOf, numbers, server } from '../../state
 import { CopyButton } from '../../components/forms/copy-button.tsx';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import './music-app.css';
-import { common } from '../../i18n/common.ts';
-import { apps as words } from '../../settings/words/apps.ts';
+import { apps as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 
 /** On an open network, all apps have one password. */
 function houseLogin(): AppLogin | undefined {

@@ -5,7 +5,7 @@ import { api } from '../../api/client.ts';
 import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet } from '../../components/sheet.tsx';
-import { access as words } from '../../layout/network-words.ts';
+import { access as words } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { ChangeSheet } from '../../widgets/accounts/network-sheets.tsx';
 

@@ -5,7 +5,7 @@ import { Button } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import { Part } from '../../components/forms/part.tsx';
 import '../../widgets/devices/devices.css';
-import { devices as words } from '../../devices/words.ts';
+import { devices as words } from '../../locales/texts.ts';
 
 const setDiscovery = (isOn: boolean): void =>
   void api('POST /api/network-speakers', { body: { isOn } }).catch(tellTrouble);

@@ -7,7 +7,8 @@ import { status } from '../../api/status.ts';
 import { Button } from '../../components/controls.tsx';
 import { Trouble } from '../../components/nothing.tsx';
 import { tell } from '../../components/toast.tsx';
-import { access } from '../../layout/network-words.ts';
+import { network as words } from '../../locales/later-texts.ts';
+import { access } from '../../locales/texts.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
 import {
@@ -21,7 +22,6 @@ import {
 } from '../../widgets/accounts/network-sheets.tsx';
 import { JoinChecklist, LocalNetworks } from './network-access.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { network as words } from '../../settings/words/network.ts';
 
 /** What the latest change left behind, and the ways to it. */
 function Changed({ how, network }: Change) {

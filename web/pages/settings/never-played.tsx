@@ -5,9 +5,9 @@ import { api, type BodyOf } from '../../api/client.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
+import { settings as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { Part } from '../../components/forms/part.tsx';
-import { page as words } from '../../settings/words/page.ts';
 
 /** Draws nothing while nothing is hidden. */
 export function NeverPlayed() {

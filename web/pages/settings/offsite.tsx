@@ -3,10 +3,10 @@ import type { VNode } from 'preact';
 import type { OffsiteJson } from '../../../lib/api/copies.ts';
 import { OFFSITE_RATE } from '../../../lib/limits.ts';
 import { apiHere } from '../../api/client.ts';
-import { size } from '../../i18n/language.ts';
+import { size } from '../../locales/format.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from './limit-form.tsx';
-import { copies as words } from '../../settings/words/copies.ts';
+import { copies as words } from '../../locales/later-texts.ts';
 
 /** In bytes. */
 const MEGABIT = 125_000;

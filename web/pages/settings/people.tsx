@@ -8,14 +8,14 @@ import { Button, IconButton } from '../../components/controls.tsx';
 import { Trouble } from '../../components/nothing.tsx';
 import { Person } from '../../components/person.tsx';
 import { tell, tellTrouble } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
-import { date } from '../../i18n/language.ts';
+import { people as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { date } from '../../locales/format.ts';
 import { AppList } from './app-list.tsx';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
 import { Part } from '../../components/forms/part.tsx';
 import { openAdd, openFirstOwner, openNewApp, openPassword } from '../../widgets/accounts/person-sheets.tsx';
 import { useUsers } from '../../state/users.ts';
-import { people as words } from '../../settings/words/people.ts';
 
 const LogOut = ({ text }: { readonly text: string }) => (
   <Button icon="door" onClick={() => void logOut().catch(tellTrouble)}>

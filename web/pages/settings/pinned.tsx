@@ -5,7 +5,7 @@ import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { setPinned, usePins } from '../../state/library/pins.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { copies as words } from '../../settings/words/copies.ts';
+import { copies as words } from '../../locales/later-texts.ts';
 
 export function Pinned(): VNode | null {
   const pins = usePins();

@@ -1,7 +1,7 @@
 // The playback settings of this browser.
 import { isLevelled, setLevelling } from '../../state/player/now.ts';
 import { Part } from '../../components/forms/part.tsx';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 import { StreamingQuality } from './streaming-quality.tsx';
 
 export const Playback = () => (

@@ -4,11 +4,9 @@ import { useRef } from 'preact/hooks';
 import { isGuest, session } from '../../api/session.ts';
 import { NetworkSpeakers } from './network-speakers.tsx';
 import { HistoryChoice } from '../../widgets/recommendations/history-choice.tsx';
-import { history } from '../../recommendations/words.ts';
-import { words as recovery } from '../../recovery/words.ts';
+import { addDevices as devices, imports, notices, recovery, settings as words } from '../../locales/later-texts.ts';
+import { common, historySettings as history } from '../../locales/texts.ts';
 import { NoticeChoices } from '../../widgets/notices/notice-choices.tsx';
-import { notices } from '../../notices/words.ts';
-import { common } from '../../i18n/common.ts';
 import { Apps } from './apps.tsx';
 import { Copies } from './copies.tsx';
 import { Folders } from './folders.tsx';
@@ -23,12 +21,9 @@ import { Playback } from './playback.tsx';
 import { PrivateListening } from '../../widgets/accounts/privacy.tsx';
 import '../../components/forms/forms.css';
 import { You } from './you.tsx';
-import { page as words } from '../../settings/words/page.ts';
 import { command } from '../../../lib/command.ts';
 import { AddComputer, AddPhone } from '../../widgets/setup/add-devices.tsx';
 import { ThisComputer } from './this-computer.tsx';
-import { devices } from '../../setup/words.ts';
-import { words as imports } from '../../imports/words.ts';
 
 /** Tells how to get the rights of an owner. */
 const HowToManage = () => (

@@ -7,12 +7,12 @@ import { session } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
-import { size } from '../../i18n/language.ts';
+import { size } from '../../locales/format.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { LimitForm } from './limit-form.tsx';
 import { Offsite } from './offsite.tsx';
-import { copies as words } from '../../settings/words/copies.ts';
+import { copies as words } from '../../locales/later-texts.ts';
 
 const GIGABYTE = 1e9;
 

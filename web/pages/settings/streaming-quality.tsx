@@ -4,7 +4,7 @@ import { machines } from '../../api/machines.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { BITRATES, QUALITIES, type Quality } from '../../state/engine/quality.ts';
 import { quality, setQuality } from '../../state/player/now.ts';
-import { page as words } from '../../settings/words/page.ts';
+import { settings as words } from '../../locales/later-texts.ts';
 
 const labelOf = (value: Quality): string =>
   value === 'automatic' || value === 'original' ? words[value] : `${words[value]} (${BITRATES[value]} kbps)`;

@@ -10,7 +10,7 @@ import { Trouble } from '../../components/nothing.tsx';
 import { tell } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { computer as words } from '../../settings/words/computer.ts';
+import { computer as words } from '../../locales/later-texts.ts';
 
 const change = (body: BodyOf<'POST /api/computer'>): Promise<ComputerSettingsJson> =>
   apiHere('POST /api/computer', { body });

@@ -5,7 +5,7 @@ import { Person } from '../../components/person.tsx';
 import { tell } from '../../components/toast.tsx';
 import { ProfileChips } from '../../widgets/profiles/profile-chips.tsx';
 import { Part } from '../../components/forms/part.tsx';
-import { people as words } from '../../settings/words/people.ts';
+import { people as words } from '../../locales/later-texts.ts';
 
 /** Takes one of the names that the house knows, or a new one. */
 export function You() {

@@ -4,7 +4,7 @@ import type { Input } from '../../../lib/api/request.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import './letters.css';
 import { order, query } from './list.ts';
-import { songs as words } from '../../songs/words.ts';
+import { songs as words } from '../../locales/texts.ts';
 
 const ORDERS_WITH_LETTERS = ['title', 'artist', 'album'] as const;
 

@@ -13,12 +13,11 @@ import { Person } from '../../components/person.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import { playAlbum } from '../../widgets/library/album-play.ts';
 import { playArtist } from '../../state/library/artist-play.ts';
-import { common } from '../../i18n/common.ts';
-import { number } from '../../i18n/language.ts';
+import { common, search as words } from '../../locales/texts.ts';
+import { number } from '../../locales/format.ts';
 import { SearchField } from '../../widgets/layout/search-field.tsx';
 import { isFirstWanted, readAddress, searched } from '../../widgets/layout/searched.ts';
 import './search.css';
-import { search as words } from '../../songs/words.ts';
 
 const SONGS = 8;
 const ALBUMS = 6;

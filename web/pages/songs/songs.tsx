@@ -12,8 +12,8 @@ import { Trouble } from '../../components/nothing.tsx';
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { hasMusic, shuffleLibrary } from '../../state/player/any-music.ts';
 import { playSongs, playWhenHere, type Wish } from '../../state/player/player.ts';
-import { common } from '../../i18n/common.ts';
-import { day, number } from '../../i18n/language.ts';
+import { common, songs as words } from '../../locales/texts.ts';
+import { day, number } from '../../locales/format.ts';
 import { LetterRail } from './letters.tsx';
 import {
   lengthMs,
@@ -32,7 +32,6 @@ import './songs.css';
 import { AlbumCell, ArtistLinks } from '../../widgets/song-list/links.tsx';
 import type { List, LongItems } from '../../widgets/song-list/list.ts';
 import { SongGrid } from '../../widgets/song-list/song-grid.tsx';
-import { songs as words } from '../../songs/words.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 
 const ROW_PIXELS = 34;

@@ -6,7 +6,7 @@ import { changes } from '../../api/live.ts';
 import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isIn, profile } from '../../api/session.ts';
 import { tell, tellTrouble } from '../../components/toast.tsx';
-import { marks as words } from '../../library/words.ts';
+import { marks as words } from '../../locales/texts.ts';
 
 const STARS_PAGE = 500;
 

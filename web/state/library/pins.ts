@@ -6,23 +6,7 @@ import { status } from '../../api/status.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { tell } from '../../components/toast.tsx';
-import { inLanguage } from '../../i18n/language.ts';
-
-const en = {
-  pin: (computer: string): string => `Keep on ${computer}`,
-  unpin: (computer: string): string => `Stop keeping on ${computer}`,
-  pinned: (computer: string): string => `Downloading to ${computer}, where it will play offline`,
-  unpinned: (computer: string): string => `No longer kept on ${computer}`,
-};
-const words = inLanguage<typeof en>({
-  en,
-  es: {
-    pin: (computer) => `Guardar en ${computer}`,
-    unpin: (computer) => `Dejar de guardar en ${computer}`,
-    pinned: (computer) => `Descargando en ${computer} para escuchar sin conexión`,
-    unpinned: (computer) => `Ya no se guarda en ${computer}`,
-  },
-});
+import { pins as words } from '../../locales/later-texts.ts';
 
 /** Undefined for anyone but an owner, and on a computer with an older version. */
 export const usePins = (): readonly PinnedCollectionJson[] | undefined =>

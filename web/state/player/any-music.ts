@@ -2,7 +2,7 @@
 import { status } from '../../api/status.ts';
 import { current } from './now.ts';
 import { playEndless, toggle } from './player.ts';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 
 export const hasMusic = (): boolean => (status.value?.catalog.songs ?? 0) > 0;
 

@@ -11,8 +11,8 @@ import { tellTrouble } from '../../components/toast.tsx';
 import { volume } from './now.ts';
 import { isAtParty } from './party.ts';
 import { devicesOn, isHere, isMine, shown, sounding } from './shared-queue.ts';
-import { number } from '../../i18n/language.ts';
-import { devices as words } from '../../devices/words.ts';
+import { number } from '../../locales/format.ts';
+import { devices as words } from '../../locales/texts.ts';
 
 /** Devices that are on. */
 export const devices = signal<readonly DeviceJson[]>([]);

@@ -9,7 +9,7 @@ import { device } from '../../api/this-device.ts';
 import { store, stored } from '../../api/stored.ts';
 import { keepTime } from '../../api/time.ts';
 import { tell } from '../../components/toast.tsx';
-import { errorText } from '../../i18n/errors.ts';
+import { errorText } from '../../locales/error-text.ts';
 import { openEngine } from '../engine/engine.ts';
 import { QUALITIES, type Quality } from '../engine/quality.ts';
 import type { Conversion, Playable, PlayOptions, State } from '../engine/types.ts';

@@ -9,7 +9,7 @@ import { oneAtATime } from '../../api/one-at-a-time.ts';
 import { isGuest, isIn, profile } from '../../api/session.ts';
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { isSame, isSameName, queues, showOwn, shown } from './shared-queue.ts';
-import { party as words } from '../../party/words.ts';
+import { party as words } from '../../locales/texts.ts';
 
 const NONE: PartyJson = {
   queue: null,

@@ -3,13 +3,12 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { QUEUE_RADIO_SEEDS_MAX } from '../../../lib/limits.ts';
 import { navigate } from '../../components/navigate.ts';
 import { tell } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
+import { common, radio as words } from '../../locales/texts.ts';
 import { removeEntries } from './edit-queue.ts';
 import { current, isPlaying, queue } from './now.ts';
 import { fitted, next, playEndless, type SourceUpdate, toggle } from './player.ts';
 import { currentOf, type Entry } from './queue.ts';
 import { followShown, isMine, shown, updateQueue } from './shared-queue.ts';
-import { radio as words } from '../../recommendations/words.ts';
 
 export interface Beginning {
   /** Ids of songs, albums, artists and genres, or "pl-" with the id of a playlist. */

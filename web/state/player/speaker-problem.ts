@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { tell } from '../../components/toast.tsx';
 import { sounding } from './shared-queue.ts';
 import { askDevices, devices, nameOfDevice } from './devices.ts';
-import { devices as words } from '../../devices/words.ts';
+import { devices as words } from '../../locales/texts.ts';
 
 /** Only the computers that see a speaker send an event when its volume or its problem changes. */
 const POLL_MS = 3_000;

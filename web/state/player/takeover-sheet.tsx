@@ -6,37 +6,9 @@ import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import { namesOf } from './devices.ts';
-import { inLanguage } from '../../i18n/language.ts';
+import { takeover as words } from '../../locales/texts.ts';
 import { addToParty, party } from './party.ts';
 import { isSame } from './queue-updates.ts';
-
-const en = {
-  inUse: (device: string): string => `${device} is in use`,
-  pausesPerson: (person: string, device: string): string =>
-    `${person} is listening on ${device}. If you continue, their music will stop there.`,
-  pausesParty: (device: string): string => `The party is playing on ${device}. Playing now will stop it there.`,
-  partyTitle: 'Add to party, or play now?',
-  partyGoesOn: 'If you play it now, only you will hear it.',
-  add: 'Add to party',
-  playNow: 'Play now',
-  playAnyway: 'Play anyway',
-  cancel: 'Cancel',
-};
-const words = inLanguage({
-  en,
-  es: {
-    inUse: (device) => `${device} está en uso`,
-    pausesPerson: (person, device) =>
-      `${person} está escuchando en ${device}. Si continúas, su música dejará de sonar allí.`,
-    pausesParty: (device) => `La fiesta suena en ${device}. Si reproduces ahora, dejará de sonar allí.`,
-    partyTitle: '¿Añadir a la fiesta o reproducir ahora?',
-    partyGoesOn: 'Si reproduces ahora, solo lo oirás tú.',
-    add: 'Añadir a la fiesta',
-    playNow: 'Reproducir ahora',
-    playAnyway: 'Reproducir de todos modos',
-    cancel: 'Cancelar',
-  } satisfies typeof en,
-});
 
 interface Question {
   /** The queue that would lose `devices`. */

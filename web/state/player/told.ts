@@ -4,7 +4,7 @@ import { tell } from '../../components/toast.tsx';
 import { isPlaying } from './now.ts';
 import { isHere, isMine, isSame, queues, shown, sounding } from './shared-queue.ts';
 import { namesOf } from './devices.ts';
-import { devices as words } from '../../devices/words.ts';
+import { devices as words } from '../../locales/texts.ts';
 
 let before = sounding.peek();
 /** The devices that the music on this page has lost, until it is known who took them. */

@@ -2,7 +2,7 @@
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 interface Duplicates {
   /** Name of the playlist. */

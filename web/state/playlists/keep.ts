@@ -1,7 +1,7 @@
 // Keeps the songs of a radio or a mix as a playlist.
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { makePlaylist, removePlaylist } from './making.ts';
-import { mixes as words } from '../../recommendations/words.ts';
+import { mixes as words } from '../../locales/texts.ts';
 
 export async function keep(name: string, songs: readonly string[]): Promise<void> {
   try {

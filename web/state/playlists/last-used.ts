@@ -2,7 +2,6 @@
 import { computed, signal } from '@preact/signals';
 import { session } from '../../api/session.ts';
 import { store, storedJson } from '../../api/stored.ts';
-import { inLanguage } from '../../i18n/language.ts';
 
 const STORED = 'playlist';
 
@@ -21,9 +20,3 @@ export function use(playlist: Known | null): void {
   latest.value = playlist && { id: playlist.id, name: playlist.name, account: session.value?.user?.name };
   store(STORED, JSON.stringify(latest.value));
 }
-
-/** 'Add to Saturday kitchen' */
-export const { addTo } = inLanguage({
-  en: { addTo: (name: string): string => `Add to ${name}` },
-  es: { addTo: (name: string): string => `Añadir a ${name}` },
-});

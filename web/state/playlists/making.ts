@@ -6,7 +6,7 @@ import { navigate } from '../../components/navigate.ts';
 import { tell } from '../../components/toast.tsx';
 import { askAboutDuplicates } from './duplicates-sheet.tsx';
 import { lastUsed, use } from './last-used.ts';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 /** Computers with an older version don't send `editable`. */
 export const canEdit = ({ editable }: PlaylistJson): boolean => editable ?? !isGuest.value;

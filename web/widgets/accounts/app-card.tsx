@@ -3,7 +3,7 @@ import { Button } from '../../components/controls.tsx';
 import { linkOf, server } from '../../state/app-login.ts';
 import { CopyButton } from '../../components/forms/copy-button.tsx';
 import { QrCode } from '../../components/forms/qr-code.tsx';
-import { apps as words } from '../../settings/words/apps.ts';
+import { apps as words } from '../../locales/later-texts.ts';
 
 export function AppCard({
   title,

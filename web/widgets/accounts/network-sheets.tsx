@@ -13,8 +13,7 @@ import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { tell } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { openFirstOwner } from './person-sheets.tsx';
-import { network as words } from '../../settings/words/network.ts';
-import { page } from '../../settings/words/page.ts';
+import { network as words, settings as page } from '../../locales/later-texts.ts';
 
 const PASSPHRASE_CHARACTERS_MIN = 12;
 const CODE_CHARACTERS_MAX = 512;

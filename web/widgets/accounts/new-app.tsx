@@ -6,7 +6,7 @@ import { api } from '../../api/client.ts';
 import { Button } from '../../components/controls.tsx';
 import { AppCard } from './app-card.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { apps as words } from '../../settings/words/apps.ts';
+import { apps as words } from '../../locales/later-texts.ts';
 
 const LABEL_CHARACTERS_MAX = 64;
 

@@ -14,8 +14,7 @@ import { tell } from '../../components/toast.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { NewApp } from './new-app.tsx';
 import { Warning } from './privacy.tsx';
-import { people as words } from '../../settings/words/people.ts';
-import { privacy } from '../../settings/words/privacy.ts';
+import { people as words, privacy } from '../../locales/later-texts.ts';
 
 type Rank = UserJson['rank'];
 

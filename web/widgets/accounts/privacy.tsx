@@ -5,7 +5,7 @@ import { profile } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { tellTrouble } from '../../components/toast.tsx';
 import './privacy.css';
-import { privacy as words } from '../../settings/words/privacy.ts';
+import { privacy as words } from '../../locales/later-texts.ts';
 
 export const usePrivacy = (): PrivacyJson | undefined =>
   useAnswer('GET /api/privacy', { query: { profile: profile.value } }, ['privacy', 'accounts', 'members', 'network'])

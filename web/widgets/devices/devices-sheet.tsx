@@ -11,16 +11,15 @@ import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty, party } from '../../state/player/party.ts';
-import { party as partyWords } from '../../party/words.ts';
+import { devices as words, party as partyWords } from '../../locales/texts.ts';
 import { current, isPlaying } from '../../state/player/now.ts';
 import { soundOn } from '../../state/player/player.ts';
 import { control, isMine, isSame, isSameName, queues, shown, sounding } from '../../state/player/shared-queue.ts';
 import { unlessInUse } from '../../state/player/takeover.ts';
-import { number } from '../../i18n/language.ts';
+import { number } from '../../locales/format.ts';
 import { askDevices, canSync, devices, nameOfDevice, setLate, volumeOf } from '../../state/player/devices.ts';
 import './devices.css';
 import { VolumeSlider } from './volume-slider.tsx';
-import { devices as words } from '../../devices/words.ts';
 
 /** Time that a slow loudspeaker needs. */
 const LATE_MS_MAX = 500;

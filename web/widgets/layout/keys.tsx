@@ -11,7 +11,7 @@ import { pressPlay } from '../../state/player/any-music.ts';
 import { current } from '../../state/player/now.ts';
 import { next, previous, seekBy } from '../../state/player/player.ts';
 import './keys.css';
-import { frame as words } from '../../layout/words.ts';
+import { frame as words } from '../../locales/texts.ts';
 
 const STEP_SECONDS = 5;
 

@@ -5,24 +5,10 @@ import { useEffect } from 'preact/hooks';
 import { isConnected } from '../../api/live.ts';
 import { handover, machines } from '../../api/machines.ts';
 import { tellTrouble } from '../../components/toast.tsx';
-import { inLanguage } from '../../i18n/language.ts';
+import { movedBanner as words } from '../../locales/texts.ts';
 import { moveTo } from '../../state/player/move.ts';
 
 const CHECK_MS = 5_000;
-
-const en = {
-  title: 'The computer at this address is offline.',
-  more: 'You can keep listening, but the page can’t be reloaded here.',
-  move: (name: string): string => `Open it on ${name}`,
-};
-const words = inLanguage({
-  en,
-  es: {
-    title: 'El ordenador de esta dirección está sin conexión.',
-    more: 'Puedes seguir escuchando, pero no podrás recargar la página aquí.',
-    move: (name) => `Abrirla en ${name}`,
-  } satisfies typeof en,
-});
 
 export function MovedBanner(): VNode | null {
   const [current] = machines.value;

@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { command } from '../../../lib/command.ts';
 import { isGuest } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
-import { access as words } from '../../layout/network-words.ts';
+import { access as words } from '../../locales/texts.ts';
 import { useLocation } from 'preact-iso';
 import { isFirstRun } from '../../state/first-run.ts';
 

@@ -1,10 +1,9 @@
 // The field that searches everything, as somebody types.
 import { api } from '../../api/client.ts';
-import { common } from '../../i18n/common.ts';
+import { common, search as words } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { goBack } from '../../components/navigate.ts';
 import { isFirstWanted, searched, searchFor } from './searched.ts';
-import { search as words } from '../../songs/words.ts';
 
 let isWarm = false;
 

@@ -9,15 +9,13 @@ import { Icon, type IconName } from '../../components/icon.tsx';
 import { later } from '../../components/later.ts';
 import { openSheet } from '../../components/sheet.tsx';
 import { party } from '../../state/player/party.ts';
-import { party as partyWords } from '../../party/words.ts';
+import { common, frame as words, party as partyWords } from '../../locales/texts.ts';
 import { Person } from '../../components/person.tsx';
 import { AccountButton } from '../profiles/account-button.tsx';
 import { SearchField } from './search-field.tsx';
-import { common } from '../../i18n/common.ts';
 import { Mark } from './mark.tsx';
 import './side.css';
 import { SmallHouse } from './small-house.tsx';
-import { frame as words } from '../../layout/words.ts';
 
 type Place = readonly [path: string, icon: IconName, name: string];
 

@@ -5,36 +5,8 @@ import { useLocation } from 'preact-iso';
 import { isGuest } from '../../api/session.ts';
 import { status } from '../../api/status.ts';
 import { store, stored } from '../../api/stored.ts';
-import { common } from '../../i18n/common.ts';
-import { date, inLanguage } from '../../i18n/language.ts';
-
-const en = {
-  deleted: (songs: number, when: string): string => `${common.songs(songs)} disappeared from your library on ${when}.`,
-  deletedMore: 'Their files were deleted or moved out of the music folders.',
-  copyOnly: (songs: number): string => `There’s no original file for ${common.songs(songs)}, only copies.`,
-  damaged: (computer: string): string => `Some music files on ${computer} are damaged.`,
-  wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
-  review: 'Review and restore',
-  dismiss: 'Dismiss',
-  full: (computer: string): string => `The disk on ${computer} is full.`,
-  failing: (computer: string): string => `${computer} can’t write to its disk.`,
-  diskMore: 'Music keeps playing, but changes can’t be saved until this is fixed.',
-};
-const words = inLanguage<typeof en>({
-  en,
-  es: {
-    deleted: (songs, when) => `El ${when} desaparecieron ${common.songs(songs)} de tu biblioteca.`,
-    deletedMore: 'Sus archivos se eliminaron o se sacaron de las carpetas de música.',
-    copyOnly: (songs) => `No hay archivo original de ${common.songs(songs)}, solo copias.`,
-    damaged: (computer) => `Hay archivos de música dañados en ${computer}.`,
-    wipedTags: (songs) => `Se han borrado las etiquetas de ${common.songs(songs)}.`,
-    review: 'Revisar y restaurar',
-    dismiss: 'Descartar',
-    full: (computer) => `El disco de ${computer} está lleno.`,
-    failing: (computer) => `${computer} no puede escribir en su disco.`,
-    diskMore: 'La música sigue sonando, pero no se guardarán cambios hasta que se solucione.',
-  },
-});
+import { storageBanner as words } from '../../locales/texts.ts';
+import { date } from '../../locales/format.ts';
 
 const STORED = 'dismissed-deletion';
 const dismissedAtMs = signal(Number(stored(STORED)));

@@ -3,16 +3,14 @@ import type { AlbumJson, TrackJson } from '../../../lib/api/library.ts';
 import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { startRadio } from '../../state/player/radio.ts';
-import { radio } from '../../recommendations/words.ts';
+import { common, radio, songMenu as words } from '../../locales/texts.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
 import { resumeChapter } from '../../state/player/bookmarks.ts';
 import { playWhenHere } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { common } from '../../i18n/common.ts';
 import { isLoved, toggleLove, withoutHidden } from '../../state/library/marks.ts';
 import { addToPlaylist, addToQueue, correct, playNext } from '../song-list/song-menu.ts';
-import { songMenu as words } from '../../library/words.ts';
 
 export const sourceOf = ({ id, name }: Pick<AlbumJson, 'id' | 'name'>): Source => ({ name, href: `/albums/${id}` });
 

@@ -1,7 +1,7 @@
 // An album as a tile, with a way to play it on its cover.
 import type { AlbumJson } from '../../../lib/api/library.ts';
 import { Tile } from '../../components/lists/tile.tsx';
-import { common } from '../../i18n/common.ts';
+import { common } from '../../locales/texts.ts';
 import { playAlbum, sourceOf } from './album-play.ts';
 import { PlayLamp } from './play-lamp.tsx';
 

@@ -4,8 +4,7 @@ import { tellTrouble } from '../../components/toast.tsx';
 import { isPlaying, queue } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import type { Source } from '../../state/player/queue.ts';
-import { common } from '../../i18n/common.ts';
-import { songMenu as words } from '../../library/words.ts';
+import { common, songMenu as words } from '../../locales/texts.ts';
 
 /** Does what may fail, and tells it then. */
 const attempt = async (work: () => unknown): Promise<void> => {

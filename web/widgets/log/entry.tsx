@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
-import { day, timeOfDay } from '../../i18n/language.ts';
+import { day, timeOfDay } from '../../locales/format.ts';
 import './entry.css';
 import type { Part, Sentence } from './sentence.ts';
 import type { Entry } from './tale.ts';

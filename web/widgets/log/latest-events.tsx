@@ -5,7 +5,7 @@ import type { QueryOf } from '../../api/client.ts';
 import { EntryLine } from './entry.tsx';
 import { kindsOf } from './kinds.ts';
 import { entriesOf } from './tale.ts';
-import { log as words } from '../../log/words.ts';
+import { log as words } from '../../locales/later-texts.ts';
 
 const SHOWN = 5;
 /** Many events may make one line. */

@@ -1,7 +1,7 @@
 // Sentences about events, and the names that stand in them.
 import type { EventJson } from '../../../lib/api/log.ts';
-import { common } from '../../i18n/common.ts';
-import { log as words } from '../../log/words.ts';
+import { log as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 
 /** A text with places in braces, and what stands there. */
 export interface Sentence {

@@ -1,6 +1,7 @@
 // How each kind of event is told. A kind without an entry is one of a newer version, and is left out.
 import type { EventJson } from '../../../lib/api/log.ts';
-import { common } from '../../i18n/common.ts';
+import { jobs, log as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import type { IconName } from '../../components/icon.tsx';
 import {
   type Group,
@@ -20,8 +21,6 @@ import {
   who,
 } from './sentence.ts';
 import type { Job } from '../../api/rooms.ts';
-import { jobs } from '../../i18n/jobs.ts';
-import { log as words } from '../../log/words.ts';
 
 export interface Telling {
   readonly icon: IconName;

@@ -8,7 +8,7 @@ import { store, storedJson } from '../../api/stored.ts';
 import { nameOf } from '../recommendations/mixes-shelf.tsx';
 import { tellLater } from '../../components/toast.tsx';
 import { isWanted } from './choice.ts';
-import { notices as words } from '../../notices/words.ts';
+import { notices as words } from '../../locales/later-texts.ts';
 
 const STORED = 'mixes told';
 /** Often enough for a page that is open all night. The house changes the day at four in the morning. */

@@ -1,7 +1,7 @@
 // Switches for the kinds of notices.
 import { isWanted, type Notice, want } from './choice.ts';
 import './notice-choices.css';
-import { notices as words } from '../../notices/words.ts';
+import { notices as words } from '../../locales/later-texts.ts';
 
 export const NoticeChoices = () => (
   <fieldset class="notice-choices">

@@ -12,7 +12,7 @@ import { store, storedJson } from '../../api/stored.ts';
 import { tellLater } from '../../components/toast.tsx';
 import { isWanted } from './choice.ts';
 import { firstVisit, type Known, learnAlbums, learnTroubles } from './known.ts';
-import { notices as words } from '../../notices/words.ts';
+import { notices as words } from '../../locales/later-texts.ts';
 
 const STORED = 'notices';
 const KINDS: readonly ApiEventKind[] = ['catalog', 'members', 'scan'];

@@ -7,7 +7,7 @@ import { tellTrouble } from '../../components/toast.tsx';
 import { removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
 import { autoplayed } from '../../state/player/queue.ts';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 
 export function AutoplaySwitch(): VNode {
   const query = { profile: profile.value };

@@ -12,7 +12,7 @@ import { titleOf } from '../../components/names.ts';
 import './lyrics.css';
 import { current, position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 
 function TimedLines({ lines }: Pick<LyricsJson, 'lines'>) {
   const at = useComputed(() =>

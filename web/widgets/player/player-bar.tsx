@@ -4,7 +4,7 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { elsewhere, loudest } from '../../state/player/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
 import { MuteButton, VolumeSlider } from '../devices/volume-slider.tsx';
-import { devices } from '../../devices/words.ts';
+import { devices, player as words } from '../../locales/texts.ts';
 import { isGuest } from '../../api/session.ts';
 import { LoveButton } from '../library/love-button.tsx';
 import { recordingOf } from '../../state/library/marks.ts';
@@ -22,7 +22,6 @@ import { isQueueShown, toggleLarge, toggleQueue } from './queue-panel.tsx';
 import { SeekLine } from './seek-line.tsx';
 import { SleepButton } from './sleep-button.tsx';
 import { NewSource, SaidSource, Source } from './source.tsx';
-import { player as words } from '../../player/words.ts';
 
 const Playing = ({ song }: { readonly song: SongJson }) => (
   <div class="playing-song" onContextMenu={(event) => openMenu(event, titleOf(song), songMenuOf([song]))}>

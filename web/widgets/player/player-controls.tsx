@@ -1,7 +1,7 @@
 // Play, back, next, shuffle and repeat.
 import { IconButton, Lamp } from '../../components/controls.tsx';
-import { common } from '../../i18n/common.ts';
-import { clock } from '../../i18n/language.ts';
+import { common, player as words } from '../../locales/texts.ts';
+import { clock } from '../../locales/format.ts';
 import { isAtParty } from '../../state/player/party.ts';
 import { hasMusic, pressPlay } from '../../state/player/any-music.ts';
 import './player-controls.css';
@@ -9,7 +9,6 @@ import { current, isPlaying, queue, repeat, state } from '../../state/player/now
 import { next, previous, setRepeat, setShuffled } from '../../state/player/player.ts';
 import type { Repeat } from '../../state/player/queue.ts';
 import { Elapsed } from './seek-line.tsx';
-import { player as words } from '../../player/words.ts';
 
 const REPEATS: Readonly<Record<Repeat, { readonly next: Repeat; readonly label: string }>> = {
   off: { next: 'all', label: words.repeatOff },

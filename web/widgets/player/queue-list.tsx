@@ -5,7 +5,7 @@ import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { date, number, timeOfDay } from '../../i18n/language.ts';
+import { date, number, timeOfDay } from '../../locales/format.ts';
 import { titleOf } from '../../components/names.ts';
 import { isAtParty } from '../../state/player/party.ts';
 import { keep } from '../../state/playlists/keep.ts';
@@ -18,7 +18,7 @@ import { jump } from '../../state/player/player.ts';
 import { autoplayed, currentOf, type Entry } from '../../state/player/queue.ts';
 import './queue-list.css';
 import { isMine, shown } from '../../state/player/shared-queue.ts';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 
 /** Upcoming songs that are listed. The rest are only counted. */
 const SHOWN = 100;

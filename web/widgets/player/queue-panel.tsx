@@ -6,7 +6,7 @@ import { store, stored } from '../../api/stored.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { later } from '../../components/later.ts';
 import { goBack, navigate } from '../../components/navigate.ts';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 
 const STORED = 'queue panel';
 const load = later(() => import('./queue-list.tsx'));

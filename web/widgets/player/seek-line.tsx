@@ -1,10 +1,10 @@
 // The line of the song: what was heard, what is ready, and the rest. In the player it runs out of the house.
 import { useSignal } from '@preact/signals';
-import { clock } from '../../i18n/language.ts';
+import { clock } from '../../locales/format.ts';
 import { buffered, current, position } from '../../state/player/now.ts';
 import { seek } from '../../state/player/player.ts';
 import './seek-line.css';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 
 /** Heard part of the song. Only this line is drawn again four times a second, and nothing around it. */
 export const Elapsed = () => <>{clock(position.value)}</>;

@@ -2,10 +2,10 @@
 import { IconButton } from '../../components/controls.tsx';
 import { type MenuItem, openMenu } from '../../components/menu.tsx';
 import { tell } from '../../components/toast.tsx';
-import { number, timeOfDay } from '../../i18n/language.ts';
+import { number, timeOfDay } from '../../locales/format.ts';
 import { current, sleep } from '../../state/player/now.ts';
 import { setSleep } from '../../state/player/player.ts';
-import { player as words } from '../../player/words.ts';
+import { player as words } from '../../locales/texts.ts';
 import { houseNow } from '../../api/time.ts';
 
 const MINUTES = [15, 30, 60];

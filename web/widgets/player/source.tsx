@@ -3,11 +3,10 @@ import { effect, signal } from '@preact/signals';
 import { elsewhere } from '../../state/player/devices.ts';
 import { openDevices } from '../devices/devices-sheet.tsx';
 import { speakerProblem } from '../../state/player/speaker-problem.ts';
-import { devices } from '../../devices/words.ts';
+import { devices, player as words } from '../../locales/texts.ts';
 import { Icon } from '../../components/icon.tsx';
 import { type Handover, handover, machines } from '../../api/machines.ts';
 import './source.css';
-import { player as words } from '../../player/words.ts';
 
 const TOLD_MS = 6_000;
 

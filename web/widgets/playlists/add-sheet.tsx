@@ -12,13 +12,13 @@ import { Icon } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
-import { plain } from '../../i18n/found.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { plain } from '../../components/search-matches.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import { lastUsed } from '../../state/playlists/last-used.ts';
 import { addChosen, canEdit, makePlaylist, isOwn, peopleOf } from '../../state/playlists/making.ts';
 import './sheets.css';
-import { playlists as words } from '../../playlists/words.ts';
 
 export const addSheet = (songs: readonly SongJson[]): VNode => <AddSheet songs={songs} />;
 

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { PlaylistJson } from '../../../lib/api/playlists.ts';
 import { Button } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 /** A new picture, null to remove the cover, or undefined to keep it. */
 export type CoverChange = File | null | undefined;

@@ -10,10 +10,9 @@ import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { isSameName } from '../../state/player/shared-queue.ts';
 import { useAttempt } from '../../components/forms/attempt.tsx';
 import { ExposingComputers, usePrivacy } from '../accounts/privacy.tsx';
-import { privacy } from '../../settings/words/privacy.ts';
+import { playlists as words, privacy } from '../../locales/later-texts.ts';
 import { type CoverChange, CoverChoice } from './cover-choice.tsx';
 import './sheets.css';
-import { playlists as words } from '../../playlists/words.ts';
 
 export const detailsSheet = (playlist: PlaylistJson): VNode => <DetailsSheet playlist={playlist} />;
 

@@ -13,7 +13,7 @@ import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { VisibilityField } from './details-sheet.tsx';
 import { makePlaylist } from '../../state/playlists/making.ts';
 import './sheets.css';
-import { playlists as words } from '../../playlists/words.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
 
 export const newSheet = (): VNode => <NewSheet />;
 

@@ -1,10 +1,10 @@
 // Page of a playlist that is on its way, or cannot come.
 import { Missing } from '../../components/nothing.tsx';
-import { common } from '../../i18n/common.ts';
+import { playlists as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import { ArchedWindow } from './arched-window.tsx';
 import './playlist.css';
 import './states.css';
-import { playlists as words } from '../../playlists/words.ts';
 
 export const NoPlaylist = ({ error }: { readonly error: Error }) => (
   <Missing error={error} title={words.gone} text={words.goneMore} href="/playlists" others={words.allPlaylists} />

@@ -5,7 +5,7 @@ import { shownName } from '../../components/names.ts';
 import { later } from '../../components/later.ts';
 import { Person } from '../../components/person.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { frame as words } from '../../layout/words.ts';
+import { frame as words } from '../../locales/texts.ts';
 
 const loadSheet = later(() => import('./profile-sheet.tsx'));
 

@@ -8,7 +8,7 @@ import { type GuestAction, guestActivity, movingTo, NOBODY, saveGuestActivity } 
 import { session } from '../../api/session.ts';
 import { tell } from '../../components/toast.tsx';
 import { addable, addSongs } from '../../state/playlists/making.ts';
-import { profiles as words } from '../../profiles/words.ts';
+import { profiles as words } from '../../locales/texts.ts';
 
 const PAGE = 500;
 

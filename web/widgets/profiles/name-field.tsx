@@ -1,7 +1,7 @@
 // Asks for a name, on a network without logins.
 import { hasName, profile } from '../../api/session.ts';
 import { IconButton } from '../../components/controls.tsx';
-import { nameField as words } from '../../home/words.ts';
+import { nameField as words } from '../../locales/texts.ts';
 
 const CHARACTERS_MAX = 32;
 

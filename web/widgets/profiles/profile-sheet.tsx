@@ -5,9 +5,9 @@ import { beCalled, hasName } from '../../api/session.ts';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { tell } from '../../components/toast.tsx';
 import { NameField } from './name-field.tsx';
-import { people } from '../../settings/words/people.ts';
+import { people } from '../../locales/later-texts.ts';
+import { profiles as words } from '../../locales/texts.ts';
 import { ProfileChips } from './profile-chips.tsx';
-import { profiles as words } from '../../profiles/words.ts';
 
 function choose(name: string): void {
   closeSheet();

@@ -11,7 +11,7 @@ import { isFirstRun } from '../../state/first-run.ts';
 import { chooseProfile } from './account-button.tsx';
 import { ProfileChips } from './profile-chips.tsx';
 import './whos-listening.css';
-import { profiles as words } from '../../profiles/words.ts';
+import { profiles as words } from '../../locales/texts.ts';
 
 later(() => import('./move-guest-activity.ts'));
 

@@ -4,7 +4,7 @@ import { SongList } from '../song-list/song-list.tsx';
 import { Person } from '../../components/person.tsx';
 import type { Source } from '../../state/player/queue.ts';
 import './charts.css';
-import { charts as words } from '../../recommendations/words.ts';
+import { charts as words } from '../../locales/texts.ts';
 
 /** People to show: those who played it most. */
 const PEOPLE = 3;

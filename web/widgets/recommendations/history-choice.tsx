@@ -5,7 +5,7 @@ import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { tell, tellTrouble } from '../../components/toast.tsx';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
-import { history as words } from '../../recommendations/words.ts';
+import { historySettings as words } from '../../locales/texts.ts';
 
 export function HistoryChoice() {
   const name = profile.value;

@@ -6,7 +6,7 @@ import type { IconName } from '../../components/icon.tsx';
 import { ArchedTile } from '../playlists/arched-tile.tsx';
 import { ArchedWindow } from '../playlists/arched-window.tsx';
 import './mixes-shelf.css';
-import { mixes as words } from '../../recommendations/words.ts';
+import { mixes as words } from '../../locales/texts.ts';
 
 type Mix = MixesJson['mixes'][number];
 

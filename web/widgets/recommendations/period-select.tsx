@@ -1,6 +1,6 @@
 // Chooses the month or year that the charts and the listening history show.
-import { month } from '../../i18n/language.ts';
-import { charts as words } from '../../recommendations/words.ts';
+import { month } from '../../locales/format.ts';
+import { charts as words } from '../../locales/texts.ts';
 
 export interface Period {
   readonly name: string;

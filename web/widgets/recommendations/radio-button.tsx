@@ -1,7 +1,7 @@
 // The button that begins a radio.
 import { Button } from '../../components/controls.tsx';
 import { type Beginning, startRadio } from '../../state/player/radio.ts';
-import { radio as words } from '../../recommendations/words.ts';
+import { radio as words } from '../../locales/texts.ts';
 
 export const RadioButton = ({ text = words.radio, ...beginning }: Beginning & { readonly text?: string }) => (
   <Button icon="radio" disabled={beginning.from.length === 0} onClick={() => startRadio(beginning)}>

@@ -4,10 +4,9 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { profile } from '../../api/session.ts';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { Person } from '../../components/person.tsx';
-import { common } from '../../i18n/common.ts';
-import { month } from '../../i18n/language.ts';
+import { common, reasons as words } from '../../locales/texts.ts';
+import { month } from '../../locales/format.ts';
 import './why.css';
-import { reasons as words } from '../../recommendations/words.ts';
 
 /** Null for the listener: they are "you". */
 const nameOf = (person = ''): string | null => (person.toLowerCase() === profile.value.toLowerCase() ? null : person);

@@ -6,7 +6,7 @@ import { useAnswer } from '../../api/use-query.ts';
 import { isOverTunnel, isRemote, numbers, server } from '../../state/app-login.ts';
 import { QrCode } from '../../components/forms/qr-code.tsx';
 import './setup.css';
-import { devices as words } from '../../setup/words.ts';
+import { addDevices as words } from '../../locales/later-texts.ts';
 
 export function AddPhone(): VNode | null {
   const { value: addresses, error } = useAnswer('GET /api/addresses', {}, ['network']).value;

@@ -7,10 +7,10 @@ import { status } from '../../api/status.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { number } from '../../i18n/language.ts';
+import { number } from '../../locales/format.ts';
 import { askFirst } from '../../components/forms/ask-sheet.tsx';
 import { Meter } from '../../components/forms/meter.tsx';
-import { folders as words } from '../../settings/words/folders.ts';
+import { folders as words } from '../../locales/later-texts.ts';
 import { openFolderPicker } from './folder-picker.tsx';
 
 const remove = ({ path, label }: FolderJson): void =>

@@ -9,9 +9,8 @@ import { Button } from '../../components/controls.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { closeSheet, openSheet, Sheet } from '../../components/sheet.tsx';
 import { useAttempt } from '../../components/forms/attempt.tsx';
-import { page } from '../../settings/words/page.ts';
+import { picker as words, settings as page } from '../../locales/later-texts.ts';
 import './setup.css';
-import { picker as words } from '../../setup/words.ts';
 
 const REASONS = { NOT_FOUND: words.notFound, EXISTS: words.alreadyShared };
 

@@ -10,7 +10,8 @@ import { reasonOf } from '../../components/error-message.ts';
 import { Button } from '../../components/controls.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
 import { tell } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
+import { correctPage as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
 import './correct-sheet.css';
 import { CorrectedBefore } from './corrected-before.tsx';
 import {
@@ -23,7 +24,6 @@ import {
   takeBack,
 } from '../../state/library/corrections.ts';
 import { CoverField } from './cover-field.tsx';
-import { correctPage as words } from '../../library/words.ts';
 
 type Field = Exclude<keyof Tags, 'cover' | 'genre'>;
 /** Texts that somebody typed, by field. */

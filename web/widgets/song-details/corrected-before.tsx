@@ -3,10 +3,10 @@ import { useAnswer } from '../../api/use-query.ts';
 import { profile } from '../../api/session.ts';
 import { Button } from '../../components/controls.tsx';
 import { Person } from '../../components/person.tsx';
-import { common } from '../../i18n/common.ts';
-import { day } from '../../i18n/language.ts';
+import { correctPage as words } from '../../locales/later-texts.ts';
+import { common } from '../../locales/texts.ts';
+import { day } from '../../locales/format.ts';
 import type { Correction } from '../../state/library/corrections.ts';
-import { correctPage as words } from '../../library/words.ts';
 
 interface Earlier {
   /** Id of the person. */

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { Button } from '../../components/controls.tsx';
 import { Cover } from '../../components/cover.tsx';
-import { correctPage as words } from '../../library/words.ts';
+import { correctPage as words } from '../../locales/later-texts.ts';
 
 interface CoverFieldProps {
   readonly song: SongJson;

@@ -5,12 +5,12 @@ import { isGuest } from '../../api/session.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Cover } from '../../components/cover.tsx';
 import { closeSheet, Sheet } from '../../components/sheet.tsx';
-import { clock } from '../../i18n/language.ts';
+import { clock } from '../../locales/format.ts';
 import { artistOf, titleOf } from '../../components/names.ts';
 import './details-sheet.css';
 import { Formats } from './formats.tsx';
 import { Rating } from './rating.tsx';
-import { details as words } from '../../song-details/words.ts';
+import { songDetails as words } from '../../locales/later-texts.ts';
 
 export const songDetailsSheet = (song: SongJson): VNode => <SongDetailsSheet key={song.id} listed={song} />;
 

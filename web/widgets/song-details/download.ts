@@ -5,7 +5,7 @@ import { ask, NoAnswer } from '../../api/machines.ts';
 import { safeName, saveBlob, saveUrl } from '../../components/save.ts';
 import { tell } from '../../components/toast.tsx';
 import { titleOf } from '../../components/names.ts';
-import { details as words } from '../../song-details/words.ts';
+import { songDetails as words } from '../../locales/later-texts.ts';
 
 export async function download(song: SongJson): Promise<void> {
   const path = urlOf('GET /api/songs/:id/audio', { params: { id: song.id }, query: { original: true } });

@@ -4,10 +4,10 @@ import type { SongJson } from '../../../lib/api/songs.ts';
 import { useAnswer } from '../../api/use-query.ts';
 import { Button } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
-import { number, size } from '../../i18n/language.ts';
-import { songMenu } from '../../library/words.ts';
+import { number, size } from '../../locales/format.ts';
+import { songDetails as words } from '../../locales/later-texts.ts';
+import { songMenu } from '../../locales/texts.ts';
 import { download } from './download.ts';
-import { details as words } from '../../song-details/words.ts';
 
 /** A track of a cue sheet is streamed as WAV, so its bit rate and size are not those of its source. */
 const qualityOf = ({ sourceCodec, bitrate, samplesPerSecond, bitsPerSample, channels, sizeBytes }: SongJson): string =>

@@ -6,7 +6,7 @@ import { useAnswer } from '../../api/use-query.ts';
 import { IconButton } from '../../components/controls.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import './rating.css';
-import { details as words } from '../../song-details/words.ts';
+import { songDetails as words } from '../../locales/later-texts.ts';
 
 const STARS = [1, 2, 3, 4, 5] as const;
 type Stars = (typeof STARS)[number];

@@ -5,7 +5,7 @@ import { api } from '../../api/client.ts';
 import { isGuest } from '../../api/session.ts';
 import { later } from '../../components/later.ts';
 import { tellTrouble } from '../../components/toast.tsx';
-import { common } from '../../i18n/common.ts';
+import { common } from '../../locales/texts.ts';
 import { love, recordingOf } from '../../state/library/marks.ts';
 import { addToQueue } from './song-menu.ts';
 import { titleOf } from '../../components/names.ts';

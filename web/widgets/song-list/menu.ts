@@ -2,7 +2,7 @@
 import type { MenuItem } from '../../components/menu.tsx';
 import { songMenuOf } from './song-menu.ts';
 import { type List, movesInto, type Picked, songsOf } from './list.ts';
-import { words } from '../../song-list/words.ts';
+import { songList as words } from '../../locales/texts.ts';
 
 export function menuOf<T>(list: List<T>, picked: readonly Picked<T>[]): MenuItem[] {
   const { remove, onMove } = list;

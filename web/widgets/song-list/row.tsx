@@ -5,11 +5,10 @@ import { Cover } from '../../components/cover.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Marked } from '../../components/marked.tsx';
 import { openMenu } from '../../components/menu.tsx';
-import { common } from '../../i18n/common.ts';
-import { clock } from '../../i18n/language.ts';
+import { common, songList as words, songMenu } from '../../locales/texts.ts';
+import { clock } from '../../locales/format.ts';
 import { isHidden, isLoved, recordingOf } from '../../state/library/marks.ts';
 import { titleOf } from '../../components/names.ts';
-import { songMenu } from '../../library/words.ts';
 import { current, isPlaying, position } from '../../state/player/now.ts';
 import { toggle } from '../../state/player/player.ts';
 import { type Keyboard, pressKey } from './keyboard.ts';
@@ -18,7 +17,6 @@ import type { Picked } from './list.ts';
 import { menuOf } from './menu.ts';
 import { pointerHandlers } from './pointer.ts';
 import './row.css';
-import { words } from '../../song-list/words.ts';
 
 /** Songs of this length and longer have a whole line. */
 const LONGEST_MS = 7 * 60_000;

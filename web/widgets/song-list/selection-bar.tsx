@@ -6,13 +6,11 @@ import { addToPlaylist, playNext } from './song-menu.ts';
 import { Button, IconButton } from '../../components/controls.tsx';
 import { openMenu } from '../../components/menu.tsx';
 import { playSongs } from '../../state/player/player.ts';
-import { common } from '../../i18n/common.ts';
-import { songMenu } from '../../library/words.ts';
+import { common, songList as words, songMenu } from '../../locales/texts.ts';
 import { type List, songsOf } from './list.ts';
 import { menuOf } from './menu.ts';
 import type { Selection } from './selection.ts';
 import './selection-bar.css';
-import { words } from '../../song-list/words.ts';
 
 /** A click selects one song all the time, so the bar waits for a second one. */
 export function SelectionBar<T>({

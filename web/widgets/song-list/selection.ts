@@ -2,9 +2,9 @@
 import { signal } from '@preact/signals';
 import { PLAYLIST_ITEMS_MAX } from '../../../lib/limits.ts';
 import { tell } from '../../components/toast.tsx';
-import { number } from '../../i18n/language.ts';
+import { number } from '../../locales/format.ts';
 import { indexOfKey, isShort, type List, type Picked } from './list.ts';
-import { words } from '../../song-list/words.ts';
+import { songList as words } from '../../locales/texts.ts';
 
 /** Nothing takes more songs at once than a playlist holds. */
 const SELECTED_MAX = PLAYLIST_ITEMS_MAX;

@@ -2,7 +2,7 @@
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { isGuest } from '../../api/session.ts';
 import { startSongRadio } from '../../state/player/radio.ts';
-import { near, radio } from '../../recommendations/words.ts';
+import { common, near, radio, songMenu as words } from '../../locales/texts.ts';
 import { later } from '../../components/later.ts';
 import type { MenuItem } from '../../components/menu.tsx';
 import { navigate } from '../../components/navigate.ts';
@@ -10,10 +10,8 @@ import { openSheet } from '../../components/sheet.tsx';
 import { tellTrouble } from '../../components/toast.tsx';
 import { addSongs, removeEntries } from '../../state/player/edit-queue.ts';
 import { queue } from '../../state/player/now.ts';
-import { addTo, lastUsed } from '../../state/playlists/last-used.ts';
-import { common } from '../../i18n/common.ts';
+import { lastUsed } from '../../state/playlists/last-used.ts';
 import { hide, isHidden, isLoved, love, recordingOf, unhide } from '../../state/library/marks.ts';
-import { songMenu as words } from '../../library/words.ts';
 
 export const playNext = (songs: readonly SongJson[]): void => addSongs(songs, 'next', words.isNext(songs.length));
 export const addToQueue = (songs: readonly SongJson[]): void => addSongs(songs, 'queue', words.isInQueue(songs.length));
@@ -94,7 +92,7 @@ export function songMenuOf(songs: readonly SongJson[]): MenuItem[] {
           { icon: 'list', text: words.addToPlaylist, key: 'A', act: () => addToPlaylist(songs) },
           ...(lastUsed.value === null
             ? []
-            : [{ icon: 'list', text: addTo(lastUsed.value.name), act: () => addToLast(songs) } as const]),
+            : [{ icon: 'list', text: words.addTo(lastUsed.value.name), act: () => addToLast(songs) } as const]),
         ] satisfies MenuItem[])),
     ...(songs.length === 1 && song.albumId != null
       ? [{ icon: 'album', text: words.goToAlbum, act: () => navigate(`/albums/${song.albumId}`) } as const]

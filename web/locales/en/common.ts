@@ -1,0 +1,48 @@
+// Texts that several pages use.
+import { counted } from './intl.ts';
+
+const minutes = counted({ one: 'minute', other: 'minutes' });
+const hours = counted({ one: 'hour', other: 'hours' });
+const days = counted({ one: 'day', other: 'days' });
+
+export const common = {
+  guest: 'Guest',
+  songs: counted({ one: 'song', other: 'songs' }),
+  albums: counted({ one: 'album', other: 'albums' }),
+  computers: counted({ one: 'computer', other: 'computers' }),
+  /** 'on 3 computers' */
+  keptOn: (count: number): string => `on ${common.computers(count)}`,
+  /** How long some music takes: '44 minutes', '2 hours 9 minutes', '298 days'. */
+  length(ms: number): string {
+    const allMinutes = Math.round(ms / 60_000);
+    if (allMinutes < 60) return minutes(Math.max(1, allMinutes));
+    const allHours = Math.floor(allMinutes / 60);
+    if (allHours >= 48) return days(Math.round(allHours / 24));
+    return allMinutes % 60 === 0 ? hours(allHours) : `${hours(allHours)} ${minutes(allMinutes % 60)}`;
+  },
+  home: 'Home',
+  search: 'Search',
+  albumsPage: 'Albums',
+  artistsPage: 'Artists',
+  songsPage: 'Songs',
+  genresPage: 'Genres',
+  playlistsPage: 'Playlists',
+  likedPage: 'Liked Songs',
+  historyPage: 'Listening history',
+  housePage: 'Your house',
+  settingsPage: 'Settings',
+  play: 'Play',
+  pause: 'Pause',
+  shuffle: 'Shuffle',
+  more: 'More options',
+  close: 'Close',
+  undo: 'Undo',
+  love: 'Like',
+  loved: 'Liked',
+  unknownArtist: 'Unknown artist',
+  unknownTitle: 'Untitled',
+  tryAgain: 'Try again',
+  wentWrong: 'Something went wrong. Try reloading the page.',
+  didNotCome: 'Couldn’t load this page',
+  nobodyAnswered: 'Can’t reach any of your computers. Check that this device is on your home Wi-Fi.',
+};

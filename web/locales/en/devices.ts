@@ -1,0 +1,51 @@
+// Texts about playback devices.
+
+export const devices = {
+  title: 'Connect to a device',
+  thisOne: 'This device',
+  of: { computer: 'computer', phone: 'phone', tablet: 'tablet', speaker: 'speaker' },
+  ofPerson: (person: string, type: string): string => `${person}’s ${type}`,
+  on: (device: string): string => `on ${device}`,
+  whose: (person: string, where: string): string => `${person}’s music ${where}`,
+  selected: 'Selected',
+  hereAndOn: (device: string): string => `here and on ${device}`,
+  other: 'another device',
+  andMore: (device: string, others: string): string => `${device} and ${others} more`,
+  playsThere: (person: string, song: string): string => `${person}: ${song}`,
+  nothing: 'Not playing',
+  soundsNow: 'Now playing',
+  inStep: (ms: string): string => `In sync (within ${ms} ms)`,
+  late: (device: string): string => `Audio delay for ${device}`,
+  lateBy: (ms: string): string => `${ms} ms`,
+  lateMore: 'Hearing an echo? Bluetooth adds a delay. Adjust the slider until both rooms are in sync.',
+  playOn: (device: string): string => `Play on ${device}`,
+  addTo: (device: string): string => `Also play on ${device}`,
+  takeFrom: (device: string): string => `Stop playing on ${device}`,
+  control: 'Control',
+  controlIt: (device: string): string => `Control playback on ${device}`,
+  volumeOf: (device: string): string => `Volume on ${device}`,
+  rename: (device: string): string => `Rename ${device}`,
+  renameOrHide: (device: string): string => `Rename or hide ${device}`,
+  hide: 'Hide this speaker',
+  isHidden: (device: string): string => `${device} is hidden. You can unhide it in Settings.`,
+  noSync: 'Network speakers (UPnP/DLNA) can’t play in sync with other rooms.',
+  hasProblem: 'Speaker problem',
+  // Problems come from the server as English sentences, most of which name the device.
+  problem: (problem: string): string => problem,
+  problemOn: (device: string, problem: string): string =>
+    problem.includes(device) ? problem : `${device}: ${problem}`,
+  networkSpeakers: 'Network speakers',
+  networkSpeakersMore:
+    'Amplifiers, TVs and speakers that support UPnP or DLNA appear in the device list automatically. These settings apply to everyone.',
+  discovery: 'Look for network speakers',
+  hiddenSpeakers: 'Hidden speakers',
+  unhide: 'Unhide',
+  unhideIt: (device: string): string => `Unhide ${device}`,
+  name: 'Device name',
+  save: 'Save',
+  alone:
+    'No other devices found. Open the web app on another computer or phone, or turn on “Use as a speaker” in Settings on a computer with speakers.',
+  pressPlay: (person: string): string =>
+    `${person} wants to play music on this device. Press play once to allow sound in this browser.`,
+  taken: (person: string, device: string): string => `${person} took over ${device}, so your music is paused.`,
+};

@@ -1,0 +1,59 @@
+// Error messages by error code.
+import type { RouteName } from '../../../lib/api/request.ts';
+
+export type ByCode = Readonly<Partial<Record<string, string>>>;
+type ByRoute = Partial<Record<RouteName, ByCode>>;
+
+export const errors = {
+  BAD_CODE: 'That join code isn’t valid.',
+  BAD_FILE: 'That file couldn’t be read.',
+  BAD_ID: 'That link isn’t valid.',
+  BAD_USAGE: 'Check what you entered and try again.',
+  BUSY: 'Too many requests. Wait a few seconds and try again.',
+  CHUNK_UNAVAILABLE: 'Part of this song is only on a computer that’s offline.',
+  CLONE: 'This computer is reconnecting. Try again in a moment.',
+  CLOSED: 'spotify-peer is starting or stopping. Try again in a moment.',
+  CUT_OFF: 'This song’s file is incomplete.',
+  DATA_FOLDER_UNUSABLE: 'This computer can’t write to its disk. Check the disk and try again.',
+  DISK_FULL: 'This computer’s disk is full. Free up some space and try again.',
+  EXISTS: 'That name is already taken. Choose another one.',
+  FILE_CHANGED: 'This song’s file has just changed. Try again in a moment.',
+  FORBIDDEN: 'You don’t have permission to do that.',
+  FORMAT: 'This browser can’t play this song’s format.',
+  INTERNAL: 'Something went wrong. Try again.',
+  NEEDS_FFMPEG:
+    'This song has to be converted for this browser. Install ffmpeg on one of your computers, and keep it online.',
+  NO_PEER: 'The computer needed for this isn’t responding.',
+  NO_RULES: 'This isn’t a smart playlist, so it has no rules.',
+  NOT_FOUND: 'Couldn’t find that. It may have been removed.',
+  ROLE_UNAVAILABLE: 'The computer that handles this isn’t available. Try again in a moment.',
+  SLOW_CONNECTION: 'Couldn’t load this song because the connection is too slow. Check your network and try again.',
+  SONG_UNAVAILABLE: 'This song is unavailable. The computers that have it may be offline.',
+  SPEAKER_FAILED: 'Couldn’t control the speaker. Check that it’s switched on and connected.',
+  TIMED_OUT: 'That took too long. Try again.',
+  TOO_LARGE: 'That’s over the limit.',
+  UNREACHABLE: 'Can’t reach any of your computers.',
+  UNSUPPORTED: 'That format isn’t supported.',
+};
+
+const badBackup = {
+  BAD_FILE: 'That file is damaged, incomplete or not a backup that this version can read. Nothing was changed.',
+};
+
+const byRoute = {
+  'POST /api/login': { FORBIDDEN: 'Incorrect name or password.' },
+  'POST /api/party/enter': {
+    FORBIDDEN: 'This invite has expired. Ask someone at the party for a new one.',
+    TOO_LARGE: 'This party is full.',
+  },
+  'POST /api/party/songs': { EXISTS: 'That song is playing right now.' },
+  'POST /api/restore': {
+    BUSY: 'Another restore is still running. Wait for it to finish, or cancel it.',
+    NOT_FOUND: 'There’s nothing left to restore.',
+  },
+  'POST /api/backup/restore': badBackup,
+  'POST /api/backup/upload': badBackup,
+} satisfies ByRoute;
+
+/** Codes that mean something more specific on one route. A language may add routes and codes of its own. */
+export const routeErrors: Record<keyof typeof byRoute, ByCode> & ByRoute = byRoute;

@@ -1,0 +1,61 @@
+// Texts of the import page.
+import { number, plural } from './intl.ts';
+
+export const imports = {
+  title: 'Import',
+  about:
+    'Bring your playlists, likes, ratings and listening history from another app. Your music files are not changed.',
+  open: 'Import from another app',
+  drop: 'Drop your exports here',
+  formats: 'Spotify, Exportify, Apple Music and iTunes, Last.fm, ListenBrainz, or playlist files such as M3U',
+  choose: 'Choose files',
+  fromFolders: 'Look in music folders',
+  musicFolders: 'Music folders',
+  chooseName: 'Choose your name first',
+  noGuests: 'Guests can’t import anything.',
+  reading: (name: string): string => `Reading ${name}…`,
+  matching: 'Looking for the songs in your library…',
+  writing: 'Importing…',
+  preview: (name: string): string => `Ready to import for ${name}`,
+  nothingNew: 'Nothing new to import',
+  nothingInFile: 'nothing to import',
+  done: (name: string): string => `Imported for ${name}`,
+  apply: 'Import',
+  cancel: 'Cancel',
+  close: 'Done',
+  noUndo: 'An import can’t be undone.',
+  stillBusy: 'Nothing was added, because the import is still busy. Try again when it has finished.',
+  toPlaylists: 'Show playlists',
+  toAdd: 'To add',
+  added: 'Added',
+  known: 'Already here',
+  missing: 'Not in library',
+  kinds: {
+    playlists: 'Playlists',
+    playlistSongs: 'Songs in playlists',
+    likes: 'Likes',
+    ratings: 'Ratings',
+    hidden: 'Hidden songs',
+    plays: 'Plays',
+  },
+  privatePlaylists: 'Imported playlists are private until you share them.',
+  sharedPlaylists: 'Everyone on this network can see and edit imported playlists, because it has no accounts.',
+  beforeClear: (plays: string): string => `Plays from before you cleared your history are left out: ${plays}.`,
+  missingSongs: (songs: number): string =>
+    plural(songs, { one: '1 song is not in your library', other: `${number(songs)} songs are not in your library` }),
+  missingMore:
+    'They keep their places in playlists, and their likes take effect once you add the music. Import again afterwards to get their plays and ratings.',
+  andMore: (songs: string): string => `and ${songs} more`,
+  tooLarge: (name: string, most: string): string => `${name} is larger than ${most}`,
+  expired: 'This import has expired. Choose the files again.',
+  failed: (reason: string): string =>
+    `The import stopped: ${reason} You can safely run it again; nothing is added twice.`,
+  how: 'How to get your exports',
+  steps: [
+    'Spotify: request your data under Account privacy on spotify.com, and drop the ZIP file here when it arrives. For playlists right away, use Exportify.',
+    'Apple Music or iTunes: choose File > Library > Export Library.',
+    'Last.fm: use an export tool that saves your scrobbles as CSV or JSON.',
+    'ListenBrainz: export your data in its settings.',
+    'Navidrome or another Subsonic server: use the import command in a terminal.',
+  ],
+};

@@ -1,0 +1,3 @@
+import { intlFor } from '../shared/intl.ts';
+
+export const { counted, number, plural } = intlFor('en');

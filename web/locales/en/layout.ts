@@ -1,0 +1,109 @@
+// Texts of the navigation and the banners around every page.
+import { common } from './common.ts';
+import { number } from './intl.ts';
+
+export const frame = {
+  skip: 'Skip to main content',
+  newPlaylist: 'New playlist',
+  noPlaylists: 'Your playlists and shared ones will appear here.',
+  library: 'Library',
+  pages: 'Main navigation',
+  house: 'House',
+  on: (on: number, all: number): string =>
+    on === all ? `${number(all)} online` : `${number(on)} of ${number(all)} online`,
+  account: (name: string): string => `${name}: profile and settings`,
+  noPage: 'Page not found',
+  noPageMore: 'The link may be wrong, or the album or playlist may have been removed.',
+  toHome: 'Go to Home',
+  noAnswer: 'Can’t reach any of your computers.',
+  noAnswerMore: 'Check that this device is on your home Wi-Fi. Reconnecting…',
+  keys: {
+    title: 'Keyboard shortcuts',
+    play: 'Play or pause',
+    seek: 'Seek backward or forward 5 seconds',
+    songs: 'Previous or next song',
+    choose: 'Select a song',
+    move: 'Move the selected song',
+    enter: 'Play the selected song',
+    search: 'Search',
+    love: 'Like',
+    next: 'Play next',
+    add: 'Add to playlist',
+    correct: 'Edit info',
+    queue: 'Show queue',
+    nowPlaying: 'Show Now playing and lyrics',
+    several: 'Select several songs',
+    selectAll: 'Select all songs in a list',
+    house: 'Show your house',
+    undo: 'Undo',
+    all: 'Show keyboard shortcuts',
+  },
+};
+
+export const expiredLink = {
+  title: 'That link has expired or was already used.',
+  more: 'To get a new one, run this on the computer:',
+};
+
+export const movedBanner = {
+  title: 'The computer at this address is offline.',
+  more: 'You can keep listening, but the page can’t be reloaded here.',
+  move: (name: string): string => `Open it on ${name}`,
+};
+
+export const storageBanner = {
+  deleted: (songs: number, when: string): string => `${common.songs(songs)} disappeared from your library on ${when}.`,
+  deletedMore: 'Their files were deleted or moved out of the music folders.',
+  copyOnly: (songs: number): string => `There’s no original file for ${common.songs(songs)}, only copies.`,
+  damaged: (computer: string): string => `Some music files on ${computer} are damaged.`,
+  wipedTags: (songs: number): string => `The tags of ${common.songs(songs)} were wiped.`,
+  review: 'Review and restore',
+  dismiss: 'Dismiss',
+  full: (computer: string): string => `The disk on ${computer} is full.`,
+  failing: (computer: string): string => `${computer} can’t write to its disk.`,
+  diskMore: 'Music keeps playing, but changes can’t be saved until this is fixed.',
+};
+
+export const access = {
+  away: 'This computer doesn’t trust the local network it’s on.',
+  awayMore: 'Your library works here, but other devices on this network can’t use it.',
+  ifHome: 'If this is your home, run this on the computer:',
+  exposed: 'Your library is open to the internet.',
+  exposedMore: (host: string): string => `Anyone who can reach ${host} can listen and edit playlists.`,
+  indexing: (percent: number): string => `Indexing your library (${percent}%).`,
+  syncing: 'Syncing your library.',
+  indexingMore: 'All your music will appear when this has finished.',
+  stillOpen: 'Not all of your computers are private yet.',
+  stillOpenMore: (names: string): string => `Anyone on your Wi-Fi can still use ${names}.`,
+  nearby: (names: string): string => `There’s a private network on ${names}.`,
+  nearbyMore: 'If it’s yours, enter its join code to add this computer.',
+  settings: 'Network settings',
+  unavailable: 'This library isn’t available here',
+  untrusted: 'The computer that hosts it doesn’t trust this network. That also happens when you get a new router.',
+  internet: 'It can only be used at home. To use it over the internet, its owner needs to make it private:',
+  tunnel:
+    'It can only be used at home, and you’re connecting over a VPN. To use it from anywhere, its owner needs to make it private:',
+  localNetworks: 'Local networks',
+  localNetworksMore: 'Your library is only open to devices on networks that you trust.',
+  trusted: 'Trusted',
+  notTrusted: 'Not trusted',
+  trust: 'Trust',
+  untrust: 'Stop trusting',
+  trustTitle: 'Trust this network?',
+  trustMore:
+    'Anyone on it will be able to listen, edit playlists and copy your library. Your other computers on it will trust it too. Only do this at home.',
+  states: { joined: 'Joined', open: 'Still open to everyone', unseen: 'Offline. It stays open until it joins.' },
+  joinEach: 'On each of them, go to Settings, select “Join another network” and enter the join code.',
+};
+
+export const profiles = {
+  title: 'Who’s listening?',
+  why: 'Keep your likes, playlists and history under your own name.',
+  enterName: 'Enter your name',
+  notNow: 'Not now',
+  settings: 'Settings',
+  willMove: 'What you saved as Guest in this browser will move to the name you choose.',
+  moved: (name: string): string => `Moved what you saved as Guest to ${name}`,
+  partlyMoved: (name: string): string => `Some of what you saved couldn’t be moved to ${name}, and stays with Guest`,
+  moveFailed: 'Couldn’t move everything you saved as Guest. Reload the page to try again.',
+};

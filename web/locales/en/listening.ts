@@ -1,0 +1,22 @@
+// Texts of Liked Songs and the listening history.
+import { common } from './common.ts';
+import { plural } from './intl.ts';
+
+export const liked = {
+  none: 'Songs you like will appear here',
+  noneMore: 'Select the heart next to a song to save it.',
+  browse: 'Browse songs',
+  missing: (count: number): string =>
+    `${common.songs(count)} that you liked ${plural(count, { one: 'is', other: 'are' })} no longer in your library.`,
+};
+
+export const history = {
+  recent: 'Recently played',
+  top: 'Most played',
+  topSongs: 'Top songs',
+  topArtists: 'Top artists',
+  topAlbums: 'Top albums',
+  latest: (count: number): string => `Showing the last ${common.songs(count)} you played.`,
+  none: 'Nothing played yet',
+  noneMore: 'Songs you listen to will appear here.',
+};

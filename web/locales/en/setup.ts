@@ -1,0 +1,66 @@
+// Texts of the welcome page, the folder picker and adding devices.
+import { common } from './common.ts';
+import { number, plural } from './intl.ts';
+
+export const welcome = {
+  title: ['Welcome home.', 'Let’s add your music.'],
+  titleMany: ['You’re connected.', 'Now add your music.'],
+  titleReady: ['Welcome home.', 'Your music is here.'],
+  intro: 'The computers in your home find each other automatically and share one library.',
+  privateFound: (names: string): string => `We found a private network (${names}).`,
+  privateMore: 'If it’s yours, enter its join code. An owner can find it in Settings, under Network.',
+  enterCode: 'Enter join code',
+  folder: 'Where is your music?',
+  folderMore: 'Your files are never modified, and your other computers keep spare copies.',
+  isOpen: 'Anyone on your Wi-Fi can listen until you make your network private in Settings.',
+  noSongs: 'No songs have been found in these folders yet.',
+  name: 'What’s your name?',
+  nameMore: 'Everyone in the house gets their own likes and playlists.',
+  hello: (name: string): string => `Hello, ${name}.`,
+  listen: 'Start listening',
+  found: (songs: number): string => `${common.songs(songs)} in your library.`,
+  play: 'Play my music',
+  done: 'Go to my library',
+  syncing: (done: string, total: string): string => `Syncing your library: ${done} of ${total} changes.`,
+  sample: 'Play test sound',
+  sampleMore: 'Check that you can hear audio on this device.',
+  house: 'A house at night, with a lit window for each computer',
+};
+
+export const addDevices = {
+  title: 'Add a phone or computer',
+  phone: 'Add your phone',
+  phoneMore: 'Connect it to the same Wi-Fi, then scan this code or open:',
+  phoneVpn: 'Connect it to the same VPN, then scan this code or open:',
+  orName:
+    'Most phones can also use the address below. It’s the one to bookmark, because it works whichever computer is on:',
+  needsAccount: 'Your network is private, so first create an account to log in with, under People in Settings.',
+  noAddress: 'Other devices can’t reach this computer at the moment. Check that it’s connected to your home network.',
+  qrCode: 'QR code with the address of your library',
+  computer: 'Add another computer',
+  computerMore: 'Install spotify-peer on it and start it on the same network. It joins by itself.',
+  computerPrivate: 'Install spotify-peer on it and start it on the same network. It will ask for the join code.',
+};
+
+export const picker = {
+  title: (computer: string): string => `Choose a folder on ${computer}`,
+  places: { music: 'Music', downloads: 'Downloads', home: 'Home folder' },
+  path: 'Folder path',
+  go: 'Go',
+  up: 'Up one level',
+  folders: 'Folders',
+  empty: 'No folders in here.',
+  more: (count: number): string => `And ${number(count)} more. Type a path to open one of them.`,
+  audioFiles: (count: number): string =>
+    plural(count, { one: '1 audio file here.', other: `${number(count)} audio files here.` }),
+  included: 'Folders inside it are included.',
+  add: 'Add this folder',
+  adding: 'Adding…',
+  homeTitle: 'This includes your whole home folder.',
+  homeMore:
+    'Everyone on your network will be able to play and copy every audio file in it, including voice messages and private recordings.',
+  chooseAnother: 'Choose another folder',
+  addAnyway: 'Share it anyway',
+  notFound: 'There’s no folder at that path.',
+  alreadyShared: 'This folder is already shared, because it’s inside one of your music folders.',
+};

@@ -1,0 +1,78 @@
+// Texts of song lists, their menus and search.
+import { common } from './common.ts';
+import { plural } from './intl.ts';
+
+export const marks = {
+  hidden: (songs: number): string => plural(songs, { one: 'Song hidden', other: `${common.songs(songs)} hidden` }),
+  heardAgain: (songs: number): string =>
+    plural(songs, { one: 'Song no longer hidden', other: `${common.songs(songs)} no longer hidden` }),
+};
+
+export const songMenu = {
+  playNext: 'Play next',
+  addToQueue: 'Add to queue',
+  addToPlaylist: 'Add to playlist',
+  goToAlbum: 'Go to album',
+  goToArtist: 'Go to artist',
+  details: 'Details',
+  detailsAndRating: 'Details and rating',
+  download: 'Download',
+  correct: 'Edit info',
+  loveNoMore: 'Remove from Liked Songs',
+  never: 'Hide song',
+  playAgain: 'Unhide song',
+  isNext: (songs: number): string =>
+    plural(songs, { one: 'Playing next', other: `Playing ${common.songs(songs)} next` }),
+  isInQueue: (songs: number): string =>
+    plural(songs, { one: 'Added to queue', other: `${common.songs(songs)} added to queue` }),
+  addTo: (playlist: string): string => `Add to ${playlist}`,
+  moreAbout: (name: string): string => `More options for ${name}`,
+  playNow: (name: string): string => `Play ${name}`,
+};
+
+export const songs = {
+  playFor: (length: string): string => `· ${length}`,
+  shuffleAll: 'Shuffle all',
+  filter: 'Filter songs',
+  all: 'All',
+  loved: 'Liked Songs',
+  unplayed: 'Never played',
+  alone: 'On one computer only',
+  state: 'Status',
+  title: 'Title',
+  artist: 'Artist',
+  album: 'Album',
+  added: 'Added',
+  plays: 'Plays',
+  time: 'Time',
+  kept: 'Copies',
+  letters: 'Jump to a letter',
+  none: 'No songs found',
+  noneMore: 'Try a different search or filter.',
+  noMusicMore: 'Go to Home to add your music.',
+  fromList: 'All songs',
+  queuedSome: (songs: string): string => `Queued ${songs} songs from this list`,
+};
+
+export const search = {
+  everything: 'Search your library',
+  hint: 'Use the arrow keys to select, Enter to play and Esc to go back.',
+  artist: 'Artist',
+  album: 'Album',
+  allOf: (count: string): string => `See all ${count}`,
+  playlists: 'Playlists',
+  type: 'What do you want to play?',
+  typeMore: 'Search for songs, artists, albums, playlists, genres or years.',
+  none: (words: string): string => `No results for “${words}”`,
+  noneMore: 'Check the spelling, or try fewer words.',
+  results: (words: string): string => `Search: ${words}`,
+};
+
+export const songList = {
+  move: (song: string): string => `Move ${song}`,
+  moveHow: 'Drag to reorder, or press Alt with ↑ or ↓',
+  toTop: 'Move to top',
+  withSelected: (songs: string): string => `Actions for ${songs}`,
+  clear: 'Clear selection',
+  selectedSome: (songs: string): string => `You can select up to ${songs} songs at a time`,
+};

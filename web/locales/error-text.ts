@@ -1,0 +1,29 @@
+// Chooses the text for an error from the server.
+import type { RouteName } from '../../lib/api/request.ts';
+import type { ByCode } from './en/errors.ts';
+import { language } from './language.ts';
+import { errors, routeErrors } from './texts.ts';
+
+/** The server only speaks English, so other languages prefer their own, more general texts. */
+export const showsServerMessages = language === 'en';
+
+/** For these codes, only the server's message says which value or limit is the problem. */
+const NEED_DETAIL = new Set(['BAD_USAGE', 'TOO_LARGE']);
+
+/** For these codes, the server's message is more helpful than the general text, to someone who reads English. */
+const BETTER_IN_DETAIL = new Set([...NEED_DETAIL, 'FORBIDDEN', 'SPEAKER_FAILED', 'UNSUPPORTED']);
+
+export interface CodedError {
+  readonly code: string;
+  readonly message: string;
+  readonly route?: RouteName | undefined;
+}
+
+export function errorText({ code, message, route }: CodedError): string {
+  const specific = route === undefined ? undefined : routeErrors[route]?.[code];
+  if (specific !== undefined) return specific;
+  const general = (errors as ByCode)[code] ?? errors.INTERNAL;
+  const detail = `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;
+  if (showsServerMessages) return BETTER_IN_DETAIL.has(code) ? detail : general;
+  return NEED_DETAIL.has(code) ? `${general} (${detail})` : general;
+}

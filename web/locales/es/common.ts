@@ -1,0 +1,47 @@
+import type { Texts } from '../en/types.ts';
+import { counted } from './intl.ts';
+
+const minutes = counted({ one: 'minuto', other: 'minutos' });
+const hours = counted({ one: 'hora', other: 'horas' });
+const days = counted({ one: 'día', other: 'días' });
+
+export const common: Texts['common'] = {
+  guest: 'Invitado',
+  songs: counted({ one: 'canción', other: 'canciones' }),
+  albums: counted({ one: 'álbum', other: 'álbumes' }),
+  computers: counted({ one: 'ordenador', other: 'ordenadores' }),
+  keptOn: (count) => `en ${common.computers(count)}`,
+  length(ms) {
+    const allMinutes = Math.round(ms / 60_000);
+    if (allMinutes < 60) return minutes(Math.max(1, allMinutes));
+    const allHours = Math.floor(allMinutes / 60);
+    if (allHours >= 48) return days(Math.round(allHours / 24));
+    return allMinutes % 60 === 0 ? hours(allHours) : `${hours(allHours)} y ${minutes(allMinutes % 60)}`;
+  },
+  home: 'Inicio',
+  search: 'Buscar',
+  albumsPage: 'Álbumes',
+  artistsPage: 'Artistas',
+  songsPage: 'Canciones',
+  genresPage: 'Géneros',
+  playlistsPage: 'Listas',
+  likedPage: 'Canciones que te gustan',
+  historyPage: 'Historial',
+  housePage: 'Tu casa',
+  settingsPage: 'Ajustes',
+  play: 'Reproducir',
+  pause: 'Pausar',
+  shuffle: 'Aleatorio',
+  more: 'Más opciones',
+  close: 'Cerrar',
+  undo: 'Deshacer',
+  love: 'Me gusta',
+  loved: 'Te gusta',
+  unknownArtist: 'Artista desconocido',
+  unknownTitle: 'Sin título',
+  tryAgain: 'Reintentar',
+  wentWrong: 'Algo ha salido mal. Prueba a recargar la página.',
+  didNotCome: 'No se ha podido cargar la página',
+  nobodyAnswered:
+    'No se puede conectar con ningún ordenador. Comprueba que este dispositivo está conectado al wifi de casa.',
+};

@@ -1,0 +1,41 @@
+import type { Texts } from '../en/types.ts';
+
+export const home: Texts['home'] = {
+  stopped: 'Continúa donde lo dejaste',
+  stoppedElsewhere: (when) => `Última reproducción en otro dispositivo · ${when}`,
+  playsOn: (device) => `Sonando en ${device}`,
+  playHere: 'Escuchar aquí',
+  playing: 'Sonando ahora',
+  goOn: (at) => `Reanudar desde ${at}`,
+  fromStart: 'Desde el principio',
+  then: 'Después:',
+  sounding: 'Sonando en casa',
+  seeHouse: 'Ver todo',
+  listens: (person, room) => `${person} en ${room}`,
+  playToo: 'Reproducir esta canción',
+  listenAlong: 'Unirme',
+  recent: 'Escuchado recientemente',
+  history: 'Ver historial',
+  newAlbums: 'Añadido recientemente',
+  allNew: 'Ver todo',
+  chance: 'Selección aleatoria',
+  chanceMore: 'Cambia cada día',
+};
+
+export const nameField: Texts['nameField'] = { yourName: 'Tu nombre', newName: 'Nombre nuevo', save: 'Guardar' };
+
+export const login: Texts['login'] = {
+  title: 'Iniciar sesión',
+  who: 'Elige una cuenta',
+  you: 'Tú',
+  else: 'Otra persona',
+  name: 'Nombre',
+  password: 'Contraseña',
+  passwordOf: (name) => `Contraseña de ${name}`,
+  enter: 'Iniciar sesión',
+  before: 'Estas cuentas ya se han usado en este dispositivo. Tu contraseña sirve en todos los ordenadores de la casa.',
+  new: 'Tu contraseña sirve en todos los ordenadores de la casa.',
+  forgotten: '¿La has olvidado? Un propietario puede restablecerla en Ajustes.',
+  noAccount:
+    '¿Aún no tienes cuenta? Ejecuta este comando en el ordenador al que te has conectado y abre el enlace que aparece:',
+};

@@ -1,0 +1,63 @@
+import type { Texts } from '../en/types.ts';
+import { number, plural } from './intl.ts';
+
+export const imports: Texts['imports'] = {
+  title: 'Importar',
+  about:
+    'Trae tus listas, me gusta, valoraciones e historial de otra aplicación. Tus archivos de música no se modifican.',
+  open: 'Importar desde otra aplicación',
+  drop: 'Suelta aquí tus archivos exportados',
+  formats: 'Spotify, Exportify, Apple Music e iTunes, Last.fm, ListenBrainz o archivos de listas como M3U',
+  choose: 'Elegir archivos',
+  fromFolders: 'Buscar en las carpetas de música',
+  musicFolders: 'Carpetas de música',
+  chooseName: 'Elige primero tu nombre',
+  noGuests: 'Los invitados no pueden importar.',
+  reading: (name) => `Leyendo ${name}…`,
+  matching: 'Buscando las canciones en tu biblioteca…',
+  writing: 'Importando…',
+  preview: (name) => `Todo listo para importar para ${name}`,
+  nothingNew: 'No hay nada nuevo que importar',
+  nothingInFile: 'nada que importar',
+  done: (name) => `Importado para ${name}`,
+  apply: 'Importar',
+  cancel: 'Cancelar',
+  close: 'Listo',
+  noUndo: 'Una importación no se puede deshacer.',
+  stillBusy: 'No se ha añadido nada porque la importación sigue en curso. Vuelve a intentarlo cuando termine.',
+  toPlaylists: 'Ver listas',
+  toAdd: 'Se añadirán',
+  added: 'Añadidos',
+  known: 'Ya estaban',
+  missing: 'Fuera de la biblioteca',
+  kinds: {
+    playlists: 'Listas',
+    playlistSongs: 'Canciones en listas',
+    likes: 'Me gusta',
+    ratings: 'Valoraciones',
+    hidden: 'Canciones ocultas',
+    plays: 'Reproducciones',
+  },
+  privatePlaylists: 'Las listas importadas son privadas hasta que las compartas.',
+  sharedPlaylists: 'Cualquiera en esta red puede ver y editar las listas importadas, porque no tiene cuentas.',
+  beforeClear: (plays) => `Se omiten las reproducciones anteriores al borrado de tu historial: ${plays}.`,
+  missingSongs: (songs) =>
+    plural(songs, {
+      one: '1 canción no está en tu biblioteca',
+      other: `${number(songs)} canciones no están en tu biblioteca`,
+    }),
+  missingMore:
+    'Conservan su sitio en las listas, y sus me gusta se aplican cuando añadas la música. Para sus reproducciones y valoraciones, vuelve a importar los archivos entonces.',
+  andMore: (songs) => `y ${songs} más`,
+  tooLarge: (name, most) => `${name} ocupa más de ${most}`,
+  expired: 'Esta importación ha caducado. Vuelve a elegir los archivos.',
+  failed: (reason) => `La importación se ha detenido: ${reason} Puedes repetirla sin riesgo; nada se añade dos veces.`,
+  how: 'Cómo obtener tus archivos',
+  steps: [
+    'Spotify: solicita tus datos en Privacidad de la cuenta, en spotify.com, y suelta aquí el ZIP cuando llegue. Para tener las listas al momento, usa Exportify.',
+    'Apple Music o iTunes: elige Archivo > Biblioteca > Exportar biblioteca.',
+    'Last.fm: usa una herramienta que exporte tus scrobbles en CSV o JSON.',
+    'ListenBrainz: exporta tus datos desde sus ajustes.',
+    'Navidrome u otro servidor Subsonic: usa el comando import en un terminal.',
+  ],
+};

@@ -1,0 +1,22 @@
+import type { Texts } from '../en/types.ts';
+import { common } from './common.ts';
+import { plural } from './intl.ts';
+
+export const liked: Texts['liked'] = {
+  none: 'Las canciones que te gusten aparecerán aquí',
+  noneMore: 'Pulsa el corazón de una canción para guardarla.',
+  browse: 'Ver canciones',
+  missing: (count) =>
+    `${common.songs(count)} que te ${plural(count, { one: 'gusta ya no está', other: 'gustan ya no están' })} en tu biblioteca.`,
+};
+
+export const history: Texts['history'] = {
+  recent: 'Escuchado recientemente',
+  top: 'Lo más escuchado',
+  topSongs: 'Canciones más escuchadas',
+  topArtists: 'Artistas más escuchados',
+  topAlbums: 'Álbumes más escuchados',
+  latest: (count) => `Se muestran las últimas ${common.songs(count)} que has escuchado.`,
+  none: 'Aún no has escuchado nada',
+  noneMore: 'Las canciones que escuches aparecerán aquí.',
+};

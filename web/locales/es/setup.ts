@@ -1,0 +1,66 @@
+import type { Texts } from '../en/types.ts';
+import { common } from './common.ts';
+import { number, plural } from './intl.ts';
+
+export const welcome: Texts['welcome'] = {
+  title: ['Estás en casa.', 'Añade tu música.'],
+  titleMany: ['Todo conectado.', 'Ahora añade tu música.'],
+  titleReady: ['Estás en casa.', 'Aquí está tu música.'],
+  intro: 'Los ordenadores de tu casa se encuentran automáticamente y comparten una sola biblioteca.',
+  privateFound: (names) => `Hemos encontrado una red privada (${names}).`,
+  privateMore: 'Si es tuya, introduce su código de acceso. Un propietario puede verlo en Ajustes, en la sección Red.',
+  enterCode: 'Introducir código',
+  folder: '¿Dónde está tu música?',
+  folderMore: 'Tus archivos nunca se modifican, y tus otros ordenadores guardan copias.',
+  isOpen: 'Cualquiera en tu wifi puede escuchar hasta que hagas privada tu red en Ajustes.',
+  noSongs: 'Aún no se han encontrado canciones en estas carpetas.',
+  name: '¿Cómo te llamas?',
+  nameMore: 'Cada persona de la casa tiene sus propios favoritos y listas.',
+  hello: (name) => `Hola, ${name}.`,
+  listen: 'Empieza a escuchar',
+  found: (songs) => `${common.songs(songs)} en tu biblioteca.`,
+  play: 'Reproducir mi música',
+  done: 'Ir a mi biblioteca',
+  syncing: (done, total) => `Sincronizando tu biblioteca: ${done} de ${total} cambios.`,
+  sample: 'Probar el sonido',
+  sampleMore: 'Comprueba que se oye en este dispositivo.',
+  house: 'Una casa de noche, con una ventana iluminada por cada ordenador',
+};
+
+export const addDevices: Texts['addDevices'] = {
+  title: 'Añadir un móvil o un ordenador',
+  phone: 'Añade tu móvil',
+  phoneMore: 'Conéctalo a la misma wifi y escanea este código o abre:',
+  phoneVpn: 'Conéctalo a la misma VPN y escanea este código o abre:',
+  orName:
+    'La mayoría de los móviles también admiten la siguiente dirección. Guárdala en favoritos, porque funciona con cualquier ordenador encendido:',
+  needsAccount: 'Tu red es privada, así que primero crea una cuenta en Ajustes, en la sección Personas.',
+  noAddress: 'Ahora mismo otros dispositivos no pueden acceder a este ordenador. Comprueba que está en la red de casa.',
+  qrCode: 'Código QR con la dirección de tu biblioteca',
+  computer: 'Añade otro ordenador',
+  computerMore: 'Instala spotify-peer en él e inícialo en la misma red. Se unirá automáticamente.',
+  computerPrivate: 'Instala spotify-peer en él e inícialo en la misma red. Te pedirá el código de acceso.',
+};
+
+export const picker: Texts['picker'] = {
+  title: (computer) => `Elige una carpeta en «${computer}»`,
+  places: { music: 'Música', downloads: 'Descargas', home: 'Carpeta personal' },
+  path: 'Ruta de la carpeta',
+  go: 'Ir',
+  up: 'Subir un nivel',
+  folders: 'Carpetas',
+  empty: 'Aquí no hay carpetas.',
+  more: (count) => `Y ${number(count)} más. Escribe una ruta para abrir una de ellas.`,
+  audioFiles: (count) =>
+    plural(count, { one: 'Aquí hay 1 archivo de audio.', other: `Aquí hay ${number(count)} archivos de audio.` }),
+  included: 'Se incluyen las subcarpetas.',
+  add: 'Añadir esta carpeta',
+  adding: 'Añadiendo…',
+  homeTitle: 'Esto incluye toda tu carpeta personal.',
+  homeMore:
+    'Cualquiera en tu red podrá reproducir y copiar todos sus archivos de audio, incluidos los mensajes de voz y las grabaciones privadas.',
+  chooseAnother: 'Elegir otra carpeta',
+  addAnyway: 'Compartir de todos modos',
+  notFound: 'No hay ninguna carpeta en esa ruta.',
+  alreadyShared: 'Esta carpeta ya se comparte, porque está dentro de una de tus carpetas de música.',
+};

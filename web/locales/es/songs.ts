@@ -1,0 +1,77 @@
+import type { Texts } from '../en/types.ts';
+import { common } from './common.ts';
+import { plural } from './intl.ts';
+
+export const marks: Texts['marks'] = {
+  hidden: (songs: number): string => plural(songs, { one: 'Canción oculta', other: `${common.songs(songs)} ocultas` }),
+  heardAgain: (songs: number): string =>
+    plural(songs, { one: 'La canción ya no está oculta', other: `${common.songs(songs)} ya no están ocultas` }),
+};
+
+export const songMenu: Texts['songMenu'] = {
+  playNext: 'Reproducir a continuación',
+  addToQueue: 'Añadir a la cola',
+  addToPlaylist: 'Añadir a una lista',
+  goToAlbum: 'Ir al álbum',
+  goToArtist: 'Ir al artista',
+  details: 'Detalles',
+  detailsAndRating: 'Detalles y valoración',
+  download: 'Descargar',
+  correct: 'Editar información',
+  loveNoMore: 'Ya no me gusta',
+  never: 'Ocultar canción',
+  playAgain: 'Dejar de ocultar',
+  isNext: (songs) =>
+    plural(songs, { one: 'Sonará a continuación', other: `${common.songs(songs)} sonarán a continuación` }),
+  isInQueue: (songs) => plural(songs, { one: 'Añadida a la cola', other: `${common.songs(songs)} añadidas a la cola` }),
+  addTo: (playlist) => `Añadir a ${playlist}`,
+  moreAbout: (name) => `Más opciones para ${name}`,
+  playNow: (name) => `Reproducir ${name}`,
+};
+
+export const songs: Texts['songs'] = {
+  playFor: (length) => `· ${length}`,
+  shuffleAll: 'Aleatorio',
+  filter: 'Filtrar canciones',
+  all: 'Todas',
+  loved: 'Canciones que te gustan',
+  unplayed: 'Sin escuchar',
+  alone: 'En un solo ordenador',
+  state: 'Estado',
+  title: 'Título',
+  artist: 'Artista',
+  album: 'Álbum',
+  added: 'Añadida',
+  plays: 'Escuchas',
+  time: 'Duración',
+  kept: 'Copias',
+  letters: 'Ir a una letra',
+  none: 'No se han encontrado canciones',
+  noneMore: 'Prueba con otra búsqueda u otro filtro.',
+  noMusicMore: 'Ve a Inicio para añadir tu música.',
+  fromList: 'Todas las canciones',
+  queuedSome: (songs) => `Se han puesto en cola ${songs} canciones de esta lista`,
+};
+
+export const search: Texts['search'] = {
+  everything: 'Buscar en tu biblioteca',
+  hint: 'Usa las flechas para seleccionar, Intro para reproducir y Esc para volver.',
+  artist: 'Artista',
+  album: 'Álbum',
+  allOf: (count) => `Ver las ${count}`,
+  playlists: 'Listas',
+  type: '¿Qué quieres escuchar?',
+  typeMore: 'Busca canciones, artistas, álbumes, listas, géneros o años.',
+  none: (words) => `No hay resultados para «${words}»`,
+  noneMore: 'Revisa la ortografía o prueba con menos palabras.',
+  results: (words) => `Búsqueda: ${words}`,
+};
+
+export const songList: Texts['songList'] = {
+  move: (song) => `Mover ${song}`,
+  moveHow: 'Arrastra para reordenar o pulsa Alt con ↑ o ↓',
+  toTop: 'Mover al principio',
+  withSelected: (songs) => `Acciones para ${songs}`,
+  clear: 'Quitar la selección',
+  selectedSome: (songs) => `Puedes seleccionar hasta ${songs} canciones a la vez`,
+};

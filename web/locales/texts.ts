@@ -1,0 +1,33 @@
+// The texts of the first screen, in the language of the page. boot.ts loads them before it starts the app.
+import * as english from './en/first.ts';
+import { translate } from './language.ts';
+
+export const {
+  access,
+  charts,
+  common,
+  devices,
+  errors,
+  expiredLink,
+  frame,
+  historySettings,
+  home,
+  login,
+  marks,
+  mixes,
+  movedBanner,
+  nameField,
+  near,
+  party,
+  player,
+  profiles,
+  radio,
+  reasons,
+  routeErrors,
+  search,
+  songList,
+  songMenu,
+  songs,
+  storageBanner,
+  takeover,
+} = translate(english);

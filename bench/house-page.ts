@@ -1,6 +1,5 @@
-// The house page with many machines and many songs: processor time of the browser while somebody looks at it
-// and listens, and of each peer because of it.
-//   node build/bench/house-page.js [MACHINES]
+// Measures the CPU cost of the house page with many machines and songs, in the browser and in each peer.
+// Usage: node build/bench/house-page.js [MACHINES]
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,12 +14,12 @@ import { processorMsOf, type Started, startProgram } from './program.ts';
 const machines = Number(process.argv[2] ?? 24);
 const LOOK_MS = 60_000;
 const SETTLING_MS = 10_000;
-/** Peers have met, elected and counted when they take hardly less than ten seconds before. */
+/** Startup is over when the peers' CPU use is at least this fraction of what it was ten seconds earlier. */
 const SETTLED = 0.9;
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Share of a core that each peer takes, on average. */
+/** The average CPU use of a peer, in percent of a core. */
 async function shareOf(peers: readonly Started[], during: () => Promise<void>): Promise<number> {
   const sum = (): number => peers.reduce((all, { child }) => all + processorMsOf(child), 0);
   const [before, since] = [sum(), performance.now()];
@@ -28,7 +27,7 @@ async function shareOf(peers: readonly Started[], during: () => Promise<void>): 
   return (100 * (sum() - before)) / (performance.now() - since) / peers.length;
 }
 
-/** Time for which the page's own thread was busy: scripts, layout and drawing. */
+/** The time that the page's main thread has spent on scripts, layout and painting. */
 async function busySecondsOf(session: CDPSession): Promise<number> {
   const { metrics } = await session.send('Performance.getMetrics');
   return metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0;

@@ -1,6 +1,6 @@
-// What it takes to close and open a network of a hundred thousand songs: from the command until the machine serves again, and until it finds
-// everything. And to merge two whole states of one house, as the first version left them behind.
-//   node build/bench/replication/network-keys.js [rounds] [songs]
+// Measures closing and opening a network of 100,000 songs: the time until the machine responds, and until it finds all
+// songs again. Also measures merging two full states of one network, as the first release left them.
+// Usage: node build/bench/replication/network-keys.js [rounds] [songs]
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

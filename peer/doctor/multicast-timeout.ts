@@ -41,7 +41,7 @@ export async function measureMulticastTimeout(
       await sleep(ROUND_MS / QUESTIONS);
     }
     const after = countsOf(speakers);
-    if (after.aloud > before.aloud) {
+    if (after.multicast > before.multicast) {
       heardAt = now();
       silent = 0;
     } else if (after.answered > before.answered) silent += 1;
@@ -50,7 +50,7 @@ export async function measureMulticastTimeout(
   return undefined;
 }
 
-const countsOf = (machines: readonly ProbedMachine[]): { readonly aloud: number; readonly answered: number } => ({
-  aloud: machines.reduce((sum, { multicastReplies: aloud }) => sum + aloud.checks.arrived, 0),
+const countsOf = (machines: readonly ProbedMachine[]): { readonly multicast: number; readonly answered: number } => ({
+  multicast: machines.reduce((sum, { multicastReplies: multicast }) => sum + multicast.checks.arrived, 0),
   answered: machines.reduce((sum, { questions }) => sum + questions.arrived, 0),
 });

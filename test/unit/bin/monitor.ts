@@ -135,7 +135,7 @@ t.test('what cannot be read is told with reason and sender', async (t) => {
     '10.99.0.1 too large',
     /malformed/,
   ]);
-  t.equal(why.length, 6, 'a copy by another interface is no trouble');
+  t.equal(why.length, 6, 'a duplicate from another interface is not a rejection');
   const [, copy] = heard.lists().everything as readonly [Entry, Entry];
   t.equal(linesFor(heard.names.of)(copy, 0), '', 'and no line for people');
 });

@@ -8,7 +8,7 @@ import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
 import { inFolder, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
-import { followSpeakerSettings } from '../../peer/speakers/mpv/speaker-switch.ts';
+import { followSpeakerSettings } from '../../peer/speakers/mpv/start.ts';
 import { RendererFinder } from '../../peer/speakers/upnp/finder.ts';
 import { NetworkSpeakers } from '../../peer/speakers/network-speakers.ts';
 import { onAppPassword } from '../start/app-login.ts';

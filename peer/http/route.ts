@@ -9,7 +9,7 @@ import type { Access } from './auth/access.ts';
 import type { PersonLogins } from './auth/login.ts';
 import type { OpenResponses } from './auth/open-responses.ts';
 import type { Outsiders } from './auth/outsiders.ts';
-import type { PlayUrls } from './auth/play-urls.ts';
+import type { PlayUrls } from '../streaming/play-urls.ts';
 import type { EventStreams } from './events.ts';
 import type { LogStreams } from './log-streams.ts';
 

@@ -14,7 +14,7 @@ import { Speaker } from './speaker.ts';
 import type { OutputSource } from './output.ts';
 import { DriverChoice, isSongUrl, type Server, type Sighting } from './driver-choice.ts';
 import { isCutOff } from './driver-isolation.ts';
-import { fetchMedia } from './driver-media.ts';
+import { fetchMedia } from './renderer-media.ts';
 import { DeviceVolume } from './driver-volume.ts';
 import { type Loss, type SongMedia, UpnpOutput } from './renderer-output.ts';
 import type { Renderer } from './renderer.ts';

@@ -5,7 +5,7 @@ import { PeerError } from '../../../lib/errors.ts';
 import type { RendererFormat } from '../../streaming/renderer-format.ts';
 import { goneSignal } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
-import type { Playable } from '../auth/play-urls.ts';
+import type { Playable } from '../../streaming/play-urls.ts';
 import { DLNA_IMAGE_HEADERS } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { coverOf } from './artwork.ts';

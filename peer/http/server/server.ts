@@ -15,7 +15,7 @@ import { PersonLogins } from '../auth/login.ts';
 import { OpenResponses } from '../auth/open-responses.ts';
 import { Origins, PREFLIGHT } from '../auth/origins.ts';
 import { Outsiders } from '../auth/outsiders.ts';
-import { PlayUrls } from '../auth/play-urls.ts';
+import { PlayUrls } from '../../streaming/play-urls.ts';
 import { compressResponse } from './compression.ts';
 import { httpErrorOf, NOTHING_HERE } from '../errors.ts';
 import { EventStreams } from '../events.ts';

@@ -4,11 +4,11 @@
 // renderer from the start, and also gives the song's cover.
 import { randomBytes } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { type FileId, hex, type SongId } from '../../../lib/ids.ts';
-import { PLAY_URL_LIFE_MS, PLAY_URLS_MAX } from '../../../lib/limits.ts';
-import type { Clock, Millis } from '../../../lib/time.ts';
-import type { RendererFormat } from '../../streaming/renderer-format.ts';
-import type { Transcoding } from '../../streaming/ffmpeg/formats.ts';
+import { type FileId, hex, type SongId } from '../../lib/ids.ts';
+import { PLAY_URL_LIFE_MS, PLAY_URLS_MAX } from '../../lib/limits.ts';
+import type { Clock, Millis } from '../../lib/time.ts';
+import type { RendererFormat } from './renderer-format.ts';
+import type { Transcoding } from './ffmpeg/formats.ts';
 
 export interface Playable {
   readonly song: SongId;

@@ -31,8 +31,15 @@ import { mayBeGateway, urlOf } from './http/listen.ts';
 import { type HttpServer, openHttp } from './http/server/server.ts';
 import { damagedDatabase } from './recovery/database-health.ts';
 import { createBatteryCheck } from './recommendations/battery.ts';
+import { type OutputLoader, type RunningOutput, type SpeakerHost, startOutputs } from './speakers/outputs.ts';
+import { createQueueControl } from './speakers/queue-control.ts';
 import { OwnNames } from './transport/own-names.ts';
 import { TrustedLans } from './transport/trusted-lans.ts';
+
+const OUTPUTS: readonly OutputLoader[] = [
+  () => import('./speakers/mpv/start.ts'),
+  () => import('./speakers/upnp/start.ts'),
+];
 
 export class Peer {
   readonly core: Core;
@@ -49,6 +56,7 @@ export class Peer {
   /** The latest session that has started. It may have ended since. */
   #latest: Session | undefined;
   #http: HttpServer | undefined;
+  #outputs: RunningOutput | undefined;
   #stopDiskRecovery: (() => void) | undefined;
 
   /** @throws PeerError DATA_FOLDER_IN_USE, DATA_FOLDER_UNUSABLE, DISK_FULL, PORT_TAKEN, BAD_CODE, BAD_USAGE */
@@ -155,6 +163,17 @@ export class Peer {
       restart: () => this.#current.restart().then(() => this.#music.rescan()),
       onChange: () => this.core.emit('cache'),
     });
+    if (this.#options.runsOutputs) this.#outputs = startOutputs(OUTPUTS, this.speakerHost);
+  }
+
+  get speakerHost(): SpeakerHost {
+    return {
+      core: this.core,
+      queues: createQueueControl(this.core),
+      http: this.#http as HttpServer,
+      servesAt: (address) => ['0.0.0.0', '::', address].includes(this.httpHost ?? '::'),
+      log: this.#options.log,
+    };
   }
 
   /** The settings of this run, and where they came from. */
@@ -179,6 +198,7 @@ export class Peer {
   async stop(): Promise<void> {
     let session: Session | undefined;
     await eachStep([
+      () => this.#outputs?.close(),
       () => unlink(join(this.#options.data, RUNNING_FILE)).catch(() => undefined),
       () => this.core.autoBookmarks.stop(),
       () => this.core.house.time.stop(),

@@ -8,9 +8,6 @@ import { missingInterfaces } from '../options/missing-interfaces.ts';
 import { parseStart, type StartOptions } from '../options/start.ts';
 import { inFolder, version } from '../program.ts';
 import { preferSize } from '../small-heap.ts';
-import { followSpeakerSettings } from '../../peer/speakers/mpv/start.ts';
-import { RendererFinder } from '../../peer/speakers/upnp/finder.ts';
-import { NetworkSpeakers } from '../../peer/speakers/network-speakers.ts';
 import { onAppPassword } from '../start/app-login.ts';
 import { type Console, jsonConsole, peopleConsole } from '../start/console.ts';
 import { onExposure } from '../start/exposure.ts';
@@ -32,20 +29,19 @@ export async function start(folders: readonly string[], options: StartOptions): 
   if (missing) log('trouble', { what: missing });
   let onStopRequest = (): void => undefined;
   const stopRequested = new Promise<void>((resolve) => (onStopRequest = resolve));
-  const peer = await Peer.start({ ...parsed, defaultFolder: musicFolder, onStopRequest, version, log });
+  const peer = await Peer.start({
+    ...parsed,
+    defaultFolder: musicFolder,
+    runsOutputs: true,
+    onStopRequest,
+    version,
+    log,
+  });
   onStopSignal(onStopRequest);
   console.ready(peer, hostName(peer.core.id));
   for (const what of peer.plan.warnings) log('trouble', { what });
   onAppPassword(peer.core, (password) => console.apps(peer, password));
   onExposure(peer.core, (exposure) => console.exposure(exposure));
-  const endSpeaker = followSpeakerSettings(peer, { data: parsed.data, log });
-  const networkSpeakers = new NetworkSpeakers({
-    core: peer.core,
-    data: parsed.data,
-    finder: new RendererFinder(),
-    servesAt: (address) => ['0.0.0.0', '::', address].includes(parsed.http?.host ?? '::'),
-    onTrouble: (why) => log('trouble', { what: 'network speaker', why }),
-  });
   void peer.core
     .session()
     .then(({ catalog }) => catalog.loaded)
@@ -55,7 +51,6 @@ export async function start(folders: readonly string[], options: StartOptions): 
   console.stopping();
   setTimeout(() => process.exit(0), STOP_MS).unref();
   try {
-    await Promise.all([endSpeaker(), networkSpeakers.close()]);
     await peer.stop();
   } catch (error) {
     log('trouble', { what: 'could not stop cleanly', why: String(error) });

@@ -2,7 +2,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Millis } from '../../lib/time.ts';
 import { type Progress, TICK_MS } from '../../lib/music/play-time.ts';
-import { followMpv, placeForSocket } from './mpv.ts';
+import { placeForSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
+import { followMpv } from './mpv.ts';
 import type { FindNext } from './mpv-playlist.ts';
 import type { PlayerName } from './player-names.ts';
 

@@ -1,15 +1,7 @@
 // mpv prints its progress and its errors. A socket tells what it plays, in one JSON text a line. The manual of mpv
 // describes it under "JSON IPC".
-import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { createConnection, type Socket } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import type { Millis } from '../../lib/time.ts';
 import { type FindNext, MpvPlaylist } from './mpv-playlist.ts';
-import { MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
+import { connectToMpv, MpvSocket } from '../../peer/speakers/mpv/mpv-socket.ts';
 import type { Listening } from '../../lib/music/play-time.ts';
 
 /** Hides mpv's lines about tags and sound cards. Our own line says what is played. */
@@ -18,29 +10,6 @@ export const QUIET = '--msg-level=all=error,statusline=status';
 /** Removes the progress line, which mpv leaves behind at its end. */
 export function clearProgress(): void {
   if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
-}
-
-export interface SocketPlace {
-  readonly path: string;
-  remove(): Promise<void>;
-}
-
-/** Time between two tries to connect. mpv opens its socket a tenth of a second after its start. */
-const RETRY_MS: Millis = 50;
-/** Tries before we give up. An mpv in a sandbox has a /tmp of its own, and its socket is never seen here. */
-const RETRIES_MAX = 100;
-
-/** Makes a folder for mpv's socket. The folder is private, since the socket lets anybody run programs through mpv.
- *  @returns undefined if no folder can be made. The song plays all the same. */
-export async function placeForSocket(): Promise<SocketPlace | undefined> {
-  if (process.platform === 'win32')
-    return { path: `\\\\.\\pipe\\spotify-peer-${randomUUID()}`, remove: async () => undefined };
-  try {
-    const folder = await mkdtemp(join(tmpdir(), 'spotify-peer-mpv-'));
-    return { path: join(folder, 'socket'), remove: () => rm(folder, { recursive: true, force: true }) };
-  } catch {
-    return undefined;
-  }
 }
 
 /** Tells `listening` what mpv does, until mpv closes the socket.
@@ -71,18 +40,4 @@ export async function followMpv(
   ['core-idle', 'speed'].forEach((name, id) => mpv.send(['observe_property', id + 1, name]));
   const playlist = findNext && new MpvPlaylist(mpv, findNext);
   await new Promise((resolve) => socket.once('close', resolve));
-}
-
-/** Waits for mpv to open its socket. @returns undefined if it never does */
-export async function connectToMpv(path: string, ended: AbortSignal): Promise<Socket | undefined> {
-  for (let tries = 0; tries < RETRIES_MAX && !ended.aborted; tries++) {
-    const socket = createConnection(path);
-    try {
-      await once(socket, 'connect');
-      return socket;
-    } catch {
-      await pause(RETRY_MS);
-    }
-  }
-  return undefined;
 }

@@ -29,6 +29,8 @@ export interface PeerOptions extends StartRequest {
   readonly programs?: Programs | undefined;
   /** Time before the songs of a machine that went are copied elsewhere. Only tests set it. */
   readonly graceMs?: Millis | undefined;
+  /** Whether to look for network speakers, and to start this computer's speaker if it is on. Default: false. */
+  readonly runsOutputs?: boolean;
   /** Called when somebody runs `stop`. */
   readonly onStopRequest?: (() => void) | undefined;
   readonly version: string;

@@ -12,9 +12,10 @@ export const speakerIdOf = (peer: PeerId): DeviceId => contentId<DeviceId>('devi
 /** "UPnP" and two zero bytes. It identifies a network speaker even when no computer sees it. */
 const NETWORK_SPEAKER_PREFIX = '55506e500000';
 
-/** The device id of a network speaker, which is the same on every computer that sees it. */
-export const networkSpeakerIdOf = (udn: string): DeviceId =>
-  (NETWORK_SPEAKER_PREFIX + contentId('device', 'upnp', udn).slice(NETWORK_SPEAKER_PREFIX.length)) as DeviceId;
+/** The device id of a network speaker, which is the same on every computer that sees it. Ids are stored, so the
+ *  'upnp' in the hash stays for all kinds of renderers. */
+export const networkSpeakerIdOf = (rendererId: string): DeviceId =>
+  (NETWORK_SPEAKER_PREFIX + contentId('device', 'upnp', rendererId).slice(NETWORK_SPEAKER_PREFIX.length)) as DeviceId;
 
 export const isNetworkSpeakerId = (id: DeviceId): boolean => id.startsWith(NETWORK_SPEAKER_PREFIX);
 

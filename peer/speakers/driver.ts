@@ -5,23 +5,21 @@ import type { SongJson } from '../../lib/api/songs.ts';
 import { messageOf } from '../../lib/errors.ts';
 import type { DeviceId, PeerId, SongId } from '../../lib/ids.ts';
 import { SPEAKER_PROBLEM_CHARACTERS_MAX } from '../../lib/limits.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
-import type { Core } from '../core/core.ts';
 import { type NetworkSpeaker, networkSpeakerIdOf, type NetworkSpeakerState } from '../playback/open-devices.ts';
 import type { HouseQueue } from '../playback/remote.ts';
-import type { Client } from '../../bin/client.ts';
 import { Speaker } from './speaker.ts';
 import type { OutputSource } from './output.ts';
+import type { SpeakerHost } from './outputs.ts';
 import { DriverChoice, isSongUrl, type Server, type Sighting } from './driver-choice.ts';
 import { isCutOff } from './driver-isolation.ts';
-import { fetchMedia } from './renderer-media.ts';
+import { createMedia } from './renderer-media.ts';
 import { DeviceVolume } from './driver-volume.ts';
-import { type Loss, type SongMedia, UpnpOutput } from './renderer-output.ts';
+import { type Loss, type SongMedia, RendererOutput } from './renderer-output.ts';
 import type { Renderer } from './renderer.ts';
 
-export interface DriverOptions {
-  readonly core: Core;
-  readonly client: Client;
+export interface DriverOptions extends SpeakerHost {
   /** The speaker has stopped responding. */
   readonly onFailure: () => void;
   readonly onTrouble: (why: string) => void;
@@ -30,7 +28,7 @@ export interface DriverOptions {
 interface Drive {
   readonly end: AbortController;
   readonly ended: Promise<void>;
-  readonly output: () => UpnpOutput | undefined;
+  readonly output: () => RendererOutput | undefined;
 }
 
 /** While the speaker has music. */
@@ -66,13 +64,13 @@ export class Driver implements NetworkSpeaker {
   #restsUntil: Millis = 0;
   #problem: { readonly text: string; readonly expiry: NodeJS.Timeout } | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #work: Promise<void> = Promise.resolve();
+  readonly #work = new SerialQueue();
   #isClosed = false;
   #isChecking = false;
 
   constructor(renderer: Renderer, options: DriverOptions) {
     const { core } = options;
-    this.id = networkSpeakerIdOf(renderer.udn);
+    this.id = networkSpeakerIdOf(renderer.id);
     this.#options = options;
     this.#renderer = renderer;
     this.#choice = new DriverChoice(core.id);
@@ -157,11 +155,11 @@ export class Driver implements NetworkSpeaker {
       }
       await this.#release();
     });
-    return this.#work;
+    return this.#work.settled();
   }
 
   #enqueue(work: () => Promise<void>): void {
-    this.#work = this.#work.then(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
+    this.#work.run(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
   }
 
   #list(): void {
@@ -241,23 +239,23 @@ export class Driver implements NetworkSpeaker {
   }
 
   #start(): void {
-    const { core, client } = this.#options;
+    const { core, queues } = this.#options;
     const renderer = this.#renderer;
     const { isTakeover } = this.#choice;
     const end = new AbortController();
-    let output: UpnpOutput | undefined;
+    let output: RendererOutput | undefined;
     let contentTypes: readonly string[] | undefined;
     const mediaOf = async (song: SongJson, fromSeconds: number): Promise<SongMedia> => {
       contentTypes ??= await renderer.contentTypes();
-      return fetchMedia({ client, renderer, contentTypes }, song, fromSeconds);
+      return createMedia(this.#options, { renderer, contentTypes }, song, fromSeconds);
     };
     const onLoss = (loss: Loss): void => this.#enqueue(async () => (end.signal.aborted ? undefined : this.#lose(loss)));
     const source: OutputSource<SongJson> = {
-      open: async (onEvent) => (output = new UpnpOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss })),
+      open: async (onEvent) => (output = new RendererOutput({ renderer, isTakeover, mediaOf, onEvent, onLoss })),
       trackOf: async (song) => song,
     };
     const ended = new Speaker({
-      client,
+      queues,
       device: this.id,
       source,
       isShared: true,

@@ -1,26 +1,66 @@
-// Asks this computer's peer for the URLs at which a renderer fetches a song and its cover.
+// Creates the URLs at which a renderer fetches a song and its cover from this computer.
+import type { Output } from '../../lib/api/request.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
-import type { Client } from '../../bin/client.ts';
+import { PeerError } from '../../lib/errors.ts';
+import type { SongId } from '../../lib/ids.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Core } from '../core/core.ts';
+import type { Playable, PlayUrls } from '../streaming/play-urls.ts';
+import type { RendererFormat } from '../streaming/renderer-format.ts';
+import type { SpeakerHost } from './outputs.ts';
 import type { SongMedia } from './renderer-output.ts';
 import type { Renderer } from './renderer.ts';
 
-export interface Destination {
-  readonly client: Client;
-  readonly renderer: Pick<Renderer, 'host' | 'localHost'>;
+/** Bandwidth is no concern on a LAN. */
+const MP3_KBPS = 320;
+
+export interface MediaRequest {
+  readonly song: SongId;
+  /** The renderer's IP address. Nobody else may use the URLs. */
+  readonly client: string;
   readonly contentTypes: readonly string[];
+  readonly fromMs: Millis;
+  readonly signal?: AbortSignal;
 }
 
 /** @throws PeerError NEEDS_FFMPEG, NOT_FOUND */
-export async function fetchMedia(
-  { client, renderer, contentTypes }: Destination,
+export async function createRendererPaths(
+  core: Core,
+  playUrls: PlayUrls,
+  { song, client, contentTypes, fromMs, signal }: MediaRequest,
+): Promise<Output<'POST /api/renderer-media'>> {
+  const known = await core.song(song);
+  const { music } = await core.session();
+  const encoding = known && (await music.encoding(song, { signal }));
+  if (!known || !encoding) throw new PeerError('NOT_FOUND', 'there is no such song');
+  const { cover = null } = known;
+  const format = await music.rendererFormat(encoding, { contentTypes, fromMs });
+  // The renderer is told the content type in advance, so the URL must stay with this encoding.
+  const playable = { song: encoding.id, requested: song, exact: true, original: false };
+  const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);
+  return {
+    path: `${url}.${format.suffix}`,
+    coverPath: cover === null ? null : `${url}/cover.jpg`,
+    contentType: format.contentType,
+    startMs: format.startMs,
+  };
+}
+
+/** @throws PeerError NEEDS_FFMPEG, NOT_FOUND */
+export async function createMedia(
+  { core, http }: SpeakerHost,
+  { renderer, contentTypes }: { readonly renderer: Renderer; readonly contentTypes: readonly string[] },
   song: SongJson,
   fromSeconds: number,
 ): Promise<SongMedia> {
-  const { path, coverPath, contentType, startMs } = await client.api('POST /api/renderer-media', {
-    body: { song: song.id, host: renderer.host, contentTypes, fromMs: Math.round(fromSeconds * 1_000) },
+  const { path, coverPath, contentType, startMs } = await createRendererPaths(core, http.playUrls, {
+    song: song.id as SongId,
+    client: renderer.host,
+    contentTypes,
+    fromMs: Math.round(fromSeconds * 1_000),
   });
   // Renderers can't resolve .local names.
-  const origin = Object.assign(new URL(client.url), { hostname: renderer.localHost }).origin;
+  const origin = Object.assign(new URL(http.url), { hostname: renderer.localHost }).origin;
   return {
     url: origin + path,
     contentType,
@@ -31,4 +71,9 @@ export async function fetchMedia(
     album: song.album,
     coverUrl: coverPath === null ? undefined : origin + coverPath,
   };
+}
+
+function conversionTo({ kind, startMs: fromMs }: RendererFormat): Pick<Playable, 'basicWav' | 'transcoding'> {
+  if (kind === 'mp3') return { transcoding: { format: 'mp3', kbps: MP3_KBPS, fromMs } };
+  return kind === 'wav' ? { basicWav: { fromMs } } : {};
 }

@@ -1,4 +1,4 @@
-// Plays songs on a UPnP renderer. Commands only record what is wanted. One loop polls the device and brings it in line,
+// Plays songs on a renderer. Commands only record what is wanted. One loop polls the device and brings it in line,
 // because devices handle overlapping requests badly, and many never send events.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SongJson } from '../../lib/api/songs.ts';
@@ -18,7 +18,7 @@ export type Loss =
   /** Something else is playing on it. */
   { readonly kind: 'taken'; readonly url: string } | { readonly kind: 'failed'; readonly why: string };
 
-export interface UpnpOutputOptions {
+export interface RendererOutputOptions {
   readonly renderer: Renderer;
   /** Whether the device has already played the first song up to the position that is asked for. */
   readonly isTakeover?: boolean;
@@ -79,10 +79,10 @@ const accepts = (action: Promise<void>): Promise<boolean> =>
     (error: unknown) => (isRefusal(error) ? false : Promise.reject(error)),
   );
 
-export class UpnpOutput implements Output<SongJson> {
+export class RendererOutput implements Output<SongJson> {
   /** Positions are coarse, and each seek can be heard. */
   readonly toleranceSeconds: number = 2;
-  readonly #options: UpnpOutputOptions;
+  readonly #options: RendererOutputOptions;
   readonly #renderer: Renderer;
   readonly #position = new Position();
   readonly #running: Promise<void>;
@@ -107,7 +107,7 @@ export class UpnpOutput implements Output<SongJson> {
   #onwardSeconds: number | undefined;
   #failedSongs = 0;
 
-  constructor(options: UpnpOutputOptions) {
+  constructor(options: RendererOutputOptions) {
     this.#options = options;
     this.#renderer = options.renderer;
     this.#isTakingOver = options.isTakeover ?? false;

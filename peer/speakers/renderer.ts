@@ -1,4 +1,6 @@
-// The interface of a UPnP media renderer, such as a network amplifier, a TV or a Sonos.
+// The interfaces that a kind of network output implements. A renderer is a device that fetches and plays a URL, such as
+// a network amplifier, a TV or a Sonos.
+import type { Interface } from '../../discovery/interfaces.ts';
 import type { Millis } from '../../lib/time.ts';
 
 /** A song's URL and metadata, as sent to a renderer. */
@@ -25,8 +27,8 @@ export interface RendererStatus {
  *  doesn't respond, BAD_MESSAGE if its response makes no sense, FORBIDDEN if it doesn't allow remote control, and
  *  UNSUPPORTED if it refuses the action. */
 export interface Renderer {
-  /** The device's unique name, which survives restarts and new addresses. */
-  readonly udn: string;
+  /** Unique among all kinds of renderers, and unchanged by restarts and new addresses. For UPnP it is the UDN. */
+  readonly id: string;
   readonly name: string;
   /** Its IP address. */
   readonly host: string;
@@ -45,4 +47,15 @@ export interface Renderer {
   /** In percent of the device's own scale; undefined if it has no volume control. */
   volume(): Promise<number | undefined>;
   setVolume(percent: number): Promise<void>;
+}
+
+export interface RendererFinder {
+  /** Emitted for a new renderer, and again whenever its address or name changes. */
+  on(event: 'found', listener: (renderer: Renderer) => void): unknown;
+  on(event: 'lost', listener: (id: string) => void): unknown;
+  /** Searches on these interfaces only, and loses the renderers on others. It opens no socket before this call. */
+  setInterfaces(interfaces: readonly Interface[]): void;
+  /** Loses a renderer that has stopped responding, until it is found again. */
+  forget(id: string): void;
+  close(): Promise<void>;
 }

@@ -1,20 +1,21 @@
 // A speaker follows the house's queues as an open web page does, and plays them through an output.
+import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { QueueJson, QueuePageJson } from '../../lib/api/playback.ts';
-import type { Input } from '../../lib/api/request.ts';
+import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
 import type { SongJson } from '../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../lib/errors.ts';
-import type { DeviceId } from '../../lib/ids.ts';
+import type { DeviceId, SongId } from '../../lib/ids.ts';
 import type { EntryId } from '../../lib/music/queue-edits.ts';
 import * as follower from '../../lib/playback/follower.ts';
+import { SerialQueue } from '../../lib/serial-queue.ts';
 import { type Millis, systemClock } from '../../lib/time.ts';
-import type { Client } from '../../bin/client.ts';
 import { Listening, TICK_MS } from '../../lib/music/play-time.ts';
 import { KeepInStep } from './keep-in-step.ts';
 import type { Output, OutputEvent, OutputSource, Place } from './output.ts';
+import type { QueueControl } from './queue-control.ts';
 
 export interface SpeakerOptions<Track> {
-  readonly client: Client;
+  readonly queues: QueueControl;
   readonly device: DeviceId;
   readonly source: OutputSource<Track>;
   /** Other computers can take the device over. The caller then lists it, and decides whether its music goes on. */
@@ -24,7 +25,7 @@ export interface SpeakerOptions<Track> {
   readonly onTrouble: (why: string) => void;
 }
 
-/** Pause before the next try, when the peer does not answer or the output has ended. */
+/** Pause before the next try, when the output has ended. */
 const PAUSE_MS: Millis = 1_000;
 /** Pause before the next try when mpv does not start, which usually lasts until somebody repairs it. */
 const RETRY_MPV_MS: Millis = 10_000;
@@ -34,8 +35,6 @@ const EXACT_SECONDS = 0.03;
 const STEP_MS: Millis = 200;
 /** A song that stops this long before its end was cut off. The lengths of some formats are estimates. */
 const CUT_OFF_SECONDS = 3;
-
-type QueueUpdate = NonNullable<Input<'POST /api/queues/:person/:id'>['body']>;
 
 /** The song that sounds here. */
 interface Playing {
@@ -53,7 +52,7 @@ interface Playing {
 export class Speaker<Track> {
   readonly #options: SpeakerOptions<Track>;
   #output: Output<Track> | undefined;
-  /** Ends the event stream, which is what lists this speaker as a device. Undefined while there is none. */
+  /** Stops following changes and removes this speaker from the devices. Undefined while it isn't following. */
   #listing: AbortController | undefined;
   #playing: Playing | undefined;
   #isPaused = false;
@@ -61,7 +60,7 @@ export class Speaker<Track> {
   #lateMs: Millis = 0;
   readonly #offsets = new follower.OffsetThrottle();
   /** Work that runs now. Each change of the house waits for the one before. */
-  #work: Promise<void> = Promise.resolve();
+  readonly #work = new SerialQueue();
   #isLooking = false;
   /** The output has finished the song, and that news is waiting for its turn. */
   #isSongOver = false;
@@ -83,7 +82,7 @@ export class Speaker<Track> {
     while (!signal.aborted) {
       let pauseMs = PAUSE_MS;
       try {
-        await this.#work;
+        await this.#work.settled();
         await this.#open();
         reported = undefined;
         await this.#serve(signal);
@@ -96,28 +95,23 @@ export class Speaker<Track> {
     }
     clearInterval(ticks);
     clearInterval(steps);
-    await this.#work;
+    await this.#work.settled();
     if (!isShared) await this.#endAlone();
     await this.#output?.close();
   }
 
   /** Lists this speaker as a device and follows changes, until `signal` aborts or the output cannot be reopened. */
   async #serve(signal: AbortSignal): Promise<void> {
-    const { client, device, isShared } = this.#options;
-    const listing = new AbortController();
-    this.#listing = listing;
-    try {
-      const news = await client.follow('GET /api/events', {
-        query: isShared ? {} : { device, type: 'speaker' },
-        signal: AbortSignal.any([signal, listing.signal]),
-      });
-      this.#look();
-      for await (const _ of news) this.#look();
-    } catch (error) {
-      if (!listing.signal.aborted) throw error;
-    } finally {
-      this.#listing = undefined;
-    }
+    const { queues, device, isShared } = this.#options;
+    this.#listing = new AbortController();
+    const ended = AbortSignal.any([signal, this.#listing.signal]);
+    const unsubscribe = queues.onChange(() => this.#look());
+    const disconnect = isShared ? undefined : queues.connect(device);
+    this.#look();
+    if (!ended.aborted) await once(ended, 'abort');
+    this.#listing = undefined;
+    unsubscribe();
+    disconnect?.();
   }
 
   /** Music that nobody can hear any more waits. */
@@ -138,7 +132,7 @@ export class Speaker<Track> {
   }
 
   #enqueue(work: () => Promise<void>): void {
-    this.#work = this.#work.then(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
+    this.#work.run(work).catch((error: unknown) => this.#options.onTrouble(messageOf(error)));
   }
 
   /** Drops news of a song if somebody has chosen another one meanwhile. */
@@ -150,22 +144,12 @@ export class Speaker<Track> {
   }
 
   async #follow(): Promise<void> {
-    const { client, device } = this.#options;
+    const { queues, device } = this.#options;
     const output = await this.#open().catch(() => undefined);
     // run() tries again, and reports why the output does not open.
     if (!output) return this.#listing?.abort();
-    const pageOf = (params: QueueJson): Promise<QueuePageJson> =>
-      client.api('GET /api/queues/:person/:id/entries', { params, query: { limit: 0 } });
-    // Most changes concern the queue that is already playing, so asking for it at once saves a round trip.
-    const [queues, known, likely] = await Promise.all([
-      client.api('GET /api/queues'),
-      client.api('GET /api/devices/:id', { params: { id: device } }),
-      this.#playing && pageOf(this.#playing.queue).catch(() => undefined),
-    ]);
-    const followed = queues.find(({ devices }) => devices.includes(device));
-    if (!followed?.playing) return this.#pause();
-    const queue = likely?.devices.includes(device) ? likely : await pageOf(followed);
-    if (!queue.playing || !queue.song || queue.entry === null) return this.#pause();
+    const [queue, known] = await Promise.all([queues.playingOn(device), queues.settingsOf(device)]);
+    if (!queue?.song || queue.entry === null) return this.#pause();
     if (output.mixer) output.mixer.volume = (known.volume ?? 100) / 100;
     this.#lateMs = known.lateMs;
     // The entry gets a new id when an app or an older computer saves the whole queue again.
@@ -232,8 +216,7 @@ export class Speaker<Track> {
   /** Tells now and then how far the sound is off. */
   #tellStep(offMs: Millis): void {
     if (!this.#offsets.shouldReport(offMs, systemClock.now())) return;
-    const { client, device } = this.#options;
-    client.api('POST /api/devices/:id/step', { params: { id: device }, body: { offMs } }).catch(() => undefined);
+    this.#options.queues.reportOffset(this.#options.device, offMs);
   }
 
   #pause(): void {
@@ -247,7 +230,7 @@ export class Speaker<Track> {
   }
 
   #begin(queue: QueuePageJson, entry: EntryId, song: SongJson): void {
-    const { client, device } = this.#options;
+    const { queues, device } = this.#options;
     this.#playing?.listening.leave();
     const listening = new Listening({
       durationMs: song.durationMs,
@@ -255,9 +238,7 @@ export class Speaker<Track> {
       record: (kind, listened) => {
         // Another device of the queue records for all.
         if (!follower.isPrimary(queue.devices, device)) return;
-        client
-          .api(`POST /api/${kind}`, { body: { profile: queue.person, song: song.id, ...listened } })
-          .catch(() => undefined);
+        queues.record(kind, queue.person, song.id as SongId, listened).catch(() => undefined);
       },
     });
     this.#playing = { queue, entry, song, next: undefined, listening, step: new KeepInStep(), restarts: 0 };
@@ -372,7 +353,11 @@ export class Speaker<Track> {
   async #tellSong(): Promise<void> {
     const place = await this.#output?.place();
     const { entry, song } = this.#playing ?? {};
-    await this.#tell({ entry, song: song?.id, ...(place ? this.#placeOf(place) : { positionMs: 0 }) });
+    await this.#tell({
+      entry,
+      song: song?.id as SongId | undefined,
+      ...(place ? this.#placeOf(place) : { positionMs: 0 }),
+    });
   }
 
   async #end(): Promise<void> {
@@ -385,11 +370,6 @@ export class Speaker<Track> {
   /** Tells the house what happened by itself. */
   async #tell(place: QueueUpdate): Promise<void> {
     const queue = this.#playing?.queue;
-    if (queue === undefined) return;
-    await this.#options.client
-      .api('POST /api/queues/:person/:id', { params: queue, body: place })
-      .catch((error: unknown) => {
-        if (codeOf(error) !== 'NO_PEER') throw error;
-      });
+    if (queue) await this.#options.queues.update(queue, place);
   }
 }

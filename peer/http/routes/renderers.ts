@@ -2,10 +2,9 @@
 import { isIP, SocketAddress } from 'node:net';
 import type { rendererRoutes } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
-import type { RendererFormat } from '../../streaming/renderer-format.ts';
+import { createRendererPaths } from '../../speakers/renderer-media.ts';
 import { goneSignal } from '../audio.ts';
 import { addressOf } from '../auth/origins.ts';
-import type { Playable } from '../../streaming/play-urls.ts';
 import { DLNA_IMAGE_HEADERS } from '../dlna.ts';
 import type { Handlers } from '../route.ts';
 import { coverOf } from './artwork.ts';
@@ -13,26 +12,12 @@ import { found } from '../shared.ts';
 
 /** Fits DLNA's profile for small pictures, which allows 640 by 480 pixels. */
 const COVER_SIDE = 480;
-/** Bandwidth is no concern on a LAN. */
-const MP3_KBPS = 320;
 
 export const rendererHandlers: Handlers<typeof rendererRoutes> = {
   'POST /api/renderer-media': async ({ body, core, playUrls, reply }) => {
     const { song, contentTypes, fromMs = 0 } = body;
     const client = clientAddressOf(body.host);
-    const { cover = null } = found(await core.song(song), 'song');
-    const { music } = await core.session();
-    const encoding = found((await music.encoding(song, { signal: goneSignal(reply) })) ?? null, 'song');
-    const format = await music.rendererFormat(encoding, { contentTypes, fromMs });
-    // The renderer is told the content type in advance, so the URL must stay with this encoding.
-    const playable = { song: encoding.id, requested: song, exact: true, original: false };
-    const { url } = playUrls.create({ ...playable, ...conversionTo(format), renderer: { format, cover } }, client);
-    return {
-      path: `${url}.${format.suffix}`,
-      coverPath: cover === null ? null : `${url}/cover.jpg`,
-      contentType: format.contentType,
-      startMs: format.startMs,
-    };
+    return createRendererPaths(core, playUrls, { song, contentTypes, fromMs, client, signal: goneSignal(reply) });
   },
 
   'GET /play/:key/cover.jpg': async ({ params, core, playUrls, thumbnails, request, reply }) => {
@@ -47,9 +32,4 @@ function clientAddressOf(host: string): string {
   const version = isIP(host);
   if (version === 0) throw new PeerError('BAD_USAGE', "host must be the renderer's IP address");
   return new SocketAddress({ address: host, family: version === 4 ? 'ipv4' : 'ipv6' }).address.replace(/^::ffff:/, '');
-}
-
-function conversionTo({ kind, startMs: fromMs }: RendererFormat): Pick<Playable, 'basicWav' | 'transcoding'> {
-  if (kind === 'mp3') return { transcoding: { format: 'mp3', kbps: MP3_KBPS, fromMs } };
-  return kind === 'wav' ? { basicWav: { fromMs } } : {};
 }

@@ -42,6 +42,7 @@ export interface HttpServer {
   readonly port: number;
   /** Address that works from this machine: 'http://127.0.0.1:7700'. */
   readonly url: string;
+  readonly playUrls: PlayUrls;
   /** A whole link that logs one browser in, once, for a quarter of an hour. */
   loginLink(): string;
   close(): Promise<void>;
@@ -145,6 +146,7 @@ export async function openHttp({
   return {
     port: bound.port,
     url,
+    playUrls,
     loginLink: () => url + access.createLoginLink().url,
     close: async () => {
       events.close();

@@ -1,7 +1,7 @@
 // What every call of the Subsonic protocol gets, and may answer.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Core } from '../../core/core.ts';
-import type { PlayUrls } from '../auth/play-urls.ts';
+import type { PlayUrls } from '../../streaming/play-urls.ts';
 import type { Content } from './response.ts';
 import type { Listener } from './login.ts';
 import type { Parameters } from './parameters.ts';

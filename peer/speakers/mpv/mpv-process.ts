@@ -6,9 +6,7 @@ import { createInterface } from 'node:readline';
 import type { Duplex, Readable } from 'node:stream';
 import { messageOf, PeerError } from '../../../lib/errors.ts';
 import type { Millis } from '../../../lib/time.ts';
-import { connectToMpv, placeForSocket } from '../../../bin/player/mpv.ts';
-import { printable } from '../../../bin/output/text.ts';
-import { type MpvNews, MpvSocket } from './mpv-socket.ts';
+import { connectToMpv, type MpvNews, MpvSocket, placeForSocket } from './mpv-socket.ts';
 
 /** Print errors and nothing else. With `--no-terminal`, mpv would fail without saying why. */
 const ERRORS_ONLY = ['--msg-level=all=error', '--input-terminal=no'];
@@ -101,7 +99,7 @@ function reasonForExit(child: ChildProcess): Promise<string> {
   // mpv prints errors in its options to stdout, and the dynamic linker prints to stderr.
   for (const output of [child.stdout, child.stderr] as Readable[]) {
     createInterface(output).on('line', (line) => {
-      if (line.trim() !== '') errors = [...errors, printable(line.trim())].slice(-ERROR_LINES);
+      if (line.trim() !== '') errors = [...errors, line.trim().replace(/\p{Cc}/gu, ' ')].slice(-ERROR_LINES);
     });
   }
   return new Promise((resolve) => {

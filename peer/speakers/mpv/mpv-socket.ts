@@ -1,6 +1,14 @@
 // Questions to mpv, and what it tells of itself: one JSON text a line. The manual of mpv has them under "JSON IPC".
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { createConnection, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Millis } from '../../../lib/time.ts';
 
 /** An event from mpv. `playlist_entry_id` names the track. */
 export interface MpvNews {
@@ -56,4 +64,41 @@ export class MpvSocket {
   close(): void {
     this.#socket.destroy();
   }
+}
+
+export interface SocketPlace {
+  readonly path: string;
+  remove(): Promise<void>;
+}
+
+/** Time between two tries to connect. mpv opens its socket a tenth of a second after its start. */
+const RETRY_MS: Millis = 50;
+/** Tries before we give up. An mpv in a sandbox has a /tmp of its own, and its socket is never seen here. */
+const RETRIES_MAX = 100;
+
+/** Makes a folder for mpv's socket. The folder is private, since the socket lets anybody run programs through mpv.
+ *  @returns undefined if no folder can be made. The song plays all the same. */
+export async function placeForSocket(): Promise<SocketPlace | undefined> {
+  if (process.platform === 'win32')
+    return { path: `\\\\.\\pipe\\spotify-peer-${randomUUID()}`, remove: async () => undefined };
+  try {
+    const folder = await mkdtemp(join(tmpdir(), 'spotify-peer-mpv-'));
+    return { path: join(folder, 'socket'), remove: () => rm(folder, { recursive: true, force: true }) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Waits for mpv to open its socket. @returns undefined if it never does */
+export async function connectToMpv(path: string, ended: AbortSignal): Promise<Socket | undefined> {
+  for (let tries = 0; tries < RETRIES_MAX && !ended.aborted; tries++) {
+    const socket = createConnection(path);
+    try {
+      await once(socket, 'connect');
+      return socket;
+    } catch {
+      await pause(RETRY_MS);
+    }
+  }
+  return undefined;
 }

@@ -1,11 +1,14 @@
 // A speaker that plays through this computer's sound card, with mpv.
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { codeOf, messageOf } from '../../../lib/errors.ts';
+import type { SongId } from '../../../lib/ids.ts';
 import { gainOf } from '../../../lib/music/loudness.ts';
+import type { SpeakerHost } from '../outputs.ts';
 import { Speaker, type SpeakerOptions } from '../speaker.ts';
 import { Mpv, type Track } from './mpv.ts';
 
-export interface MpvSpeakerOptions extends Omit<SpeakerOptions<Track>, 'isShared' | 'source'> {
+export interface MpvSpeakerOptions extends Omit<SpeakerOptions<Track>, 'isShared' | 'queues' | 'source'> {
+  readonly host: SpeakerHost;
   /** Path of mpv. */
   readonly program: string;
   /** Options of mpv, such as `--audio-device`. */
@@ -15,21 +18,23 @@ export interface MpvSpeakerOptions extends Omit<SpeakerOptions<Track>, 'isShared
 /** mpv fails on this at once, so the queue moves on as it does after any song that cannot be played. */
 const UNPLAYABLE = 'null://';
 
-export function mpvSpeaker({ program, arguments: more = [], ...options }: MpvSpeakerOptions): Speaker<Track> {
-  const { client, onTrouble } = options;
+export function mpvSpeaker({ host, program, arguments: more = [], ...options }: MpvSpeakerOptions): Speaker<Track> {
+  const { core, queues, http } = host;
   async function trackOf(song: SongJson, previous?: SongJson): Promise<Track> {
     const gainDb = gainOf(song, previous);
     try {
-      const { url } = await client.api('POST /api/play', { body: { song: song.id } });
-      return { url: new URL(url, client.url).href, gainDb };
+      await (await core.session()).music.checkDecodable(song.id as SongId, undefined);
+      const { url } = http.playUrls.create({ song: song.id as SongId, original: false });
+      return { url: new URL(url, http.url).href, gainDb };
     } catch (error) {
       if (codeOf(error) !== 'NEEDS_FFMPEG') throw error;
-      onTrouble(`${song.title}: ${messageOf(error)}`);
+      options.onTrouble(`${song.title}: ${messageOf(error)}`);
       return { url: UNPLAYABLE, gainDb };
     }
   }
   return new Speaker({
     ...options,
+    queues,
     source: { open: (onEvent) => Mpv.open({ program, arguments: more, onEvent }), trackOf },
   });
 }

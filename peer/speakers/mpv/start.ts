@@ -1,40 +1,48 @@
 // Turns this computer's speaker on and off as its settings change.
 import { messageOf } from '../../../lib/errors.ts';
-import type { Log } from '../../../lib/log.ts';
 import { findMpv } from '../../../lib/programs.ts';
-import type { Peer } from '../../peer.ts';
+import { SerialQueue } from '../../../lib/serial-queue.ts';
+import { speakerIdOf } from '../../playback/open-devices.ts';
+import type { RunningOutput, SpeakerHost } from '../outputs.ts';
 
-/** A speaker that can't start is only a warning: the computer still shares its music.
- *  @returns a function that stops the speaker for good */
-export function followSpeakerSettings(
-  peer: Peer,
-  { data, log }: { readonly data: string; readonly log: Log },
-): () => Promise<void> {
-  const { computer } = peer.core;
-  let stop: (() => Promise<void>) | undefined;
-  let switching = Promise.resolve();
-  let isEnded = false;
+export function start(host: SpeakerHost): RunningOutput {
+  const { core, log } = host;
+  const switches = new SerialQueue();
+  let running: { readonly end: AbortController; readonly ended: Promise<void> } | undefined;
+  let isClosed = false;
 
   const onTrouble = (why: string): void => {
     log('trouble', { what: 'speaker', why });
-    computer.reportSpeakerProblem(why);
+    core.computer.reportSpeakerProblem(why);
   };
   const apply = async (): Promise<void> => {
-    const stopping = stop?.();
-    stop = undefined;
-    await stopping;
-    const { speaker } = computer;
-    if (speaker === undefined || isEnded) return;
-    const { startSpeaker } = await import('./start-speaker.ts');
-    stop = await startSpeaker(peer, { ...speaker, data, program: await findMpv(), onTrouble });
+    const previous = running;
+    running = undefined;
+    previous?.end.abort();
+    await previous?.ended;
+    const settings = core.computer.speaker;
+    if (settings === undefined || isClosed) return;
+    // Most computers are not speakers, so this code is only loaded when it is needed.
+    const { mpvSpeaker } = await import('./mpv-speaker.ts');
+    const speaker = mpvSpeaker({
+      host,
+      device: speakerIdOf(core.id),
+      program: await findMpv(),
+      arguments: settings.soundCard === undefined ? [] : [`--audio-device=${settings.soundCard}`],
+      now: () => core.house.time.now(),
+      onTrouble,
+    });
+    const end = new AbortController();
+    running = { end, ended: speaker.run(end.signal) };
   };
-  const applyInTurn = (): Promise<void> =>
-    (switching = switching.then(apply).catch((error: unknown) => onTrouble(messageOf(error))));
+  const applyInTurn = (): Promise<void> => switches.run(apply).catch((error: unknown) => onTrouble(messageOf(error)));
 
-  computer.onSpeakerChange = applyInTurn;
+  core.computer.onSpeakerChange = applyInTurn;
   void applyInTurn();
-  return () => {
-    isEnded = true;
-    return applyInTurn();
+  return {
+    close() {
+      isClosed = true;
+      return applyInTurn();
+    },
   };
 }

@@ -7,7 +7,7 @@ import { RENDERERS_MAX, RENDERERS_PENDING_MAX, RENDERERS_PER_HOST_MAX } from '..
 import { type Clock, type Millis, systemClock } from '../../../lib/time.ts';
 import { type Description, fetchDescription, type Source } from './description.ts';
 import { urlAt } from './http.ts';
-import type { Renderer } from '../renderer.ts';
+import type { Renderer, RendererFinder } from '../renderer.ts';
 import { SoapRenderer } from './soap-renderer.ts';
 import { isSonosFollower } from './sonos.ts';
 import { readAnnouncement, SEARCH, SSDP_GROUP } from './ssdp.ts';
@@ -49,7 +49,7 @@ function refreshAfterMs({ description }: Entry): Millis {
 }
 
 /** Emits `found` for a new renderer, and again whenever its address, URLs or name change. */
-export class RendererFinder extends EventEmitter<{ found: [Renderer]; lost: [udn: string] }> {
+export class SsdpFinder extends EventEmitter<{ found: [Renderer]; lost: [udn: string] }> implements RendererFinder {
   readonly #clock: Clock;
   readonly #openSocket: (interfaces: readonly Interface[]) => SsdpSocket;
   #entries: Entry[] = [];

@@ -21,7 +21,7 @@ const STATES: ReadonlyMap<string, State> = new Map([
 const urlOf = (text = ''): string => (text === 'NOT_IMPLEMENTED' ? '' : text.replaceAll('&amp;', '&'));
 
 export class SoapRenderer implements Renderer {
-  readonly udn: string;
+  readonly id: string;
   readonly name: string;
   readonly host: string;
   readonly localHost: string;
@@ -30,7 +30,7 @@ export class SoapRenderer implements Renderer {
   #contentTypes: readonly string[] | undefined;
 
   constructor(device: Description) {
-    this.udn = device.udn;
+    this.id = device.udn;
     this.name = device.name;
     this.host = device.host;
     this.localHost = device.localHost;

@@ -7,7 +7,6 @@ import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
 import { delimiter, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { Client } from '../../../bin/client.ts';
 import { mpvSpeaker } from '../../../peer/speakers/mpv/mpv-speaker.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
 import { findProgram } from '../../../lib/programs.ts';
@@ -218,7 +217,7 @@ await t.test('a queued song that cannot be read is reported, and the album plays
 await t.test('a speaker plays two tracks of a cue sheet as the image, sample for sample', withBoth, async (t) => {
   // The rate of the speaker's output, so that the samples are not converted.
   const rate = 48_000;
-  const { peer, data, songs, samples } = await cueAlbum(t, rate);
+  const { peer, songs, samples } = await cueAlbum(t, rate);
   const expected = samples.subarray(0, ((THIRD_TRACK_FRAMES * rate) / 75) * SAMPLE_BYTES);
   // mpv starts this file afresh whenever it reopens its output.
   const output = join(t.testdir(), 'pcm');
@@ -229,21 +228,26 @@ await t.test('a speaker plays two tracks of a cue sheet as the image, sample for
   const after = async ({ signal }: AbortController) => signal.aborted || once(signal, 'abort');
   const audio = peer.core.audio.bind(peer.core);
   peer.core.audio = (id, request) => after(queued).then(() => audio(id, request));
-  const client = await Client.local(data);
-  const api = client.api.bind(client) as (route: string, input?: { body?: { song?: string } }) => Promise<unknown>;
-  const heldApi: typeof api = async (route, input) => {
-    if (queued.signal.aborted) await after(recorded);
-    const answer = await api(route, input);
-    if (route === 'POST /api/play' && input?.body?.song === songs[1]?.id) queued.abort();
-    return answer;
+  const host = peer.speakerHost;
+  const { playUrls } = host.http;
+  const create = playUrls.create.bind(playUrls);
+  playUrls.create = (playable) => {
+    if (playable.song === songs[1]?.id) queued.abort();
+    return create(playable);
   };
-  client.api = heldApi as Client['api'];
+  const held = async <T>(call: () => Promise<T>): Promise<T> => {
+    if (queued.signal.aborted) await after(recorded);
+    return call();
+  };
+  const { playingOn, update } = host.queues;
+  host.queues.playingOn = (device) => held(() => playingOn(device));
+  host.queues.update = (queue, change) => held(() => update(queue, change));
 
   const { remote } = peer.core;
   const device = contentId<DeviceId>('kitchen');
   const end = new AbortController();
   const ended = mpvSpeaker({
-    client,
+    host,
     device,
     program: mpv,
     arguments: pcmOptions(output),

@@ -2,7 +2,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { Client } from '../../../bin/client.ts';
 import { Speaker } from '../../../peer/speakers/speaker.ts';
 import type { Output, OutputEvent } from '../../../peer/speakers/output.ts';
 import { contentId, type DeviceId, type SongId } from '../../../lib/ids.ts';
@@ -45,7 +44,7 @@ t.test("the next song is not moved to the former one's position", async (t) => {
   await remote.change({ who: profileNamed('Anna'), device }, queue);
   const end = new AbortController();
   const ended = new Speaker({
-    client: await Client.local(folders.data),
+    queues: peer.speakerHost.queues,
     device,
     source: { open, trackOf: async (song) => song },
     now: () => house.time.now(),

@@ -35,13 +35,7 @@ async function start(t: Test) {
   const songs = TITLES.map((title) => all.find((song) => song.title === title)?.id as SongId);
   const mock = await MockRenderer.start(t);
   const finder = Object.assign(new EventEmitter(), { setInterfaces() {}, forget() {}, async close() {} });
-  const speakers = new NetworkSpeakers({
-    core: peer.core,
-    data: folders.data,
-    finder: finder as never,
-    servesAt: () => true,
-    onTrouble() {},
-  });
+  const speakers = new NetworkSpeakers(peer.speakerHost, finder);
   t.teardown(() => speakers.close());
   finder.emit('found', await mock.connect());
   const id = networkSpeakerIdOf(mock.udn);

@@ -137,7 +137,7 @@ await t.test('without ffmpeg, every way to play a WavPack track says what is mis
     house: { time },
     remote,
   } = listener.core;
-  const speaker = { client, device, program: mpv, arguments: ['--ao=null'], now: () => time.now() };
+  const speaker = { host: listener.speakerHost, device, program: mpv, arguments: ['--ao=null'], now: () => time.now() };
   const end = new AbortController();
   const ended = mpvSpeaker({ ...speaker, onTrouble: (why) => troubles.push(why) }).run(end.signal);
   t.teardown(() => end.abort());

@@ -2,7 +2,7 @@
 import t, { type Test } from 'tap';
 import type { OutputEvent } from '../../../peer/speakers/output.ts';
 import { Position } from '../../../peer/speakers/renderer-position.ts';
-import { type Loss, UpnpOutput } from '../../../peer/speakers/renderer-output.ts';
+import { type Loss, RendererOutput } from '../../../peer/speakers/renderer-output.ts';
 import type { Media, Renderer, RendererStatus } from '../../../peer/speakers/renderer.ts';
 import type { SongJson } from '../../../lib/api/songs.ts';
 import { PeerError } from '../../../lib/errors.ts';
@@ -42,7 +42,7 @@ function start(t: Test, { refuses = [] as string[], canStartLate = true, isTakeo
     stop: () => act('stop', { state: 'stopped', seconds: 0 }),
     seek: (seconds: number) => act('seek', { seconds }, seconds),
   } as Renderer;
-  const output = new UpnpOutput({
+  const output = new RendererOutput({
     renderer,
     isTakeover,
     mediaOf: async ({ id }, fromSeconds) => {

@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
-import { Client } from '../../../../bin/client.ts';
 import { mpvSpeaker } from '../../../../peer/speakers/mpv/mpv-speaker.ts';
 import type { SongJson } from '../../../../lib/api/songs.ts';
 import { contentId, type DeviceId, type SongId } from '../../../../lib/ids.ts';
@@ -34,7 +33,7 @@ t.test('a loudspeaker', { skip: program === '' && 'mpv is not installed' }, asyn
   );
   const troubles: string[] = [];
   const speaker = mpvSpeaker({
-    client: await Client.local(data),
+    host: peer.speakerHost,
     device: KITCHEN,
     program,
     arguments: ['--ao=null'],
@@ -98,7 +97,7 @@ t.test('a speaker continues with another encoding', { skip: program === '' && 'm
   const log = join(own.data, 'mpv.log');
   const end = new AbortController();
   const ended = mpvSpeaker({
-    client: await Client.local(own.data),
+    host: peer.speakerHost,
     device: KITCHEN,
     program,
     // Without a buffer or retries, mpv notices at once that its stream has broken off.
@@ -138,10 +137,9 @@ t.test(
     const BROKEN = 'echo "cannot open libass.so.9" >&2; exit 127';
     const path = await writeScript(join(music, 'mpv'), BROKEN);
     const troubles: string[] = [];
-    const client = await Client.local(data);
     const run = (): (() => Promise<void>) => {
       const end = new AbortController();
-      const options = { client, device: KITCHEN, program: path, now: () => peer.core.house.time.now() };
+      const options = { host: peer.speakerHost, device: KITCHEN, program: path, now: () => peer.core.house.time.now() };
       const ended = mpvSpeaker({ ...options, onTrouble: (why) => troubles.push(why) }).run(end.signal);
       t.teardown(() => end.abort());
       return () => (end.abort(), ended);

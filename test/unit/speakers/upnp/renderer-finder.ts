@@ -3,7 +3,7 @@ import { EventEmitter, once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import t, { type Test } from 'tap';
 import type { Source } from '../../../../peer/speakers/upnp/description.ts';
-import { RendererFinder } from '../../../../peer/speakers/upnp/finder.ts';
+import { SsdpFinder } from '../../../../peer/speakers/upnp/finder.ts';
 import type { Renderer } from '../../../../peer/speakers/renderer.ts';
 import { LOOPBACK } from '../../../../discovery/interfaces.ts';
 import { RENDERERS_PER_HOST_MAX } from '../../../../lib/limits.ts';
@@ -23,7 +23,7 @@ class FakeSocket extends EventEmitter {
 class Network {
   readonly socket = new FakeSocket();
   readonly clock = new ManualClock();
-  readonly finder = new RendererFinder({ clock: this.clock, openSocket: () => this.socket });
+  readonly finder = new SsdpFinder({ clock: this.clock, openSocket: () => this.socket });
   readonly events: string[] = [];
   readonly #t: Test;
 
@@ -66,7 +66,7 @@ t.test('a renderer is found once, and lost when it says byebye from its own addr
   const mock = await MockRenderer.start(t);
   t.equal(network.socket.searches, 1);
   network.notify(mock.source, 'alive');
-  t.match(await network.find(mock), { udn: mock.udn, host: '127.0.0.1', localHost: '127.0.0.1' });
+  t.match(await network.find(mock), { id: mock.udn, host: '127.0.0.1', localHost: '127.0.0.1' });
   network.answer(mock.source);
   network.notify({ ...mock.source, host: '127.0.0.2' }, 'byebye');
   await network.settle();

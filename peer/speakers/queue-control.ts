@@ -1,0 +1,69 @@
+// The access that a speaker has to the queues. A web app does the same through the HTTP API.
+import type { ApiEventKind } from '../../lib/api/events.ts';
+import type { QueueJson, QueuePageJson, QueueUpdate } from '../../lib/api/playback.ts';
+import type { DeviceId, SongId } from '../../lib/ids.ts';
+import type { Listened } from '../../lib/music/play-time.ts';
+import type { Millis } from '../../lib/time.ts';
+import type { Core } from '../core/core.ts';
+import { isNetworkSpeakerId } from '../playback/open-devices.ts';
+import { queuePageJson } from '../playback/queue-json.ts';
+import { profileNamed } from '../user-data/base/profile.ts';
+import { Viewer } from '../user-data/viewer.ts';
+
+export interface QueueControl {
+  /** Calls `listener` whenever a queue, a song or a device may have changed. @returns a function that unsubscribes */
+  onChange(listener: () => void): () => void;
+  /** Lists a speaker of this computer as a device. @returns a function that removes it */
+  connect(device: DeviceId): () => void;
+  /** Undefined unless a queue is playing on the device. */
+  playingOn(device: DeviceId): Promise<QueuePageJson | undefined>;
+  settingsOf(device: DeviceId): Promise<{ readonly volume?: number | undefined; readonly lateMs: Millis }>;
+  update(queue: Pick<QueueJson, 'person' | 'id'>, update: QueueUpdate): Promise<unknown>;
+  record(kind: 'plays' | 'skips', person: string, song: SongId, listened: Listened): Promise<unknown>;
+  reportOffset(device: DeviceId, offMs: Millis): void;
+}
+
+/** A scan emits events constantly, and a speaker queries its output after each notification. */
+const THROTTLE_MS: Millis = 500;
+/** A speaker has to follow its remote control at once. */
+const THROTTLE_PLAYING_MS: Millis = 30;
+
+export function createQueueControl(core: Core): QueueControl {
+  return {
+    onChange: (listener) => onThrottledEvent(core, listener),
+    connect: (id) => core.house.devices.open({ id, type: 'speaker', person: '', isHere: true }),
+    async playingOn(device) {
+      const queue = (await core.remote.queues()).find(({ devices }) => devices.includes(device));
+      if (!queue?.place.playing) return undefined;
+      const viewer = await core.people((people) => new Viewer(people, { kind: 'unrestricted' }));
+      return queuePageJson(core, queue, { viewer, limit: 0 });
+    },
+    settingsOf: async (device) =>
+      isNetworkSpeakerId(device) ? { lateMs: 0 } : core.people(({ devices }) => devices.get(device)),
+    update: ({ person, id }, update) =>
+      core.remote.change({ who: profileNamed(person), device: id as DeviceId }, update),
+    record: (kind, person, song, listened) =>
+      core.people(({ plays }) => plays[kind === 'plays' ? 'played' : 'skipped'](profileNamed(person), song, listened)),
+    reportOffset: (device, offMs) => void core.house.devices.isOff(device, offMs),
+  };
+}
+
+/** Passes the first event of a kind on at once, and merges those that follow it closely. */
+function onThrottledEvent(core: Core, listener: () => void): () => void {
+  const timers = new Map<ApiEventKind, NodeJS.Timeout>();
+  const due = new Set<ApiEventKind>();
+  function notify(kind: ApiEventKind): void {
+    if (timers.has(kind)) return void due.add(kind);
+    const release = (): void => {
+      timers.delete(kind);
+      if (due.delete(kind)) notify(kind);
+    };
+    timers.set(kind, setTimeout(release, kind === 'playing' ? THROTTLE_PLAYING_MS : THROTTLE_MS).unref());
+    listener();
+  }
+  const unsubscribe = core.onEvent(({ kind }) => notify(kind));
+  return () => {
+    unsubscribe();
+    for (const timer of timers.values()) clearTimeout(timer);
+  };
+}

@@ -86,7 +86,7 @@ export const recovery = {
     bookmarks: 'Bookmarks',
     edits: 'Edits',
     settings: 'Privacy settings',
-  } satisfies Record<keyof AddedJson, string>,
+  } satisfies Partial<Record<keyof AddedJson, string>>,
   unknown: (songs: number): string =>
     `Not in your library: ${common.songs(songs)}. After you add the music, restore the backup again.`,
   exposed: 'Private playlists and listening are visible to everyone until you make your network private.',
